@@ -165,7 +165,13 @@ class BoardTest : public QObject {
                 return node.id.name + " is not whole";
         }
         for (std::size_t i = 0; i < board.graph->problems.size(); ++i)
-            if (std::ranges::none_of(board.elements, [&](const auto& e) { return e.problem == i; }))
+            if (std::ranges::none_of(board.elements, [&](const auto& e) {
+                    // A page tells once what several objects lack.
+                    const auto& all = board.graph->problems;
+                    return e.problem == i ||
+                           (board.onPaper && e.problem && !all[i].target.empty() &&
+                            all[*e.problem].target == all[i].target);
+                }))
                 return board.graph->problems[i].message.text() + " is not told";
         return {};
     }

@@ -386,7 +386,7 @@ private Q_SLOTS:
         }
         QCOMPARE(cells["Service/default/web"].parent, cells["Deployment/default/web"].parent);
         QCOMPARE(cells["ConfigMap/default/pages"].parent, QString("Deployment/default/web"));
-        for (const char* words : {":80→8080", "ConfigMap pages", "NetworkPolicy fence", "gone :80"})
+        for (const char* words : {":80→8080", "ConfigMap pages", "NetworkPolicy fence", "gone"})
             QVERIFY2(dot.contains(words) && mermaid.contains(words), words);
         QVERIFY(graphvizReads(dot.toStdString()));
     }

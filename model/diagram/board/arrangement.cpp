@@ -11,6 +11,8 @@ constexpr double widestUnit = 330;
 // Three columns of this width fit a page. Inside a frame they are a little narrower.
 constexpr double widthOnPaper = 196;
 constexpr double framedOnPaper = 186;
+constexpr double widthInOverview = 140; // Four columns.
+
 // Whole units have at least this much room to their right and below them.
 constexpr Point roomAround{64, 20};
 // Folded units leave this much for the lines.
@@ -33,12 +35,14 @@ public:
         for (const Plan& plan : plans_) {
             const double onPage = plan.group.empty() ? widthOnPaper : framedOnPaper;
             out_.pieces.push_back(
-                paper ? compose(survey_, plan, now_.fold, onPage, onPage)
-                      : compose(survey_, plan, now_.fold, usualWidth(plan), widestUnit));
+                survey_.shows(application::Detail::Overview)
+                    ? compose(survey_, plan, now_.fold, widthInOverview, widthInOverview)
+                : paper ? compose(survey_, plan, now_.fold, onPage, onPage)
+                        : compose(survey_, plan, now_.fold, usualWidth(plan), widestUnit));
         }
         tie();
         now_.whole.input = inputOfPlans();
-        if (!paper) now_.whole.input.places = rememberedPlaces();
+        now_.whole.input.places = rememberedPlaces();
         place(&Arrangement::whole);
         const bool zoomedOut = !paper && (options_.larger > 1 || options_.wider > 1);
         if (zoomedOut) foldToFit();
@@ -80,6 +84,14 @@ private:
             for (const Piece::Exit& exit : out_.pieces[i].exits)
                 if (const auto to = pieceOf.find(exit.to); to != pieceOf.end())
                     out_.ties.push_back(tieOf(i, exit, to->second));
+        // Calls to several ports of one target are one line.
+        std::set<std::tuple<std::size_t, double, std::size_t, std::size_t, bool>> drawn;
+        std::erase_if(out_.ties, [&](const Arranged::Tie& line) {
+            return !drawn
+                        .emplace(line.from, line.exit.at.y, line.to, line.entry.element,
+                                 line.exit.problem.has_value())
+                        .second;
+        });
     }
 
     Arranged::Tie tieOf(std::size_t from, const Piece::Exit& exit, std::size_t to) const {
@@ -98,19 +110,19 @@ private:
     }
 
     layered::Input inputOfPlans() {
-        constexpr double drop = 28, dropWithWords = 42;
-        layered::Input input{.pageWidth = options_.pageWidth};
+        constexpr double drop = 24, dropWithWords = 42;
+        layered::Input input{.pageWidth = options_.pageWidth, .pageHeight = options_.pageHeight};
         for (std::size_t i = 0; i < plans_.size(); ++i)
-            input.blocks.push_back(
-                {plans_[i].key, plans_[i].group, out_.pieces[i].width, out_.pieces[i].height});
+            input.blocks.push_back({plans_[i].key, plans_[i].group, out_.pieces[i].width,
+                                    out_.pieces[i].height, int(plans_[i].tier)});
         for (const Arranged::Tie& line : out_.ties) {
             const Plan& callee = plans_[line.to];
             const bool drops =
                 survey_.onPaper() && line.exit.mayDrop && callee.main && line.entry.element == 0;
             input.links.push_back({line.from, line.to, line.exit.at, line.entry.at, line.entry.room,
-                                   !drops                   ? 0
-                                   : line.exit.says.empty() ? drop
-                                                            : dropWithWords});
+                                   !drops                  ? 0
+                                   : line.exit.says != "/" ? drop
+                                                           : dropWithWords});
         }
         for (const auto& [key, group] : survey_.groups()) {
             const Piece& head = out_.frames[key] = composeFrame(survey_, key, now_.fold);

@@ -23,6 +23,11 @@ public:
         frames();
         for (std::size_t i = 0; i < arranged_.pieces.size(); ++i) unit(i);
         for (std::size_t i = 0; i < arranged_.ties.size(); ++i) line(i);
+        for (Connector& each : board_.connectors) {
+            const bool hint = each.problem && survey_.isHint(*each.problem);
+            if (hint) each.problem.reset();
+            each.dashed = hint || (each.edge && board_.graph->edges[*each.edge].guessed);
+        }
         if (board_.elements.empty()) {
             remark({0, 0}, 18, MAQUETA_TEXT("Board", "There is no application yet."));
             if (!board_.onPaper)
@@ -54,7 +59,9 @@ private:
     }
 
     void frames() {
-        for (const layered::Frame& frame : shown_.placement.frames) {
+        for (layered::Frame frame : shown_.placement.frames) {
+            frame.box = frameAroundLines(frame, shown_.input, arranged_.arrangement->routes);
+            board_.bounds = united(board_.bounds, frame.box);
             Piece& head = arranged_.frames.at(frame.group);
             head.elements.front().box = {0, 0, frame.box.w, frame.box.h};
             // An empty frame is moved as a unit is.

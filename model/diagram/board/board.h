@@ -49,7 +49,7 @@ struct Label {
 };
 
 struct Icon {
-    std::string sign; // A kind, "Visitors", "Problem" or "Refused".
+    std::string sign; // A kind, "Visitors", "Problem", "Refused", "Hint" or "Badge".
     Point at;         // The centre.
     double size = 16;
 };
@@ -86,7 +86,7 @@ struct Element {
     std::vector<double> rules = {};        // The y of each horizontal separator.
     std::optional<double> share = {};      // How full a quota's bar is.
     std::optional<std::uint32_t> pod = {}; // Index into Picture::pods.
-    int hue = 0;                           // The manifests alone decide the hue of a pod.
+    int hue = 0;                           // Of a pod.
     bool broken = false;                   // Drawn with the outline of a failure.
     bool hollow = false;                   // Wanted, but absent or not ready.
     bool joined = false; // A Service's box lies on its workload's box; a fence is open at the top.
@@ -105,6 +105,7 @@ struct Connector {
     std::string says = {};
     std::optional<Label> label = {}; // Measured from the first point of the road.
     std::optional<int> hue = {};     // On paper a call has the hue of its caller.
+    bool dashed = false;             // A guess, or the way to a hint.
 };
 
 struct Board {

@@ -1,4 +1,6 @@
 // Composes the units that have no workload, and the headings and boxes of groups.
+#include "application/figure/side_file.h"
+#include "base/strings.h"
 #include "diagram/board/composer.h"
 #include "visits/visitors.h"
 
@@ -36,6 +38,23 @@ std::string hostsOfRouter(const application::Router& router) {
     return count < 2 ? router.hostsText() : router.hosts[0] + " +" + std::to_string(count - 1);
 }
 
+bool shareTarget(const application::RouterLine& a, const application::RouterLine& b) {
+    return !a.service.empty() && !a.percent && !b.percent &&
+           std::tie(a.ns, a.service, a.port, a.portName) ==
+               std::tie(b.ns, b.service, b.port, b.portName);
+}
+
+std::vector<const application::RouterLine*> linesByTarget(const application::Router& router) {
+    std::vector<const application::RouterLine*> lines;
+    for (const application::RouterLine& line : router.lines) {
+        const auto last = std::find_if(lines.rbegin(), lines.rend(), [&](const auto* other) {
+            return shareTarget(*other, line);
+        });
+        lines.insert(last == lines.rend() ? lines.end() : last.base(), &line);
+    }
+    return lines;
+}
+
 bool mostlyFail(const cluster::VisitorsPicture& visitors) {
     return visitors.answeredOfThousand.value_or(1000) < 500;
 }
@@ -44,7 +63,7 @@ bool mostlyFail(const cluster::VisitorsPicture& visitors) {
 
 void Composer::service() {
     const std::size_t board = sign(*plan_.main, width_, paper_ || plan_.problems.empty());
-    leave(board, {width_, y_ / 2});
+    leave(board, {width_, at(board).box.centre().y});
     problems(board, y_);
 }
 
@@ -52,15 +71,7 @@ void Composer::router() {
     const Node& node = *plan_.main;
     const auto& facts = *node.as<application::Router>();
     const bool roomy = paper_ || !gaveWay(UnitFold::Volumes);
-    // A page has no visitors of its own, and shows where they come in.
-    if (paper_ && survey_.to(node.id, application::EdgeType::Routes).empty()) {
-        const std::size_t people =
-            add(Form::Visitors, {"Visitors", node.id.ns, node.id.name}, {0, 0, width_, 20});
-        at(people).name = say(MAQUETA_TEXT("Board", "Visitors"));
-        textLayout(people, 12, 0, 18).icon("Visitors", 18).put(at(people).name, {14, 600});
-        y_ = 37;
-        connect(people, people + 1, {{21, 20}, {21, y_}});
-    }
+
     const std::size_t arch = add(Form::Ingress, node.id, {0, y_, paper_ ? width_ - 8 : width_, 0});
     const double row = paper_ ? 34 : roomy ? 42 : 26;
     TextLayout title = textLayout(arch, 11, 14, row);
@@ -87,19 +98,23 @@ void Composer::router() {
     y_ = at(arch).box.bottom();
     leave(arch, {at(arch).box.right(), at(arch).box.centre().y});
     hang(arch);
-    if (paper_ && piece_.exits.size() == 1 && plan_.problems.empty())
-        piece_.exits[0].mayDrop = true;
+    // Only the line of the last rule can leave below.
+    if (paper_ && !piece_.exits.empty() && plan_.problems.empty())
+        piece_.exits.back().mayDrop = true;
 }
 
-// Each rule is a row, and its line leaves at the row's end.
+// Each rule is a row, and its line leaves at the row's end. Rules with one target share a line.
 void Composer::rules(std::size_t arch) {
-    constexpr std::size_t most = 12;
+    const std::size_t most = survey_.shows(application::Detail::Full) ? 1000 : 12;
     const auto& facts = *plan_.main->as<application::Router>();
     const double row = paper_ ? 25 : m_.signHeight + (gaveWay(UnitFold::Volumes) ? -2 : 2);
     const Label::Style style{paper_ || !gaveWay(UnitFold::Volumes) ? 13.0 : 12.0, 600, false, true};
     Element& host = at(arch);
-    for (std::size_t i = 0; i < std::min(facts.lines.size(), most + 1); ++i) {
-        const application::RouterLine& rule = facts.lines[i];
+    const std::vector<const application::RouterLine*> lines = linesByTarget(facts);
+    for (std::size_t i = 0; i < std::min(lines.size(), most + 1); ++i) {
+        const application::RouterLine& rule = *lines[i];
+        const bool follows = i > 0 && i < most && shareTarget(*lines[i - 1], rule);
+        if (follows) host.box.h -= row - m_.line;
         const std::string path = wordsOfLine(facts, rule);
         const std::string share = rule.percent ? std::to_string(*rule.percent) + " %" : "";
         const double top = host.box.h;
@@ -114,7 +129,7 @@ void Composer::rules(std::size_t arch) {
             words.put(path, style);
         if (i < most && !share.empty()) words.putRight(share, {style.px, 600}, 0);
         if (!plain) {
-            host.rules.push_back(top);
+            if (!follows) host.rules.push_back(top);
             host.box.h += row + words.grown();
         }
         if (i == most) break;
@@ -133,8 +148,12 @@ void Composer::rules(std::size_t arch) {
                 (!exit.edge || (rule.port != 0 && graph_.problems[index].port == rule.port)))
                 exit.problem = index;
         if (exit.problem) exit.edge.reset();
-        exit.to = exit.problem ? unitKeyOf(graph_.problems[*exit.problem]) : service.text();
-        if (exit.edge || exit.problem) piece_.exits.push_back(std::move(exit));
+        exit.to = exit.problem ? survey_.unitKeyOf(graph_.problems[*exit.problem]) : service.text();
+        if (!exit.edge && !exit.problem) continue;
+        if (follows)
+            piece_.exits.back().says += ", " + path;
+        else
+            piece_.exits.push_back(std::move(exit));
     }
 }
 
@@ -170,6 +189,7 @@ void Composer::visitors() {
     pill.detail = rateOf(people.perSecond < 10'000 ? std::to_string(people.perSecond)
                                                    : std::to_string(people.perSecond / 1000) + 'k');
     pill.broken = mostlyFail(people);
+    if (pill.broken) pill.detail = say(MAQUETA_TEXT("Board", "most fail"));
     shortfall_.needed = std::max({labelWidth(pill.name, m_.signName), labelWidth(called, m_.plain),
                                   labelWidth(rateOf("000"), m_.soft)}) +
                         (roomy ? 26 : 16) - width_;
@@ -200,6 +220,55 @@ void Composer::loneRule() {
     if (!gaveWay(UnitFold::Units) && !says.empty()) words.newLine().sentence(says, m_.soft);
     y_ = at(body).box.h = m_.signHeight + words.grown();
     leave(body, {width_, y_ / 2});
+    problems(body, y_);
+}
+
+std::string Composer::kindText(const Node& node) const {
+    return node.manifest ? base::replaced(node.id.kind, "WebhookConfiguration", " webhook")
+                         : say(MAQUETA_TEXT("Board", "external"));
+}
+
+void Composer::otherKind() {
+    const Node& node = *plan_.main;
+    const bool joined = !signs(!plan_.signs.empty(), false).empty();
+    const std::size_t body = add(Form::Card, node.id, {0, y_, width_ - (joined ? 8 : 0), 0});
+    at(body).joined = joined;
+    at(body).detail = kindText(node);
+    TextLayout words = textLayout(body, 9, 7 + badges(body, m_.signHeight / 2), m_.signHeight);
+    words.put(node.id.name, m_.strong).newLine().put(at(body).detail, m_.soft);
+    at(body).box.h = m_.signHeight + words.grown();
+    enter(node.id.text(), body, at(body).box.h);
+    std::vector<Use> named = uses();
+    if (const Node* bound = survey_.volumeOf(node.id))
+        named.push_back({bound->id, bound->id.kind, bound->id.name});
+    for (const Node* each : plan_.listed) named.push_back({each->id, each->id.kind, each->id.name});
+    for (const std::size_t edge : survey_.to(node.id, application::EdgeType::Protects)) {
+        const ObjectId& rule = graph_.edges[edge].from;
+        named.push_back({rule, rule.kind, rule.name});
+    }
+    Point cursor;
+    namesAsLines(body, cursor, named);
+    endCard(body);
+}
+
+void Composer::list() {
+    const std::size_t body = add(Form::Card, {}, {0, y_, width_, m_.signHeight});
+    at(body).name = kindText(*plan_.main);
+    at(body).box.h += textLayout(body, 9, 7, m_.signHeight).put(at(body).name, m_.soft).grown();
+    std::vector<Use> named;
+    for (const Node* each : plan_.listed) named.push_back({each->id, each->id.kind, each->id.name});
+    Point cursor;
+    namesAsLines(body, cursor, named);
+    y_ = at(body).box.bottom();
+}
+
+void Composer::endCard(std::size_t body) {
+    const Point tail{at(body).box.right(), at(body).box.centre().y};
+    namedCalls(body);
+    y_ = at(body).box.bottom();
+    leave(body, tail);
+    for (Piece::Exit& exit : piece_.exits)
+        exit.mayDrop = plan_.problems.empty() && exit.edge && exit.says.empty();
     problems(body, y_);
 }
 
@@ -234,6 +303,8 @@ Piece Composer::frame(const GroupPlan& group) {
     at(head).name = group.name;
     at(head).detail =
         group.id.empty() ? survey_.options().groupBy : say(MAQUETA_TEXT("Board", "namespace"));
+    if (at(head).detail == application::sideGroupLabel) at(head).detail.clear();
+    if (paper_) at(head).detail = base::replaced(at(head).detail, "app.kubernetes.io/", "");
     const std::string count = survey_.count(group.workloads, MAQUETA_TEXT("Board", "{n} workload"),
                                             MAQUETA_TEXT("Board", "{n} workloads"));
     TextLayout words = textLayout(head, 14, 12, y_);
@@ -256,7 +327,8 @@ Piece Composer::overview(const GroupPlan& group) {
     std::optional<Tally> sum;
     for (const Plan& plan : survey_.plans()) {
         if (plan.group != plan_.key) continue;
-        troubles += plan.problems.size();
+        for (const std::size_t problem : plan.problems)
+            troubles += survey_.isHint(problem) ? 0U : 1U;
         if (!plan.main) continue;
         if (!paper_) { // In a window the card stands for its units, so that they can be found.
             foldAway(plan.main->id, 0);
@@ -264,7 +336,8 @@ Piece Composer::overview(const GroupPlan& group) {
         }
         workloads += plan.main->as<application::Workload>() ? 1U : 0U;
         services += plan.main->as<application::Service>() ? 1 : plan.signs.size();
-        if (const auto tally = survey_.tallyOf(plan.main->id))
+        if (const auto tally = survey_.tallyOf(plan.main->id);
+            tally && !cluster::runsOnce(plan.main->id.kind) && plan.main->id.kind != "Pod")
             sum = {sum.value_or(Tally()).ready + tally->ready,
                    sum.value_or(Tally()).wanted + tally->wanted};
     }

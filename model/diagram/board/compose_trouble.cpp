@@ -1,6 +1,7 @@
 // A card says what is wrong with its workload. The words take only room that the card has anyway,
 // because a change of state must not move a unit.
 #include "diagram/board/composer.h"
+#include "picture/words/workload_trouble.h"
 
 namespace maqueta::diagram {
 
@@ -30,20 +31,20 @@ bool Composer::squeeze(std::size_t body, const Label& words, const LabelTest& yi
 }
 
 bool Composer::causeDangles() const {
-    const auto stopsPods = [&](std::size_t index) {
-        using Kind = application::Problem::Kind;
-        const Kind kind = graph_.problems[index].kind;
-        return kind == Kind::Data || kind == Kind::Claim || kind == Kind::Quota;
-    };
+    const auto stopsPods = [&](std::size_t index) { return graph_.problems[index].stopsPods(); };
     return std::ranges::any_of(plan_.problems, stopsPods) ||
            std::ranges::any_of(plan_.apart, stopsPods);
 }
 
 void Composer::trouble(std::size_t body, const CardLines& lines) {
     const cluster::Trouble* wrong = survey_.troubleOf(plan_.main->id);
-    if (!wrong) return;
+    const auto waitsFor = [&](std::size_t hint) { return graph_.problems[hint].stopsPods(); };
+    if (!wrong || std::ranges::any_of(plan_.hints, waitsFor) || (paper_ && causeDangles())) return;
     Element& host = at(body);
-    host.broken = wrong->word != "DeploymentPaused"; // A pause is no failure.
+    host.broken = cluster::isFailure(*wrong);
+    const std::string word = survey_.say(cluster::headlineOf(*wrong));
+    if (host.broken) host.detail += (host.detail.empty() ? "" : " · ") + word;
+    if (!host.broken && paper_ && word != wrong->word) return;
     if (causeDangles()) return;
 
     const LabelTest isKind = [&](const Label& label) {
@@ -57,14 +58,24 @@ void Composer::trouble(std::size_t body, const CardLines& lines) {
         return squeeze(body, {{0, line}, text, {m_.plain.px, 600}, align}, yields) ||
                squeeze(body, {{0, line}, text, m_.plain, align}, yields);
     };
-    if (tell(wrong->word, lines.pods, {}) ||
-        (lines.name && tell(wrong->word, *lines.name, isKind))) {
+    if (tell(word, lines.pods, {}) || (lines.name && tell(word, *lines.name, isKind))) {
         const std::string plain = survey_.say(wrong->plain);
         if (!lines.image || !squeeze(body, {{0, *lines.image}, plain, m_.plain}, isImage))
             squeeze(body, {{0, lines.pods}, plain, m_.soft}, {});
         return;
     }
-    if ((lines.image && tell(wrong->word, *lines.image, isImage)) || !lines.name) return;
+    if (lines.image && tell(word, *lines.image, isImage)) return;
+    if (!host.broken && word != wrong->word) return;
+    // Paper has the whole reason in its legend.
+    const auto tellBeginning = [&] {
+        const LabelTest isCount = [&](const Label& label) {
+            return label.align == Label::Align::Right && std::abs(label.at.y - lines.pods) < 1;
+        };
+        for (std::size_t n = word.size(); n > 2 && !paper_; --n)
+            if (tell(n == word.size() ? word : word.substr(0, n) + "…", lines.pods, isCount))
+                return;
+    };
+    if (!lines.name) return tellBeginning();
 
     // At last the pods give way to the word, and their count moves up beside the name.
     const std::vector<Label> before = host.labels;
@@ -73,12 +84,13 @@ void Composer::trouble(std::size_t body, const CardLines& lines) {
             if (pod.form == Form::Pod) pod.folded = folded;
     };
     foldPods(true);
-    if (tell(wrong->word, lines.pods,
+    if (tell(word, lines.pods,
              [&](const Label& label) { return std::abs(label.at.y - lines.pods) < 1; }) &&
         (tell(tallyText(false), *lines.name, isKind) || tell(tallyText(true), *lines.name, isKind)))
         return;
     foldPods(false);
     host.labels = before;
+    tellBeginning();
 }
 
 } // namespace maqueta::diagram

@@ -94,7 +94,8 @@ std::size_t Composer::line(std::size_t body, Point& cursor, const ObjectId& id,
     at(told).detail = text;
     TextLayout words = textLayout(told, 2, 0, row);
     words.icon(icon);
-    icon == "NetworkPolicy" ? words.sentence(text, m_.plain) : words.put(text, m_.plain);
+    icon == "NetworkPolicy" ? words.sentence(text, m_.plain)
+                            : words.put(text, icon == "Hint" ? m_.soft : m_.plain);
     at(told).box.h = row + words.grown();
     host.box.h = std::max(host.box.h, cursor.y + at(told).box.h + margin);
     cursor.x += wide + 4;
@@ -102,8 +103,32 @@ std::size_t Composer::line(std::size_t body, Point& cursor, const ObjectId& id,
 }
 
 void Composer::usesAsLines(std::size_t body, Point& cursor) {
-    if (!gaveWay(UnitFold::Uses)) return;
-    for (const Use& use : uses()) foldUse(use, line(body, cursor, use.id, use.kind, useText(use)));
+    if (gaveWay(UnitFold::Uses)) namesAsLines(body, cursor, uses());
+}
+
+// A page of normal detail names the first two of a long list, and counts the rest.
+void Composer::namesAsLines(std::size_t body, Point& cursor, const std::vector<Use>& all) {
+    constexpr std::ptrdiff_t mostNamed = 4, first = 2;
+    std::map<std::string, std::ptrdiff_t> counts, seen;
+    for (const Use& use : all) ++counts[use.kind];
+    std::size_t last = body;
+    for (const Use& use : all) {
+        const bool counted = survey_.shows(application::Detail::Normal) &&
+                             counts[use.kind] > mostNamed && ++seen[use.kind] > first;
+        if (!counted)
+            last = line(body, cursor, use.id, use.kind, useText(use));
+        else if (seen[use.kind] == first + 1)
+            last = line(body, cursor, {}, use.kind,
+                        say(MAQUETA_TEXT("Board", "and {n} more"),
+                            {{"n", std::to_string(counts[use.kind] - first)}}));
+        foldUse(use, last);
+        std::vector<ObjectId> claims = use.claims;
+        claims.push_back(use.id);
+        for (const ObjectId& claim : claims)
+            if (const Node* bound = survey_.volumeOf(claim);
+                bound && !bound->generated && paper_ && !counted)
+                line(body, cursor, bound->id, bound->id.kind, bound->id.name);
+    }
 }
 
 std::size_t Composer::tag(const Use& use, const Box& box, const std::string& text) {
@@ -238,6 +263,8 @@ void Composer::hang(std::size_t above) {
 
 void Composer::loneUse() {
     const Node& node = *plan_.main;
+    if (const Node* bound = survey_.volumeOf(node.id); paper_ && bound && !bound->generated)
+        return otherKind();
     if (node.as<application::Volume>()) {
         constexpr double drum = 64;
         y_ = volume(&node, 0, {0, 0, drum, 0});

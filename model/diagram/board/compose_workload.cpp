@@ -42,14 +42,15 @@ std::string typeText(const Survey& survey, const application::Service& service) 
 // Returns the image without its registry and digest. An image that is named as its workload shows
 // only its version.
 std::string imageText(const Survey& survey, std::string image, const std::string& workload) {
-    constexpr std::size_t longestTag = 20;
+    constexpr std::size_t longestTag = 20, shortImageName = 12;
     image = image.substr(0, image.find('@'));
     image.erase(0, image.rfind('/') + 1);
     const std::size_t colon = image.find(':');
     if (colon == std::string::npos) return image;
     if (image.size() - colon > longestTag) return image.substr(0, colon);
     const std::size_t digit = image.find_first_of("0123456789", colon);
-    if (image.substr(0, colon) != workload || digit > colon + 2) return image;
+    if (image.substr(0, colon) != workload || digit > colon + 2 || image.size() <= shortImageName)
+        return image;
     return survey.say({MAQUETA_TEXT("Board", "image {tag}"), {{"tag", image.substr(colon + 1)}}});
 }
 
@@ -61,10 +62,10 @@ void Composer::workload() {
     std::erase_if(policies, [&](std::size_t edge) {
         return graph_.edges[edge].from.kind != "NetworkPolicy";
     });
-    const bool fenced = !policies.empty();
+    const bool fenced = !policies.empty() && !paper_; // A page has them as lines of the card.
+
     const bool namesake = !plan_.signs.empty() && plan_.signs.back()->id.name == node.id.name;
-    const bool joined = paper_ ? namesake && plan_.signs.size() == 1
-                               : gaveWay(UnitFold::Arrow) && !plan_.signs.empty();
+    const bool joined = gaveWay(UnitFold::Arrow) && !plan_.signs.empty();
     const std::vector<std::size_t> above = signs(joined, fenced);
     const bool toldAtGate = fenced && !gaveWay(UnitFold::Uses);
     if (toldAtGate) {
@@ -95,16 +96,25 @@ void Composer::workload() {
         card({inset, joined ? y_ : y_ + inset, outer - 2 * inset, 0}, !(joined && namesake),
              toldAtGate ? std::vector<std::size_t>() : policies);
     at(body).joined = joined;
+    const double middle = at(body).box.y + std::min(at(body).box.h / 2, 45.0);
+    namedCalls(body);
+    if (paper_ && joined) { // Many arrowheads spread down along the card.
+        Piece::Entry& door = piece_.entries[plan_.signs.back()->id.text()];
+        const double more =
+            std::clamp(roomForArrows(plan_.signs.back()->id) - m_.signHeight, 0.0, 36.0);
+        door.at.y += more / 2;
+        door.room += more;
+    }
     y_ = at(body).box.bottom() + inset;
     if (fenced) at(fence).box.h = y_ - at(fence).box.y;
-    if (!joined) posts(above, body, !fenced && !paper_ && !gaveWay(UnitFold::ArrowWords));
-    const double middle = at(body).box.y + std::min(at(body).box.h / 2, 45.0);
+    if (!joined) posts(above, body, !fenced && !gaveWay(UnitFold::ArrowWords));
     piece_.entries[node.id.text()] = {body, {0, middle}, 14};
     if (fenced) piece_.fence = {fence, {0, middle}, 0};
     leave(body, {outer, middle});
     const double bottom = y_;
     hang(fenced ? fence : body);
-    for (Piece::Exit& exit : piece_.exits) exit.mayDrop = y_ == bottom && exit.edge;
+    for (Piece::Exit& exit : piece_.exits)
+        exit.mayDrop = y_ == bottom && exit.edge && exit.says.empty();
 }
 
 void Composer::workloadInOneLine() {
@@ -135,6 +145,7 @@ void Composer::workloadInOneLine() {
     const std::optional<Tally> tally = survey_.tallyOf(node.id);
     Element& pod = at(add(Form::Pod, {}, {x + 5, middle - 6, 12, 12}));
     pod.name = node.id.name;
+    pod.hue = survey_.hueOf(node.id);
     pod.hollow = tally && tally->ready < tally->wanted;
     trouble(body, {.pods = words.at().y});
     for (const Node* service : tabbed) {
@@ -152,7 +163,7 @@ void Composer::workloadInOneLine() {
 
 bool Composer::hasProblem(const Node& service) const {
     return std::ranges::any_of(plan_.problems, [&](std::size_t index) {
-        return graph_.problems[index].object == service.id;
+        return graph_.problems[index].object == service.id && !survey_.isHint(index);
     });
 }
 
@@ -260,8 +271,7 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
     const auto& facts = *node.as<application::Workload>();
     const bool roomy = !gaveWay(UnitFold::Volumes);
     const std::size_t body = add(Form::Card, node.id, box);
-    const std::string image =
-        facts.images.empty() ? "" : imageText(survey_, facts.images.front(), node.id.name);
+    const std::string image = imageText(survey_, facts.mainImage, node.id.name);
     at(body).detail = node.id.kind + (image.empty() ? "" : " · " + image);
     double h = 0;
     CardLines lines;
@@ -280,10 +290,11 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
     // On paper the kind stands beside the image, or beside the pods where the image is long.
     constexpr double forPods = 92;
     const double kind = labelWidth(node.id.kind, m_.soft), inside = box.w - 19;
-    const bool besidePods = paper_ && labelWidth(image, m_.soft) + 5 + kind > inside &&
+    const bool besidePods = paper_ && plan_.badges.empty() &&
+                            labelWidth(image, m_.soft) + 5 + kind > inside &&
                             kind + forPods <= inside && !cluster::runsOnEachNode(node.id.kind) &&
                             !cluster::runsOnSchedule(node.id.kind);
-    pods(body, h + row / 2, besidePods ? kind : 0);
+    pods(body, h + row / 2, besidePods ? kind : badges(body, h + row / 2));
     lines.pods = h + row / 2 + m_.strong.px * 0.36;
     if (besidePods)
         at(body).labels.push_back(
@@ -427,6 +438,8 @@ void Composer::foot(std::size_t body, const std::vector<std::size_t>& policies) 
                 line(body, cursor, rule.id, rule.id.kind, survey_.say(budget->says));
         }
     usesAsLines(body, cursor);
+    for (const std::size_t hint : plan_.hints)
+        at(line(body, cursor, {}, "Hint", hintText(graph_.problems[hint]))).problem = hint;
     for (const std::size_t edge : policies) {
         const Node& policy = *graph_.find(graph_.edges[edge].from);
         line(body, cursor, policy.id, policy.id.kind,

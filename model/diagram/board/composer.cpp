@@ -65,19 +65,26 @@ Composer::Composer(const Survey& survey, const Plan& plan, UnitFold fold, double
     const bool roomy = !gaveWay(UnitFold::Volumes);
     m_ = paper_ ? sized(15, 15, 13, 13) : roomy ? sized(16, 14, 12, 14) : sized(13, 13, 12, 12);
     m_.code.soft = !paper_;
-    m_.line = paper_ || roomy ? 19 : 16;
+    m_.line = paper_ ? 17 : roomy ? 19 : 16;
     m_.signHeight = paper_ ? 28 : roomy ? 30 : 24;
     m_.arrow = paper_ || !gaveWay(UnitFold::ArrowWords) ? 25 : 15;
 }
 
 Piece Composer::unit() {
     const Node* main = plan_.main;
+    if (plan_.tier == application::Tier::Entry) entrance();
     if (plan_.visitors) {
         visitors();
     } else if (!main) {
         problem(plan_.problems.front(), 0);
         enter(plan_.key, 0, 20);
         piece_.entries[plan_.key].room = 0;
+    } else if (!plan_.listed.empty() && plan_.listed.front() == main) {
+        list();
+    } else if (survey_.shows(application::Detail::Overview)) {
+        summary();
+    } else if (main->as<application::Other>()) {
+        otherKind();
     } else if (main->as<application::Workload>()) {
         gaveWay(UnitFold::Units) ? workloadInOneLine() : workload();
     } else if (main->as<application::Router>()) {
@@ -90,6 +97,7 @@ Piece Composer::unit() {
     } else {
         loneRule();
     }
+    if (plan_.hubCallers > 0) hubCaption();
     piece_.width = std::max(piece_.width, width_);
     piece_.height = y_;
     return std::move(piece_);
@@ -127,22 +135,36 @@ void Composer::leave(std::size_t element, Point tail) {
         return std::ranges::any_of(piece_.exits,
                                    [&](const Piece::Exit& exit) { return exit.*member == index; });
     };
-    for (const EdgeType type : {EdgeType::Routes, EdgeType::Selects, EdgeType::Calls})
+    for (const EdgeType type :
+         {EdgeType::Routes, EdgeType::Selects, EdgeType::Calls, EdgeType::Owns, EdgeType::Refers})
         for (const std::size_t edge : survey_.from(plan_.main->id, type))
             if (!taken(&Piece::Exit::edge, edge))
                 piece_.exits.push_back({element, tail, graph_.edges[edge].to.text(), edge});
     for (const std::size_t index : plan_.apart)
         if (!taken(&Piece::Exit::problem, index))
-            piece_.exits.push_back({element, tail, unitKeyOf(graph_.problems[index]), {}, index});
+            piece_.exits.push_back(
+                {element, tail, survey_.unitKeyOf(graph_.problems[index]), {}, index});
+    std::erase_if(piece_.exits, [&](const Piece::Exit& exit) {
+        return exit.says.empty() && plan_.badges.contains(survey_.badgeOf(exit.to));
+    });
 }
 
-void Composer::problem(std::size_t index, double x) {
+void Composer::problem(std::size_t index, double x, std::ptrdiff_t calls) {
     constexpr double ring = 20, inset = ring + 5;
     const application::Problem& told = graph_.problems[index];
     const std::size_t reason = add(Form::Dangling, told.object, {x, y_, width_ - x, 0});
     at(reason).problem = index;
-    at(reason).name = survey_.say(told.title);
+    at(reason).name = calls > 1 ? say(MAQUETA_TEXT("Board", "{n} calls are blocked"),
+                                      {{"n", std::to_string(calls)}})
+                                : survey_.say(told.title);
     TextLayout words = textLayout(reason, 0, 0, ring);
+    if (survey_.isHint(index)) {
+        at(reason).hollow = true;
+        at(reason).name = hintText(told);
+        y_ += at(reason).box.h =
+            ring + words.icon("Hint").sentence(at(reason).name, m_.soft).grown();
+        return;
+    }
     words.icon(told.kind == application::Problem::Kind::Policy ? "Refused" : "Problem", ring);
     words.sentence(at(reason).name, m_.signName);
     y_ += ring + words.grown();
@@ -179,11 +201,19 @@ void Composer::problem(std::size_t index, double x) {
 void Composer::problems(std::size_t above, double stemTop) {
     constexpr double stem = 13, indent = 26;
     for (const std::size_t index : plan_.problems) {
-        y_ += m_.arrow / 2 + 2;
         const bool refusal = graph_.problems[index].kind == application::Problem::Kind::Policy;
+        // A page tells once what one policy refuses.
+        std::vector<std::size_t> alike;
+        for (const std::size_t other : plan_.problems)
+            if (paper_ && refusal && graph_.problems[other].kind == graph_.problems[index].kind &&
+                graph_.problems[other].details[0].text() ==
+                    graph_.problems[index].details[0].text())
+                alike.push_back(other);
+        if (!alike.empty() && alike.back() != index) continue;
+        y_ += survey_.isHint(index) ? 3 : m_.arrow / 2 + 2;
         const std::size_t reason = piece_.elements.size();
         const double middle = y_ + 10;
-        problem(index, refusal && index == plan_.problems.back() ? 3 : indent);
+        problem(index, refusal && index == plan_.problems.back() ? 3 : indent, std::ssize(alike));
         if (!refusal)
             connect(above, reason, {{stem, stemTop}, {stem, middle}, {indent, middle}}).problem =
                 index;

@@ -61,7 +61,7 @@ private:
     void enter(const std::string& key, std::size_t element, double height);
     void foldAway(const ObjectId& id, std::size_t into);
     void leave(std::size_t element, Point tail);
-    void problem(std::size_t index, double x);
+    void problem(std::size_t index, double x, std::ptrdiff_t calls = 1);
     void problems(std::size_t above, double stemTop);
     std::string say(const char* pattern, base::SentenceFields fields = {}) const;
     bool gaveWay(UnitFold step) const { return fold_ >= step; }
@@ -94,6 +94,7 @@ private:
     std::size_t line(std::size_t card, Point& cursor, const ObjectId& id, const std::string& icon,
                      const std::string& text, const std::string& widest = {});
     void usesAsLines(std::size_t card, Point& cursor);
+    void namesAsLines(std::size_t card, Point& cursor, const std::vector<Use>& all);
     void hang(std::size_t above);
     bool hangInRow(std::size_t above, std::vector<Use> all);
     std::vector<Use> spread(const Use& claims) const;
@@ -109,7 +110,22 @@ private:
     void visitsOf(const application::RouterLine& line, TextLayout& words) const;
     void visitors();
     void loneRule();
+    void otherKind();
+    void list();
+    std::string kindText(const Node& node) const;
+    void endCard(std::size_t body); // Adds its lines to other units, and its problems.
+
     void quota(const Node& node, double x);
+
+    // compose_figure.cpp
+    void entrance();
+    void summary(); // A unit of an overview.
+    double roomForArrows(const ObjectId& target) const;
+    static void badge(Element& host, Point centre, const std::string& letter);
+    double badges(std::size_t body, double middle); // Returns the width that they take.
+    void hubCaption();
+    void namedCalls(std::size_t body);
+    std::string hintText(const application::Problem& hint) const;
 
     const Survey& survey_;
     const application::Graph& graph_;

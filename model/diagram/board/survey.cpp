@@ -1,5 +1,7 @@
 #include "diagram/board/survey.h"
 
+#include "application/figure/figure_graph.h"
+#include "base/strings.h"
 #include "diagram/layout/calls.h"
 #include "picture/words/workload_trouble.h"
 
@@ -34,7 +36,12 @@ std::optional<T> lookUp(const std::map<ObjectId, T>& map, const ObjectId& id) {
 
 } // namespace
 
-std::string unitKeyOf(const application::Problem& problem) {
+// In the window each holder has its own fix. A page shows a missing name once.
+std::string Survey::unitKeyOf(const application::Problem& problem) const {
+    using Kind = application::Problem::Kind;
+    if (onPaper() && !problem.target.empty() && problem.kind != Kind::Quota)
+        return "Problem/" + problem.target.text() + (problem.certain ? '!' : '?') +
+               (problem.kind == Kind::Service ? "" : problem.title.text());
     return "Problem/" + problem.object.text() + '/' + problem.target.text() + ':' +
            std::to_string(problem.port);
 }
@@ -49,10 +56,13 @@ Survey::Survey(const application::Graph& graph, const cluster::Picture* picture,
         to_[graph.edges[i].to].push_back(i);
     }
     if (picture_) readPicture();
-    chooseHues();
     planObjects();
     planGroups();
     planProblems();
+    if (!onPaper()) return;
+    planTiers();
+    planHubs();
+    if (shows(application::Detail::Overview)) prefix_ = application::commonPrefixOf(graph);
 }
 
 std::string Survey::count(std::size_t n, const char* one, const char* several) const {
@@ -97,10 +107,6 @@ const cluster::Trouble* Survey::troubleOf(const ObjectId& workload) const {
     return found == troubles_.end() ? nullptr : &found->second;
 }
 
-int Survey::hueOf(const ObjectId& workload) const {
-    return lookUp(hues_, workload).value_or(0);
-}
-
 void Survey::readPicture() {
     const cluster::Picture& now = *picture_;
     pods_ = cluster::podsByWorkload(now);
@@ -122,7 +128,7 @@ void Survey::readPicture() {
 void Survey::readStates() {
     const cluster::Picture& now = *picture_;
     const auto keep = [&](const ObjectId& id, cluster::Trouble trouble) {
-        if (!trouble.empty()) troubles_[id] = std::move(trouble);
+        if (!trouble.empty() && options_.troubles) troubles_[id] = std::move(trouble);
     };
     for (const cluster::DeploymentPicture& d : now.deployments) {
         const ObjectId id{"Deployment", d.ns, d.name};
@@ -143,16 +149,6 @@ void Survey::readStates() {
     }
 }
 
-// Those that call most come first, so that their lines differ in hue.
-void Survey::chooseHues() {
-    std::vector<std::pair<std::ptrdiff_t, const ObjectId*>> order;
-    for (const application::Node& node : graph_.nodes)
-        if (node.as<application::Workload>())
-            order.emplace_back(-std::ssize(from(node.id, EdgeType::Calls)), &node.id);
-    std::ranges::stable_sort(order, {}, [](const auto& each) { return each.first; });
-    for (const auto& [calls, id] : order) hues_.emplace(*id, static_cast<int>(hues_.size()));
-}
-
 void Survey::planUnitOf(const application::Node& node) {
     Plan plan{.key = node.id.text(), .main = &node};
     const auto house = [&](const ObjectId& id) {
@@ -161,6 +157,17 @@ void Survey::planUnitOf(const application::Node& node) {
             homes_.emplace(volume->id, plans_.size());
     };
     house(node.id);
+    // An account's card lists its bindings and their roles.
+    std::vector<ObjectId> bindings{node.id};
+    for (const std::size_t edge : to(node.id, EdgeType::Binds))
+        bindings.push_back(graph_.edges[edge].from);
+    for (const ObjectId& binding : bindings) {
+        if (binding != node.id) plan.listed.push_back(graph_.find(binding));
+        for (const std::size_t edge : from(binding, EdgeType::Binds))
+            if (graph_.edges[edge].to.kind != "ServiceAccount")
+                plan.listed.push_back(graph_.find(graph_.edges[edge].to));
+    }
+    for (const application::Node* each : plan.listed) house(each->id);
     for (const std::size_t edge : from(node.id, EdgeType::Uses)) house(graph_.edges[edge].to);
     for (const EdgeType type : {EdgeType::Scales, EdgeType::Protects})
         for (const std::size_t edge : to(node.id, type)) house(graph_.edges[edge].from);
@@ -182,14 +189,85 @@ void Survey::planUnitOf(const application::Node& node) {
     // asked stand at the top, because their caller may stand right above them.
     std::ranges::stable_sort(plan.signs, {}, [&](const auto* sign) {
         const bool asked = onPaper() && to_.contains(sign->id);
-        return std::pair(!asked, sign->id.name == node.id.name);
+        const bool open = onPaper() && application::tierOf(*sign) == application::Tier::Entry;
+        return std::tuple(!open, !asked, sign->id.name == node.id.name);
     });
     plans_.push_back(std::move(plan));
 }
 
+// Many objects of one kind that are joined to nothing share a card.
+void Survey::planLists() {
+    constexpr std::size_t leastListed = 3, mostOnCard = 8;
+    std::map<std::pair<std::string, std::string>, std::vector<const application::Node*>> loose;
+    for (const application::Node& node : graph_.nodes)
+        if (!homes_.contains(node.id) && !to_.contains(node.id) &&
+            (node.as<application::Other>() || (onPaper() && node.as<application::Data>())))
+            loose[{node.id.kind, node.id.ns}].push_back(&node);
+    for (const auto& [key, nodes] : loose)
+        for (std::size_t i = 0; i < nodes.size() && nodes.size() >= leastListed; ++i) {
+            if (i == 0 || (i % mostOnCard == 0 && !shows(application::Detail::Normal)))
+                plans_.push_back({.key = nodes[i]->id.text(), .main = nodes[i]});
+            plans_.back().listed.push_back(nodes[i]);
+            homes_.emplace(nodes[i]->id, plans_.size() - 1);
+        }
+}
+
+void Survey::planTiers() {
+    using application::Tier;
+    for (Plan& plan : plans_) {
+        plan.tier = plan.main ? application::tierOf(*plan.main) : Tier::Storage;
+        std::vector<const application::Node*> doors = plan.signs;
+        if (plan.main) doors.push_back(plan.main);
+        bool routed = false;
+        for (const application::Node* door : doors) {
+            // A node port of a database is for its administrators.
+            if (application::tierOf(*door) == Tier::Entry && plan.tier != Tier::Storage)
+                plan.tier = Tier::Entry;
+            for (const std::size_t edge : to(door->id, EdgeType::Routes))
+                routed = routed ||
+                         application::tierOf(*graph_.find(graph_.edges[edge].from)) == Tier::Entry;
+        }
+        if (routed) plan.tier = Tier::FrontEnd;
+    }
+}
+
+void Survey::planHubs() {
+    constexpr std::size_t leastCallers = 6, manyCallers = 10;
+    std::map<std::string, std::set<std::size_t>> callers; // Plans, by the key of the called one.
+    for (const application::Edge& edge : graph_.edges)
+        if (edge.type == EdgeType::Calls && edge.refusedBy.empty() && edge.label.empty() &&
+            !edge.guessed)
+            callers[plans_[homes_.at(edge.to)].key].insert(homes_.at(edge.from));
+    for (std::size_t i = 0; i < plans_.size(); ++i)
+        for (const std::size_t problem : plans_[i].apart)
+            if (graph_.problems[problem].kind == application::Problem::Kind::Service &&
+                plans_[i].main->podLabels())
+                callers[unitKeyOf(graph_.problems[problem])].insert(i);
+    const auto workloads = std::size_t(
+        std::ranges::count_if(graph_.nodes, [](const auto& node) { return node.podLabels(); }));
+    std::string letter = "A";
+    for (Plan& hub : plans_) {
+        const std::set<std::size_t>& its = callers[hub.key];
+        if (its.size() < std::clamp(workloads * 3 / 5, leastCallers, manyCallers) || letter > "D")
+            continue;
+        hub.hubCallers = its.size();
+        if (hub.tier != application::Tier::Entry) hub.tier = application::Tier::Rest;
+        badges_[hub.key] = letter;
+        for (const application::Node* sign : hub.signs) badges_[sign->id.text()] = letter;
+        for (const std::size_t caller : its) plans_[caller].badges.insert(letter);
+        ++letter[0];
+    }
+}
+
 void Survey::planObjects() {
     for (const application::Node& node : graph_.nodes)
-        if (node.as<application::Workload>() || node.as<application::Router>()) planUnitOf(node);
+        if (node.podLabels() || node.as<application::Router>() ||
+            (node.id.kind == "ServiceAccount" && !to(node.id, EdgeType::Binds).empty()))
+            planUnitOf(node);
+    for (const application::Node& node : graph_.nodes)
+        if (node.as<application::Other>() && !homes_.contains(node.id) && from_.contains(node.id))
+            planUnitOf(node);
+    planLists();
     // What is left stands alone. Claims come before volumes, because they take theirs along.
     for (const bool volumes : {false, true})
         for (const application::Node& node : graph_.nodes)
@@ -223,7 +301,9 @@ void Survey::planGroups() {
     std::map<std::string, std::size_t> sizes;
     for (Plan& plan : plans_) ++sizes[plan.group = groupOf(plan)];
     if (!options_.groupBy.empty()) {
-        std::erase_if(groups_, [&](const auto& group) { return sizes[group.first] < 2; });
+        std::erase_if(groups_, [&](const auto& group) {
+            return sizes[group.first] < 2 && options_.groupBy != application::sideGroupLabel;
+        });
     } else {
         for (const application::Node& node : graph_.nodes) {
             if (node.as<application::Namespace>() && !node.generated && node.id.name != "default")
@@ -248,19 +328,27 @@ void Survey::planGroups() {
 
 void Survey::planProblems() {
     std::set<std::string> keys;
+    std::map<std::string, int> holders;
+    for (const application::Problem& problem : graph_.problems) ++holders[unitKeyOf(problem)];
     for (std::size_t i = 0; i < graph_.problems.size(); ++i) {
         const application::Problem& problem = graph_.problems[i];
         // A refusal is told at the fence where the call ends.
         const bool refusal =
             problem.kind == application::Problem::Kind::Policy && problem.target.kind == "Service";
         const auto home = lookUp(homes_, refusal ? problem.target : problem.object);
-        if (home && !standsApart(graph_, problem)) {
-            plans_[*home].problems.push_back(i);
-        } else if (keys.insert(unitKeyOf(problem)).second) {
-            if (home) plans_[*home].apart.push_back(i);
-            plans_.push_back({.key = unitKeyOf(problem),
-                              .group = home ? plans_[*home].group : "",
-                              .problems = {i}});
+        const std::string key = unitKeyOf(problem);
+        const bool shared = onPaper() && problem.certain && holders[key] > 1 && !refusal && home &&
+                            plans_[*home].main->id == problem.object && !problem.target.empty();
+        if (home && !standsApart(graph_, problem) && !shared) {
+            Plan& plan = plans_[*home];
+            (isHint(i) && plan.main->as<application::Workload>() ? plan.hints : plan.problems)
+                .push_back(i);
+            continue;
+        }
+        if (home && (onPaper() || !keys.contains(key))) plans_[*home].apart.push_back(i);
+        if (keys.insert(key).second) {
+            plans_.push_back(
+                {.key = key, .group = home ? plans_[*home].group : "", .problems = {i}});
         }
     }
 }

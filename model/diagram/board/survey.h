@@ -6,6 +6,7 @@
 // a unit of its own. So is a problem that comes and goes with the state.
 #pragma once
 
+#include "application/figure/tiers.h"
 #include "application/graph.h"
 #include "diagram/layout/layout.h"
 #include "picture/pod_table.h"
@@ -20,10 +21,16 @@ struct Plan {
     std::string key;
     std::string group = {};
     const application::Node* main = nullptr;
-    std::vector<const application::Node*> signs = {}; // Services that select only this workload.
-    std::vector<std::size_t> problems = {};           // Drawn below the unit.
-    std::vector<std::size_t> apart = {};              // Problems that are units of their own.
-    std::optional<std::size_t> visitors = {};         // Index into Picture::visitors.
+    std::vector<const application::Node*> signs = {};  // Services that select only this workload.
+    std::vector<std::size_t> problems = {};            // Drawn below the unit.
+    std::vector<std::size_t> apart = {};               // Problems that are units of their own.
+    std::optional<std::size_t> visitors = {};          // Index into Picture::visitors.
+    std::vector<const application::Node*> listed = {}; // Objects of one kind that share a card.
+    // The rest is only for a page.
+    application::Tier tier = application::Tier::Backend;
+    std::vector<std::size_t> hints = {}; // Problems that are grey lines of a workload's card.
+    std::set<std::string, std::greater<>> badges = {}; // The letters of the hubs that it calls.
+    std::size_t hubCallers = 0;
 };
 
 struct GroupPlan {
@@ -69,7 +76,23 @@ public:
     std::optional<Tally> tallyOf(const application::ObjectId& workload) const;
     // Returns null when nothing is wrong.
     const cluster::Trouble* troubleOf(const application::ObjectId& workload) const;
-    int hueOf(const application::ObjectId& workload) const;
+    int hueOf(const application::ObjectId& workload) const {
+        return options_.hueOf ? options_.hueOf(workload.ns, workload.name) : 0;
+    }
+    bool shows(application::Detail detail) const { return onPaper() && options_.detail == detail; }
+    bool isHint(std::size_t problem) const {
+        return onPaper() && !graph_.problems[problem].certain;
+    }
+    // Returns the key of the unit of a problem that stands apart.
+    std::string unitKeyOf(const application::Problem& problem) const;
+    // A hub is called by most workloads, and has a letter instead of arrows. Takes an entry's key.
+    std::string badgeOf(const std::string& key) const {
+        return badges_.contains(key) ? badges_.at(key) : "";
+    }
+    // An overview omits the beginning that all names share.
+    std::string shortName(const std::string& name) const {
+        return name.substr(name.starts_with(prefix_) ? prefix_.size() : 0);
+    }
     // Returns the Service or router that these visitors ask, or an empty id.
     const application::ObjectId& aimOf(std::size_t visitors) const { return aims_[visitors]; }
 
@@ -80,7 +103,9 @@ private:
                                     application::EdgeType type) const;
     void readPicture();
     void readStates();
-    void chooseHues();
+    void planLists();
+    void planTiers();
+    void planHubs();
     void planUnitOf(const application::Node& node);
     void planObjects();
     void planGroups();
@@ -94,14 +119,12 @@ private:
     cluster::PodsByWorkload pods_;
     std::map<application::ObjectId, Tally> tallies_;
     std::map<application::ObjectId, cluster::Trouble> troubles_;
-    std::map<application::ObjectId, int> hues_;
+    std::map<std::string, std::string> badges_;
+    std::string prefix_;
     std::map<application::ObjectId, std::size_t> homes_; // The first plan that shows each.
     std::vector<application::ObjectId> aims_;
     std::vector<Plan> plans_;
     std::map<std::string, GroupPlan> groups_;
 };
-
-// Returns the key of the unit of a problem that stands apart.
-std::string unitKeyOf(const application::Problem& problem);
 
 } // namespace maqueta::diagram

@@ -21,10 +21,16 @@ constexpr Advances interSemiBold{25,  31, 40, 64, 65, 85, 66, 21,  39, 39, 54, 6
                                  50,  58, 63, 58, 63, 59, 38, 63,  61, 26, 26, 57, 26, 90, 61, 61,
                                  63,  63, 40, 55, 38, 61, 58, 84,  56, 58, 56, 39, 36, 39, 67};
 
-// Returns the length of the text up to the first place where a line may end.
+// Returns the length of the text up to the first place where a line may end. A number keeps its
+// unit, and a long name may also break at a dot or a colon.
 std::size_t firstBreak(std::string_view text, const Label::Style& style) {
-    const std::size_t at = text.find_first_of(style.mono ? " -./," : " -", 1);
-    return at == std::string_view::npos ? text.size() : at + 1;
+    constexpr std::size_t longName = 22;
+    std::size_t at = text.find_first_of(style.mono ? " -./," : " -", 1);
+    if (std::min(at, text.size()) > longName) at = text.find_first_of(" -.:/", 1);
+    if (at == std::string_view::npos) return text.size();
+    const std::string_view rest = text.substr(at + 1);
+    const bool unit = rest.starts_with('%') || (rest.size() > 2 && rest.substr(1, 2) == "iB");
+    return at + 1 + (unit ? firstBreak(rest, style) : 0);
 }
 
 std::string_view withoutLastSpace(std::string_view text) {

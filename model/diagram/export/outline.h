@@ -92,6 +92,7 @@ struct Line {
     bool quiet = false; // There is no room to show `says`.
     std::optional<int> hue = {};
     Shown shown = Shown::Always;
+    bool dashed = false; // A guess.
 };
 
 struct Outline {

@@ -44,7 +44,7 @@ private:
         case Form::Claim: return ShapeKind::Claim;
         case Form::Volume: return ShapeKind::Volume;
         case Form::Fence: return ShapeKind::Fence;
-        case Form::Dangling: return ShapeKind::Problem;
+        case Form::Dangling: return element.hollow ? ShapeKind::Card : ShapeKind::Problem;
         case Form::Pod: return ShapeKind::Pod;
         case Form::Remark: return ShapeKind::Note;
         case Form::Gate:
@@ -144,6 +144,7 @@ private:
         const char* word = kind == "HorizontalPodAutoscaler" ? "HPA"
                            : kind == "PodDisruptionBudget"   ? "PDB"
                            : kind == "PersistentVolumeClaim" ? "PVC"
+                           : kind == "Hint"                  ? "?"
                                                              : kind.c_str();
         text = plainText(cluster::runsOnSchedule(kind) ? text : word + (' ' + text));
         if (shapeAt(*parent).kind == ShapeKind::Unit)
@@ -209,6 +210,7 @@ private:
         line.road = drawn.road;
         line.broken = drawn.problem.has_value();
         line.hue = drawn.hue;
+        line.dashed = drawn.dashed;
         line.says = drawn.says;
         line.quiet = !drawn.label;
         if (drawn.edge) {
@@ -229,6 +231,9 @@ private:
         Line line = arrow(from->second, to->second);
         line.broken = !edge.refusedBy.empty();
         line.quiet = true;
+        line.dashed = edge.guessed;
+        if (board_.onPaper && edge.type != application::EdgeType::Selects)
+            line.shown = Shown::WhereUnplaced;
         const Box &upper = shapeAt(line.from).box, &lower = shapeAt(line.to).box;
         if (edge.type != application::EdgeType::Selects) {
             if (edge.port != 0) line.says = ':' + std::to_string(edge.port);
@@ -246,7 +251,8 @@ private:
         const auto owner = objects_.find(element.id);
         if (owner == objects_.end()) return;
         Line line = arrow(owner->second, *shapes_[index]);
-        line.broken = true;
+        line.broken = !element.hollow;
+        line.dashed = element.hollow;
         line.shown = Shown::WhereUnplaced;
         draft_.add(std::move(line));
     }

@@ -100,6 +100,7 @@ private:
         if (shown.kind == LineKind::Tie) add("style=dotted, constraint=false");
         if (!outline_.directed && (shown.kind == LineKind::Asks || shown.kind == LineKind::Arrow))
             add("dir=forward");
+        if (shown.dashed && !shown.broken) add("style=dashed");
         if (shown.broken)
             add("style=dashed, color=\"#C0223B\"");
         else if (shown.hue)

@@ -189,7 +189,9 @@ std::string styleOf(const Line& line) {
     case LineKind::NoteArrow: style += "endArrow=block;strokeWidth=2;strokeColor=#8A6A00;"; break;
     case LineKind::NoteLeader: style += "endArrow=none;dashed=1;strokeColor=#8A6A00;"; break;
     }
-    return line.broken ? style + "dashed=1;strokeColor=#C0223B;" : style;
+    return line.broken   ? style + "dashed=1;strokeColor=#C0223B;"
+           : line.dashed ? style + "dashed=1;"
+                         : style;
 }
 
 // Where on the edge of a box a road meets it, as parts of its width and height.

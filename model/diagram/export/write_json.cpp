@@ -17,6 +17,9 @@ const char* jsonNameOf(application::EdgeType type) {
     case application::EdgeType::Uses: return "uses";
     case application::EdgeType::Scales: return "scales";
     case application::EdgeType::Protects: return "protects";
+    case application::EdgeType::Binds: return "binds";
+    case application::EdgeType::Owns: return "owns";
+    case application::EdgeType::Refers: return "refers";
     }
     return "";
 }
@@ -56,8 +59,13 @@ std::string writeJson(const Board& board, const LocalPattern& local) {
     std::set<application::ObjectId> joined;
     for (const application::Edge& edge : graph.edges) {
         edges.push_back(
-            {{"from", edge.from.text()}, {"to", edge.to.text()}, {"type", jsonNameOf(edge.type)}});
+            {{"from", edge.from.text()},
+             {"to", edge.to.text()},
+             {"type",
+              edge.origin == application::EdgeOrigin::Guess ? "may-call" : jsonNameOf(edge.type)}});
         if (edge.port != 0) edges.back()["port"] = edge.port;
+        if (edge.guessed) edges.back()["guessed"] = true;
+        if (!edge.label.empty()) edges.back()["label"] = edge.label;
         joined.insert({edge.from, edge.to});
     }
     for (const application::Node& node : graph.nodes) {
@@ -68,8 +76,9 @@ std::string writeJson(const Board& board, const LocalPattern& local) {
                          {"box", box == boxes.end() ? OrderedJson() : jsonBoxOf(box->second)}});
     }
     for (const application::Problem& problem : graph.problems)
-        problems.push_back(
-            {{"object", problem.object.text()}, {"message", localText(problem.message, local)}});
+        problems.push_back({{"object", problem.object.text()},
+                            {"message", localText(problem.message, local)},
+                            {"severity", problem.certain ? "error" : "hint"}});
     leftOut.reserve(graph.leftOut.size());
     for (const application::ObjectId& id : graph.leftOut) leftOut.emplace_back(id.text());
     return "{\n" + jsonListOf("nodes", nodes) + ",\n" + jsonListOf("edges", edges) + ",\n" +

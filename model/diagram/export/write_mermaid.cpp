@@ -87,9 +87,11 @@ std::string mermaidShape(const Outline& outline, const Family& family, std::size
 std::string mermaidLink(const Line& line) {
     if (line.kind == LineKind::Tie) return " -.- ";
     if (line.kind == LineKind::Road) return line.broken ? " -. \"x\" .- " : " --- ";
-    if (line.says.empty()) return line.broken ? " -.-x " : " --> ";
+    if (line.says.empty()) return line.broken ? " -.-x " : line.dashed ? " -.-> " : " --> ";
     const std::string says = '"' + mermaidText(line.says) + '"';
-    return line.broken ? " -. " + says + " .-x " : " -- " + says + " --> ";
+    return line.broken   ? " -. " + says + " .-x "
+           : line.dashed ? " -. " + says + " .-> "
+                         : " -- " + says + " --> ";
 }
 
 } // namespace

@@ -1,5 +1,7 @@
 #include "diagram/layered/columns.h"
+#include "diagram/layered/plan.h"
 #include "picture/indices.h"
+#include <numeric>
 
 #include <set>
 
@@ -10,13 +12,6 @@ constexpr double boardAspect = 2.2; // A window's board is about so much wider t
 constexpr double leastBoardHeight = 560;
 constexpr double pageGap = 40; // Columns of a page come so close, with one trunk between.
 constexpr double widestPageGap = 120;
-
-// Vertices that stand right below each other are laid out as one.
-struct Piles {
-    Digraph graph;
-    std::vector<std::size_t> pileOf; // Each vertex is in this pile,
-    std::vector<double> offset;      // and stands so far below its top.
-};
 
 struct Below {
     std::size_t vertex = noIndex;
@@ -31,7 +26,7 @@ Piles pilesOf(const Digraph& graph, const std::vector<Below>& below, double step
     Piles piles{{}, std::vector<std::size_t>(count), std::vector<double>(count)};
     for (std::size_t top = 0; top < count; ++top) {
         if (covered[top]) continue;
-        Vertex pile;
+        Vertex pile{.tier = graph.vertices[top].tier};
         for (std::size_t v = top; v != noIndex; v = below[v].vertex) {
             const Vertex& vertex = graph.vertices[v];
             piles.pileOf[v] = piles.graph.vertices.size();
@@ -55,14 +50,6 @@ Piles pilesOf(const Digraph& graph, const std::vector<Below>& below, double step
         }
     return piles;
 }
-
-struct Plan {
-    Piles piles;
-    std::vector<Arc> arcs; // Acyclic.
-    std::vector<std::size_t> ranks;
-
-    std::size_t columns() const { return 1 + *std::ranges::max_element(ranks); }
-};
 
 Plan planOf(const Digraph& graph, const std::vector<Below>& below, double step,
             double highest = std::numeric_limits<double>::infinity()) {
@@ -162,72 +149,91 @@ std::vector<Box> arrangeForWindow(const Digraph& graph) {
 // Returns the arcs whose head may stand below its tail. Plain chains come first.
 std::vector<Arc> dropsOf(const Digraph& graph) {
     std::vector<int> in(graph.vertices.size()), out(in);
-    for (const Arc& arc : graph.arcs) ++in[arc.to], ++out[arc.from];
+    constexpr std::size_t fewArcs = 16; // With more, a shared callee is clearer in the next column.
+    const std::vector<Arc> forward = withoutCircles(graph);
+    for (const Arc& arc : forward)
+        if (std::ranges::binary_search(graph.arcs, arc)) ++in[arc.to], ++out[arc.from];
     std::vector<Arc> drops;
-    for (const Arc& arc : withoutCircles(graph))
-        if (in[arc.to] == 1 && !graph.vertices[arc.to].calledFromOutside &&
+    for (const Arc& arc : forward)
+        if ((in[arc.to] <= (forward.size() <= fewArcs ? 3 : 1) ||
+             graph.vertices[arc.from].tier == 0) &&
+            arc.dropLength > 0 && graph.vertices[arc.to].tier > 0 &&
+            !graph.vertices[arc.to].calledFromOutside &&
             std::ranges::binary_search(graph.arcs, arc))
             drops.push_back(arc);
     std::ranges::stable_sort(drops, {}, [&](const Arc& arc) { return out[arc.from] > 1; });
     return drops;
 }
 
-Below belowOf(const Arc& arc) {
-    return {arc.to, arc.dropLength > 0 ? arc.dropLength : 2 * gridStep};
-}
-
-// Callees move below their callers until so many columns are enough. Where that does not do it,
-// neighbouring columns become one.
-Plan foldInto(const Digraph& graph, std::size_t columns) {
-    std::vector<Below> below(graph.vertices.size());
-    std::vector<int> out(below.size());
-    for (const Arc& arc : graph.arcs) ++out[arc.from];
-    Plan plan = planOf(graph, below, 0);
-    if (plan.columns() > columns) {
-        const std::vector<Arc> drops = dropsOf(graph);
-        for (const Arc& arc : drops)
-            if (out[arc.from] == 1) below[arc.from] = belowOf(arc);
-        plan = planOf(graph, below, 0);
-        for (const Arc& arc : drops) {
-            if (plan.columns() <= columns) break;
-            if (below[arc.from].vertex != noIndex) continue;
-            below[arc.from] = belowOf(arc);
-            if (Plan other = planOf(graph, below, 0); other.columns() < plan.columns())
-                plan = std::move(other);
-            else
-                below[arc.from] = {};
-        }
+// Callees move below their callers where that makes a better page. Returns the plan and its cost.
+std::pair<Plan, double> foldInto(const Digraph& graph, std::size_t columns, Point page) {
+    constexpr std::size_t mostTried = 16;
+    const std::vector<Arc> drops = dropsOf(graph);
+    const auto planWith = [&](const std::vector<bool>& taken) {
+        std::vector<Below> below(graph.vertices.size());
+        std::set<std::size_t> covered;
+        for (std::size_t i = 0; i < drops.size(); ++i)
+            if (taken[i] && below[drops[i].from].vertex == noIndex &&
+                covered.insert(drops[i].to).second)
+                below[drops[i].from] = {drops[i].to, drops[i].dropLength};
+        Plan plan = planOf(graph, below, 0);
+        if (const std::size_t needed = plan.columns(); needed > columns)
+            for (std::size_t& rank : plan.ranks) rank = rank * columns / needed;
+        spreadLonePiles(plan, 0, columns);
+        const double cost = balance(plan, columns, page) + rowGap * double(covered.size());
+        return std::pair(std::move(plan), cost);
+    };
+    std::vector<bool> taken(drops.size());
+    auto best = planWith(taken);
+    const auto improves = [&] {
+        auto other = planWith(taken);
+        if (other.second >= best.second) return false;
+        best = std::move(other);
+        return true;
+    };
+    taken.flip();
+    if (drops.empty() || !improves()) taken.flip();
+    for (std::size_t i = 0; i < drops.size() && drops.size() <= mostTried; ++i) {
+        taken[i].flip();
+        if (!improves()) taken[i].flip();
     }
-    if (const std::size_t needed = plan.columns(); needed > columns)
-        for (std::size_t& rank : plan.ranks) rank = rank * columns / needed;
-    spreadLonePiles(plan, 0, columns);
-    return plan;
+    return best;
 }
 
-std::vector<Box> arrangeForPage(const Digraph& graph, double pageWidth) {
+std::vector<Box> arrangeForPage(const Digraph& graph, Point page) {
     const double narrowest = std::ranges::min(graph.vertices, {}, &Vertex::width).width;
-    auto columns = static_cast<std::size_t>((pageWidth + pageGap) / (narrowest + pageGap));
+    auto columns = static_cast<std::size_t>((page.x + pageGap) / (narrowest + pageGap));
     columns = std::clamp<std::size_t>(columns, 1, 8);
-    Plan plan = foldInto(graph, columns);
-    while (columns > 1 && widthsOf(plan).total(pageGap) > pageWidth)
-        plan = foldInto(graph, --columns);
+    // The gaps may shrink to this share of what their lines want.
+    constexpr double tightest = 0.4;
+    const auto shareOf = [&](const Widths& widths) {
+        const double boxes = std::accumulate(widths.columns.begin(), widths.columns.end(), 0.0);
+        return std::min(1.0, (page.x - boxes) / std::max(1.0, widths.total(pageGap) - boxes));
+    };
+    auto [plan, cost] = foldInto(graph, columns, page);
+    while (--columns > 0) {
+        auto fewer = foldInto(graph, columns, page);
+        if (fewer.second >= cost && shareOf(widthsOf(plan)) >= tightest) break;
+        std::tie(plan, cost) = std::move(fewer);
+    }
     const Widths widths = widthsOf(plan);
+    const double share = std::max(tightest, shareOf(widths));
     const auto gaps = static_cast<double>(std::max<std::size_t>(1, widths.columns.size() - 1));
-    const double spare = std::clamp(std::floor((pageWidth - widths.total(pageGap)) / gaps), 0.0,
+    const double spare = std::clamp(std::floor((page.x - widths.total(pageGap)) / gaps), 0.0,
                                     widestPageGap - pageGap);
-    std::vector<double> lefts{widths.gapBefore(0, pageGap)};
+    std::vector<double> lefts{std::floor(share * widths.gapBefore(0, pageGap))};
     for (std::size_t c = 0; c < widths.columns.size(); ++c)
-        lefts.push_back(lefts.back() + widths.columns[c] + widths.gapBefore(c + 1, pageGap) +
-                        spare);
+        lefts.push_back(lefts.back() + widths.columns[c] +
+                        std::floor(share * widths.gapBefore(c + 1, pageGap)) + spare);
     return boxesOf(graph, plan, lefts,
-                   topsOf(plan.piles.graph.vertices, plan.arcs, plan.ranks, true));
+                   topsOf(plan.piles.graph.vertices, plan.piles.graph.arcs, plan.ranks, true));
 }
 
 } // namespace
 
-std::vector<Box> arrangeInColumns(const Digraph& graph, double pageWidth) {
+std::vector<Box> arrangeInColumns(const Digraph& graph, double pageWidth, double pageHeight) {
     if (graph.vertices.empty()) return {};
-    return pageWidth > 0 ? arrangeForPage(graph, pageWidth) : arrangeForWindow(graph);
+    return pageWidth > 0 ? arrangeForPage(graph, {pageWidth, pageHeight}) : arrangeForWindow(graph);
 }
 
 } // namespace maqueta::diagram::layered

@@ -14,6 +14,11 @@ inline constexpr double columnGap = 64; // Grows when many trunks run between tw
 inline constexpr double trackPitch = 14;
 inline constexpr std::size_t noIndex = std::numeric_limits<std::size_t>::max();
 
+// A crowded page has its rows closer together.
+inline double rowGapOnPage(std::size_t blocks) {
+    return blocks > 40 ? 12 : rowGap;
+}
+
 inline double upToGrid(double length) {
     return std::ceil(length / gridStep) * gridStep;
 }
@@ -21,6 +26,7 @@ inline double upToGrid(double length) {
 struct Vertex {
     double width = 0;
     double height = 0;
+    int tier = 2; // As Block::tier.
     bool calledFromOutside = false;
     bool callsOutside = false;
 };
@@ -54,11 +60,11 @@ std::vector<Arc> withoutCircles(const Digraph& graph);
 std::vector<std::size_t> ranksOf(const std::vector<Vertex>& vertices, const std::vector<Arc>& arcs,
                                  double highest = std::numeric_limits<double>::infinity());
 // Orders each column so that few lines cross, and returns the top of each vertex. Vertices without
-// an arc come last in their column, the highest first.
+// an arc come last in their column, the highest first. On a page, entries come first.
 std::vector<double> topsOf(const std::vector<Vertex>& vertices, const std::vector<Arc>& arcs,
                            const std::vector<std::size_t>& ranks, bool onPage);
 // Returns the box of each vertex, right of and below the origin. Boxes stay within a `pageWidth`
 // that is not 0, unless one alone is wider.
-std::vector<Box> arrangeInColumns(const Digraph& graph, double pageWidth);
+std::vector<Box> arrangeInColumns(const Digraph& graph, double pageWidth, double pageHeight = 0);
 
 } // namespace maqueta::diagram::layered

@@ -69,7 +69,7 @@ public:
     }
 
     Placement run() {
-        if (in_.pageWidth > 0 || !takeGivenPlaces()) {
+        if (!takeGivenPlaces()) {
             placeAll();
         } else {
             // Frames that are there grow first, so that no new one stands in their way.
@@ -123,7 +123,8 @@ private:
         Indices local(boxes_.size(), noIndex);
         for (std::size_t v = 0; v < blocks.size(); ++v) local[blocks[v]] = v;
         Digraph graph;
-        for (const std::size_t b : blocks) graph.vertices.push_back({boxes_[b].w, boxes_[b].h});
+        for (const std::size_t b : blocks)
+            graph.vertices.push_back({boxes_[b].w, boxes_[b].h, in_.blocks[b].tier});
         for (const Link& link : in_.links) {
             const std::size_t from = local[link.from], to = local[link.to];
             if (from != noIndex && to != noIndex)
@@ -134,7 +135,7 @@ private:
                 graph.vertices[to].calledFromOutside = true;
         }
         std::ranges::sort(graph.arcs);
-        const std::vector<Box> boxes = arrangeInColumns(graph, pageWidth);
+        const std::vector<Box> boxes = arrangeInColumns(graph, pageWidth, in_.pageHeight);
         for (std::size_t v = 0; v < blocks.size(); ++v) boxes_[blocks[v]] = boxes[v];
     }
 
@@ -193,8 +194,12 @@ private:
         constexpr double apart = 2 * gridStep;
         const Indices ranks = ranksOf(graph.vertices, withoutCircles(graph));
         const std::vector<bool> linked = linkedOf(graph);
-        const Indices order = cluster::indicesBy(
-            parties_.size(), [&](std::size_t p) { return std::pair(!linked[p], ranks[p]); });
+        const Indices order = cluster::indicesBy(parties_.size(), [&](std::size_t p) {
+            int tier = std::numeric_limits<int>::max();
+            for (const std::size_t b : parties_[p].blocks)
+                tier = std::min(tier, in_.blocks[b].tier);
+            return std::tuple(tier > 0, !linked[p], ranks[p], tier);
+        });
         Point at;
         double bottom = -apart;
         for (const std::size_t p : order) {

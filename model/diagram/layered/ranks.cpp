@@ -46,7 +46,8 @@ std::vector<Arc> withoutCircles(const Digraph& graph) {
     for (const Arc& arc : graph.arcs) ++in[arc.to], ++out[arc.from];
     // A circle is entered where the visitors enter it, or else where it has its busiest caller.
     const std::vector<std::size_t> starts = cluster::indicesBy(count, [&](std::size_t v) {
-        return std::tuple(in[v] > 0, !graph.vertices[v].calledFromOutside, in[v] - out[v]);
+        return std::tuple(graph.vertices[v].tier > 0, in[v] > 0,
+                          !graph.vertices[v].calledFromOutside, in[v] - out[v]);
     });
     std::vector<std::size_t> left(count);
     std::size_t time = 0;

@@ -16,6 +16,7 @@ struct Cell {
     std::size_t rank = 0;
     double height = 0;
     bool lane = false;
+    int tier = 2;
     std::vector<Tie> left = {};
     std::vector<Tie> right = {};
     std::size_t row = 0;
@@ -28,13 +29,17 @@ class Rows {
 public:
     Rows(const std::vector<Vertex>& vertices, const std::vector<Arc>& arcs,
          const std::vector<std::size_t>& ranks, bool onPage)
-        : onPage_(onPage) {
+        : onPage_(onPage), rowGap_(rowGapOnPage(vertices.size())) {
         for (std::size_t v = 0; v < vertices.size(); ++v)
-            cells_.push_back({.rank = ranks[v], .height = vertices[v].height});
+            cells_.push_back(
+                {.rank = ranks[v], .height = vertices[v].height, .tier = vertices[v].tier});
         std::map<std::pair<std::size_t, std::size_t>, std::size_t>
             lanes; // Keys are caller and rank.
         for (const Arc& arc : arcs) {
-            if (ranks[arc.from] >= ranks[arc.to]) continue;
+            if (ranks[arc.from] >= ranks[arc.to]) {
+                returns_.push_back(arc);
+                continue;
+            }
             std::size_t from = arc.from;
             double tail = arc.tail;
             for (std::size_t rank = ranks[arc.from] + 1; rank < ranks[arc.to]; ++rank) {
@@ -65,10 +70,31 @@ public:
             stack();
             if (const double now = cost(); now < least) least = now, found = cells_;
         }
-        return found;
+        constexpr std::size_t mostPolished = 48;
+        if (!onPage_ || cells_.size() > mostPolished) return found;
+        cells_ = found;
+        for (auto& column : columns_)
+            std::ranges::sort(column, {}, [&](std::size_t c) { return cells_[c].row; });
+        for (int pass = 0; pass < 2; ++pass)
+            for (auto& column : columns_) polish(column, least);
+        stack();
+        return cells_;
     }
 
 private:
+    // Sweeps know only the lines to the right. This tries each cell in each row.
+    void polish(std::vector<std::size_t>& column, double& least) {
+        std::vector<std::size_t> kept = column;
+        for (const std::size_t c : std::vector(column))
+            for (std::ptrdiff_t row = 0; row < std::ssize(column); ++row) {
+                std::erase(column, c);
+                column.insert(column.begin() + row, c);
+                stack();
+                if (const double now = cost(); now < least - 0.01) least = now, kept = column;
+                column = kept;
+            }
+    }
+
     void tie(std::size_t from, std::size_t to, double tail, double head) {
         cells_[from].right.push_back({to, tail, head});
         cells_[to].left.push_back({from, head, tail});
@@ -86,7 +112,10 @@ private:
             std::ranges::stable_sort(column, {}, [&](std::size_t c) {
                 const std::size_t shuffled = (c + 1) * (c + 7) * start * 7919 % 101;
                 const Cell& cell = cells_[c];
-                return std::pair(cell.alone(), cell.alone() ? -cell.height : double(shuffled));
+                return std::tuple(cell.tier > 0, cell.alone(), cell.alone() ? cell.tier : 0,
+                                  cell.alone() && !onPage_ ? -cell.height
+                                  : cell.alone()           ? 0
+                                                           : double(shuffled));
             });
             number(column);
         }
@@ -146,7 +175,7 @@ private:
         const Cell& cell = cells_[column[row]];
         if (row + 1 == column.size()) return cell.height;
         return cell.height +
-               (!onPage_ || cell.lane || cells_[column[row + 1]].lane ? gridStep : rowGap);
+               (!onPage_ || cell.lane || cells_[column[row + 1]].lane ? gridStep : rowGap_);
     }
 
     // Blocks want their tops in line, and a lane wants to run straight on.
@@ -242,11 +271,20 @@ private:
             }
         }
         // People begin to read at the top left.
-        for (const std::size_t c : columns_.front()) sum += cells_[c].top;
+        for (const std::size_t c : columns_.front()) sum += onPage_ ? 0 : cells_[c].top;
+        if (!onPage_) return sum;
+        constexpr double pullOfTier[] = {60, 6, 0, -0.05, -2};
+        for (const Cell& cell : cells_) sum += cell.top * pullOfTier[cell.tier];
+        for (const Arc& arc : returns_) {
+            const double down = cells_[arc.to].top + arc.head - cells_[arc.from].top - arc.tail;
+            sum += down > 0 ? 1.5 * down : -2 * down;
+        }
         return sum;
     }
 
     bool onPage_;
+    double rowGap_;
+    std::vector<Arc> returns_; // They stay in their column, or run to the left.
     std::vector<Cell> cells_;
     std::vector<std::vector<std::size_t>> columns_;
 };

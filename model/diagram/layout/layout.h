@@ -6,6 +6,7 @@
 // (room.h). Positions that the user gave win.
 #pragma once
 
+#include "application/detail.h"
 #include "diagram/layout/fleet/fleet.h"
 #include "diagram/layout/room.h"
 #include "diagram/layout/subjects/application_layout.h"
@@ -59,10 +60,14 @@ struct LayoutOptions {
     // names whole. Scaling the window's layout instead would shrink text to 4 pt.
     double pageWidth = 0;
     // The rest concerns the application alone.
-    double wider = 1;     // Factor for the width of units and the x of `positions`.
-    double larger = 1;    // Factor for the text of a diagram that is zoomed out.
-    std::string selected; // The id whose calls are drawn when there are too many to draw all.
-    LocalPattern local;   // Empty: English.
+    double wider = 1;      // Factor for the width of units and the x of `positions`.
+    double larger = 1;     // Factor for the text of a diagram that is zoomed out.
+    std::string selected;  // The id whose calls are drawn when there are too many to draw all.
+    LocalPattern local;    // Empty: English.
+    double pageHeight = 0; // What the page leaves for the diagram.
+    application::Detail detail = application::Detail::Normal; // Of a page.
+    bool troubles = true; // Cards say why their pods do not run.
+    std::function<int(const std::string& ns, const std::string& workload)> hueOf;
 };
 
 // Where a cut of the network is seen: a gap in the network between the two sides, or where they do

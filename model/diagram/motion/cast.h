@@ -17,6 +17,10 @@ public:
     // Those that come later have no place: a run of so many cannot be told apart by colours.
     static constexpr std::size_t most = 1000;
 
+    // Gives the next place to a workload that has none.
+    void add(const std::string& ns, const std::string& workload) {
+        entries_.emplace(ns + '/' + workload, Entry{.place = int(entries_.size())});
+    }
     // A beat that `brings` a workload is the first of its pods.
     bool brings(const cluster::Beat& beat) const;
     void see(const cluster::Beat& beat);

@@ -68,7 +68,8 @@ std::vector<VersionCount> versionsOn(const cluster::Picture& picture, const Work
 
 // Returns "nginx:1.27" for "registry.example.org/library/nginx:1.27".
 inline std::string shortImage(const std::string& image) {
-    return image.substr(image.rfind('/') + 1);
+    const std::string named = image.substr(0, image.find('@'));
+    return named.substr(named.rfind('/') + 1);
 }
 
 // Layout and painter share these measures. Their unit is the size of small words.
