@@ -2,6 +2,7 @@
 
 #include "api/discovery.h"
 #include "api/view/manifests.h"
+#include "app/platform/files.h"
 #include "application/graph_maker.h"
 #include "kubectl/dry_run.h"
 #include "picture/picture.h"
@@ -97,6 +98,14 @@ base::Result<Design> Design::of(HeadlessPlan& plan, const store::Root& cluster) 
     std::vector<manifest::ManifestObject> objects;
     for (manifest::ReviewedObject& each : plan.review.accepted)
         objects.push_back(std::move(each.manifest));
+    for (const application::Problem& problem : design.written_->problems)
+        for (const application::Node& node : design.written_->nodes)
+            if (design.remarks_.isEmpty() && problem.target.ns == "default" &&
+                !design.written_->find(problem.target) && node.id.kind == problem.target.kind &&
+                node.id.name == problem.target.name)
+                design.remarks_ << QString::fromStdString(
+                    "Objects in the default namespace name objects of " + node.id.ns +
+                    ". If they belong there, add --target-namespace " + node.id.ns + '.');
     design.takeOutUndefined(objects, cluster);
     design.addStandIns(objects, cluster);
     std::ranges::stable_sort(objects, {}, designOrderOf);
@@ -133,7 +142,7 @@ void Design::takeOutUndefined(std::vector<manifest::ManifestObject>& objects,
     });
     for (const std::string& kind : kinds)
         remarks_ << QString::fromStdString("The manifests lack the definition of " + kind +
-                                           ". The diagram is drawn without it.");
+                                           ". Its objects are not simulated.");
 }
 
 void Design::addStandIns(std::vector<manifest::ManifestObject>& objects,
@@ -163,15 +172,16 @@ void Design::addStandIns(std::vector<manifest::ManifestObject>& objects,
     }
 }
 
-std::shared_ptr<const application::Graph> Design::graphIn(const store::Root& cluster,
-                                                          bool scripted) const {
+std::shared_ptr<application::Graph> Design::graphIn(const store::Root& cluster,
+                                                    bool scripted) const {
     application::Graph graph =
         *application::GraphMaker(scripted ? undefined_ : manifests_).make(cluster, {});
     for (const ObjectId& id : standIns_) {
-        std::erase_if(graph.nodes, [&](const application::Node& node) { return node.id == id; });
+        for (auto* nodes : {&graph.nodes, &graph.others})
+            std::erase_if(*nodes, [&](const application::Node& node) { return node.id == id; });
         std::erase(graph.leftOut, id);
     }
-    return std::make_shared<const application::Graph>(std::move(graph));
+    return std::make_shared<application::Graph>(std::move(graph));
 }
 
 base::Result<std::size_t> runUntilSettled(history::History& history, const HeadlessPlan& plan) {
@@ -189,6 +199,27 @@ base::Result<std::size_t> runUntilSettled(history::History& history, const Headl
         history.advance(history.now() + designStep);
     }
     return workers;
+}
+
+QStringList waitingInModelOnly(const cluster::Picture& picture) {
+    std::map<std::string, std::string> reasons;
+    for (const cluster::PodPicture& pod : picture.pods) {
+        if (pod.isFine()) continue;
+        const std::string why = picture.why(pod).text();
+        if (waitsForRoom(pod) || base::contains(pod.reason, "Image")) return {};
+        reasons.emplace(pod.workload, why.empty() ? pod.reason : why);
+    }
+    QStringList lines;
+    for (const auto& [name, why] : reasons)
+        lines << QString::fromStdString(name) + ": " + QString::fromStdString(why);
+    return lines;
+}
+
+base::Result<application::SideFile> loadSideFile(const std::string& path,
+                                                 const application::Graph* graph) {
+    const auto text = platform::readPlainFile(path, application::largestSideFile);
+    if (!text) return text.error();
+    return application::readSideFile(*text, path, graph ? *graph : application::Graph());
 }
 
 QString moreWorkersText(std::size_t added) {

@@ -4,7 +4,9 @@
 #pragma once
 
 #include "app/cli/headless.h"
+#include "application/figure/side_file.h"
 #include "application/graph.h"
+#include "picture/picture.h"
 
 #include <QStringList>
 
@@ -22,8 +24,7 @@ public:
     const std::shared_ptr<const application::Graph>& written() const { return written_; }
     // The graph has the state of the cluster, and also what has gone from it, such as a Job that
     // deletes itself. What a script has deleted stays away.
-    std::shared_ptr<const application::Graph> graphIn(const store::Root& cluster,
-                                                      bool scripted) const;
+    std::shared_ptr<application::Graph> graphIn(const store::Root& cluster, bool scripted) const;
 
 private:
     void takeOutUndefined(std::vector<manifest::ManifestObject>& objects,
@@ -41,5 +42,11 @@ private:
 // while pods wait for room. Returns how many.
 base::Result<std::size_t> runUntilSettled(history::History& history, const HeadlessPlan& plan);
 QString moreWorkersText(std::size_t added);
+// The workloads that do not get ready, with their reasons. The model lacks their operators, disks
+// and programs, so that says nothing of the design. Empty if a pod could not run anywhere.
+QStringList waitingInModelOnly(const cluster::Picture& picture);
+
+base::Result<application::SideFile> loadSideFile(const std::string& path,
+                                                 const application::Graph* graph);
 
 } // namespace maqueta::app

@@ -11,9 +11,11 @@
 #include "app/picture/picture_document.h"
 #include "app/platform/files.h"
 #include "app/playback/player.h"
+#include "application/graph_maker.h"
 #include "diagram/board/board.h"
 #include "document/manifests.h"
 #include "picture/picture.h"
+#include "views/canvas/hues.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/picture_export.h"
 #include "views/export/sheets.h"
@@ -86,13 +88,21 @@ The application view always uses it. The other views use it when you give --titl
 For the application view only:
 
   --namespace NAME  draw only this namespace; can be repeated
-  --group-by G      draw a frame for each value of the label G (default: for each namespace)
+  --group-by G      draw a frame for each value of the label G (default: for each namespace, or by
+                    the app.kubernetes.io labels where one namespace has few calls)
   --no-state        draw the manifests as written, without a run or counts of ready pods
+  --detail D        overview (names and calls), normal (the default) or full (every object)
+  --no-problems     omit broken references, grey hints and the reasons why pods do not run
+  --side-file FILE  add, hide or name calls and groups, in YAML:
+                      calls: [{from: web, to: api, label: REST}, {from: web, to: db, hide: true}]
+                      groups: {Storage: [db, cache]}
+                      hide: [load-test]
 
 An application that is taller than its page is split into an overview and one page for each group.
 In an .svg or .png, the pages are stacked. The diagram is drawn even if the manifests lack a
 namespace, a ServiceAccount or a CustomResourceDefinition. Without FILE, --script and --at, the run
-ends when all pods are ready, and workers are added if the pods need them.
+ends when all pods are ready, and workers are added if the pods need them. If some still do not get
+ready, the manifests are drawn as written.
 
 An .svg or .png of a run contains the simulation file, so Maqueta can open it again:
 
@@ -158,8 +168,10 @@ void tellOfPicture(const views::Frame& frame, const ExportWish& wish) {
     tellLines(whyNothingIsGrouped(frame, wish.options));
     tellLines(views::leftOutText(frame, wish.options, wish.format));
     const views::Nature nature = views::infoOf(wish.format).nature;
-    if (wish.options.figure && nature == views::Nature::Drawn)
-        tellLines(views::Sheets(frame, wish.options).remark());
+    if (!wish.options.figure || nature != views::Nature::Drawn) return;
+    const views::Sheets sheets(frame, wish.options);
+    tellLines(sheets.remark());
+    if (sheets.wantsOverview()) tellLines("It does not fit one page. Try --detail overview.");
 }
 
 views::ExportOutcome exportAsPage(Player& player, const views::ExportSource& source,
@@ -179,6 +191,11 @@ int writeExport(const views::ExportSource& source, ExportWish& wish,
     wish.options.only = *std::move(only);
     if (base::Status known = checkNamespaces(source.frame, wish.options); !known)
         return complain(known.error(), workFailed);
+    if (wish.sideFile) {
+        auto side = loadSideFile(*wish.sideFile, source.frame.application.get());
+        if (!side) return complain(side.error(), workFailed);
+        wish.options.figure->sideFile = *std::move(side);
+    }
     views::ExportOutcome outcome;
     if (views::infoOf(wish.format).nature == views::Nature::Film) {
         const auto played = filmPlayer(document, wish.film);
@@ -255,7 +272,14 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
     if (design && plan.file.empty() && !scripted && !length) {
         const auto added = runUntilSettled(history, plan);
         if (!added) return complain(added.error(), workFailed);
-        if (*added > 0) wish.options.figure->remarks << moreWorkersText(*added);
+        const QStringList waiting = waitingInModelOnly(cluster::pictureOf(history.world()));
+        wish.options.figure->state = waiting.isEmpty();
+        if (!waiting.isEmpty())
+            tellLines("The manifests are drawn as written, because some pods do not get ready in "
+                      "the model:\n  " +
+                      waiting.join("\n  "));
+        else if (*added > 0)
+            wish.options.figure->remarks << moreWorkersText(*added);
         tellLines(wish.options.figure->remarks.join('\n'));
     } else if (plan.file.empty() || !plan.title.empty() || scripted || length) {
         auto run = runPlan(history, plan, length.value_or(usualRun));
@@ -279,7 +303,13 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
             std::make_shared<const cluster::Picture>(cluster::pictureOf(history.world()));
     else
         source.frame = frameOfPlayer(document, plan, std::move(history));
-    if (drawn) source.frame.application = drawn;
+    if (drawn) {
+        // The problems that only the run has shown stay, such as a full quota.
+        if (plan.file.empty()) drawn->running = wish.options.figure->state;
+        source.frame.application = drawn;
+    }
+    if (plan.file.empty() && !scripted)
+        source.frame.cast = views::castOf(*application::graphOf(plan.objects));
     if (const int status = writeExport(source, wish, document); status != success) return status;
     const int status = complainOfChecks(checks, plan.script.file);
     return answers ? status : complain(answers.error(), workFailed);
@@ -290,7 +320,7 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
 int exportCommand(const std::vector<std::string>& words) {
     auto arguments = exportArguments(words);
     if (!arguments) return complainUsage("export", arguments.error().message);
-    if (arguments->has("--help")) return std::fputs(help, stdout), success;
+    if (arguments->has("--help")) return printHelpWithInput(help);
     if (arguments->positional().size() > 1)
         return complainUsage("export", "more than one FILE: " + arguments->positional()[1]);
     auto wish = exportWish(*arguments);
@@ -302,11 +332,14 @@ int exportCommand(const std::vector<std::string>& words) {
         if (!parsed) return complainUsage("export", "--at: " + parsed.error().message);
         length = *parsed;
     }
+    InputOptions input = inputOptions(*arguments);
+    input.skipTests = true;
     auto plan = planHeadless({.file = file,
                               .manifests = arguments->values("--apply"),
                               .script = arguments->value("--script").value_or(""),
                               .seed = {},
-                              .partOfWhole = wish->options.isPaperBoard()});
+                              .partOfWhole = wish->options.isPaperBoard(),
+                              .options = input});
     if (!plan) return complain(plan.error(), workFailed);
     if (base::Status fits = plan->script.fitsInto(length.value_or(usualRun), "--at"); !fits)
         return complain(fits.error(), workFailed);

@@ -1,8 +1,8 @@
 #include "app/picture/export_options.h"
 
+#include "app/input/manifests.h"
 #include "views/canvas/words.h"
 
-#include <QDir>
 #include <QStringList>
 
 #include <algorithm>
@@ -54,14 +54,14 @@ const char* uselessFor(const views::FormatInfo& info, const Arguments& arguments
     };
     const bool film = info.nature == views::Nature::Film;
     if (info.format == views::PictureFormat::Html)
-        return given({"--fps", "--page", "--namespace", "--group-by", "--no-state", "--transparent",
-                      "--no-caption"});
+        return given({"--fps", "--page", "--namespace", "--group-by", "--no-state", "--detail",
+                      "--no-problems", "--side-file", "--transparent", "--no-caption"});
     if (const char* name = given({"--language", "--with-document"})) return name;
     if (!film)
         if (const char* name = given({"--film", "--fps"})) return name;
     if (film || info.nature == views::Nature::Objects)
-        if (const char* name =
-                given({"--title", "--page", "--namespace", "--group-by", "--no-state"}))
+        if (const char* name = given({"--title", "--page", "--namespace", "--group-by",
+                                      "--no-state", "--detail", "--no-problems", "--side-file"}))
             return name;
     if (film && arguments.has("--transparent")) return "--transparent";
     if (!info.opens)
@@ -78,9 +78,7 @@ QString sourceText(const Arguments& arguments) {
     constexpr qsizetype mostNamed = 3;
     QStringList names;
     for (const auto& paths : {arguments.positional(), arguments.values("--apply")})
-        for (const std::string& path : paths)
-            names << QDir(QDir::cleanPath(QDir().absoluteFilePath(QString::fromStdString(path))))
-                         .dirName();
+        for (const std::string& path : paths) names << QString::fromStdString(inputName(path));
     names.sort();
     return names.size() > mostNamed ? QStringLiteral("%1 files").arg(names.size())
                                     : names.join(QStringLiteral(", "));
@@ -93,7 +91,8 @@ std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& inf
     if (!application) {
         if (info.format == views::PictureFormat::Json)
             return "a .json file describes the application, so it needs --subject application";
-        if (const char* name = firstGiven(arguments, {"--namespace", "--group-by", "--no-state"}))
+        if (const char* name = firstGiven(arguments, {"--namespace", "--group-by", "--no-state",
+                                                      "--detail", "--no-problems", "--side-file"}))
             return std::string(name) + " needs --subject application";
     }
     const char* cause = application && info.nature != views::Nature::Film
@@ -127,6 +126,13 @@ base::Result<views::FigureOptions> figureWish(const Arguments& arguments) {
                                 .namespaces = arguments.values("--namespace"),
                                 .groupBy = arguments.value("--group-by"),
                                 .state = !arguments.has("--no-state")};
+    const std::string detail = arguments.value("--detail").value_or("normal");
+    const qsizetype level =
+        QStringList{"overview", "normal", "full"}.indexOf(views::toQString(detail));
+    if (level < 0)
+        return Error{.message = "--detail is overview, normal or full, not \"" + detail + "\""};
+    figure.detail = static_cast<application::Detail>(level);
+    figure.problems = !arguments.has("--no-problems");
     if (figure.groupBy == "")
         return Error{.message = "--group-by is namespace, or the key of a label"};
     if (figure.groupBy == "namespace") figure.groupBy = "";
@@ -136,31 +142,36 @@ base::Result<views::FigureOptions> figureWish(const Arguments& arguments) {
 } // namespace
 
 base::Result<Arguments> exportArguments(const std::vector<std::string>& words) {
-    return Arguments::parse(words, {{"--apply"},
-                                    {"--script"},
-                                    {"--at"},
-                                    {"--to"},
-                                    {"--theme"},
-                                    {"--subject"},
-                                    {"--title"},
-                                    {"--page"},
-                                    {"--namespace"},
-                                    {"--group-by"},
-                                    {"--no-state", false},
-                                    {"--size"},
-                                    {"--scale"},
-                                    {"--only"},
-                                    {"--view"},
-                                    {"--transparent", false},
-                                    {"--no-legend", false},
-                                    {"--no-caption", false},
-                                    {"--no-document", false},
-                                    {"--with-document", false},
-                                    {"--with-secrets", false},
-                                    {"--language"},
-                                    {"--film"},
-                                    {"--fps"},
-                                    {"--help", false}});
+    return Arguments::parse(words,
+                            {{"--apply"},
+                             {"--script"},
+                             {"--at"},
+                             {"--to"},
+                             {"--theme"},
+                             {"--subject"},
+                             {"--title"},
+                             {"--page"},
+                             {"--namespace"},
+                             {"--group-by"},
+                             {"--no-state", false},
+                             {"--detail"},
+                             {"--no-problems", false},
+                             {"--side-file"},
+                             {"--size"},
+                             {"--scale"},
+                             {"--only"},
+                             {"--view"},
+                             {"--transparent", false},
+                             {"--no-legend", false},
+                             {"--no-caption", false},
+                             {"--no-document", false},
+                             {"--with-document", false},
+                             {"--with-secrets", false},
+                             {"--language"},
+                             {"--film"},
+                             {"--fps"},
+                             {"--help", false}},
+                            inputFlags);
 }
 
 base::Result<ExportWish> exportWish(const Arguments& arguments) {
@@ -212,6 +223,7 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     options.document = !arguments.has("--no-document") &&
                        (!web || firstGiven(arguments, {"--with-document", "--with-secrets"}));
     options.secrets = arguments.has("--with-secrets");
+    wish.sideFile = arguments.value("--side-file");
     wish.only = arguments.values("--only");
     if (const auto text = arguments.value("--view")) {
         if (!wish.only.empty())

@@ -20,6 +20,7 @@ struct ExportWish {
     std::vector<std::string> only;     // names of machines, NAMESPACE/NAME of pods
     std::optional<views::Theme> theme; // Without one a web page follows the reader's system.
     std::string language = "en";
+    std::optional<std::string> sideFile;
 };
 
 // Its words taken apart; an error is a wrong usage, here and below.

@@ -299,6 +299,30 @@
         <source>protects {names}</source>
         <translation>protege a {names}</translation>
     </message>
+    <message>
+        <source>lets in all pods</source>
+        <translation>deja entrar a todos los pods</translation>
+    </message>
+    <message>
+        <source>lets out to all pods</source>
+        <translation>deja salir hacia todos los pods</translation>
+    </message>
+    <message>
+        <source>lets nobody else in</source>
+        <translation>no deja entrar a nadie más</translation>
+    </message>
+    <message>
+        <source>lets in {names}</source>
+        <translation>deja entrar a {names}</translation>
+    </message>
+    <message>
+        <source>lets nothing else out</source>
+        <translation>no deja salir nada más</translation>
+    </message>
+    <message>
+        <source>lets out to {names}</source>
+        <translation>deja salir hacia {names}</translation>
+    </message>
 </context>
 <context>
     <name>Beats</name>
@@ -782,6 +806,10 @@
 <context>
     <name>Board</name>
     <message>
+        <source>most fail</source>
+        <translation>con fallos</translation>
+    </message>
+    <message>
         <source>There is no application yet.</source>
         <translation>Aún no hay ninguna aplicación.</translation>
     </message>
@@ -928,6 +956,30 @@
     <message>
         <source>{name} is not in the diagram.</source>
         <translation>{name} no está en el diagrama.</translation>
+    </message>
+    <message>
+        <source>{n} callers</source>
+        <translation>{n} lo llaman</translation>
+    </message>
+    <message>
+        <source>port {port}</source>
+        <translation>puerto {port}</translation>
+    </message>
+    <message>
+        <source>its pods</source>
+        <translation>sus pods</translation>
+    </message>
+    <message>
+        <source>external</source>
+        <translation>externo</translation>
+    </message>
+    <message>
+        <source>and {n} more</source>
+        <translation>y {n} más</translation>
+    </message>
+    <message>
+        <source>{n} calls are blocked</source>
+        <translation>{n} llamadas bloqueadas</translation>
     </message>
 </context>
 <context>
@@ -4645,6 +4697,30 @@
     <message>
         <source>Open the exercise in Maqueta to solve it and submit your work.</source>
         <translation>Abre el ejercicio en Maqueta para resolverlo y entregarlo.</translation>
+    </message>
+    <message>
+        <source>Calls are read from addresses in the pods’ configuration, and none was found.</source>
+        <translation>Las llamadas se leen de las direcciones en la configuración de los pods, y no se encontró ninguna.</translation>
+    </message>
+    <message>
+        <source>Dashed calls are guessed from NetworkPolicies, shared ConfigMaps or names.</source>
+        <translation>Las llamadas discontinuas se deducen de NetworkPolicies, ConfigMaps compartidos o nombres.</translation>
+    </message>
+    <message>
+        <source>Names are shown without “%1”.</source>
+        <translation>Los nombres se muestran sin «%1».</translation>
+    </message>
+    <message>
+        <source>overview</source>
+        <translation>vista general</translation>
+    </message>
+    <message>
+        <source>1 is only counted</source>
+        <translation>1 solo se cuenta</translation>
+    </message>
+    <message>
+        <source>%1 are only counted</source>
+        <translation>%1 solo se cuentan</translation>
     </message>
 </context>
 <context>
@@ -9687,6 +9763,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
 <context>
     <name>Player</name>
     <message>
+        <source>You did this: %1.</source>
+        <translation>Has hecho esto: %1.</translation>
+    </message>
+    <message>
         <source>%1 starts at %2; %3 is kept.</source>
         <translation>%1 empieza en %2; %3 se conserva.</translation>
     </message>
@@ -9983,6 +10063,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
 </context>
 <context>
     <name>Reasons</name>
+    <message>
+        <source>no metrics</source>
+        <translation>sin métricas</translation>
+    </message>
+    <message>
+        <source>at maximum</source>
+        <translation>al máximo</translation>
+    </message>
     <message>
         <source>its claim {claim} waits for a volume that {provisioner} would make; that is not simulated: apply a PersistentVolume for it</source>
         <translation>su claim {claim} espera un volumen que crearía {provisioner}; eso no se simula: aplica un PersistentVolume para él</translation>
@@ -10714,6 +10802,26 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
 </context>
 <context>
     <name>Refusals</name>
+    <message>
+        <source>skipped, because it holds no manifest</source>
+        <translation>se omite porque no contiene ningún manifiesto</translation>
+    </message>
+    <message>
+        <source>Helm&apos;s test hooks are left out, as helm install leaves them out</source>
+        <translation>se omiten los hooks de prueba de Helm, igual que con helm install</translation>
+    </message>
+    <message>
+        <source>this kustomization uses Helm charts, which it may download: allow it to run helm (--enable-helm)</source>
+        <translation>esta kustomization usa charts de Helm y puede descargarlos: hay que permitirle ejecutar helm (--enable-helm)</translation>
+    </message>
+    <message>
+        <source>the name of a namespace has at most 63 lower-case letters and digits, with hyphens between them</source>
+        <translation>el nombre de un namespace tiene como máximo 63 letras minúsculas y dígitos, con guiones entre ellos</translation>
+    </message>
+    <message>
+        <source>--values and --set are ignored, because no Helm chart is named</source>
+        <translation>se ignoran --values y --set porque no se indica ningún chart de Helm</translation>
+    </message>
     <message>
         <source>{where}, {place}</source>
         <translation>{where}, {place}</translation>
@@ -12378,6 +12486,22 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>etcd has no alarm</source>
         <translation>etcd no tiene ninguna alarma</translation>
     </message>
+    <message>
+        <source>{field} must have the form {form}</source>
+        <translation>{field} debe tener la forma {form}</translation>
+    </message>
+    <message>
+        <source>{field} is not one of these fields: {known}</source>
+        <translation>{field} no es ninguno de estos campos: {known}</translation>
+    </message>
+    <message>
+        <source>no object is called {name}. A call to something outside needs &quot;external: true&quot;</source>
+        <translation>ningún objeto se llama {name}. Una llamada a algo externo necesita &quot;external: true&quot;</translation>
+    </message>
+    <message>
+        <source>not every reference to {name} is known</source>
+        <translation>no se conocen todas las referencias a {name}</translation>
+    </message>
 </context>
 <context>
     <name>ReportWriter</name>
@@ -12688,6 +12812,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
 </context>
 <context>
     <name>Search</name>
+    <message>
+        <source>directory helm chart kustomization</source>
+        <translation>directorio helm chart kustomization</translation>
+    </message>
     <message>
         <source>new</source>
         <translation>nuevo</translation>
@@ -14038,6 +14166,74 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Each small box is a node. Its base is filled when the pod there is ready.</source>
         <translation>Cada caja pequeña es un nodo. Su base está llena cuando el pod de allí está listo.</translation>
+    </message>
+    <message>
+        <source>Dashed arrow</source>
+        <translation>Flecha discontinua</translation>
+    </message>
+    <message>
+        <source>The call is a guess.</source>
+        <translation>La llamada es una suposición.</translation>
+    </message>
+    <message>
+        <source>may send requests to</source>
+        <translation>quizá envía peticiones a</translation>
+    </message>
+    <message>
+        <source>Light arrow</source>
+        <translation>Flecha clara</translation>
+    </message>
+    <message>
+        <source>One object names or owns another.</source>
+        <translation>Un objeto nombra a otro o es su dueño.</translation>
+    </message>
+    <message>
+        <source>names or owns</source>
+        <translation>nombra o posee</translation>
+    </message>
+    <message>
+        <source>Letter</source>
+        <translation>Letra</translation>
+    </message>
+    <message>
+        <source>In a print layout, it replaces the arrows to a Service that most workloads call.</source>
+        <translation>En un diseño de impresión, sustituye las flechas hacia un Service al que llaman casi todos.</translation>
+    </message>
+    <message>
+        <source>calls the box with this letter</source>
+        <translation>llama a la caja con esta letra</translation>
+    </message>
+    <message>
+        <source>Grey hint</source>
+        <translation>Aviso gris</translation>
+    </message>
+    <message>
+        <source>In a print layout, it marks what the manifests name and do not declare.</source>
+        <translation>En un diseño de impresión, marca lo que los manifiestos nombran y no declaran.</translation>
+    </message>
+    <message>
+        <source>not declared in these manifests</source>
+        <translation>no declarado en estos manifiestos</translation>
+    </message>
+    <message>
+        <source>It is the identity of a pod.</source>
+        <translation>Es la identidad de un pod.</translation>
+    </message>
+    <message>
+        <source>It allows requests to the API.</source>
+        <translation>Permite peticiones a la API.</translation>
+    </message>
+    <message>
+        <source>It gives a role within one namespace.</source>
+        <translation>Concede un rol dentro de un namespace.</translation>
+    </message>
+    <message>
+        <source>It gives a role in all namespaces.</source>
+        <translation>Concede un rol en todos los namespaces.</translation>
+    </message>
+    <message>
+        <source>workload with its Services</source>
+        <translation>carga de trabajo con sus Services</translation>
     </message>
 </context>
 <context>
@@ -17149,8 +17345,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Volcados de clústeres reales</translation>
     </message>
     <message>
-        <source>Simulations, lessons, manifests, and pictures that hold a simulation (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)</source>
-        <translation>Simulaciones, lecciones, manifiestos e imágenes que contienen una simulación (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)</translation>
+        <source>Simulations, lessons, manifests, and pictures that hold a simulation (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.tgz *.svg *.png *.html)</source>
+        <translation>Simulaciones, lecciones, manifiestos e imágenes que contienen una simulación (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.tgz *.svg *.png *.html)</translation>
     </message>
 </context>
 <context>
@@ -17237,6 +17433,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
 </context>
 <context>
     <name>maqueta::app::ExportDialog</name>
+    <message>
+        <source>Your arrangement does not fit this page, so the diagram was arranged anew.</source>
+        <translation>Tu disposición no cabe en esta página, así que el diagrama se ha reorganizado.</translation>
+    </message>
     <message>
         <source>Legend</source>
         <translation>Leyenda</translation>
@@ -17393,6 +17593,46 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>Nothing that is selected is in the diagram.</source>
         <translation>Nada de lo seleccionado está en el diagrama.</translation>
     </message>
+    <message>
+        <source>Choose…</source>
+        <translation>Elegir…</translation>
+    </message>
+    <message>
+        <source>It does not fit one page. Use the overview</source>
+        <translation>No cabe en una página. Usar la vista general</translation>
+    </message>
+    <message>
+        <source>Problems and hints</source>
+        <translation>Problemas y avisos</translation>
+    </message>
+    <message>
+        <source>Detail</source>
+        <translation>Detalle</translation>
+    </message>
+    <message>
+        <source>Side file</source>
+        <translation>Archivo auxiliar</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>Quitar %1</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>Vista general</translation>
+    </message>
+    <message>
+        <source>Normal</source>
+        <translation>Normal</translation>
+    </message>
+    <message>
+        <source>Every object</source>
+        <translation>Todos los objetos</translation>
+    </message>
+    <message>
+        <source>A YAML file that adds, hides or names calls and groups</source>
+        <translation>Un archivo YAML que añade, oculta o nombra llamadas y grupos</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::FaultActs</name>
@@ -17494,7 +17734,54 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
 </context>
 <context>
+    <name>maqueta::app::ManifestSaver</name>
+    <message>
+        <source>Write the changes to %1?
+
+Only a simulation file also keeps the run, notes and positions.</source>
+        <translation>¿Escribir los cambios en %1?
+
+Solo un archivo de simulación guarda también la ejecución, las notas y las posiciones.</translation>
+    </message>
+    <message>
+        <source>&amp;Write to the files</source>
+        <translation>&amp;Escribir en los archivos</translation>
+    </message>
+    <message>
+        <source>Save a &amp;simulation…</source>
+        <translation>Guardar una &amp;simulación…</translation>
+    </message>
+    <message>
+        <source>Changed outside this window: %1. Nothing is written yet.</source>
+        <translation>Con cambios fuera de esta ventana: %1. Aún no se ha escrito nada.</translation>
+    </message>
+    <message>
+        <source>&amp;Overwrite theirs</source>
+        <translation>&amp;Sobrescribir</translation>
+    </message>
+    <message>
+        <source>Only plain files are written back, not charts or kustomizations. Use Save as YAML for: %1</source>
+        <translation>Solo se escribe en archivos simples, no en charts ni kustomizations. Guardar como YAML conserva: %1</translation>
+    </message>
+    <message>
+        <source>No file was changed.</source>
+        <translation>No se cambió ningún archivo.</translation>
+    </message>
+    <message>
+        <source>Saved to %1.</source>
+        <translation>Guardado en %1.</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::FileCommands</name>
+    <message>
+        <source>Open a folder…</source>
+        <translation>Abrir una carpeta…</translation>
+    </message>
+    <message>
+        <source>Save to the opened files</source>
+        <translation>Guardar en los archivos abiertos</translation>
+    </message>
     <message>
         <source>Running cluster with a shop</source>
         <translation>Clúster en marcha con una tienda</translation>
@@ -17684,7 +17971,66 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::app::ImportForm</name>
+    <message>
+        <source>The current cluster</source>
+        <translation>El clúster actual</translation>
+    </message>
+    <message>
+        <source>A new cluster</source>
+        <translation>Un clúster nuevo</translation>
+    </message>
+    <message>
+        <source>For the objects that name no namespace</source>
+        <translation>Para los objetos que no indican un namespace</translation>
+    </message>
+    <message>
+        <source>Only those of the chart</source>
+        <translation>Solo los del chart</translation>
+    </message>
+    <message>
+        <source>Values files</source>
+        <translation>Archivos de valores</translation>
+    </message>
+    <message>
+        <source>Add…</source>
+        <translation>Añadir…</translation>
+    </message>
+    <message>
+        <source>key=value; other.key=value</source>
+        <translation>clave=valor; otra.clave=valor</translation>
+    </message>
+    <message>
+        <source>group/version</source>
+        <translation>grupo/versión</translation>
+    </message>
+    <message>
+        <source>Allow it to run helm, which may download charts</source>
+        <translation>Permitir que ejecute helm, que puede descargar charts</translation>
+    </message>
+    <message>
+        <source>Apply to</source>
+        <translation>Aplicar en</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>Namespace</translation>
+    </message>
+    <message>
+        <source>Set values</source>
+        <translation>Fijar valores</translation>
+    </message>
+    <message>
+        <source>More API versions</source>
+        <translation>Más versiones de la API</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::ImportReview</name>
+    <message>
+        <source>Reading…</source>
+        <translation>Leyendo…</translation>
+    </message>
     <message>
         <source>Applied: %1</source>
         <translation>Aplicado: %1</translation>
@@ -18041,8 +18387,8 @@ GPL-3.0-or-later</translation>
         <translation>Aplicar manifiestos</translation>
     </message>
     <message>
-        <source>Manifests (*.yaml *.yml *.json);;All files (*)</source>
-        <translation>Manifiestos (*.yaml *.yml *.json);;Todos los ficheros (*)</translation>
+        <source>Manifests (*.yaml *.yml *.json *.tgz);;All files (*)</source>
+        <translation>Manifiestos (*.yaml *.yml *.json *.tgz);;Todos los ficheros (*)</translation>
     </message>
 </context>
 <context>
@@ -19404,6 +19750,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Distribute vertically</source>
         <translation>Distribuir en vertical</translation>
+    </message>
+    <message>
+        <source>Accounts, roles and other kinds</source>
+        <translation>Cuentas, roles y otros tipos</translation>
     </message>
 </context>
 <context>

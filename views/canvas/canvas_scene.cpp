@@ -2,6 +2,7 @@
 
 #include "diagram/board/board.h"
 #include "diagram/layout/workers/card_words.h"
+#include "views/canvas/hues.h"
 #include "views/canvas/items/gauge_item.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/sync/scene_sync.h"
@@ -110,6 +111,7 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
     options.wider *= wider();
     if (!room_.empty()) options.room = room();
     if (!options.local) options.local = modelText;
+    if (!options.hueOf) options.hueOf = std::bind_front(&CanvasScene::hueOf, this);
     if (options.subject != cluster::Subject::Application || options.pageWidth > 0) return options;
     options.larger = boardZoom_.larger();
     if (marks_.selected.isEmpty()) return options;
@@ -208,18 +210,7 @@ void CanvasScene::drag(const DragItem& item) {
 // By its place in the run's cast; of one that nobody saw come, such as a pod that was restored from
 // another cluster's snapshot, by its name.
 int CanvasScene::hueOf(const std::string& ns, const std::string& workload) const {
-    constexpr auto looks = static_cast<std::size_t>(workloadLooks);
-    // The cast has not seen the pods of a dump come, and would recolour a workload at its next pod.
-    // Only a few machines stand before the first Node.
-    const auto& machines = picture().machines;
-    const bool imported = std::any_of(
-        machines.begin(), machines.begin() + std::min<std::ptrdiff_t>(8, std::ssize(machines)),
-        [](const auto& m) { return !m.spec.like.empty(); });
-    const auto place = frame_.cast && !imported ? frame_.cast->placeOf(ns, workload) : std::nullopt;
-    if (place) return static_cast<int>(static_cast<std::size_t>(*place) % looks);
-    std::size_t sum = 0;
-    for (const char c : workload) sum = sum * 31 + static_cast<unsigned char>(c);
-    return static_cast<int>(sum % looks);
+    return hueIn(frame_, ns, workload);
 }
 
 void CanvasScene::setLook(const Look& look) {

@@ -6,7 +6,10 @@
 #include "views/export/figure/paging.h"
 #include "views/export/screen_sheet.h"
 #include "views/style/colours.h"
+#include "views/style/fonts.h"
 #include "views/style/texts.h"
+#include <QFontMetricsF>
+#include <QRegularExpression>
 
 #include <QBuffer>
 #include <QHashFunctions>
@@ -27,9 +30,38 @@ constexpr int screenDotsAnInch = 96; // A pixel is 1/96 inch, as in CSS.
 constexpr double millimetresAnInch = 25.4;
 constexpr double pointsAnInch = 72;
 
+// A reader may lack the program's fonts. Any other font is then set to the same width.
+QByteArray withTextLengths(const QByteArray& bytes) {
+    static const QRegularExpression element(
+        R"re(<text [^>]*font-family="([^"]*)" font-size="([^"]*)" )re"
+        R"re(font-weight="([^"]*)"[^>]*(>)([^<]+)</text>)re");
+    const QString svg = QString::fromUtf8(bytes);
+    QString fitted;
+    qsizetype copied = 0;
+    for (const QRegularExpressionMatch& match : element.globalMatch(svg)) {
+        const double px = match.captured(2).toDouble();
+        const int weight = match.captured(3).toInt();
+        const QFontMetricsF metrics(match.captured(1).contains("mono", Qt::CaseInsensitive)
+                                        ? monoFont(px, weight)
+                                        : textFont(px, weight));
+        const QString text = match.captured(5)
+                                 .replace("&lt;", "<")
+                                 .replace("&gt;", ">")
+                                 .replace("&quot;", "\"")
+                                 .replace("&amp;", "&");
+        fitted += svg.mid(copied, match.capturedStart(4) - copied) +
+                  QStringLiteral(R"(textLength="%1" lengthAdjust="spacingAndGlyphs")")
+                      .arg(metrics.horizontalAdvance(text), 0, 'f', 1);
+        copied = match.capturedStart(4);
+    }
+    return (fitted + svg.mid(copied)).toUtf8();
+}
+
 // Qt writes one family. Where that is not installed, a browser would take one with serifs.
+// Helvetica and Arial are narrower than Inter, for the programs that ignore textLength.
 QByteArray withFallbackFonts(QByteArray svg) {
-    svg.replace(R"(font-family="Inter")", R"(font-family="Inter, sans-serif")");
+    svg.replace(R"(font-family="Inter")",
+                R"(font-family="Inter, Helvetica, Arial, Liberation Sans, sans-serif")");
     svg.replace(R"(font-family="JetBrains Mono")", R"(font-family="JetBrains Mono, monospace")");
     // A browser would draw the name "app4x7" as "app4×7", too (style/font_features.h).
     svg.replace("<svg ", R"(<svg style="font-variant-ligatures:no-contextual" )");
@@ -123,6 +155,11 @@ QString Sheets::remark() const {
     return lines.join('\n');
 }
 
+bool Sheets::wantsOverview() const {
+    return options_.isPaperBoard() && options_.figure->detail != application::Detail::Overview &&
+           (!complete_ || size().height() > infoOf(options_.figure->page).height + 1);
+}
+
 QSize Sheets::pixels(double pixelRatio) const {
     return (size() * (dotsAnInch() / unitsAnInch() * pixelRatio)).toSize();
 }
@@ -187,8 +224,8 @@ QByteArray Sheets::svg(const Progress& progress) {
         if (!drawAll(painter, progress)) return {};
     }
     // Not every version of Qt escapes the title.
-    return withFallbackFonts(bytes).replace(
-        "<title>-</title>", "<title>" + title_.toHtmlEscaped().toUtf8() + "</title>");
+    return withFallbackFonts(withTextLengths(bytes))
+        .replace("<title>-</title>", "<title>" + title_.toHtmlEscaped().toUtf8() + "</title>");
 }
 
 QByteArray Sheets::pdf(const Progress& progress) {

@@ -30,6 +30,8 @@ public:
     QSizeF millimetres() const;
     // Tells where a figure is not one page of the size that was asked for. It is empty otherwise.
     QString remark() const;
+    // Whether an application does not fit its page, and could be drawn with less detail.
+    bool wantsOverview() const;
     // A figure has the resolution of a print at a ratio of 1.
     QSize pixels(double pixelRatio) const;
     static bool fitsImage(QSize pixels);

@@ -108,6 +108,19 @@ std::map<std::string_view, GlyphSketch> sketchKinds() {
         .box({-8.4, -3.4, 16.8, 6.8}, 2)
         .line({{-5, 0}, {0, 0}})
         .line({{4, -7}, {4, 7}});
+    all["ServiceAccount"]
+        .box({-8, -6, 16, 12}, 2)
+        .arc({-3.4, 0}, 2, 2)
+        .line({{1.4, -2}, {5, -2}})
+        .line({{1.4, 2}, {5, 2}});
+    all["Role"]
+        .arc({-4, 0}, 3.6, 3.6)
+        .line({{-0.4, 0}, {7.6, 0}, {7.6, 3.4}})
+        .line({{4.2, 0}, {4.2, 3}});
+    all["RoleBinding"].box({-8, -3, 10, 6}, 3).box({-2, -3, 10, 6}, 3);
+    (all["ClusterRole"] = all["Role"]).line({{-8, 7}, {8, 7}});
+    (all["ClusterRoleBinding"] = all["RoleBinding"]).line({{-8, 7}, {8, 7}});
+    for (int angle = 0; angle < 360; angle += 60) all["Hint"].arc({}, 6.8, 6.8, angle, 28);
     all[""].box({-6.8, -6.8, 13.6, 13.6}, 2.4).arc({}, 1.4, 1.4);
     return all;
 }

@@ -1,11 +1,14 @@
 #include "app/window/dialogs/export_dialog.h"
 
+#include "app/picture/design.h"
+#include "views/canvas/wiring/moved_places.h"
 #include "views/chrome/widgets.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/sheets.h"
 #include "views/export/web/web_page.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
+#include <QFileDialog>
 
 #include <QDeadlineTimer>
 #include <QLocale>
@@ -51,6 +54,10 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     , what_(new QComboBox(this))
     , title_(new QLineEdit(scene_.title, this))
     , page_(new QComboBox(this))
+    , detail_(new QComboBox(this))
+    , sideFileButton_(new QPushButton(tr("Choose…"), this))
+    , overview_(new QPushButton(tr("It does not fit one page. Use the overview"), this))
+    , problems_(new QCheckBox(tr("Problems and hints"), this))
     , namespaces_(new QListWidget(this))
     , theme_(new QComboBox(this))
     , scale_(new QComboBox(this))
@@ -81,6 +88,8 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     addField(tr("What"), what_);
     addField(tr("Title"), title_);
     addField(tr("Page"), page_);
+    addField(tr("Detail"), detail_);
+    addField(tr("Side file"), sideFileButton_);
     addField(tr("Namespaces"), namespaces_);
     addField(tr("Theme"), theme_);
     addField(tr("Scale"), scale_);
@@ -88,14 +97,15 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     namespaces_->setFixedHeight(namespaceRows * namespaces_->fontMetrics().height() * 3 / 2);
     length_->setRange(1, int(FilmOptions::longestPage));
     length_->setSuffix(tr(" s of animation"));
-    for (QCheckBox* box : {stateless_, transparent_, legend_, caption_, document_, secrets_})
+    for (QCheckBox* box :
+         {stateless_, problems_, transparent_, legend_, caption_, document_, secrets_})
         form_->addRow(QString(), box);
     left->addStretch();
     if (const QString lacks = views::filmsLeftOutText(); !lacks.isEmpty())
         left->addWidget(views::wrappingLabel("soft", lacks, this));
     columns->addLayout(left);
     addPreviews();
-    columns->addLayout(views::newColumn({{previews_, 1}, size_, leftOut_}, 10), 1);
+    columns->addLayout(views::newColumn({{previews_, 1}, size_, leftOut_, overview_}, 10), 1);
     all->addLayout(columns, 1);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     QPushButton* go = buttons->addButton(tr("Export…"), QDialogButtonBox::AcceptRole);
@@ -111,6 +121,9 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
         connect(field, &QComboBox::currentIndexChanged, this, &ExportDialog::changed);
     for (QCheckBox* box : findChildren<QCheckBox*>())
         connect(box, &QCheckBox::toggled, this, &ExportDialog::changed);
+    connect(sideFileButton_, &QPushButton::clicked, this, &ExportDialog::chooseSideFile);
+    connect(overview_, &QPushButton::clicked, this,
+            [this] { detail_->setCurrentIndex(int(application::Detail::Overview)); });
     connect(namespaces_, &QListWidget::itemChanged, this, &ExportDialog::changed);
     connect(title_, &QLineEdit::textChanged, this, [this] { later_.start(typingDelay); });
     changed();
@@ -137,7 +150,32 @@ void ExportDialog::addField(const QString& name, QWidget* field) {
     form_->addRow(label, field);
 }
 
+// The same button removes the file again.
+void ExportDialog::chooseSideFile() {
+    if (sideFileButton_->text() != tr("Choose…")) {
+        sideFile_ = {};
+        sideFileButton_->setText(tr("Choose…"));
+        return changed();
+    }
+    const QString path = QFileDialog::getOpenFileName(this, tr("Side file"));
+    if (path.isEmpty()) return;
+    auto side = loadSideFile(path.toStdString(), scene_.source->frame.application.get());
+    if (!side) {
+        leftOut_->setText(views::errorText(side.error()));
+        return leftOut_->show();
+    }
+    sideFile_ = *std::move(side);
+    sideFileButton_->setText(tr("Remove %1").arg(views::menuAsIs(QFileInfo(path).fileName())));
+    changed();
+}
+
 void ExportDialog::fill() {
+    detail_->addItems({tr("Overview"), tr("Normal"), tr("Every object")});
+    detail_->setCurrentIndex(int(application::Detail::Normal));
+    problems_->setChecked(true);
+    for (QPushButton* button : {overview_, sideFileButton_}) button->setAutoDefault(false);
+    overview_->hide();
+    sideFileButton_->setToolTip(tr("A YAML file that adds, hides or names calls and groups"));
     for (const views::FormatInfo& info : views::pictureFormats())
         format_->addItem(views::ExportText::tr(info.says), int(info.format));
     subject_->addItems({tr("Control plane"), tr("Workloads"), tr("Traffic"), tr("Application")});
@@ -262,6 +300,9 @@ views::FigureOptions ExportDialog::figure() const {
                                 .source = scene_.name};
     if (subject() != cluster::Subject::Application) return chosen;
     chosen.state = !stateless_->isChecked();
+    chosen.detail = static_cast<application::Detail>(detail_->currentIndex());
+    chosen.problems = problems_->isChecked();
+    chosen.sideFile = sideFile_;
     for (int row = 0; row < namespaces_->count(); ++row)
         if (namespaces_->item(row)->checkState() == Qt::Checked)
             chosen.namespaces.push_back(namespaces_->item(row)->text().toStdString());
@@ -323,7 +364,8 @@ void ExportDialog::showRows() {
     form_->setRowVisible(title_, (paper && drawn) || (film && isWebPage()));
     form_->setRowVisible(page_, paper);
     form_->setRowVisible(namespaces_, board && namespaces_->count() > 1);
-    form_->setRowVisible(stateless_, board);
+    for (QWidget* row : QWidgetList{detail_, sideFileButton_, stateless_, problems_})
+        form_->setRowVisible(row, board);
     form_->setRowVisible(theme_, drawn && !paper && !isWebPage());
     form_->setRowVisible(scale_, info.pixels && !paper);
     form_->setRowVisible(length_, film);
@@ -349,12 +391,20 @@ void ExportDialog::resizeEvent(QResizeEvent* event) {
 }
 
 void ExportDialog::showPreview() {
+    overview_->hide();
     leftOut_->setText(views::leftOutText(scene_.source->frame, options(), format()));
     const views::Nature nature = views::infoOf(format()).nature;
     if (nature == views::Nature::Drawn || nature == views::Nature::Film)
         showPicture();
     else
         showText();
+    if (const views::Frame& frame = scene_.source->frame;
+        options().isPaperBoard() && views::hasMovedUnits(frame) &&
+        views::figureFrame(frame, options()).options().positions.empty())
+        leftOut_->setText(
+            (tr("Your arrangement does not fit this page, so the diagram was arranged anew.") +
+             '\n' + leftOut_->text())
+                .trimmed());
     leftOut_->setVisible(!leftOut_->text().isEmpty());
 }
 
@@ -381,6 +431,7 @@ void ExportDialog::showSize(const views::Sheets& sheets, const views::PictureOpt
     if (views::infoOf(format()).pixels)
         size = tr("%1 at %2 dpi").arg(size).arg(views::printDotsAnInch);
     size_->setText(size);
+    overview_->setVisible(sheets.wantsOverview());
     leftOut_->setText(sheets.remark()); // The figure's foot tells what is left out.
 }
 

@@ -7,6 +7,7 @@
 #include "app/picture/film.h"
 #include "app/window/preferences/preferences.h"
 #include "views/export/picture_export.h"
+#include <QPushButton>
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -68,6 +69,7 @@ private:
 
     void addField(const QString& name, QWidget* field);
     void addPreviews();
+    void chooseSideFile();
     void fill();
     void recall();
     void recallForFormat();
@@ -91,6 +93,10 @@ private:
     QComboBox* what_;
     QLineEdit* title_;
     QComboBox* page_;
+    QComboBox* detail_;
+    QPushButton* sideFileButton_;
+    QPushButton* overview_;
+    QCheckBox* problems_;
     QListWidget* namespaces_;
     QComboBox* theme_;
     QComboBox* scale_;
@@ -106,6 +112,7 @@ private:
     QStackedWidget* previews_;
     QLabel* preview_;
     QPlainTextEdit* text_;
+    application::SideFile sideFile_;
     bool wasWebPage_ = false;
     QTimer later_; // a preview is drawn once nothing changes any more
 };

@@ -67,6 +67,14 @@ std::vector<Action> ViewCommands::actions() {
         view("application", tr("Application"), Subject::Application),
         Action::provider("namespaces", [this](QMenu& menu) { fillNamespaces(menu); }),
         {"systemPods", tr("System pods"), {}, toggleSystem, [this] { return scope_.system; }},
+        {"allKinds",
+         tr("Accounts, roles and other kinds"),
+         {},
+         inApplication([this] {
+             scope_.allKinds = !scope_.allKinds;
+             applyScope();
+         }),
+         [this] { return scope_.allKinds; }},
         {"legend",
          tr("Legend"),
          {},

@@ -16,7 +16,8 @@ class EtcdctlStory : public QObject {
         QVERIFY(story.runUntilAvailable("web", 2));
         story.type(plane(1),
                    "etcdctl snapshot save /opt/a.db && cmp /opt/a.db /mnt/snapshots/snapshot-1.db");
-        story.act(cluster::DeleteObject{.kind = "Deployment", .ns = "default", .name = "web"});
+        story.act(cluster::DeleteObject{
+            .kind = "Deployment", .ns = "default", .name = "web", .graceSeconds = {}});
         story.run(sim::minutes(1));
         QCOMPARE(story.available("web"), -1);
     }

@@ -66,7 +66,8 @@ private Q_SLOTS:
             "volumeMounts: [{name: h, mountPath: /host}]}]}}' > $M/tool.yaml");
         story.typeIn("tool-worker-1",
                      "echo kept > /tmp/mine; chroot /host systemctl is-active kubelet", "^active");
-        story.act(cluster::DeleteObject{.kind = "Pod", .ns = "default", .name = "tool-worker-1"});
+        story.act(cluster::DeleteObject{
+            .kind = "Pod", .ns = "default", .name = "tool-worker-1", .graceSeconds = {}});
         story.run(sim::seconds(15));
         story.typeIn("tool-worker-1", "cat /tmp/mine", "^kept");
         QVERIFY(story.pod("default", "tool-worker-1")->ready());

@@ -205,6 +205,10 @@ std::vector<CanvasSign> signsSeen(const CanvasScene& scene, const Look& look) {
         if (key == "Service" && !scene.board())
             sign.brief = SignText::tr("Service, its ports and ready pods");
         if (key == "Pod" && !scene.board()->graph->running) sign.brief = SignText::tr("pod");
+        if (scene.board() && scene.frame().options().detail == application::Detail::Overview) {
+            if (key == "Pod") sign.brief = SignText::tr("workload with its Services");
+            if (key == "Service") sign.brief = toQString(key);
+        }
         if (std::ranges::count(signs, sign.brief, &CanvasSign::brief) == 0) signs.push_back(sign);
     }
     // Everywhere else tiles have their legend at their foot.

@@ -2,6 +2,7 @@
 // on it.
 #pragma once
 
+#include "application/figure/side_file.h"
 #include <QStringList>
 
 #include <array>
@@ -48,6 +49,9 @@ struct FigureOptions {
     std::vector<std::string> namespaces = {}; // All are drawn when this is empty.
     std::optional<std::string> groupBy = {};  // Overrides LayoutOptions::groupBy of the frame.
     bool state = true;
+    application::Detail detail = application::Detail::Normal;
+    bool problems = true;
+    application::SideFile sideFile = {};
 };
 
 } // namespace maqueta::views

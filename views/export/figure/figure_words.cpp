@@ -1,5 +1,8 @@
 #include "views/export/figure/figure_words.h"
 
+#include "application/figure/figure_graph.h"
+#include "diagram/board/board.h"
+#include "picture/words/workload_trouble.h"
 #include "views/canvas/words.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/style/texts.h"
@@ -63,7 +66,7 @@ QString readyPodsText(const cluster::Picture& picture, const application::Graph*
     int ready = 0, wanted = 0;
     for (const auto& [id, count] : counts) {
         if (cluster::runsOnce(id.kind) || cluster::runsOnSchedule(id.kind) ||
-            (graph && !graph->find(id)))
+            (graph && (!graph->find(id) || id.kind == "Pod")))
             continue;
         ready += std::min(count.first, count.second);
         wanted += count.second;
@@ -127,11 +130,22 @@ QStringList podTroubles(const Frame& frame) {
     for (const cluster::PodPicture& pod : frame.picture->pods) {
         const base::Sentence why = frame.picture->why(pod);
         if (why.empty() || (board && !graph.find(workloadOf(pod)))) continue;
+        const std::array index{std::uint32_t(frame.picture->podIndex(pod.ns, pod.name))};
+        if (board && troubleAmong(*frame.picture, index, true).empty()) continue; // It only starts.
         if (!told.insert(workloadOf(pod)).second) continue;
         // The scheduler goes on to say why preemption does not help, which adds nothing here.
         QString line = troubleOf(pod.workload, why).section(QStringLiteral(" preemption: "), 0, 0);
         lines << line.replace(toQString(pod.name), toQString(pod.workload));
     }
+    // A controller or an autoscaler can fail while no pod does.
+    const auto tell = [&](const application::ObjectId& id, const cluster::Trouble& trouble) {
+        if (cluster::isFailure(trouble) && (!board || graph.find(id)) && told.insert(id).second)
+            lines << troubleOf(id.name, trouble.plain);
+    };
+    for (const cluster::DeploymentPicture& d : frame.picture->deployments)
+        tell({"Deployment", d.ns, d.name}, troubleOfWorkload(*frame.picture, d, {}));
+    for (const cluster::WorkloadPicture& w : frame.picture->workloads)
+        tell({w.kind, w.ns, w.name}, troubleOfWorkload(*frame.picture, w, {}));
     return lines;
 }
 
@@ -144,7 +158,7 @@ QStringList troublesIn(const Frame& frame) {
             if (const base::Sentence why = picture.why(machine); !why.empty() && machine.on)
                 lines << troubleOf(machine.spec.name, why);
         for (const application::Problem& problem : frame.application->problems)
-            lines << sentenceText(problem.message);
+            if (problem.certain || problem.stopsPods()) lines << sentenceText(problem.message);
     }
     lines << podTroubles(frame);
     if (const qsizetype all = lines.size(); all > mostTroubles) {
@@ -157,25 +171,53 @@ QStringList troublesIn(const Frame& frame) {
 QStringList applicationRemarks(const Frame& frame) {
     const application::Graph& graph = *frame.application;
     QStringList lines;
-    if (std::ranges::any_of(graph.edges, [](const application::Edge& edge) {
-            return edge.type == application::EdgeType::Calls &&
-                   edge.origin != application::EdgeOrigin::Annotation;
-        }))
+    using application::EdgeOrigin;
+    std::set<EdgeOrigin> origins;
+    bool guessed = false;
+    for (const application::Edge& edge : graph.edges) {
+        if (edge.type == application::EdgeType::Calls) origins.insert(edge.origin);
+        guessed = guessed || edge.guessed;
+    }
+    for (const application::Problem& problem : graph.problems)
+        if (problem.target.kind == "Service" && graph.find(problem.object)->podLabels())
+            origins.insert(EdgeOrigin::Variable);
+    if (origins.contains(EdgeOrigin::Variable) || origins.contains(EdgeOrigin::Argument) ||
+        origins.contains(EdgeOrigin::ConfigMap))
         lines << ExportText::tr("Calls are read from addresses in the pods’ configuration.");
+    else if (!origins.contains(EdgeOrigin::Annotation) && !origins.contains(EdgeOrigin::SideFile) &&
+             writtenNodes<application::Workload>(graph) > 1)
+        lines << ExportText::tr(
+            "Calls are read from addresses in the pods’ configuration, and none was found.");
+    if (guessed)
+        lines << ExportText::tr(
+            "Dashed calls are guessed from NetworkPolicies, shared ConfigMaps or names.");
+    if (const std::string prefix = application::commonPrefixOf(graph);
+        !prefix.empty() && frame.options().detail == application::Detail::Overview)
+        lines << ExportText::tr("Names are shown without “%1”.").arg(toQString(prefix));
     if (graph.running && writtenNodes<application::Workload>(graph) > 0)
         lines << ExportText::tr("The counts come from a model of the cluster.");
     return lines;
 }
 
-QString applicationFoot(const application::Graph& graph, const FigureOptions& options) {
-    const qsizetype drawn =
-        std::ranges::count_if(graph.nodes, [](const auto& node) { return !node.generated; });
-    if (graph.leftOut.empty())
+QString applicationFoot(const diagram::Board& board, const FigureOptions& options) {
+    const application::Graph& graph = *board.graph;
+    std::set<application::ObjectId> named;
+    for (const diagram::Element& element : board.elements)
+        if (!element.folded) named.insert(element.id);
+    qsizetype drawn = 0, counted = 0;
+    for (const application::Node& node : graph.nodes)
+        if (!node.generated)
+            ++(named.contains(node.id) || node.as<application::Namespace>() ? drawn : counted);
+    const qsizetype all = drawn + counted + qsizetype(graph.leftOut.size());
+    if (drawn == all)
         return howMany(drawn, ExportText::tr("1 object is drawn"),
                        ExportText::tr("all %1 objects are drawn"));
-    return dotted({ExportText::tr("%1 of %2 objects are drawn")
-                       .arg(drawn)
-                       .arg(drawn + qsizetype(graph.leftOut.size())),
+    const QString share = ExportText::tr("%1 of %2 objects are drawn").arg(drawn).arg(all);
+    if (options.detail == application::Detail::Overview)
+        return dotted({ExportText::tr("overview"), share});
+    return dotted({share,
+                   howMany(counted, ExportText::tr("1 is only counted"),
+                           ExportText::tr("%1 are only counted")),
                    notDrawnText(graph, options)});
 }
 
@@ -199,9 +241,9 @@ QString figureTitle(const Frame& frame, const FigureOptions& options) {
     case cluster::Subject::Application: break;
     }
     const std::vector<std::string> names = namespacesIn(*frame.application);
-    QString name = QFileInfo(options.source).completeBaseName();
+    QString name = QFileInfo(options.source).completeBaseName().remove("example:");
     static const QRegularExpression anyFile(
-        QStringLiteral("^(k8s|kubernetes|manifest|deploy$|install$|all$|base$)| "),
+        QStringLiteral("^(k8s|kubernetes|manifest|deploy$|install$|all$|base$|release$|-$)| "),
         QRegularExpression::CaseInsensitiveOption);
     if (name.contains(anyFile)) name.clear(); // Such a name says nothing of the application.
     if (names.size() == 1 && names.front() != "default") name = toQString(names.front());
@@ -212,6 +254,7 @@ QString figureTitle(const Frame& frame, const FigureOptions& options) {
 }
 
 QString notDrawnText(const application::Graph& graph, const FigureOptions& options) {
+    if (options.detail == application::Detail::Overview) return {}; // Its foot has the count.
     const std::vector<std::string>& chosen = options.namespaces;
     std::map<std::string, qsizetype> kinds;
     qsizetype roles = 0, elsewhere = 0, others = 0;
@@ -259,14 +302,14 @@ QString crossingCallsText(const application::Graph& whole, const FigureOptions& 
                    ExportText::tr("%1 calls to or from other namespaces are not drawn."));
 }
 
-FigureWords figureWords(const Frame& frame, const FigureOptions& options) {
-    const bool board = frame.options().subject == cluster::Subject::Application;
+FigureWords figureWords(const Frame& frame, const diagram::Board* board,
+                        const FigureOptions& options) {
     return {.title = figureTitle(frame, options),
             .counts = board ? applicationCounts(frame) : clusterCounts(frame),
-            .troubles = troublesIn(frame),
+            .troubles = options.problems ? troublesIn(frame) : QStringList(),
             .remarks = (board ? applicationRemarks(frame) : QStringList()) + options.remarks,
-            .foot = dotted({options.source, board ? applicationFoot(*frame.application, options)
-                                                  : clusterFoot(frame)})};
+            .foot = dotted(
+                {options.source, board ? applicationFoot(*board, options) : clusterFoot(frame)})};
 }
 
 } // namespace maqueta::views

@@ -16,7 +16,9 @@ struct FigureWords {
     QString foot;
 };
 
-FigureWords figureWords(const Frame& frame, const FigureOptions& options);
+// The board is that of the whole application, and null for another view.
+FigureWords figureWords(const Frame& frame, const diagram::Board* board,
+                        const FigureOptions& options);
 QString figureTitle(const Frame& frame, const FigureOptions& options);
 // Returns "8 roles and bindings are not drawn", or nothing when every object is drawn.
 QString notDrawnText(const application::Graph& graph, const FigureOptions& options);

@@ -75,11 +75,13 @@ public:
         , options_(options)
         , progress_(progress)
         , page_(infoOf(options.figure->page))
-        , words_(figureWords(frame, *options.figure))
+
         , look_{.theme = options.theme, .words = options.words, .paper = true} {}
 
     std::vector<std::unique_ptr<Sheet>> run() {
         const auto scene = sceneOf(frame_);
+        board_ = scene->board();
+        words_ = figureWords(frame_, board_, *options_.figure);
         auto whole = pageOf(scene, words_);
         if (!scene->board() || whole->size().height() <= page_.height ||
             !part(*scene->board(), *whole))
@@ -95,6 +97,7 @@ public:
 private:
     using Ids = std::set<application::ObjectId>;
 
+    bool isOverview() const { return options_.figure->detail == application::Detail::Overview; }
     double tallest() const { return page_.height * (page_.filled ? 1 : mostPageGrowth); }
 
     std::shared_ptr<CanvasScene> sceneOf(const Frame& frame) const {
@@ -129,7 +132,10 @@ private:
         frame.layout = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
         FigureWords words = words_;
         words.troubles.clear();
-        words.remarks << ExportText::tr("Each box is a group, which has a page of its own.");
+        if (isOverview())
+            words.foot = options_.figure->source;
+        else
+            words.remarks << ExportText::tr("Each box is a group, which has a page of its own.");
         pages_.push_back(pageOf(sceneOf(frame), words));
     }
 
@@ -151,6 +157,7 @@ private:
             return false;
         for (const application::Node& node : board.graph->nodes) things_.insert(node.id.text());
         if (groups.size() > 1) addOverview();
+        if (groups.size() > 1 && isOverview()) return true;
         // The key of a group has its name behind a slash.
         for (const auto& [key, units] : groups)
             deal(groups.size() > 1 ? key.substr(key.find('/') + 1) : "", units);
@@ -187,7 +194,7 @@ private:
                 own.insert(node.id);
         Frame frame = frame_;
         frame.application = graphOfPage(graph, own, {});
-        FigureWords words = figureWords(frame, *options_.figure);
+        FigureWords words = figureWords(frame, board_, *options_.figure);
         words.title = words_.title;
         if (!group.empty()) words.title += " · " + toQString(group);
         words.foot = words_.foot;
@@ -195,7 +202,9 @@ private:
 
         Ids asked;
         for (const application::Edge& edge : graph.edges)
-            if (edge.to.kind == "Service" && own.contains(edge.from) && !own.contains(edge.to))
+            if ((edge.to.kind == "Service" || edge.type == application::EdgeType::Refers) &&
+                !graph.find(edge.to)->podLabels() && own.contains(edge.from) &&
+                !own.contains(edge.to))
                 asked.insert(edge.to);
         if (!asked.empty())
             words.remarks << ExportText::tr("A Service without a box is on another page, too.");
@@ -223,7 +232,8 @@ private:
     const PictureOptions& options_;
     const Progress& progress_;
     const PageInfo& page_;
-    const FigureWords words_;
+    const diagram::Board* board_ = nullptr; // Of the whole application, while run() lasts.
+    FigureWords words_;
     const Look look_;
     std::set<std::string> things_; // Notes name the objects of the graph by these texts.
     std::vector<std::unique_ptr<FigurePage>> pages_;

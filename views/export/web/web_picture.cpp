@@ -5,7 +5,7 @@
 #include "document/packed.h"
 #include "views/canvas/words.h"
 #include "views/export/sheets.h"
-#include "views/style/fonts.h"
+
 #include "views/style/texts.h"
 
 #include <QFontMetricsF>
@@ -51,16 +51,10 @@ void dropWhatSaysNothing(SvgShape& shape) {
         });
 }
 
-// A reader may lack the program's fonts. Any other font is then set to the same width, so the words
-// stay inside their boxes.
-void fixWidth(SvgShape& words) {
-    const double px = words.paint.value("font-size").toDouble();
-    const int weight = words.paint.value("font-weight", "400").toInt();
-    const bool mono = words.paint.take("font-family").contains("mono", Qt::CaseInsensitive);
-    if (mono) words.paint["class"] = "mono";
-    const QFontMetricsF metrics(mono ? monoFont(px, weight) : textFont(px, weight));
-    words.place["textLength"] = QString::number(metrics.horizontalAdvance(words.text), 'f', 1);
-    words.place["lengthAdjust"] = "spacingAndGlyphs";
+// The page's style sheet names the fonts.
+void replaceFontByClass(SvgShape& words) {
+    if (words.paint.take("font-family").contains("mono", Qt::CaseInsensitive))
+        words.paint["class"] = "mono";
 }
 
 // Qt's groups are not nested, but for one around all of them.
@@ -174,7 +168,7 @@ WebPicture webPicture(const Frame& frame, PictureOptions options, const Progress
     std::vector<SvgShape> shapes = svgShapes(light.svg(progress));
     if (shapes.empty()) return {};
     for (SvgShape& shape : shapes)
-        if (shape.name == "text") fixWidth(shape);
+        if (shape.name == "text") replaceFontByClass(shape);
     options.theme = Theme::Dark;
     WebPicture picture{.darkClasses =
                            addDarkClasses(shapes, svgShapes(Sheets(frame, options).svg(progress))),

@@ -144,9 +144,8 @@ void ElementItem::drawLivingPod(Drawing& d) const {
     const double radius = box().height() / larger() / 2;
     const QPointF middle(radius, radius);
     if (!element().pod)
-        return paintPlainPod(
-            d, middle, radius * 0.9,
-            {.hue = canvas().hueOf(element().id.ns, element().name), .hollow = element().hollow});
+        return paintPlainPod(d, middle, radius * 0.9,
+                             {.hue = element().hue, .hollow = element().hollow});
     const cluster::PodPicture& pod = canvas().picture().pods[*element().pod];
     drawStillPod(d, pod, styleOf(canvas(), pod, middle, radius - 0.5));
     if (canvas().lights(pod, false)) d.strokeAt(middle, hexagon({}, radius + 0.6), d(Tone::Ink), 2);
@@ -175,7 +174,8 @@ void ConnectorItem::setIndex(std::size_t index) {
         around = diagram::united(around, {point.x - 4, point.y - 4, 8, 8});
     place(around);
     // The branches of a trunk cover one another, and a broken one must not dash the others.
-    setZValue(static_cast<double>(Level::Chip) + (connector().problem ? 0 : 0.5));
+    setZValue(static_cast<double>(Level::Chip) +
+              (connector().problem || connector().dashed ? 0 : 0.5));
 }
 
 QRectF ConnectorItem::boundingRect() const {

@@ -1,6 +1,7 @@
 #include "views/canvas/items/application/board_painter.h"
 #include "views/canvas/items/workloads/pod_signs.h"
 
+#include "base/strings.h"
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/style/glyphs.h"
 #include "views/style/kind_glyphs.h"
@@ -73,6 +74,7 @@ void paintDrum(Drawing& d, QPointF top, double half, double high, bool hollow) {
 void paintIcon(Drawing& d, const diagram::Icon& icon, const QColor& ink) {
     const QPointF at = toQt(icon.at);
     if (icon.sign == "Refused") return drawNoEntry(d, at, icon.size / 2 - 0.5);
+    if (icon.sign == "Badge") return d.dot(at, icon.size / 2, d(Tone::Road), d(Tone::InkSoft), 1);
     if (icon.sign == "Problem") {
         d.dot(at, icon.size / 2 - 1.2, d(Tone::Panel), d(Tone::Failed), 2);
         return d.strokeAt(at, crossGlyph(icon.size * 0.17), d(Tone::Failed), 1.9);
@@ -159,6 +161,12 @@ void paintBody(Drawing& d, const diagram::Element& element, const QRectF& box, b
         ear.lineTo(box.width(), sheetCorner);
         inner.stroke(ear, inner(border), 1.1);
     });
+}
+
+bool isReference(const diagram::Board& board, const diagram::Connector& connector) {
+    using enum application::EdgeType;
+    return connector.edge &&
+           base::isAmong(board.graph->edges[*connector.edge].type, std::array{Owns, Refers});
 }
 
 QColor frameGround(const Drawing& d) {
@@ -266,7 +274,7 @@ void paintElement(Drawing& d, const diagram::Board& board, const diagram::Elemen
     if (element.share) paintQuotaBar(d, box, *element.share);
     for (const diagram::Icon& icon : element.icons)
         if (element.form != BoardForm::Volume)
-            paintIcon(d, icon, d(paper ? Tone::Ink : Tone::InkSoft));
+            paintIcon(d, icon, d(paper && icon.sign != "Hint" ? Tone::Ink : Tone::InkSoft));
     for (const diagram::Label& label : element.labels) paintLabel(d, label);
 }
 
@@ -282,11 +290,13 @@ void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Conn
     for (const diagram::Point gap : connector.gaps) gaps.push_back(local(gap));
     const diagram::Element &from = board.elements[connector.from],
                            &to = board.elements[connector.to];
-    const bool uses =
-        to.form == BoardForm::Sheet || to.form == BoardForm::Claim || to.form == BoardForm::Volume;
+    const bool uses = to.form == BoardForm::Sheet || to.form == BoardForm::Claim ||
+                      to.form == BoardForm::Volume || isReference(board, connector);
     const bool selects = from.form == BoardForm::Sign && !board.onPaper;
     QColor ink = d(uses ? Tone::RoadLine : selects ? Tone::Ink : Tone::InkSoft);
     if (connector.hue) ink = workloadHue(*connector.hue, d.look().theme);
+    // A reddish dashed line would look broken.
+    if (connector.dashed && (ink.hue() < 35 || ink.hue() > 315)) ink = d(Tone::InkSoft);
     if (marked) ink = d(Tone::Ink);
     if (connector.problem) ink = d(Tone::Failed);
     const double width = (uses                           ? 1.3
@@ -299,7 +309,7 @@ void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Conn
     const bool dangles = to.form == BoardForm::Dangling;
     if (!dangles) road.points.back() = tip - way * std::min(length, arrowheadLength - 2);
     d.stroke(pathWithGaps(road, gaps), ink, width,
-             connector.problem ? QVector<double>{5, 4} : QVector<double>());
+             connector.problem || connector.dashed ? QVector<double>{5, 4} : QVector<double>());
     if (connector.problem && !dangles)
         drawNoEntry(d, toQt(tip - way * 5), 8.5);
     else if (!dangles)
@@ -316,13 +326,38 @@ std::vector<std::string> signsOn(const diagram::Board& board) {
         for (const diagram::Icon& icon : element.icons) found.insert(icon.sign);
     }
     for (const diagram::Connector& connector : board.connectors)
-        if (connector.hue) found.insert("Call");
+        if (connector.dashed && connector.edge)
+            found.insert("Guess");
+        else if (connector.hue)
+            found.insert("Call");
+        else if (isReference(board, connector))
+            found.insert("Reference");
     // An Ingress, visitors and a namespace have their words beside their glyphs.
     std::vector<std::string> signs;
-    for (const char* sign :
-         {"Service", "Pod", "UnreadyPod", "Call", "Problem", "Refused", "NetworkPolicy",
-          "ConfigMap", "Secret", "PersistentVolumeClaim", "HorizontalPodAutoscaler",
-          "PodDisruptionBudget", "CronJob", "ResourceQuota"})
+    for (const char* sign : {"Service",
+                             "Pod",
+                             "UnreadyPod",
+                             "Call",
+                             "Guess",
+                             "Reference",
+                             "Badge",
+                             "Hint",
+                             "Problem",
+                             "Refused",
+                             "NetworkPolicy",
+                             "ConfigMap",
+                             "Secret",
+                             "PersistentVolumeClaim",
+                             "HorizontalPodAutoscaler",
+                             "PodDisruptionBudget",
+                             "CronJob",
+                             "ResourceQuota",
+                             "PersistentVolume",
+                             "ServiceAccount",
+                             "RoleBinding",
+                             "Role",
+                             "ClusterRoleBinding",
+                             "ClusterRole"})
         if (found.contains(sign)) signs.emplace_back(sign);
     return signs;
 }
@@ -338,9 +373,12 @@ void paintSign(Drawing& d, std::string_view sign, QPointF middle) {
         d.fill(hexagon(middle, 8), ink);
     } else if (sign == "UnreadyPod") {
         d.stroke(hexagon(middle, 7.4), ink, 1.3);
-    } else if (sign == "Call") {
-        d.stroke(polyline({middle - QPointF(12, 0), middle + QPointF(7, 0)}), ink, 1.6);
-        paintArrowhead(d, middle + QPointF(13, 0), {1, 0}, ink);
+    } else if (base::isListed(sign, "Call Guess Reference")) {
+        const QColor line = sign == "Reference" ? d(Tone::RoadLine) : ink;
+        d.stroke(polyline({middle - QPointF(12, 0), middle + QPointF(7, 0)}), line,
+                 sign == "Reference" ? 1.3 : 1.6,
+                 sign == "Guess" ? QVector<double>{4, 3} : QVector<double>());
+        paintArrowhead(d, middle + QPointF(13, 0), {1, 0}, line);
     } else {
         paintIcon(d, {std::string(sign), {middle.x(), middle.y()}, sign == "Problem" ? 18.0 : 16.0},
                   d(Tone::Ink));

@@ -19,8 +19,8 @@ void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Conn
 
 QPainterPath outlineOf(const diagram::Element& element, const QRectF& box, double larger = 1);
 
-// Returns the signs that a legend has to explain: "Service", "Pod", "UnreadyPod", "Call",
-// "Problem", "Refused", and then the kinds whose glyphs are on the board.
+// Returns the signs that a legend has to explain: "Service", "Pod", "UnreadyPod", the lines,
+// the marks, and then the kinds whose glyphs are on the board.
 std::vector<std::string> signsOn(const diagram::Board& board);
 // Paints one of them, at most 26 units wide and 18 high.
 void paintSign(Drawing& d, std::string_view sign, QPointF middle);
