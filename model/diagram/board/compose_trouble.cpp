@@ -66,29 +66,34 @@ void Composer::trouble(std::size_t body, const CardLines& lines) {
     }
     if (lines.image && tell(word, *lines.image, isImage)) return;
     if (!host.broken && word != wrong->word) return;
-    // Paper has the whole reason in its legend.
+    const auto foldPods = [&](bool folded) {
+        for (Element& pod : piece_.elements)
+            if (pod.form == Form::Pod) pod.folded = folded;
+    };
+    // The count stays, in its short form. Paper has the whole reason in its legend.
     const auto tellBeginning = [&] {
         const LabelTest isCount = [&](const Label& label) {
-            return label.align == Label::Align::Right && std::abs(label.at.y - lines.pods) < 1;
+            return (label.align == Label::Align::Right || label.text.starts_with("×")) &&
+                   std::abs(label.at.y - lines.pods) < 1;
         };
-        for (std::size_t n = word.size(); n > 2 && !paper_; --n)
-            if (tell(n == word.size() ? word : word.substr(0, n) + "…", lines.pods, isCount))
-                return;
+        const std::string count = tallyText(true), text = count.empty() ? word : count + " " + word;
+        for (std::size_t n = text.size(); n > count.size() + 3 && !paper_; --n)
+            for (const bool folded : {false, true}) {
+                foldPods(folded);
+                if (tell(n == text.size() ? text : text.substr(0, n) + "…", lines.pods, isCount))
+                    return;
+            }
+        foldPods(false);
     };
     if (!lines.name) return tellBeginning();
 
     // At last the pods give way to the word, and their count moves up beside the name.
     const std::vector<Label> before = host.labels;
-    const auto foldPods = [&](bool folded) {
-        for (Element& pod : piece_.elements)
-            if (pod.form == Form::Pod) pod.folded = folded;
-    };
     foldPods(true);
     if (tell(word, lines.pods,
              [&](const Label& label) { return std::abs(label.at.y - lines.pods) < 1; }) &&
         (tell(tallyText(false), *lines.name, isKind) || tell(tallyText(true), *lines.name, isKind)))
         return;
-    foldPods(false);
     host.labels = before;
     tellBeginning();
 }
