@@ -112,6 +112,29 @@ int perform(const std::vector<std::string>& words) {
 #endif
 }
 
+void tellException(const char* what) {
+    static std::atomic<bool> toldOfMemory = false;
+    if (!maqueta::base::meansOutOfMemory(what))
+        std::fprintf(stderr, "internal error; please report it: %s\n", what);
+    else if (!toldOfMemory.exchange(true))
+        std::fputs("maqueta: this computer ran out of memory\n", stderr);
+}
+
+// Memory can also run out where nothing catches it, as in a destructor.
+void exitWhenMemoryRunsOut() {
+    static const std::terminate_handler usual = std::set_terminate([] {
+        try {
+            if (const auto thrown = std::current_exception()) std::rethrow_exception(thrown);
+        } catch (const std::bad_alloc& error) {
+            tellException(error.what());
+            std::_Exit(workFailed);
+        } catch (...) {
+            if (usual) usual();
+        }
+        std::abort();
+    });
+}
+
 } // namespace
 
 int main(int argc, char** argv) {
@@ -119,9 +142,8 @@ int main(int argc, char** argv) {
     maqueta::platform::addOwnFolderToPath();
     // Tests set this variable, so that they fail where a person would only get a message.
     if (!std::getenv("MAQUETA_ABORT_ON_INTERNAL_ERROR"))
-        maqueta::base::exceptionHandler = [](const char* what) {
-            std::fprintf(stderr, "internal error; please report it: %s\n", what);
-        };
+        maqueta::base::exceptionHandler = tellException;
+    exitWhenMemoryRunsOut();
     int status = workFailed;
     maqueta::base::recover([&] {
         status = perform(maqueta::platform::expandPatterns({argv + 1, argv + argc}));

@@ -17,10 +17,11 @@ base::Error tooLarge(const std::string& path, std::size_t most) {
                          path);
 }
 
-base::Result<std::string> readAll(const std::string& path, std::size_t most) {
+base::Result<std::string> readAll(const std::string& path, std::size_t most, std::size_t expected) {
+    std::string text;
+    text.reserve(expected);
     std::FILE* file = std::fopen(path.c_str(), "rb");
     if (!file) return cannotRead(path, errno);
-    std::string text;
     char buffer[65536];
     while (text.size() <= most) {
         const std::size_t n = std::fread(buffer, 1, sizeof buffer, file);
@@ -36,11 +37,12 @@ base::Result<std::string> readAll(const std::string& path, std::size_t most) {
 
 } // namespace
 
-base::Result<std::string> readFile(const std::string& path) {
+base::Result<std::string> readFile(const std::string& path, std::size_t most) {
     std::error_code toldByOpening;
     if (std::filesystem::is_directory(path, toldByOpening))
         return base::refusal({MAQUETA_TEXT("Refusals", "is a folder, not a file")}, path);
-    return readAll(path, std::string().max_size());
+    if (std::filesystem::is_regular_file(path, toldByOpening)) return readPlainFile(path, most);
+    return readAll(path, most, 0);
 }
 
 base::Result<std::string> readPlainFile(const std::string& path, std::size_t most) {
@@ -50,7 +52,7 @@ base::Result<std::string> readPlainFile(const std::string& path, std::size_t mos
     const std::uintmax_t size = std::filesystem::file_size(path, failed);
     if (failed) return cannotRead(path, failed.value());
     if (size > most) return tooLarge(path, most);
-    return readAll(path, most);
+    return readAll(path, most, static_cast<std::size_t>(size));
 }
 
 } // namespace maqueta::platform

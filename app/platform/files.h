@@ -9,7 +9,7 @@
 
 namespace maqueta::platform {
 
-base::Result<std::string> readFile(const std::string& path);
+base::Result<std::string> readFile(const std::string& path, std::size_t most = std::string::npos);
 // Refuses a file with more than `most` bytes, and all that is no file on a disk: a pipe may not
 // end.
 base::Result<std::string> readPlainFile(const std::string& path, std::size_t most);

@@ -12,7 +12,7 @@ namespace maqueta::app {
 base::Result<document::Document> loadDocument(const std::string& path) {
     const bool picture = manifest::endsIn(path, {".svg", ".png"}) || isPictureFile(path);
     const auto content = picture ? platform::readPlainFile(path, document::largestPictureFile)
-                                 : platform::readFile(path);
+                                 : platform::readFile(path, document::largestDocument);
     if (!content) return content.error();
     return document::fromFileContent(*content, path);
 }

@@ -20,6 +20,16 @@ std::size_t Topology::count(Role role) const {
         machines.begin(), machines.end(), [&](const MachineSpec& m) { return m.role == role; }));
 }
 
+base::Status checkMachineCount(std::size_t all, std::size_t others) {
+    constexpr std::size_t mostOthers = 100; // Each member of etcd talks to every other.
+    if (all <= mostMachines && others <= mostOthers) return {};
+    return base::refusal(
+        {MAQUETA_TEXT(
+             "Refusals",
+             "a cluster can have {most} machines, and {others} of them other than workers"),
+         {{"most", std::to_string(mostMachines)}, {"others", std::to_string(mostOthers)}}});
+}
+
 Topology makeTopology(int controlPlanes, int workers, int etcd) {
     Topology t;
     t.machines.push_back({.name = "kubectl", .role = Role::Client, .zone = {}});

@@ -42,6 +42,14 @@ struct Topology {
     friend bool operator==(const Topology&, const Topology&) = default;
 };
 
+inline constexpr std::size_t mostMachines = 10'000;
+// Refuses a cluster with so many machines, of which `others` are no workers.
+base::Status checkMachineCount(std::size_t all, std::size_t others = 0);
+inline base::Status checkMachineCount(const Topology& topology) {
+    const std::size_t all = topology.machines.size();
+    return checkMachineCount(all, all - topology.count(Role::Worker));
+}
+
 // Three control-plane machines, four workers in two zones, a load balancer, a client.
 Topology defaultTopology();
 // The same with other numbers; workers alternate between zones a and b. With machines for etcd it

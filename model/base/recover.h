@@ -9,6 +9,7 @@
 
 #include <atomic>
 #include <exception>
+#include <new>
 #include <optional>
 #include <string>
 
@@ -17,6 +18,10 @@ namespace maqueta::base {
 // Called for each caught exception, on the thread that caught it.
 using ExceptionHandler = void (*)(const char* what);
 inline std::atomic<ExceptionHandler> exceptionHandler = nullptr;
+
+inline bool meansOutOfMemory(std::string_view what) {
+    return what == std::bad_alloc().what();
+}
 
 // Calls `work`. Returns what its exception says, or nothing when there was none.
 template <class F>
@@ -33,6 +38,14 @@ std::optional<std::string> recover(F&& work) {
         return validUtf8(error.what());
     }
     return std::nullopt;
+}
+
+// The same inside a cluster, whose course must not depend on this computer's memory.
+template <class F>
+std::optional<std::string> recoverInCluster(F&& work) {
+    std::optional<std::string> thrown = recover(std::forward<F>(work));
+    if (thrown && meansOutOfMemory(*thrown)) throw std::bad_alloc();
+    return thrown;
 }
 
 } // namespace maqueta::base

@@ -1,5 +1,7 @@
 #include "base/result.h"
 
+#include "base/recover.h"
+
 #include <cerrno>
 #include <cstring>
 
@@ -34,6 +36,8 @@ Sentence sentenceOf(const Error& error) {
 }
 
 Error internalError(const std::string& what) {
+    if (meansOutOfMemory(what))
+        return refusal({MAQUETA_TEXT("Refusals", "this computer ran out of memory")});
     return refusal(
         {MAQUETA_TEXT("Refusals", "an internal error stopped this; please report it: {what}"),
          {{"what", what}}});

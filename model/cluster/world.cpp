@@ -106,7 +106,7 @@ bool World::step(sim::Time until, Observer& observer) {
     TrafficStep step = beginStep(observer);
     const std::optional<sim::Event> event = step.nextEvent(until);
     if (!event) return false;
-    if (base::recover([&] { dispatch(step, *event); })) step.supervisor().panic(*event);
+    if (base::recoverInCluster([&] { dispatch(step, *event); })) step.supervisor().panic(*event);
     return true;
 }
 

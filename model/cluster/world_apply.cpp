@@ -21,6 +21,10 @@ public:
 
     Status operator()(const AddMachine& act) {
         MachineSpec spec = act.spec;
+        const std::size_t all = w_.existingMachines().size() + 1;
+        const std::size_t others =
+            spec.role == Role::Worker ? 0 : all - w_.topology().count(Role::Worker);
+        if (Status fits = checkMachineCount(all, others); !fits) return fits;
         if (spec.name.empty()) spec.name = freeName(spec.role);
         if (auto wrong = api::dns1123SubdomainErrors(spec.name); !wrong.empty())
             return refusal(
@@ -316,7 +320,7 @@ Status World::carryOut(const Intervention& act, std::uint64_t number, Observer& 
 
 base::Status World::apply(const Intervention& act, std::uint64_t number, Observer& observer) {
     Status status;
-    const auto thrown = base::recover([&] { status = carryOut(act, number, observer); });
+    const auto thrown = base::recoverInCluster([&] { status = carryOut(act, number, observer); });
     return thrown ? base::internalError(*thrown) : status;
 }
 

@@ -27,6 +27,14 @@ using base::refusal;
 using base::within;
 
 constexpr std::int64_t firstModelThatReadsCommands = 6;
+constexpr std::size_t mostBranches = 10'000;
+constexpr std::size_t mostActsOfBranch = 1'000'000;
+
+void limitEntries(Fields& f, const char* name, std::size_t most) {
+    if (const Json* list = f.find(name); list && list->size() > most)
+        f.fail({MAQUETA_TEXT("Refusals", "{name} can have at most {most} entries"),
+                {{"name", name}, {"most", std::to_string(most)}}});
+}
 
 Json actToJson(const history::Act& act) {
     Json json = toJson(act.what);
@@ -69,6 +77,7 @@ history::Branch branchFromJson(const Json& json, const std::vector<history::Bran
     const Json* acts = f.find("acts");
     if (!acts || !acts->is_array())
         f.fail(Fields::about(MAQUETA_TEXT("Refusals", "{name} is not a list"), "acts"));
+    limitEntries(f, "acts", mostActsOfBranch);
     sim::Time last{};
     if (!f.error()) {
         for (std::size_t i = 0; i < acts->size(); ++i) {
@@ -123,6 +132,7 @@ history::Branch branchFromJson(const Json& json, const std::vector<history::Bran
 std::optional<Error> readTopology(const Json* json, cluster::Topology& topology) {
     if (!json || !json->is_array())
         return refusal({MAQUETA_TEXT("Refusals", "topology is not a list of machines")});
+    if (const auto fits = cluster::checkMachineCount(json->size()); !fits) return fits.error();
     std::set<std::string> names;
     for (std::size_t i = 0; i < json->size(); ++i) {
         Fields f((*json)[i],
@@ -141,6 +151,7 @@ std::optional<Error> readTopology(const Json* json, cluster::Topology& topology)
         if (f.error()) return f.error();
         topology.machines.push_back(*std::move(machine));
     }
+    if (const auto fits = cluster::checkMachineCount(topology); !fits) return fits.error();
     if (topology.count(cluster::Role::ControlPlane) == 0)
         return refusal({MAQUETA_TEXT("Refusals", "topology: there is no control-plane machine")});
     if (topology.count(cluster::Role::Client) == 0)
@@ -154,6 +165,7 @@ std::optional<Error> readJournal(const Json* json, bool ofThisModel, history::Jo
     const Json* list = f.find("branches");
     if (!list || !list->is_array() || list->empty())
         f.fail({MAQUETA_TEXT("Refusals", "branches is not a list of branches")});
+    limitEntries(f, "branches", mostBranches);
     if (f.error()) return f.error();
     std::vector<history::Branch> branches;
     std::set<std::uint64_t> numbers;
@@ -204,7 +216,7 @@ Json toJson(const Document& d) {
               {"topology", machines},
               {"settings", d.settings.values},
               {"seed", d.seed},
-              {"journal", {{"branches", branches}, {"current", d.journal.current()}}},
+              {"journal", {{"branches", std::move(branches)}, {"current", d.journal.current()}}},
               {"cursorNs", d.cursor.ns},
               {"layout", layout},
               {"notes", notesToJson(d.notes)},
@@ -311,8 +323,8 @@ base::Result<Document> fromFileContent(const std::string& content, const std::st
                 "Refusals",
                 "this is a manifest, not a Maqueta simulation file: apply it to a cluster")},
             path);
-    const bool picture = looksLikePicture(content);
-    auto inside = picture ? documentInPicture(content) : base::Result<std::string>(content);
+    if (!looksLikePicture(content)) return fromText(content, path);
+    const auto inside = documentInPicture(content);
     if (!inside) {
         Error error = inside.error();
         error.file = path;
@@ -322,6 +334,10 @@ base::Result<Document> fromFileContent(const std::string& content, const std::st
 }
 
 base::Result<Document> fromText(std::string_view text, const std::string& path) {
+    if (text.size() > largestDocument)
+        return refusal({MAQUETA_TEXT("Refusals", "is too large: it has more than {most} bytes"),
+                        {{"most", std::to_string(largestDocument)}}},
+                       path);
     auto json = base::parseSavedJson(text, path);
     if (!json) return json.error();
     if (json->is_object() && json->contains("apiVersion") && json->contains("items"))

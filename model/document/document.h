@@ -30,6 +30,8 @@ struct Origin;
 // The format's version: a reader refuses files of a newer one. README.md says what each has.
 inline constexpr int formatVersion = 3;
 
+inline constexpr std::size_t largestDocument = std::size_t{1} << 30; // bytes
+
 struct Settings {
     // What of the configuration a document may set, by name ("kubelet.leaseRenewSeconds"); others
     // are the defaults.

@@ -104,6 +104,7 @@ void checkMachines(SavedIo io, const SavedState& state) {
     }
     io.expect(there.count(cluster::Role::ControlPlane) > 0 &&
               there.count(cluster::Role::Client) > 0);
+    io.expect(cluster::checkMachineCount(there).ok());
     const auto known = [&](const std::string& name) { return names.contains(name); };
     for (const cluster::Fault& f : state.faults)
         io.expect(known(f.machine) && (f.other.empty() || known(f.other)));
@@ -178,17 +179,13 @@ void savePointFields(SavedIo io, history::SavePoint& savePoint) {
 // held to their packed size: a ConfigMap may repeat one letter a million times.
 template <class T>
 std::optional<T> readSavePoint(const std::string& text, const auto& fields) {
-    try {
-        const auto bytes = base::decodeBase64(text);
-        const auto whole = bytes ? unpacked(*bytes, mostUnpacked) : std::nullopt;
-        const std::size_t line = whole ? whole->find('\n') : std::string::npos;
-        if (line == std::string::npos || line > mostJsonIn(bytes->size())) return std::nullopt;
-        const auto json = base::parseJson(std::string_view(*whole).substr(0, line), {});
-        if (!json) return std::nullopt;
-        return readSaved<T>(*json, std::string_view(*whole).substr(line + 1), fields);
-    } catch (const std::bad_alloc&) {
-        return std::nullopt;
-    }
+    const auto bytes = base::decodeBase64(text);
+    const auto whole = bytes ? unpacked(*bytes, mostUnpacked) : std::nullopt;
+    const std::size_t line = whole ? whole->find('\n') : std::string::npos;
+    if (line == std::string::npos || line > mostJsonIn(bytes->size())) return std::nullopt;
+    const auto json = base::parseJson(std::string_view(*whole).substr(0, line), {});
+    if (!json) return std::nullopt;
+    return readSaved<T>(*json, std::string_view(*whole).substr(line + 1), fields);
 }
 
 } // namespace
@@ -201,7 +198,7 @@ std::string textOf(const history::SavePoint& savePoint) {
     std::string bytes;
     savePointFields({json, bytes}, copy);
     const std::string line = json.dump(-1, ' ', true, Json::error_handler_t::replace);
-    return base::encodeBase64(packed(line + "\n" + bytes));
+    return base::encodeBase64(packed(bytes.insert(0, line + "\n")));
 }
 
 std::optional<history::SavePoint> savePointIn(const std::string& text) {

@@ -48,6 +48,8 @@ std::shared_ptr<const std::string> readableTextOf(const history::SavePoint& save
         if (savePointIn(text)) return std::make_shared<const std::string>(std::move(text));
     } catch (const base::Json::exception&) { // a stored object has a text that is not UTF-8
         return nullptr;
+    } catch (const std::bad_alloc&) { // The actions alone may still be saved.
+        return nullptr;
     }
     return nullptr;
 }
@@ -97,9 +99,17 @@ Document kept(Document document, history::History& run) {
     run.advance(run.now());
     const std::uint32_t current = run.journal().current();
     const auto branches = static_cast<std::uint32_t>(run.journal().branches().size());
-    for (std::uint32_t i = 0; i < branches; ++i)
-        if (i != current && !run.journal().branches()[i].left)
+    // Many branches with full disks must not make the file too large to save.
+    constexpr std::size_t mostForOthers = largestDocument / 8;
+    std::size_t bytes = 0;
+    for (std::uint32_t i = branches; i-- > 0;) {
+        if (i == current) continue;
+        if (bytes > mostForOthers)
+            run.keepSavePoint(i, nullptr);
+        else if (!run.journal().branches()[i].left)
             run.keepSavePoint(i, readableTextOf(run.savePoint(i)));
+        if (const auto& text = run.journal().branches()[i].left) bytes += text->size();
+    }
     const bool knowsEnd = run.journal().branches()[current].ended &&
                           run.journal().branches()[current].endedAt >= run.lastMoment();
     if (run.lastMoment() > run.now() && !knowsEnd)

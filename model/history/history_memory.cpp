@@ -40,6 +40,15 @@ std::int64_t keysCreatedAfter(const store::Mvcc& store, std::int64_t revision) {
     return created;
 }
 
+// The files, logs and programs of containers that each checkpoint has, and the next one has not.
+std::size_t containerBytes(const auto& checkpoints) {
+    std::int64_t bytes = 0;
+    for (std::size_t i = 1; i < checkpoints.size(); ++i)
+        bytes += checkpoints[i - 1].world->containerBudget().replacedUntil(
+            checkpoints[i].world->containerBudget());
+    return static_cast<std::size_t>(bytes);
+}
+
 } // namespace
 
 std::size_t History::bytesOfBeat(const cluster::Beat& beat) {
@@ -125,6 +134,7 @@ std::size_t History::memoryUsed() const {
     const auto log = static_cast<std::size_t>(static_cast<double>(entries) * newest.entryBytes);
     std::size_t bytes = beatBytes_ + transits_.size() * sizeof(cluster::Transit) + pastBytes();
     bytes = std::max(bytes, std::min(bytes + log, options_.memoryBudget / 4 * 3));
+    bytes += containerBytes(checkpoints_);
     for (const Checkpoint& c : checkpoints_) bytes += c.extent.ownBytes;
     for (const auto& [branch, trail] : trails_)
         for (const Checkpoint& c : trail.checkpoints) bytes += c.extent.ownBytes;
@@ -150,6 +160,16 @@ void History::forgetOldBeats() {
 // hold may take half of the budget: beyond that the oldest one goes, because no other lets go of
 // them. Else the one goes that leaves the smallest gap for its age.
 void History::thinOut() {
+    // Other branches whose containers hold too much are run again when they are needed.
+    std::size_t ofOthers = 0;
+    for (auto& [branch, trail] : trails_) {
+        const shell::Budget& last = trail.checkpoints.back().world->containerBudget();
+        ofOthers += containerBytes(trail.checkpoints) +
+                    static_cast<std::size_t>(last.files + last.logs + last.memory);
+        if (ofOthers > options_.memoryBudget / 2 &&
+            journal_.branches()[branch].begin.get() == journal_.begin())
+            trail.checkpoints = {checkpoints_.front()};
+    }
     while (checkpoints_.size() > 2 && memoryUsed() > options_.memoryBudget) {
         const bool old = pastBytes() > options_.memoryBudget / 2;
         const std::size_t victim = old ? 1 : leastMissed();

@@ -31,7 +31,7 @@ public:
     Ear(Person& person, PersonOutbox& out) : person_(person), out_(out) {}
     void onReply(std::uint64_t cookie, const api::Response& response) override {
         if (cookie == person_.awaited_) {
-            const auto thrown = base::recover([&] { person_.onReply(response, out_); });
+            const auto thrown = base::recoverInCluster([&] { person_.onReply(response, out_); });
             if (thrown && person_.busy()) person_.refuse(500, "InternalError", *thrown, out_);
             return;
         }

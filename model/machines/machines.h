@@ -138,6 +138,7 @@ public:
     const node::Kubelet& kubelet(const Process& p) const;
     // They hold the files of claims and of the machines' own folders.
     const shell::Volumes& volumes() const { return sandboxes_.volumes; }
+    const shell::Budget& containerBudget() const { return sandboxes_.budget; }
 
 protected:
     Machines(Configuration configuration, std::uint64_t seed);

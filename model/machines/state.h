@@ -135,6 +135,9 @@ struct FaultsState {
 struct SandboxesState {
     sim::CowVector<sim::Cow<node::Runtime>, 64> runtimes; // by machine
     shell::Volumes volumes;
+    shell::Budget budget;
+    sim::MaybeTime budgetCountedAt;
+    shell::SharedContents contents;
     sim::Cow<node::KubeletOptions> kubeletOptions; // one for all kubelets, with the images
     sim::Cow<std::vector<SetUsage>> loads;         // of whole workloads, the latest last
     sim::Time loadsSharedAt;                       // among their pods

@@ -22,6 +22,17 @@ inline constexpr std::size_t processes = 128; // per pod
 inline constexpr int descriptors = 64;        // per process
 inline constexpr std::size_t sessions = 64;   // concurrent commands per pod
 
+// The budget of all containers of a cluster. A save point holds the files several times in memory.
+inline constexpr std::int64_t clusterFileBytes = 64 << 20;
+inline constexpr std::int64_t clusterLogBytes = 64 << 20;
+inline constexpr std::int64_t clusterMemoryBytes = 128 << 20;
+inline constexpr std::int64_t clusterSentBytes = 64
+                                                 << 20; // per second, in messages above pipeBytes
+// Of each volume, log and container, so that any number of ordinary pods fits.
+inline constexpr std::int64_t uncountedBytes = 8 << 10;
+inline constexpr std::int64_t bytesPerFile = 256;           // beside its path and content
+inline constexpr std::int64_t smallMemoryBytes = 256 << 10; // No smaller container is killed.
+
 // A pod earns steps with time and saves them up. Without any it counts as busy until it has more.
 inline constexpr std::int64_t savedSteps = 100'000;
 inline constexpr std::int64_t stepsPerSecond = 400;

@@ -184,6 +184,8 @@ void Sandbox::killAll() {
     SandboxState& state = edit();
     for (std::size_t i = 0; i < state.containers.size(); ++i)
         state.stopContainer(i, statusOf(Signal::Kill));
+    state.processes.clear();
+    for (ControlGroup& group : state.groups) group.countedMemory = 0;
     state.effects.clear();
 }
 
@@ -309,6 +311,7 @@ bool Sandbox::deliver(Incoming incoming, bool fromLoopback) {
     SandboxState& state = edit();
     const Process* found = listenerOf(state, incoming.port, fromLoopback);
     if (!found || found->sockets->backlog.size() >= longestBacklog) return false;
+    state.uncountedSteps += std::ssize(incoming.bytes) / limits::bytesPerStep;
     for (Process& process : state.processes)
         if (&process == found)
             process.sockets.write().backlog.push_back(std::exchange(incoming, {}));
@@ -321,6 +324,7 @@ void Sandbox::answer(Ticket ticket, DialResult result) {
     SandboxState& state = edit();
     for (Process& process : state.processes) {
         if (!process.sockets->dialed.contains(ticket)) continue;
+        state.uncountedSteps += std::ssize(result.bytes) / limits::bytesPerStep;
         process.sockets.write().dialed[ticket] = std::move(result);
         ++state.wakeUps;
         return;

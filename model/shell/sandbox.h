@@ -115,6 +115,8 @@ struct Host {
     sim::Time now;
     sim::Time date; // the machine's clock
     Volumes& volumes;
+    Budget* budget = nullptr; // Without one, only the limits of a single pod hold.
+    SharedContents* contents = nullptr;
 };
 
 // A container's state, which outlasts its run.
@@ -143,6 +145,7 @@ public:
     sim::Time run(const Host& host, std::vector<Effect>& effects);
 
     std::uint64_t digest() const; // hash of all that its programs have written
+    void addTo(Budget& budget) const;
 
     // --- The runtime's side
     const SandboxConfig& config() const;

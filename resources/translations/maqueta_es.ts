@@ -11675,6 +11675,18 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>una parte de la ruta no es una carpeta</translation>
     </message>
     <message>
+        <source>this computer ran out of memory</source>
+        <translation>este equipo se ha quedado sin memoria</translation>
+    </message>
+    <message>
+        <source>{name} can have at most {most} entries</source>
+        <translation>{name} puede tener como máximo {most} entradas</translation>
+    </message>
+    <message>
+        <source>a cluster can have {most} machines, and {others} of them other than workers</source>
+        <translation>un clúster puede tener {most} máquinas, y {others} de ellas que no sean workers</translation>
+    </message>
+    <message>
         <source>No space left on device</source>
         <translation>el disco está lleno</translation>
     </message>

@@ -66,6 +66,23 @@ private Q_SLOTS:
         QVERIFY2(errors.contains("standard output: No space left on device"), errors.constData());
     }
 
+    void aLackOfMemoryIsTold() {
+#if !defined(Q_OS_LINUX) || defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+        QSKIP("the address space cannot be limited here");
+#endif
+        write("zeros.maqueta", {});
+        const QString path = folder_.filePath("zeros.maqueta");
+        QVERIFY(QFile::resize(path, 1 << 30));
+        for (const QString first : {"true", "unset MAQUETA_ABORT_ON_INTERNAL_ERROR"}) {
+            QProcess process;
+            process.start("sh", {"-c", first + R"(; ulimit -v 900000; "$0" run "$1")",
+                                 maqueta::tests::binaryPath("maqueta"), path});
+            QVERIFY(process.waitForFinished(60'000));
+            QCOMPARE(process.readAllStandardError(), "maqueta: this computer ran out of memory\n");
+            QCOMPARE(process.exitCode(), 1);
+        }
+    }
+
     // Every act that is listed can be played as it stands there.
     void everyExampleOfAnActIsRead() {
         const Ending help = start({"run", "--help-acts"});

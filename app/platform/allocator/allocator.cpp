@@ -118,6 +118,12 @@ public:
     Opening& operator=(const Opening&) = delete;
 };
 
+// mi_new() aborts where mimalloc was compiled as C.
+[[gnu::noinline]] void* plainBlock(std::size_t size) {
+    if (void* block = mi_malloc(size)) return block;
+    throw std::bad_alloc();
+}
+
 [[gnu::noinline]] void* freshBlock(std::size_t size, std::size_t caller) {
     if (memory.state == ThreadMemory::State::Unused) {
         thread_local const Opening opening;
@@ -130,7 +136,7 @@ public:
         memory.heaps[isKeptApart(size) ? heapsBySize + caller : binOf(size) % heapsBySize];
     if (!heap && memory.state == ThreadMemory::State::Open) heap = mi_heap_new();
     void* block = heap ? mi_heap_malloc(heap, size) : nullptr;
-    if (!block) return mi_new(size);
+    if (!block) return plainBlock(size);
     if (isKeptApart(size)) memory.callerOfPage[pageOf(block)] = static_cast<std::uint8_t>(caller);
     // mimalloc leaves the address of the page's next free block in the first word. That block is
     // on its way when it is asked for. A wrong address does no harm.
@@ -160,7 +166,7 @@ public:
 } // namespace
 
 void* operator new(std::size_t size) {
-    if (size > largestBinned) return mi_new(size);
+    if (size > largestBinned) return plainBlock(size);
     const auto address = reinterpret_cast<std::uintptr_t>(__builtin_return_address(0));
     const std::size_t caller = address % heapsByCaller;
     Bin& bin = binFor(size, caller);
@@ -168,6 +174,11 @@ void* operator new(std::size_t size) {
     ++bin.room;
     __builtin_prefetch(bin.newest->next);
     return std::exchange(bin.newest, bin.newest->next);
+}
+
+// NOLINTNEXTLINE(misc-new-delete-overloads): mimalloc has the matching operator delete[].
+void* operator new[](std::size_t size) {
+    return plainBlock(size);
 }
 
 void operator delete(void* block) noexcept {

@@ -171,7 +171,7 @@ void ApiServer::takeNamespace(Operation op, const store::Response& response, Ser
 // not only what the cache has; nothing is refused or left out because of an old cache.
 void ApiServer::advance(Operation op, bool verified, ServerOutbox& out) {
     WritePlan made;
-    if (const auto thrown = base::recover([&] { made = plan(op, out.now()); }))
+    if (const auto thrown = base::recoverInCluster([&] { made = plan(op, out.now()); }))
         made = WritePlan::refuse(internalError(*thrown));
     if (!made.warnings.empty()) op.warnings.write() = std::move(made.warnings);
     using Act = WritePlan::Act;

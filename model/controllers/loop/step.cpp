@@ -164,7 +164,7 @@ void Step::run(std::uint32_t number, Task& task) {
     const LoopInfo& loop = info(task.loop);
     Sync sync(*this, task, number);
     Outcome outcome = Outcome::Failed;
-    base::recover([&] { outcome = loop.reconcile(sync); });
+    base::recoverInCluster([&] { outcome = loop.reconcile(sync); });
     if (outcome == Outcome::Waiting) {
         state_.tasks.set(number, sim::Cow<Task>(std::move(task)));
         return;

@@ -6,7 +6,7 @@
 namespace maqueta::cluster {
 
 shell::Host Sandboxes::hostOn(network::MachineId machine) {
-    return {now(), w_.localTime(machine), own_.volumes};
+    return {now(), w_.localTime(machine), own_.volumes, &own_.budget, &own_.contents};
 }
 
 node::Inside& Sandboxes::insideAt(SandboxPlace place) {
@@ -36,7 +36,22 @@ void Sandboxes::onWake(SandboxPlace place) {
     run(place);
 }
 
+// Programs count their own changes. This finds what has gone with containers, pods and volumes.
+void Sandboxes::recountBudget() {
+    own_.budgetCountedAt = now();
+    own_.budget.files = own_.budget.logs = own_.budget.memory = 0;
+    for (const auto& [name, tree] : own_.volumes) own_.budget.files += tree.countedBytes();
+    for (const network::MachineId machine : w_.existingMachines())
+        for (const node::Inside& inside : w_.runtime(machine).insides())
+            inside.sandbox.addTo(own_.budget);
+}
+
 void Sandboxes::run(SandboxPlace place, std::string_view session) {
+    // A person need not wait for room, because the clock may stand.
+    if (!own_.budgetCountedAt ||
+        (own_.budget.isHalfUsed() &&
+         (!session.empty() || now() - *own_.budgetCountedAt >= sim::seconds(1))))
+        recountBudget();
     const shell::Volumes before = own_.volumes;
     while (runOnce(place)) {
     } // Each request costs the pod steps, so this ends.

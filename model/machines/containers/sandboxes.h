@@ -51,6 +51,7 @@ private:
     bool changeContainer(
         const RunningPod& pod, const std::string& container,
         const std::function<void(node::Runtime&, const base::Text&, sim::Time)>& change);
+    void recountBudget();
     node::Inside& insideAt(SandboxPlace place);
     void plan(SandboxPlace place, node::Inside& inside, sim::Time at);
     base::Result<std::string> openPod(const ExecInContainer& act);

@@ -156,7 +156,7 @@ void Supervisor::serve(const controllers::CloudRequest& request) {
     constexpr std::string_view autoscaler = "cluster-autoscaler";
     const network::MachineId there = w_.findMachine(request.machine);
     if (request.takesBack && there.valid()) removeMachine(there, autoscaler);
-    if (!request.takesBack && !there.valid())
+    if (!request.takesBack && !there.valid() && own_.existing->size() < mostMachines)
         addMachine({.name = request.machine.str(),
                     .zone = request.zone.str(),
                     .cpuMilli = request.cpuMilli,

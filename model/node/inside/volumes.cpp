@@ -129,8 +129,11 @@ void PodVolumes::refresh() {
 
 void PodVolumes::refresh(const api::Volume& volume) {
     const Text name = nameInSandbox(volume);
-    if (std::optional<shell::Tree> tree = project(volume, sources_, sandbox_.volumes().find(name)))
-        sandbox_.editVolumes().set(name, std::move(*tree));
+    std::optional<shell::Tree> tree = project(volume, sources_, sandbox_.volumes().find(name));
+    if (!tree) return;
+    if (contents_) contents_->share(*tree);
+    tree->leaveUncounted();
+    sandbox_.editVolumes().set(name, std::move(*tree));
 }
 
 // A subPath binds the files of this moment, so the container gets a copy that nothing changes.

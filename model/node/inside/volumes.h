@@ -22,8 +22,8 @@ bool isMeasured(const api::Volume& volume);
 
 class PodVolumes {
 public:
-    PodVolumes(const Sources& sources, shell::Sandbox& sandbox, shell::Volumes& outside)
-        : sources_(sources), sandbox_(sandbox), outside_(outside) {}
+    PodVolumes(const Sources& sources, shell::Sandbox& sandbox, const shell::Host& host)
+        : sources_(sources), sandbox_(sandbox), outside_(host.volumes), contents_(host.contents) {}
 
     // Lets the files that show ConfigMaps, Secrets and the downward API follow them.
     void refresh();
@@ -46,6 +46,7 @@ private:
     const Sources& sources_;
     shell::Sandbox& sandbox_;
     shell::Volumes& outside_;
+    shell::SharedContents* contents_;
 };
 
 } // namespace maqueta::node

@@ -222,7 +222,7 @@ void Kubelet::InsideWorker::refresh() {
     if (s_.now - std::max(k_.lastHeartbeat(), k_.startedAt_) > k_.options_->leaseRenewPeriod * 2)
         return planSync();
     const Sources from = sources();
-    PodVolumes(from, sandbox(), s_.out.host().volumes).refresh();
+    PodVolumes(from, sandbox(), s_.out.host()).refresh();
 }
 
 // The words are those of pkg/kubelet/eviction/helpers.go.

@@ -70,7 +70,7 @@ std::optional<std::string> Kubelet::InsideWorker::launch(const api::Container& c
     const ContainerRecord& its = *record().find(container.name);
     shell::ContainerConfig config = containerConfigOf(from.pod, container, its.image, variables);
     if (!its.current.read) config.command.clear();
-    config.mounts = PodVolumes(from, sandbox(), host.volumes).mountsOf(container, variables);
+    config.mounts = PodVolumes(from, sandbox(), host).mountsOf(container, variables);
     if (sandbox().config().address != from.address) sandbox().setAddress(from.address);
     std::optional<std::string> error = sandbox().start(std::move(config), host, std::move(changed));
     if (!error) {
@@ -98,7 +98,7 @@ void Kubelet::InsideWorker::open() {
         const api::Container& container = containerAt(*pod.spec, i);
         if (!isRead(container, *k_.options_) && !api::readRest(container).volumeMounts.empty()) {
             const Sources from = sources();
-            PodVolumes(from, sandbox(), s_.out.host().volumes).doubtWhatIsWrittenBy(container);
+            PodVolumes(from, sandbox(), s_.out.host()).doubtWhatIsWrittenBy(container);
         }
         const ContainerRecord* its = record().find(container.name);
         const shell::ContainerState* old =

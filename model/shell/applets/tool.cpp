@@ -136,6 +136,7 @@ void Filter::quit(int status) {
 }
 
 void Filter::holds(System& system, std::size_t bytes) {
+    system.holds(bytes);
     if (bytes > limits::textBytes && !quits_) quit(system.unknown("so much text at once"));
 }
 

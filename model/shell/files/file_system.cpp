@@ -66,10 +66,12 @@ std::string FileSystem::plainPath(std::string_view path) const {
 }
 
 std::vector<DiskUse> FileSystem::disks() const {
-    std::vector<DiskUse> all{{"/", p_.changed.bytes(), p_.changed.capacity(), p_.readOnlyRoot}};
+    std::vector<DiskUse> all{{"/", p_.changed.bytes(), p_.changed.capacity(), p_.readOnlyRoot,
+                              false, p_.changed.available(room())}};
     for (const Mount& mount : p_.mounts) {
         const Tree& tree = treeOf(&mount);
-        all.push_back({mount.path, tree.bytes(), tree.capacity(), mount.readOnly, mount.outside});
+        all.push_back({mount.path, tree.bytes(), tree.capacity(), mount.readOnly, mount.outside,
+                       tree.available(room())});
     }
     return all;
 }
@@ -78,25 +80,33 @@ bool FileSystem::isReadOnly(const Mount* mount) const {
     return mount ? mount->readOnly : p_.readOnlyRoot;
 }
 
-Tree& FileSystem::editTree(const Mount* mount) {
+Errno FileSystem::editTree(const Mount* mount, const auto& edit) {
     ++p_.marks.writes;
-    return mount ? (mount->outside ? p_.outside : p_.ofPod).write(mount->volume) : p_.changed;
-}
-
-Errno FileSystem::store(const Node& node, File file) {
-    Tree& tree = editTree(node.mount);
-    // The folders of a subPath exist as soon as something is in them.
-    const bool fits = node.mount && node.key() != "/"
-                          ? tree.putWithFolders(node.key(), std::move(file))
-                          : tree.put(node.key(), std::move(file));
+    Tree& tree = mount ? (mount->outside ? p_.outside : p_.ofPod).write(mount->volume) : p_.changed;
+    const std::int64_t before = tree.countedBytes();
+    const bool fits = edit(tree);
+    if (p_.budget) {
+        p_.budget->files += tree.countedBytes() - before;
+        p_.budget->written += std::max<std::int64_t>(tree.countedBytes() - before, 0);
+    }
     return fits ? Errno::None : Errno::NoSpace;
 }
 
+Errno FileSystem::store(const Node& node, File file, std::int64_t most) {
+    return editTree(node.mount, [&](Tree& tree) {
+        // The folders of a subPath exist as soon as something is in them.
+        return node.mount && node.key() != "/"
+                   ? tree.putWithFolders(node.key(), std::move(file), most)
+                   : tree.put(node.key(), std::move(file), most);
+    });
+}
+
 void FileSystem::drop(const Node& node) {
-    if (node.ofImage)
-        editTree(node.mount).put(node.key(), {{FileType::Whiteout}});
-    else
-        editTree(node.mount).erase(node.key());
+    editTree(node.mount, [&](Tree& tree) {
+        if (node.ofImage) return tree.put(node.key(), {{FileType::Whiteout}});
+        tree.erase(node.key());
+        return true;
+    });
 }
 
 // Making, removing and renaming change the folder, so its rights decide.
@@ -141,7 +151,8 @@ Errno FileSystem::change(std::string_view path, std::string_view bytes, bool tru
     else if (truncates || !node->file)
         why = store(*node, truncates ? File{*node->attributes} : node->copy());
     if (why != Errno::None) return why;
-    return editTree(node->mount).append(node->key(), bytes, p_.now) ? Errno::None : Errno::NoSpace;
+    return editTree(node->mount,
+                    [&](Tree& tree) { return tree.append(node->key(), bytes, p_.now, room()); });
 }
 
 Errno FileSystem::touch(std::string_view path) {
@@ -210,9 +221,11 @@ Errno FileSystem::moveEntry(const std::string& from, const std::string& to) {
     const File file = source.copy();
     const bool folder = file.type == FileType::Directory;
     const std::vector<std::string> names = folder ? namesIn(source) : std::vector<std::string>();
+    const bool inPlace = source.file && source.mount == mountOver(to);
     if (!folder) drop(source);
-    if (const Errno why = store(nodeAt(to), file); why != Errno::None) {
-        if (!folder) store(nodeAt(from), file);
+    if (const Errno why = store(nodeAt(to), file, inPlace ? Tree::anyRoom : room());
+        why != Errno::None) {
+        if (!folder) store(nodeAt(from), file, Tree::anyRoom);
         return why;
     }
     for (const std::string& name : names)

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "base/strings.h"
+#include "shell/budget.h"
 #include "shell/errno.h"
 #include "shell/files/tree.h"
 
@@ -53,6 +54,7 @@ struct DiskUse {
     std::int64_t capacity = 0;
     bool readOnly = false;
     bool outside = false;
+    std::int64_t available = 0;
 };
 
 // Joins the two, and removes "." and ".." without a look at any file.
@@ -81,6 +83,7 @@ public:
         Marks& marks;
         bool readOnlyRoot = false;
         std::uint16_t umask = 022;
+        Budget* budget = nullptr;
     };
     explicit FileSystem(const Parts& parts) : p_(parts) {}
 
@@ -132,12 +135,15 @@ private:
 
     Expected<std::string> contentOf(std::string_view path, FileType type, Links links) const;
     bool isReadOnly(const Mount* mount) const;
-    Tree& editTree(const Mount* mount);
+    std::int64_t room() const { return p_.budget ? p_.budget->roomForFiles() : Tree::anyRoom; }
+    // Calls edit(Tree&), which returns whether all has fitted, and counts the change.
+    Errno editTree(const Mount* mount, const auto& edit);
     Errno change(std::string_view path, std::string_view bytes, bool truncates);
     Expected<Node> owned(std::string_view path) const; // The user may change its attributes.
     Errno mayChangeEntry(const Node& node) const;
     Errno create(const Node& node, FileType type, std::uint16_t mode, std::string_view content);
-    Errno store(const Node& node, File file);
+    Errno store(const Node& node, File file) { return store(node, std::move(file), room()); }
+    Errno store(const Node& node, File file, std::int64_t most);
     Errno moveEntry(const std::string& from, const std::string& to);
     void drop(const Node& node);
 

@@ -7,6 +7,7 @@
 #include "sim/persistent_map.h"
 #include "sim/time.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -67,10 +68,20 @@ public:
     // Capped at limits::treeBytes.
     void setCapacity(std::int64_t bytes);
 
-    // Each returns false when the tree is full.
-    bool put(std::string_view path, File file);
-    bool putWithFolders(std::string_view path, File file); // The path must not be "/".
-    bool append(std::string_view path, std::string_view more, sim::Time now); // The file exists.
+    // What it takes of the cluster's budget.
+    std::int64_t countedBytes() const { return std::max<std::int64_t>(bytes_ + overhead_, 0); }
+    void leaveUncounted() { overhead_ = -bytes_; } // all that it holds now
+    // How much content fits, if countedBytes() may grow by `room`.
+    std::int64_t available(std::int64_t room) const;
+
+    // Each returns false when the tree is full, or countedBytes() would grow by more than `room`.
+    static constexpr std::int64_t anyRoom = INT32_MAX;
+    bool put(std::string_view path, File file, std::int64_t room = anyRoom);
+    // The path must not be "/".
+    bool putWithFolders(std::string_view path, File file, std::int64_t room = anyRoom);
+    // The file exists.
+    bool append(std::string_view path, std::string_view more, sim::Time now,
+                std::int64_t room = anyRoom);
     void erase(std::string_view path);
 
 private:
@@ -78,9 +89,19 @@ private:
     std::size_t count_ = 0;
     std::int64_t bytes_ = 0;
     std::int64_t capacity_;
+    std::int64_t overhead_; // of its entries, less the bytes that are not counted
 };
 
 // Volumes are found by a name that their owner chooses.
 using Volumes = sim::PersistentMap<Text, Tree>;
+
+// Lets the many pods that mount one ConfigMap or Secret hold its large files once.
+class SharedContents {
+public:
+    void share(Tree& tree);
+
+private:
+    sim::PersistentMap<std::uint64_t, Bytes> recent_; // by hash
+};
 
 } // namespace maqueta::shell

@@ -47,7 +47,9 @@ Call::Progress Call::connect(System& system) {
     }
     dial_.host = result.address;
     ticket_ = system.dial(std::exchange(dial_, {}));
-    return Progress::Resolved;
+    const std::optional<DialResult> unsent = system.result(*ticket_);
+    if (unsent) result.fate = unsent->fate;
+    return unsent ? Progress::Ended : Progress::Resolved;
 }
 
 bool isAddress(std::string_view host) {

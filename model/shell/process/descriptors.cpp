@@ -150,9 +150,8 @@ Errno System::write(int descriptor, std::string_view bytes) {
     case OpenKind::SessionErr: break;
     }
     if (SessionState* session = state.session(file.session))
-        session->output.add(
-            now(), file.kind == OpenKind::SessionOut ? Channel::Out : Channel::Err, bytes,
-            session->ofPerson && !session->ownOfContainer ? limits::outputBytes : limits::logBytes);
+        return kernel_.print(
+            *session, file.kind == OpenKind::SessionOut ? Channel::Out : Channel::Err, bytes);
     return Errno::None;
 }
 
@@ -205,7 +204,7 @@ Input System::take(int descriptor, std::size_t most, bool oneLine) {
 bool System::readAvailable(int descriptor, std::string& into) {
     while (into.size() < limits::textBytes) {
         const Input input = read(descriptor);
-        into += input.bytes;
+        holds(into.append(input.bytes).size());
         if (input.ended || input.waits()) return input.ended;
     }
     return true;
@@ -247,9 +246,10 @@ Expected<int> System::open(std::string_view path, OpenMode mode) {
 }
 
 Expected<int> System::openText(std::string text) {
-    return newDescriptor(
-        kernel_.state, self_,
-        kernel_.state.addOpenFile({.kind = OpenKind::PipeToRead, .pipe = {std::move(text)}}));
+    return newDescriptor(kernel_.state, self_,
+                         kernel_.state.addOpenFile({.kind = OpenKind::PipeToRead,
+                                                    .container = self_.container,
+                                                    .pipe = {std::move(text)}}));
 }
 
 Expected<Pipe> System::pipe() {

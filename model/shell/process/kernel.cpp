@@ -10,6 +10,8 @@ constexpr sim::Duration stepTime = sim::seconds(1) / limits::stepsPerSecond;
 constexpr sim::Duration busyPause = sim::seconds(1);
 constexpr sim::Duration measuringTime = sim::seconds(5);
 constexpr std::int32_t oneCore = 1000;
+// Filling memory costs steps, so a pod that does little is seldom counted.
+constexpr std::int64_t stepsBetweenCounts = 500;
 
 void noteWhatWakes(SandboxState& state) {
     constexpr std::size_t programBytes = 1024; // A shell has about so many.
@@ -73,11 +75,11 @@ FileSystem Kernel::filesOf(std::size_t container, bool onMachine, const User& us
         state.marks.sawOutside = true;
         return FileSystem({root.image->files, host.volumes.write(root.volume), root.mounts,
                            state.volumes, host.volumes, user, workingDir, host.date, state.marks,
-                           false, umask});
+                           false, umask, host.budget});
     }
     return FileSystem({its.config->root->files, its.changed, its.config->mounts, state.volumes,
                        host.volumes, user, workingDir, host.date, state.marks,
-                       its.config->readOnlyRoot, umask});
+                       its.config->readOnlyRoot, umask, host.budget});
 }
 
 void Kernel::lookedOutside(const Process& process) {
@@ -160,6 +162,7 @@ sim::Time Kernel::run() {
     earnSteps();
     for (std::size_t i = 0; i < state.groups.size(); ++i)
         if (state.groups[i].killAt <= host.now) state.stopContainer(i, statusOf(Signal::Kill));
+    const std::int64_t stepsBefore = state.steps;
     bool exhausted = false;
     for (bool moved = true; moved;) {
         moved = false;
@@ -174,7 +177,13 @@ sim::Time Kernel::run() {
         }
         state.processes.remove_if([](const Process& p) { return p.state == Process::State::Gone; });
     }
-    for (std::size_t i = 0; i < state.groups.size(); ++i) account(i, exhausted);
+    state.uncountedSteps += stepsBefore - state.steps;
+    const bool countIsDue = state.uncountedSteps >= stepsBetweenCounts;
+    if (countIsDue) state.uncountedSteps = 0;
+    for (std::size_t i = 0; i < state.groups.size(); ++i) {
+        if (host.budget && (countIsDue || state.groups[i].countedMemory > 0)) limitMemory(i);
+        account(i, exhausted);
+    }
     for (SessionState& session : state.sessions)
         session.awaitsInput = std::ranges::any_of(state.processes, [&](const Process& p) {
             return p.readsInput && p.session == session.number && p.lives();

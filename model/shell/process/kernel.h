@@ -23,6 +23,12 @@ public:
     }
     void lookedOutside(const Process& process);
 
+    // --- budget.cpp
+    Errno print(SessionState& session, Channel channel, std::string_view bytes) const;
+    bool maySend(std::string_view message) const; // counts it, too
+    // Kills the container if it has grown beyond the host's budget, which must exist.
+    void limitMemory(std::size_t container);
+
     // --- exec.cpp
     Expected<std::string> which(const Inherited& asker, std::string_view name,
                                 std::string_view path) const;

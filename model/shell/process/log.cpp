@@ -46,7 +46,7 @@ void Log::add(sim::Time at, Channel channel, std::string_view bytes, std::size_t
         sealedBytes_ += open_.size();
         open_.clear();
         auto kept = sealed.begin();
-        for (; sealedBytes_ > limit; ++kept) {
+        for (; sealedBytes_ > limit && kept + 1 != sealed.end(); ++kept) {
             sealedBytes_ -= kept->size();
             dropped_ += kept->size();
         }

@@ -3,9 +3,11 @@
 #pragma once
 
 #include "base/text.h"
+#include "shell/limits.h"
 #include "sim/cow.h"
 #include "sim/time.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -34,6 +36,11 @@ public:
     Offset end() const { return dropped_ + sealedBytes_ + open_.size(); }
     std::vector<Printed> since(Offset from = 0) const;
     std::string text() const; // all channels joined
+    // What it takes of the cluster's budget.
+    std::int64_t countedBytes() const {
+        return std::max<std::int64_t>(
+            static_cast<std::int64_t>(sealedBytes_) - limits::uncountedBytes, 0);
+    }
 
 private:
     sim::Cow<std::vector<base::Text>> sealed_;

@@ -69,6 +69,8 @@ public:
     // Returns whether the program handles or ignores the signal. It then gets a step. Otherwise the
     // signal ends it, unless it is process 1. Nobody is asked about SIGKILL.
     virtual bool catches(Signal /*signal*/) { return false; }
+    // For a program whose memory also shrinks. Others call System::holds().
+    virtual std::size_t heldBytes() const { return 0; }
 };
 
 // The base of a program whose members are all values.

@@ -60,7 +60,7 @@ struct OpenFile {
     std::int32_t users = 0; // 0 = the slot is free
     OpenNumber otherEnd = notOpen;
     SessionNumber session = 0;
-    std::size_t container = 0; // in whose file system `path` lies
+    std::size_t container = 0; // in whose file system `path` lies, or whose pipe this is
     bool onMachine = false;
     std::string path = {};
     std::size_t offset = 0;
@@ -123,6 +123,7 @@ struct Process : Inherited {
     sim::Time startedAt = {};
     std::int32_t cpuMilli = 0;
     std::int64_t memoryBytes = 0;
+    std::size_t heldBytes = 0; // the most that it has told System::holds()
     sim::Cow<Sockets> sockets = {};
 
     bool lives() const { return state == State::Ready || state == State::Waiting; }
@@ -140,6 +141,7 @@ struct ControlGroup {
     std::int32_t computeMilli = 0;
     std::int32_t toldCpuMilli = 0;
     std::int64_t toldMemoryBytes = 0;
+    std::int64_t countedMemory = 0; // its part of Budget::memory
     // A loop asks for the same few programs. They are remembered until a file changes.
     struct Found {
         std::string name;
@@ -171,6 +173,7 @@ struct SandboxState : base::RefCounted {
     Ticket lastTicket = 0;
     std::int64_t steps = limits::savedSteps;
     sim::Time earnedUntil;
+    std::int64_t uncountedSteps = 0; // since memory was last counted
     bool watched = false;
 
     std::uint64_t changes() const { return wakeUps + marks.writes; }

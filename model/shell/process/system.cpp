@@ -203,6 +203,10 @@ Ticket System::dial(Dial dial) {
     auto& dialed = self_.sockets.write().dialed;
     if (dialed.size() >= mostDials) dialed.erase(dialed.begin());
     dialed[++state.lastTicket];
+    if (dial.kind == Dial::Kind::Exchange && !kernel_.maySend(dial.bytes)) {
+        dialed[state.lastTicket] = DialResult{DialResult::Fate::Reset};
+        return state.lastTicket;
+    }
     const SessionState* session = state.session(self_.session);
     state.effects.emplace_back(effect::Dialed{state.lastTicket, configOf(kernel_, self_).name,
                                               session && session->ofPerson, std::move(dial)});
@@ -212,6 +216,7 @@ Ticket System::dial(Dial dial) {
 std::optional<DialResult> System::result(Ticket ticket) {
     const auto found = self_.sockets->dialed.find(ticket);
     if (found == self_.sockets->dialed.end() || !found->second) return std::nullopt;
+    holds(found->second->bytes.size());
     return std::move(self_.sockets.write().dialed.extract(ticket).mapped());
 }
 
@@ -240,7 +245,8 @@ std::optional<Incoming> System::accept() {
 void System::reply(Ticket ticket, std::string bytes) {
     chargeFor(bytes);
     if (std::erase(self_.sockets.write().accepted, ticket) > 0)
-        kernel_.state.effects.emplace_back(effect::Replied{ticket, std::move(bytes)});
+        kernel_.state.effects.emplace_back(effect::Replied{
+            ticket, kernel_.maySend(bytes) ? std::optional(std::move(bytes)) : std::nullopt});
 }
 
 void System::use(std::int32_t cpuMilli, std::int64_t memoryBytes) {
@@ -264,6 +270,10 @@ sim::Time System::compute(sim::Duration cpu) {
 void System::setCostOfVisit(sim::Duration cpu) {
     kernel_.state.containers[self_.container].costOfVisit = cpu;
 }
+void System::holds(std::size_t bytes) {
+    self_.heldBytes = std::max(self_.heldBytes, bytes);
+}
+
 void System::charge(std::int64_t steps) {
     kernel_.state.steps -= std::min(steps, limits::savedSteps);
 }

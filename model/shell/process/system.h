@@ -139,6 +139,8 @@ public:
     sim::Time compute(sim::Duration cpu);
     // The processor time that each visit costs the container; see visits/visits.h.
     void setCostOfVisit(sim::Duration cpu);
+    // Counts text that the program keeps against the cluster's budget, until the process ends.
+    void holds(std::size_t bytes);
     void charge(std::int64_t steps);
     void chargeFor(std::string_view bytes) { charge(std::ssize(bytes) / limits::bytesPerStep); }
     // Reports something that the model lacks: "awk", "ls --sort", "arrays". The command of a

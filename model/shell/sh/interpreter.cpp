@@ -48,6 +48,20 @@ public:
         return next;
     }
 
+    std::size_t heldBytes() const override {
+        const Context& context = state_.context;
+        const Work& work = state_.work;
+        std::size_t bytes = context.variables.bytes() + context.lastArgument.capacity() +
+                            work.bytes + work.partial.size() + work.expansion.bytes.capacity() +
+                            work.expansion.marks.capacity() + work.expansion.captured->size();
+        if (!state_.stack.empty())
+            bytes += state_.stack.size() * sizeof(Frame) + state_.stack.back().held;
+        for (const std::string& word : *context.positional)
+            bytes += bounds::bytesPerItem + word.size();
+        for (const auto& [number, action] : *context.traps) bytes += action.size();
+        return bytes;
+    }
+
     bool catches(Signal signal) override {
         const int number = static_cast<int>(signal);
         const auto trap = state_.context.traps->find(number);

@@ -32,6 +32,7 @@ public:
     bool has(std::string_view name, bool Variable::*mark) const;
     std::vector<Variable> all() const; // sorted by name
     const Environment& exported() const { return exported_; }
+    std::size_t bytes() const { return bytes_; }
     std::size_t count() const { return own_->size() + exported_.all().size(); }
 
     // The setters ignore readOnly. set() without a value removes the element.

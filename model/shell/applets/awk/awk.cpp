@@ -101,6 +101,7 @@ private:
         system.charge(static_cast<std::int64_t>(work_ / perStep - before / perStep));
         if (work_ > mostWork || (kept_ += kept ? bytes : 0) + out_.size() > limits::textBytes)
             stop(system, "so much work for awk");
+        system.holds(kept_);
     }
 
     Pattern patternOf(System& system, const std::string& expression) {

@@ -188,8 +188,9 @@ int df(System& system) {
          gnu && human ? "Avail" : "Available", "Use%", "Mounted on"});
     for (const DiskUse& disk : disks) {
         const std::int64_t size = std::max<std::int64_t>({disk.capacity, disk.used, 1});
+        const std::int64_t usable = std::max<std::int64_t>(disk.used + disk.available, 1);
         row({deviceOf(disk).first, deviceOf(disk).second, amount(size), amount(disk.used),
-             amount(size - disk.used), std::to_string((disk.used * 100 + size / 2) / size) + '%',
+             amount(disk.available), std::to_string((disk.used * 100 + usable / 2) / usable) + '%',
              disk.mountPoint});
     }
     return status;

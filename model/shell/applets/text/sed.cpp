@@ -330,6 +330,7 @@ private:
         (std::exchange(awaits_, 0) == 'N' ? space_ += '\n' : space_.erase()) += text;
         while (at_ < commands_.size()) {
             const std::size_t held = space_.size() + hold_.size();
+            system.holds(held + edited_.size() + appended_.size());
             const std::int64_t cost = 1 + static_cast<std::int64_t>(held) / limits::bytesPerStep;
             system.charge((work_ + cost) / 8 - work_ / 8);
             if ((work_ += cost) > mostWork ||
