@@ -52,6 +52,12 @@ of the given size, like the one that the benchmarks read, for use with `maqueta 
   snapshot_save_full, snapshot_restore_full
                                       time to write and to read a checksummed etcd snapshot
 
+These measure `maqueta run` with a long run:
+
+  open_8h                             CPU time to open eight saved hours of the shop
+  rss_day                             peak memory of 24 hours with 20 workers, visitors, a CronJob
+                                      and 20 shell loops. The target is 256 MiB or less
+
 These show how the CPU time of `maqueta run` grows with ten times the work. The target is a factor
 of 12 or less. `--only grow` selects all of them:
 
@@ -310,7 +316,9 @@ int benchCommand(const std::vector<std::string>& words, std::span<const Bench> o
     if (format != "text" && format != "json")
         return complainUsage("bench", "--format is text or json, not \"" + format + "\"");
     // The window first: it is not to share the processor's caches with the large cluster.
-    std::vector<Bench> all(ofTheWindow.begin(), ofTheWindow.end());
+    // Only these come before it, because Linux counts this process's peak memory for its children.
+    std::vector<Bench> all{{"open_8h", open8h}, {"rss_day", rssDay}};
+    all.insert(all.end(), ofTheWindow.begin(), ofTheWindow.end());
     all.insert(all.end(), growthBenches().begin(), growthBenches().end());
     all.insert(all.end(), benches.begin(), benches.end());
     std::vector<std::string> only = arguments->values("--only");

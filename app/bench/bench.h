@@ -82,6 +82,9 @@ std::optional<Figure> grade100(Lab& lab);
 
 // How much longer `maqueta run` takes for ten times the work (growth.cpp).
 std::span<const Bench> growthBenches();
+// The memory of a simulated day, and opening a long run (growth.cpp).
+std::optional<Figure> rssDay(Lab& lab);
+std::optional<Figure> open8h(Lab& lab);
 
 // These measure the picture of an application (application.cpp). Its workloads stand in several
 // namespaces, have a Service each, and ask one another.

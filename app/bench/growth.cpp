@@ -4,6 +4,7 @@
 #include "app/platform/child.h"
 #include "app/platform/folders.h"
 #include "app/platform/process.h"
+#include "app/storage/document_file.h"
 
 #include <algorithm>
 #include <array>
@@ -15,6 +16,7 @@ namespace {
 
 using base::Json;
 
+constexpr const char* runFailed = "a run failed, or did not do all of its work";
 constexpr double growthAim = 12;
 constexpr std::size_t growthRuns = 3;
 constexpr std::int64_t revisionsAtRest = 1100; // a few less than an empty cluster has after 600 s
@@ -25,8 +27,9 @@ struct Work {
     std::vector<Json> acts = {};
     int seconds = 600;
     bool saved = false;
-    std::string shownAt;    // a JSON pointer into the summary
-    std::int64_t least = 0; // the number there is at least this
+    std::string shownAt;                 // a JSON pointer into the summary
+    std::int64_t least = 0;              // the number there is at least this
+    std::vector<std::string> words = {}; // more arguments
 };
 
 Json objectWithSpec(const char* apiVersion, const char* kind, const std::string& name, Json spec) {
@@ -163,7 +166,8 @@ struct Cost {
 };
 
 // The run with the median time; nullopt when one fails, or does not do the work.
-std::optional<Cost> costOf(const Work& work, const platform::TemporaryFolder& folder) {
+std::optional<Cost> costOf(const Work& work, const platform::TemporaryFolder& folder,
+                           std::size_t runs = growthRuns) {
     std::vector<std::string> words{
         platform::ownProgram().string(),   "run", "--format", "json", "--for",
         std::to_string(work.seconds) + "s"};
@@ -177,7 +181,8 @@ std::optional<Cost> costOf(const Work& work, const platform::TemporaryFolder& fo
     give("--apply", folder.filePath("objects.yaml"), "---\n", work.objects);
     give("--script", folder.filePath("acts.jsonl"), "", work.acts);
     if (work.saved) words.insert(words.end(), {"--out", folder.filePath("run.maqueta")});
-    std::array<Cost, growthRuns> costs;
+    words.insert(words.end(), work.words.begin(), work.words.end());
+    std::vector<Cost> costs(runs);
     for (Cost& cost : costs) {
         const auto run = platform::runChild(words, std::chrono::hours(1));
         if (!run) return {};
@@ -190,7 +195,7 @@ std::optional<Cost> costOf(const Work& work, const platform::TemporaryFolder& fo
         cost = {run->seconds, run->peakMiB};
     }
     std::ranges::sort(costs, {}, &Cost::seconds);
-    return costs[growthRuns / 2];
+    return costs[runs / 2];
 }
 
 template <Work (*workOf)(int times)>
@@ -203,7 +208,7 @@ std::optional<Figure> growth(Lab& lab) {
     const std::optional<Cost> small = costOf(workOf(1), folder);
     const std::optional<Cost> large = small ? costOf(workOf(10), folder) : std::nullopt;
     if (!large) {
-        lab.error = "a run failed, or did not do all of its work";
+        lab.error = runFailed;
         return {};
     }
     return Figure{large->seconds / small->seconds,
@@ -231,6 +236,47 @@ constexpr auto growthRows = std::to_array<Bench>({
 
 std::span<const Bench> growthBenches() {
     return growthRows;
+}
+
+std::optional<Figure> rssDay(Lab& lab) {
+    const platform::TemporaryFolder folder;
+    Work work = hoursOfVisitorsWork(24);
+    Json cron = cronWork(1).objects.front();
+    cron["spec"]["jobTemplate"]["spec"]["template"].erase("metadata"); // no visitors for its pods
+    const Json loops = Json::parse(R"({"replicas": 20, "selector": {"matchLabels": {"app": "loop"}},
+        "template": {"metadata": {"labels": {"app": "loop"}}, "spec": {"containers": [{
+            "name": "loop", "image": "busybox:1.36",
+            "command": ["sh", "-c", "while true; do date; sleep 1; done"]}]}}})");
+    work.objects.insert(work.objects.end(),
+                        {cron, objectWithSpec("apps/v1", "Deployment", "loop", loops)});
+    work.words = {folder.filePath("class.maqueta")};
+    work.saved = true;
+    document::Document document;
+    document.topology = cluster::makeTopology(3, 20);
+    if (folder.isValid() && saveDocument(document, work.words.front()))
+        if (const auto cost = costOf(work, folder, 1))
+            return Figure{cost->mebibytes, "MiB", {{"aim", 256}, {"seconds", cost->seconds}}};
+    lab.error = runFailed;
+    return {};
+}
+
+std::optional<Figure> open8h(Lab& lab) {
+    const platform::TemporaryFolder folder;
+    const Work run{.seconds = 8 * 3600,
+                   .saved = true,
+                   .shownAt = "/pods/Running",
+                   .least = 17,
+                   .words = {"--apply", "example:shop"}};
+    const Work open{.seconds = 1,
+                    .shownAt = run.shownAt,
+                    .least = run.least,
+                    .words = {folder.filePath("run.maqueta"), "--from", "saved"}};
+    if (const auto ran = folder.isValid() ? costOf(run, folder, 1) : std::nullopt)
+        if (const auto cost = costOf(open, folder))
+            return Figure{
+                cost->seconds, "s", {{"mib", cost->mebibytes}, {"run_seconds", ran->seconds}}};
+    lab.error = runFailed;
+    return {};
 }
 
 } // namespace maqueta::app

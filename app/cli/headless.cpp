@@ -11,6 +11,7 @@
 #include "base/strings.h"
 #include "cluster/defaults.h"
 #include "document/picture_file.h"
+#include "document/preview.h"
 #include "document/replay.h"
 #include "manifest/image_remarks.h"
 #include "manifest/read_file.h"
@@ -174,6 +175,29 @@ base::Result<history::History> beginHistory(HeadlessPlan& plan,
                  success);
     addTargetNamespace(plan, replayed->history.world().storeRoot());
     return std::move(replayed->history);
+}
+
+base::Result<bool> asksForSavedState(const Arguments& arguments) {
+    const std::string from = arguments.value("--from").value_or("start");
+    if (from != "saved" && from != "start")
+        return Error{"--from is saved or start, not \"" + from + "\""};
+    if (from == "saved" && arguments.has("--out"))
+        return Error{"--out saves the whole run, so it cannot be used with --from saved"};
+    return from == "saved";
+}
+
+bool skipPast(HeadlessPlan& plan, sim::Duration least) {
+    const auto preview = document::Preview::of(plan.document, least);
+    if (!preview) return false;
+    plan.document = preview->document();
+    // A replay would check the ends of the branches, which only their past leads to.
+    for (std::uint32_t i = 0; i < plan.document.journal.branches().size(); ++i)
+        plan.document.journal.keepEnd(i, {}, nullptr);
+    complain({.message = "continuing from the saved state: processes, timers and counts start "
+                         "again. --from start replays the exact run",
+              .file = plan.file},
+             success);
+    return true;
 }
 
 base::Status saveAndWarn(const document::Document& document, const std::string& path) {

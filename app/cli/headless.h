@@ -43,6 +43,11 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input);
 // cluster goes on from its saved state, if it does. Fails only when `cancelled` said so.
 base::Result<history::History> beginHistory(HeadlessPlan& plan,
                                             const std::function<bool()>& cancelled = {});
+// Checks --from, and returns whether it is `saved`.
+base::Result<bool> asksForSavedState(const Arguments& arguments);
+// Makes the plan go on from the document's save point, if that skips at least `least`, and says so
+// on standard error. Such a run must not be saved (document/preview.h).
+bool skipPast(HeadlessPlan& plan, sim::Duration least = {});
 // Saves what document::kept() made, and says on standard error if it lacks something.
 base::Status saveAndWarn(const document::Document& document, const std::string& path);
 // Whether a file of that name can become a document; asked before a run that may take long.

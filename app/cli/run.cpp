@@ -6,6 +6,7 @@
 #include "app/console/commands.h"
 #include "app/console/output.h"
 #include "app/platform/wall_clock.h"
+#include "document/preview.h"
 
 #include <cstdio>
 
@@ -31,11 +32,21 @@ Runs a cluster without a window and prints a summary of its final state.
   --for LENGTH    the simulated time to run, such as 90s, 10m or 1h30m (default: 10m)
   --seed N        the random seed; the same seed gives the same run
   --format F      text or json
+  --from WHERE    start: replay FILE, and continue exactly. saved: continue at once from its saved
+                  state, where all processes start again; there is no fingerprint and no --out.
+                  The default is saved only for a text summary of up to 10m, without --apply,
+                  --script or --out, after a run whose last hour had no action
   --out FILE      save a simulation file (.maqueta) that opens at the end of the run
 
 Exit status: 0 success, 1 failure, 2 wrong usage. A run also fails if the API server refuses a
 request, if objects are not applied in time, or if an expectation is not met.
 )";
+
+// The timers that an action has started are not in a saved state, so its effects would come late.
+bool endsWithoutActions(const document::Document& document) {
+    const auto acts = document.journal.path();
+    return acts.empty() || acts.back()->at + document::longRun <= document.cursor;
+}
 
 } // namespace
 
@@ -46,6 +57,7 @@ int runCommand(const std::vector<std::string>& words) {
                                        {"--for"},
                                        {"--seed"},
                                        {"--format"},
+                                       {"--from"},
                                        {"--out"},
                                        {"--help", false},
                                        {"--help-acts", false}},
@@ -62,6 +74,8 @@ int runCommand(const std::vector<std::string>& words) {
     if (!length) return complainUsage("run", "--for: " + length.error().message);
     const auto input = headlessInput(*arguments);
     if (!input) return complainUsage("run", input.error().message);
+    const auto fromSaved = asksForSavedState(*arguments);
+    if (!fromSaved) return complainUsage("run", fromSaved.error().message);
     const auto out = arguments->value("--out");
     if (out)
         if (base::Status can = canBecomeDocument(*out); !can)
@@ -71,6 +85,12 @@ int runCommand(const std::vector<std::string>& words) {
     if (base::Status fits = plan->script.fitsInto(*length, "--for"); !fits)
         return complain(fits.error(), workFailed);
     const auto began = WallClock::now();
+    // What a program reads, checks or keeps must not depend on where the run was saved.
+    const bool exact = arguments->has("--from") || out || format == "json" ||
+                       !input->script.empty() || !input->manifests.empty() ||
+                       *length > sim::minutes(10) || !endsWithoutActions(plan->document);
+    const bool skipped =
+        *fromSaved ? skipPast(*plan) : !exact && skipPast(*plan, document::longRun);
     history::History history = beginHistory(*plan).value();
     tellReview(plan->review, history.world());
     const sim::Time from = history.now();
@@ -78,11 +98,12 @@ int runCommand(const std::vector<std::string>& words) {
     const auto checks = runPlan(history, *plan, *length, &commands);
     if (!checks) return complain(checks.error(), workFailed);
     const std::chrono::duration<double> wall = WallClock::now() - began;
-    const base::Json result = summaryOf(history, {.seed = plan->document.seed,
-                                                  .length = *length,
-                                                  .wallSeconds = wall.count(),
-                                                  .checks = *checks,
-                                                  .commands = commands});
+    base::Json result = summaryOf(history, {.seed = plan->document.seed,
+                                            .length = *length,
+                                            .wallSeconds = wall.count(),
+                                            .checks = *checks,
+                                            .commands = commands});
+    if (skipped) result["fingerprint"] = nullptr;
     if (format == "json")
         printJson(result);
     else

@@ -32,6 +32,8 @@ When the cluster is ready for clients, it prints a line to paste into your shell
   --speed N          simulated seconds per real second, 0.01 to 1000 (default: 1)
   --open TARGET      open a free port for your browser, and print its address. TARGET is
                      service/NAMESPACE/NAME[:PORT] or ingress/HOST, and need not exist yet
+  --from WHERE       start: replay FILE, and continue exactly (default). saved: continue at once
+                     from its saved state, where all processes start again; not with --out
   --out FILE         save a simulation file (.maqueta) on exit
 
 To stop it, press Ctrl+C, close the terminal or, except on Windows, send SIGTERM. If the --out file
@@ -77,6 +79,7 @@ int serveCommand(const std::vector<std::string>& words) {
                                        {"--kubeconfig"},
                                        {"--speed"},
                                        {"--open"},
+                                       {"--from"},
                                        {"--out"},
                                        {"--help", false}},
                                       inputFlags);
@@ -91,6 +94,8 @@ int serveCommand(const std::vector<std::string>& words) {
     const auto speed = numberOf<double>(speedText);
     if (!speed || !(*speed >= slowest && *speed <= fastest))
         return complainUsage("serve", "--speed is a number from 0.01 to 1000, not " + speedText);
+    const auto fromSaved = asksForSavedState(*arguments);
+    if (!fromSaved) return complainUsage("serve", fromSaved.error().message);
     const auto out = arguments->value("--out");
     const auto kubeconfigPath = arguments->value("--kubeconfig");
     if (out)
@@ -121,6 +126,7 @@ int serveCommand(const std::vector<std::string>& words) {
         return complain(error, workFailed);
     }
     std::unique_ptr<Listener> listener = *std::move(opened);
+    if (*fromSaved) skipPast(*plan);
     auto history = beginHistory(*plan, [&signals] { return signals.came(); });
     if (!history) return complain(history.error(), workFailed);
     ServedHistory served(*std::move(history));

@@ -250,10 +250,12 @@ void printSummary(const Json& summary) {
     Json shown = summary;
     keepWithinLines(shown);
     const Json& s = shown;
-    print(stdout, "Simulated %.1f s in %.2f s: %llu events, fingerprint %s\n",
+    const bool exact = s["fingerprint"].is_string();
+    const std::string run =
+        exact ? "fingerprint " + s["fingerprint"].get<std::string>() : "from the saved state";
+    print(stdout, "Simulated %.1f s in %.2f s: %llu events, %s\n",
           s["simulated_seconds"].get<double>(), s["wall_seconds"].get<double>(),
-          static_cast<unsigned long long>(s["events"].get<std::uint64_t>()),
-          s["fingerprint"].get<std::string>().c_str());
+          static_cast<unsigned long long>(s["events"].get<std::uint64_t>()), run.c_str());
     print(stdout, "\nNodes\n");
     int width = widthOfNames(s["nodes"], 24);
     for (const Json& n : s["nodes"])
@@ -269,6 +271,9 @@ void printSummary(const Json& summary) {
     print(stdout, "kube-scheduler: %s; kube-controller-manager: %s\n",
           orNobody(s["working"]["kube-scheduler"]).c_str(),
           orNobody(s["working"]["kube-controller-manager"]).c_str());
+    if (!exact && std::count(s["working"].begin(), s["working"].end(), "") > 0)
+        print(stdout, "(The control plane has started again, and needs some seconds to choose its "
+                      "leaders.)\n");
     if (!s["deployments"].empty()) print(stdout, "\nDeployments (ready, available of desired)\n");
     width = widthOfNames(s["deployments"], 40);
     for (const Json& d : s["deployments"])

@@ -43,7 +43,9 @@ public:
     // How many bytes checkpoints, beats and messages may take; two branches that are compared share
     // them.
     void setMemoryBudget(std::size_t bytes);
+    std::size_t memoryBudget() const { return memoryBudget_; }
     std::size_t memoryUsed() const;
+    void forgetFilms() { branchFilms_.clear(); } // The run was replaced.
 
 private:
     void nameNewBranch(std::uint32_t branch);

@@ -55,6 +55,12 @@ void Lookahead::runTo(history::History& history, sim::Time until, const Seen& se
     director_.quietUntil(world_.now(), shown_);
 }
 
+void Lookahead::follow(const std::function<sim::Time(cluster::Observer&)>& run) {
+    const Seen nobody;
+    BeatFeed observer(*this, nobody);
+    director_.quietUntil(run(observer), shown_);
+}
+
 bool Lookahead::runAhead(history::History& history, double movie) {
     const auto begin = WallClock::now();
     const sim::Time farthest = history.now() + farthestAhead;

@@ -30,6 +30,9 @@ public:
     // hears of each beat.
     using Seen = std::function<void(const cluster::Beat&)>;
     void runTo(history::History& history, sim::Time until, const Seen& seen = {});
+    // Films another world, which `run` moves to the moment that it returns. The lookahead's own
+    // stays behind until reshoot().
+    void follow(const std::function<sim::Time(cluster::Observer&)>& run);
     // Runs the lookahead until the film is known up to that movie time, but works for one tick at
     // most. A quiet stretch of film is shortened only when its end is known.
     // Returns false when it ran out of time.

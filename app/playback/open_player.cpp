@@ -36,4 +36,20 @@ std::unique_ptr<Player> openPlayer(document::Document document,
     return wanted ? std::move(player) : nullptr;
 }
 
+std::unique_ptr<Player> openAtOnce(document::Document document,
+                                   const cluster::Configuration& configuration,
+                                   const document::Progress& progress, sim::Duration longRun) {
+    // The goals of an exercise and the steps of a recording refer to the past.
+    const bool needsPast = !document.handIn.is_null() || !document.recording.is_null();
+    auto preview = needsPast ? std::nullopt : document::Preview::of(document, longRun);
+    if (!preview) return openPlayer(std::move(document), configuration, progress);
+    bool wanted = true;
+    auto player = std::make_unique<Player>(
+        preview->document(), configuration, std::nullopt,
+        [&](sim::Duration done, sim::Duration all) { return wanted = progress(done, all); });
+    if (!wanted) return nullptr;
+    player->awaitPast(std::make_unique<PastReplay>(document, configuration, *std::move(preview)));
+    return player;
+}
+
 } // namespace maqueta::app

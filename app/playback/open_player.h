@@ -18,4 +18,10 @@ std::unique_ptr<Player> openPlayer(document::Document document,
                                    const document::Progress& progress,
                                    std::optional<sim::Time> begin = {});
 
+// The same, but a long run opens as its preview, and needs Player::replayPast().
+std::unique_ptr<Player> openAtOnce(document::Document document,
+                                   const cluster::Configuration& configuration,
+                                   const document::Progress& progress,
+                                   sim::Duration longRun = document::longRun);
+
 } // namespace maqueta::app

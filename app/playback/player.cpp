@@ -62,14 +62,55 @@ Player::Player(document::Document document, std::vector<base::Json> objects, std
 
 // A cluster that never settles is tried again and again, which must not keep the window busy.
 Activity Player::activity() const {
+    if (past_) return Activity::Work;
     const Activity film = Playhead::activity();
     if (!lesson_.exercise() || !lesson_.exercise()->working()) return film;
     return film == Activity::None ? Activity::Work : std::max(film, Activity::Events);
 }
 
+std::shared_ptr<Moment> Player::moment() {
+    auto out = moments_.moment();
+    if (!past_) return out;
+    out->frame.caption = {
+        .bold = tr("Replaying the past: %1 %.").arg(past_->percent()),
+        .rest = tr("Meanwhile you can work with the saved state, whose processes start again.")};
+    if (!out->recording) out->runBegins.reset(); // Its notice would cover the caption.
+    return out;
+}
+
+void Player::awaitPast(std::unique_ptr<PastReplay> past) {
+    past_ = std::move(past);
+    editor_.edits().clear();
+}
+
+std::optional<Reply> Player::replayPast() {
+    past_->history().setMemoryBudget(branches_.memoryBudget());
+    if (runsToGoal() || !past_->catchUp(history_)) return std::nullopt;
+    const std::unique_ptr<PastReplay> past = std::move(past_);
+    const history::Journal& saved = past->preview().saved();
+    branches_.stopComparing();
+    branches_.forgetFilms();
+    replaceRun(std::move(past->history()), std::move(past->film()));
+    const history::Journal& journal = history_.journal();
+    if (past->diverged()) return Reply{}; // The moment tells.
+    editor_.edits().prepend(EditList(saved, {}));
+    editor_.edits().forgetGone(journal);
+    return Reply{.text = journal.nextNumber() == saved.nextNumber()
+                             ? tr("The past is ready.")
+                             : tr("The past is ready. Your actions were repeated after it, so new "
+                                  "pods may have other names.")};
+}
+
+document::Document Player::documentToKeep() {
+    if (!past_) return document::kept(document(), history_);
+    document::Document out = document();
+    out.journal = past_->preview().toKeep(history_);
+    return out;
+}
+
 document::Document Player::document() const {
     document::Document out = editor_.document();
-    out.journal = history_.journal();
+    out.journal = past_ ? past_->preview().withPast(history_.journal()) : history_.journal();
     out.cursor = history_.now();
     if (lesson_.exercise()) out.handIn = lesson_.exercise()->handIn(history_);
     if (editor_.recording()) out.recording = *editor_.recording();

@@ -3,11 +3,14 @@
 #pragma once
 
 #include "app/playback/edits/actions.h"
+#include "app/playback/past/past_replay.h"
 #include "document/replay.h"
 
 namespace maqueta::app {
 
 class Player final : public Playhead {
+    Q_DECLARE_TR_FUNCTIONS(Player)
+
 public:
     // `replayed` is the document's history at its cursor, if the caller has it. A player whose
     // `progress` cancelled is of no use. Nothing before `begin` is shown or can be undone.
@@ -34,12 +37,18 @@ public:
     // Moves the picture on by that many milliseconds of wall time; false when nothing moved.
     bool tick(double wallMs) { return lesson_.work(moveOn(wallMs)); }
     Activity activity() const;
-    std::shared_ptr<Moment> moment() { return moments_.moment(); }
+    std::shared_ptr<Moment> moment();
+
+    // For a player of the document of `past->preview()`.
+    void awaitPast(std::unique_ptr<PastReplay> past);
+    bool awaitsPast() const { return past_ != nullptr; }
+    // Works for one tick. Answers when the replay has taken the place of the preview.
+    std::optional<Reply> replayPast();
 
     // Without save points: enough for this program, which runs the cluster again.
     document::Document document() const;
     // With save points, so that later versions can go on from it: what is saved for good.
-    document::Document documentToKeep() { return document::kept(document(), history_); }
+    document::Document documentToKeep();
     std::optional<FailedCopy> failedCopy(std::size_t goal) const;
 
 private:
@@ -48,6 +57,7 @@ private:
     LessonRun lesson_{*this, editor_, branches_};
     MomentMaker moments_{*this, editor_, branches_, lesson_};
     Actions actions_{*this, editor_, branches_, lesson_, moments_};
+    std::unique_ptr<PastReplay> past_;
 };
 
 } // namespace maqueta::app

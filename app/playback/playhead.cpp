@@ -24,6 +24,16 @@ void Playhead::runTo(sim::Time to) {
     lookahead_.show(movie_);
 }
 
+void Playhead::replaceRun(history::History history, Lookahead filmed) {
+    const sim::Time at = history_.now();
+    if (pauseAt_) pause();
+    history_ = std::move(history);
+    lookahead_ = std::move(filmed);
+    reshoot(film().movieAt(history_.now()));
+    lookahead_.setPacing(pacing_, rate_);
+    if (at < history_.now()) seek(at);
+}
+
 Activity Playhead::activity() const {
     if (run_ || awaited_ || waitsForEdit_ || hurried_ || filmLags_) return Activity::Work;
     if (rests()) return Activity::None;

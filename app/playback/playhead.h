@@ -68,6 +68,8 @@ protected:
     Activity activity() const;
     // Runs the cluster to that time without showing anything on the way.
     void runTo(sim::Time to);
+    // Shows the same moment of another run, which is filmed up to its cursor.
+    void replaceRun(history::History history, Lookahead filmed);
     const diagram::MovieMap& film() const { return lookahead_.film(); }
 
     history::History history_;

@@ -138,15 +138,29 @@ void ClusterThread::guarded(const Command& command) {
 }
 
 void ClusterThread::tick(double ms) {
+    if (player_->awaitsPast()) replayPast();
     for (SessionService* service : services_) service->beforeTick();
     if (player_->tick(ms)) dirty_ = true;
     if (const auto news = player_->takeNews()) tell(*news);
-    if (player_->history().refusedActs().size() > toldRefused_) tellRefusedActs();
-    if (player_->history().replacedPods() > toldReplaced_) tellReplacedPods();
+    if (!player_->awaitsPast()) {
+        if (player_->history().refusedActs().size() > toldRefused_) tellRefusedActs();
+        if (player_->history().replacedPods() > toldReplaced_) tellReplacedPods();
+    }
     for (SessionService* service : services_) service->afterTick();
     tellEditAnswers();
     if (dirty_ && std::ranges::none_of(services_, &SessionService::holdsPictureBack)) publish();
     if (WallClock::now() - refreshed_ >= betweenRefreshes) refresh();
+}
+
+// What the person has asked for comes first.
+void ClusterThread::replayPast() {
+    for (const SessionService* service : services_)
+        if (service->activity() == Activity::Work) return;
+    markDirty(); // for the progress
+    if (const auto ready = player_->replayPast()) {
+        for (SessionService* service : services_) service->runReplaced();
+        tell(*ready);
+    }
 }
 
 std::shared_ptr<Moment> ClusterThread::moment() {

@@ -59,6 +59,7 @@ private:
     // After an exception the film pauses and the person is told. The cluster stays.
     void guarded(const Command& command);
     void tick(double ms);
+    void replayPast();
     void refresh();
     void tellRefusedActs();
     void tellReplacedPods();

@@ -34,6 +34,7 @@ private:
     virtual bool needsClock() const { return false; } // See Playhead::setHurried().
 
     virtual void clusterGoes() {}
+    virtual void runReplaced() {} // See Player::replayPast().
     virtual void languageChanged() {}
     virtual void abort() {} // after an exception, which the next tick must not throw again
 };

@@ -30,7 +30,7 @@ constexpr std::array settingTable{
     MAQUETA_SECONDS("etcd.election", etcd.election,
                     "etcd --help: --election-timeout, randomised up to twice"),
     MAQUETA_NUMBER("etcd.snapshotCount", etcd.snapshotCount, "", 10, 10'000'000,
-                   "etcd --help: --snapshot-count"),
+                   "kubeadm: etcd --snapshot-count"),
     MAQUETA_NUMBER("etcd.catchUpEntries", etcd.catchUpEntries, "", 1, 1'000'000,
                    "etcdserver: DefaultSnapshotCatchUpEntries"),
     MAQUETA_NUMBER("etcd.preVote", etcd.preVote, "", 0, 1, "etcd 3.5 --help: --pre-vote"),

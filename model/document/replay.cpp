@@ -6,102 +6,66 @@
 #include <algorithm>
 
 namespace maqueta::document {
-namespace {
 
-// Even the largest cluster runs this long in a moment.
-constexpr sim::Duration replayStep = sim::milliseconds(100);
-
-// Where a branch was when it was saved.
-struct SavedPoint {
-    std::uint32_t branch;
-    sim::Time at;
-    std::string fingerprint;
-};
+Replayer::Replayer(const Document& document, const cluster::Configuration& configuration)
+    : history_(document.topology, configuration, document.seed), cursor_(document.cursor) {
+    const history::Journal& journal = document.journal;
+    history_.adopt(journal);
+    addPoint(journal.current(), journal.branches()[journal.current()].left);
+    const bool onTheWay = !points_.empty() && points_.front().at <= cursor_;
+    points_.insert(onTheWay ? points_.end() : points_.begin(), {journal.current(), cursor_, {}});
+    ownPoints_ = onTheWay ? 2 : 1;
+    for (std::uint32_t i = 0; i < journal.branches().size(); ++i) {
+        addPoint(i, journal.branches()[i].ended);
+        if (i != journal.current()) addPoint(i, journal.branches()[i].left);
+    }
+    all_ = cursor_ - std::min(cursor_, history_.now());
+    for (std::size_t i = ownPoints_; i < points_.size(); ++i)
+        all_ = all_ + (points_[i].at - sharedUntil(points_[i]));
+}
 
 // SavePoints of older versions have no fingerprint. One that is damaged is of no use here, and must
 // not keep a document from opening that can be replayed.
-std::optional<SavedPoint> pointOf(const history::Journal& journal, std::uint32_t branch,
-                                  const std::shared_ptr<const std::string>& packed) {
+void Replayer::addPoint(std::uint32_t branch, const std::shared_ptr<const std::string>& packed) {
     const auto stamp = packed ? stampIn(*packed) : std::nullopt;
-    const auto& begin = journal.branches()[branch].begin;
+    const auto& begin = history_.journal().branches()[branch].begin;
     // A branch that has not moved since its run began has nothing to replay.
-    if (!stamp || (begin && stamp->at <= begin->state.at)) return std::nullopt;
-    return SavedPoint{branch, stamp->at, stamp->fingerprint};
+    if (!stamp || (begin && stamp->at <= begin->state.at)) return;
+    points_.push_back({branch, stamp->at, stamp->fingerprint});
 }
 
-class Replayer {
-public:
-    Replayer(const Document& document, const Progress& progress)
-        : cursor_(document.cursor), progress_(progress) {
-        const history::Journal& journal = document.journal;
-        for (std::uint32_t i = 0; i < journal.branches().size(); ++i) {
-            const history::Branch& branch = journal.branches()[i];
-            if (auto end = pointOf(journal, i, branch.ended)) others_.push_back(*std::move(end));
-            auto left = pointOf(journal, i, branch.left);
-            if (left && i == journal.current() && left->at <= cursor_)
-                own_ = std::move(left);
-            else if (left)
-                others_.push_back(*std::move(left));
-        }
+// Up to there the run to the cursor has done the work for that point, too.
+sim::Time Replayer::sharedUntil(const Point& point) const {
+    const history::Journal& journal = history_.journal();
+    const history::SavePoint* begin = journal.branches()[point.branch].begin.get();
+    if (begin != journal.begin()) return begin ? begin->state.at : sim::Time{};
+    const sim::Time parting = journal.parting(journal.current(), point.branch).value_or(cursor_);
+    return std::min({parting, cursor_, point.at});
+}
+
+void Replayer::step(sim::Duration longest, cluster::Observer* also) {
+    const Point& point = points_[next_];
+    if (next_ >= ownPoints_ && !other_) {
+        shared_ = sharedUntil(point);
+        const bool sameBegin =
+            history_.journal().branches()[point.branch].begin.get() == history_.journal().begin();
+        other_.emplace(history_).switchTo(point.branch,
+                                          sameBegin ? history_.quickMoment(shared_) : shared_);
+        other_->setMemoryBudget(0); // It never goes back.
     }
-
-    enum class Outcome { Same, Diverged, Cancelled };
-
-    // Takes the history from where its run begins to the cursor.
-    Outcome run(history::History& history) {
-        all_ = cursor_ - std::min(cursor_, history.now());
-        for (const SavedPoint& point : others_)
-            all_ = all_ + (point.at - sharedUntil(history.journal(), point));
-        if (own_)
-            if (const Outcome own = reach(history, *own_); own != Outcome::Same) return own;
-        if (!advance(history, cursor_)) return Outcome::Cancelled;
-        for (const SavedPoint& point : others_) {
-            history::History other(history);
-            other.switchTo(point.branch, sharedUntil(history.journal(), point));
-            if (const Outcome theirs = reach(other, point); theirs != Outcome::Same) return theirs;
-        }
-        return Outcome::Same;
-    }
-
-private:
-    // Up to there the run to the cursor has done the work for that point, too.
-    sim::Time sharedUntil(const history::Journal& journal, const SavedPoint& point) const {
-        const history::SavePoint* begin = journal.branches()[point.branch].begin.get();
-        if (begin != journal.begin()) return begin ? begin->state.at : sim::Time{};
-        const sim::Time parting =
-            journal.parting(journal.current(), point.branch).value_or(cursor_);
-        return std::min({parting, cursor_, point.at});
-    }
-
-    Outcome reach(history::History& history, const SavedPoint& point) {
-        if (!advance(history, point.at)) return Outcome::Cancelled;
-        return history.world().fingerprint().text() == point.fingerprint ? Outcome::Same
-                                                                         : Outcome::Diverged;
-    }
-
-    bool advance(history::History& history, sim::Time to) {
-        const sim::Duration before = done_;
-        return runInSteps(
-            history.now(), to, [&](sim::Time next) { history.advance(next); },
-            [&](sim::Duration done, sim::Duration) {
-                done_ = before + done;
-                return !progress_ || progress_(done_, std::max(all_, done_));
-            });
-    }
-
-    sim::Time cursor_;
-    const Progress& progress_;
-    std::optional<SavedPoint> own_; // lies on the way to the cursor
-    std::vector<SavedPoint> others_;
-    sim::Duration done_{};
-    sim::Duration all_{};
-};
-
-} // namespace
+    history::History& history = other_ ? *other_ : history_;
+    const sim::Time from = history.now();
+    history.advance(from + std::min(longest, point.at - from), nullptr, other_ ? nullptr : also);
+    if (history.now() > shared_) done_ = done_ + (history.now() - std::max(from, shared_));
+    if (history.now() < point.at) return;
+    diverged_ = ++next_ != ownPoints_ && history.world().fingerprint().text() != point.fingerprint;
+    other_.reset();
+}
 
 bool runInSteps(sim::Time from, sim::Time to, const std::function<void(sim::Time)>& runTo,
                 const Progress& progress) {
-    for (sim::Time at = from + replayStep; progress && at < to; at = at + replayStep) {
+    for (sim::Time at = from + Replayer::shortStep; progress && at < to;
+         at = at + Replayer::shortStep) {
         runTo(at);
         if (!progress(at - from, to - from)) return false;
     }
@@ -111,12 +75,16 @@ bool runInSteps(sim::Time from, sim::Time to, const std::function<void(sim::Time
 
 std::optional<Replayed> replay(Document& document, const cluster::Configuration& configuration,
                                const Progress& progress) {
-    Replayed out{.history = history::History(document.topology, configuration, document.seed)};
+    Replayer replayer(document, configuration);
+    for (;;) {
+        replayer.step(progress ? Replayer::shortStep : sim::longestRun);
+        if (replayer.finished()) break;
+        if (progress && replayer.all().ns > 0 && !progress(replayer.done(), replayer.all()))
+            return std::nullopt;
+    }
+    Replayed out{.history = std::move(replayer.history())};
+    if (!replayer.diverged()) return out;
     history::History& history = out.history;
-    history.adopt(document.journal);
-    const Replayer::Outcome outcome = Replayer(document, progress).run(history);
-    if (outcome == Replayer::Outcome::Cancelled) return std::nullopt;
-    if (outcome == Replayer::Outcome::Same) return out;
     // With a damaged save point the replay is all that is left of the work.
     if (auto saved = fromSavedStates(document.journal, history::BeginReason::OtherFingerprint)) {
         document.journal = *std::move(saved);

@@ -23,8 +23,8 @@ constexpr std::size_t mostTold = 2500;
 constexpr int fastestClock = 10'000; // percent
 
 // In the order of BeginReason.
-constexpr std::array<std::string_view, 5> reasonNames{"model", "fingerprint", "secrets", "setting",
-                                                      "import"};
+constexpr std::array<std::string_view, 6> reasonNames{"model",   "fingerprint", "secrets",
+                                                      "setting", "import",      "preview"};
 
 void savedMachineFields(SavedIo io, SavedMachine& m) {
     io["spec"].converted(m.spec, machineToJson,

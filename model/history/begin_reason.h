@@ -11,7 +11,8 @@ enum class BeginReason : std::uint8_t {
     OtherFingerprint, // the journal was replayed, and did not lead to the save point
     WithoutSecrets,   // placeholders stand for the values of Secrets, also in the journal
     OtherSetting,     // a person has changed a setting of the document there
-    Imported          // a real cluster was in that state
+    Imported,         // a real cluster was in that state
+    Preview           // the past was not replayed yet (document/preview.h)
 };
 
 } // namespace maqueta::history

@@ -8,6 +8,7 @@ namespace {
 constexpr std::size_t beatsBetweenLooks = 4096;
 // Whoever asked looks at an answer in the step in which it comes.
 constexpr std::size_t mostAnswers = 1024;
+constexpr sim::Duration revisitedBefore = sim::minutes(15);
 
 base::Sentence reasonIn(const base::Error& error) {
     return error.sentence.empty() ? base::verbatim(error.message) : error.sentence;
@@ -40,9 +41,11 @@ std::size_t runOn(cluster::World& world, const std::vector<const Act*>& path, st
 // kept.
 class History::Recorder final : public cluster::Observer {
 public:
-    explicit Recorder(History& history) : h_(history) {}
+    explicit Recorder(History& history, cluster::Observer* also = nullptr)
+        : h_(history), also_(also) {}
     void onBeat(const cluster::Beat& beat) override {
         ++made;
+        if (also_) also_->onBeat(beat);
         if (!h_.beats_.empty() && beat.seq <= h_.beats_.back().seq) return;
         h_.beats_.push_back(beat);
         h_.beatBytes_ += bytesOfBeat(beat);
@@ -50,6 +53,7 @@ public:
     }
     bool wantsTransits() const override { return true; }
     void onTransit(const cluster::Transit& transit) override {
+        if (also_) also_->onTransit(transit);
         h_.series_.count(transit);
         auto& kept = h_.transits_;
         kept.push_back(transit);
@@ -64,6 +68,7 @@ public:
 
 private:
     History& h_;
+    cluster::Observer* also_;
 };
 
 // Keeps what an act does to the trace until it is sure that the act is accepted.
@@ -107,8 +112,8 @@ bool History::step(sim::Time until, Recorder& recorder) {
     return world_.step(until, recorder);
 }
 
-void History::advance(sim::Time until, const std::atomic<bool>* stop) {
-    Recorder recorder(*this);
+void History::advance(sim::Time until, const std::atomic<bool>* stop, cluster::Observer* also) {
+    Recorder recorder(*this, also);
     int handled = 0;
     for (;;) {
         const Act* act = journal_.pathAct(done_);
@@ -187,17 +192,31 @@ const History::Checkpoint& History::checkpointFor(sim::Time at) const {
     const auto after =
         std::upper_bound(checkpoints_.begin(), checkpoints_.end(), at - options_.trail,
                          [](sim::Time t, const Checkpoint& c) { return t < c.at(); });
-    return *(after == checkpoints_.begin() ? after : std::prev(after));
+    const Checkpoint& found = *(after == checkpoints_.begin() ? after : std::prev(after));
+    const bool nearer =
+        revisited_ && revisited_->at() > found.at() && revisited_->at() <= at - options_.trail;
+    return nearer ? *revisited_ : found;
+}
+
+sim::Time History::quickMoment(sim::Time at) const {
+    return std::min(at, checkpointFor(at).at() + options_.trail);
 }
 
 void History::seek(sim::Time to, const std::atomic<bool>* stop) {
     // Backwards from the nearest checkpoint; forwards through known land one may be nearer, too.
     const Checkpoint& from = checkpointFor(to);
     if (to < world_.now() || from.at() > world_.now()) goTo(from);
+    if (to < checkpoints_.back().at() && to - now() > revisitedBefore * 2) {
+        advance(to - revisitedBefore, stop);
+        if (stop && *stop) return;
+        revisited_ = Checkpoint{
+            done_, {.at = now()}, 0, std::make_shared<const cluster::World>(world_.toKeep())};
+    }
     advance(to, stop);
 }
 
 void History::dropAfter(sim::Time at, std::uint64_t beatSeq) {
+    if (revisited_ && revisited_->at() >= at) revisited_.reset();
     std::erase_if(checkpoints_, [&](const Checkpoint& c) {
         return c.at() > at || (c.at() == at && c.acts > done_);
     });
@@ -265,6 +284,7 @@ History::Trail History::leaveTrail() const {
 
 void History::switchTo(std::uint32_t branch, sim::Time to) {
     if (branch == journal_.current()) return seek(to);
+    revisited_.reset();
     const std::optional<sim::Time> parting = journal_.parting(journal_.current(), branch);
     trails_.insert_or_assign(journal_.current(), leaveTrail());
     const SavePoint* before = journal_.begin();
@@ -376,12 +396,36 @@ void History::adopt(Journal journal) {
     journal_.switchTo(journal_.current()); // it is looked at now
     refused_.clear();
     podNames_ = {};
+    revisited_.reset();
     trails_.clear();
     if (journal_.begin() || !fromPowerOn) return beginAnew();
     checkpoints_.erase(checkpoints_.begin() + 1, checkpoints_.end());
     goTo(checkpoints_.front());
     countBeats();
     dropAfter(world_.now(), world_.nextSeq());
+}
+
+void History::adoptChanged(Journal journal) {
+    if (journal.begin() != journal_.begin()) return adopt(std::move(journal));
+    std::size_t shared = 0;
+    for (; shared < std::min(done_, journal.pathLength()); ++shared) {
+        const Act& done = *journal_.pathAct(shared);
+        const Act& theirs = *journal.pathAct(shared);
+        if (theirs.number != done.number) break;
+        if (theirs.ofOtherModel && !done.ofOtherModel) journal.doneAgain(done.number, done.what);
+    }
+    journal_ = std::move(journal);
+    journal_.switchTo(journal_.current());
+    trails_.clear();
+    const Act* next = journal_.pathAct(shared);
+    const sim::Time same = next ? std::min(next->at, now()) : now();
+    if (shared < done_ || same < now()) {
+        while (checkpoints_.size() > 1 &&
+               (checkpoints_.back().at() > same || checkpoints_.back().acts > shared))
+            checkpoints_.pop_back();
+        goTo(checkpoints_.back());
+    }
+    dropAfter(now(), world_.nextSeq());
 }
 
 } // namespace maqueta::history

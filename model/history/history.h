@@ -6,9 +6,9 @@
 // in the past starts a branch.
 //
 // In a long run most memory is etcd's, because each checkpoint holds the Raft log and the revisions
-// of its moment. What etcd has dropped since may take half of the budget. Beyond that the oldest
-// checkpoints go, and earlier moments are replayed from power-on. The world's own log (up to
-// 105,000 entries) cannot be dropped. It counts only as far as a quarter of the budget is left for
+// of its moment. What etcd has dropped since may take half of the budget. Beyond that all but a few
+// old checkpoints go, and earlier moments take longer to reach. The world's own log (up to
+// 15,000 entries) cannot be dropped. It counts only as far as a quarter of the budget is left for
 // checkpoints, so a run that writes large objects can exceed the budget.
 #pragma once
 
@@ -46,8 +46,9 @@ public:
 
     // Runs forward to that moment, replaying the journal's acts on the way. `stop`, when given, is
     // looked at after every few events; true ends the run early (the cursor is then where it came
-    // to).
-    void advance(sim::Time until, const std::atomic<bool>* stop = nullptr);
+    // to). `also` gets the beats and transits.
+    void advance(sim::Time until, const std::atomic<bool>* stop = nullptr,
+                 cluster::Observer* also = nullptr);
     // Runs until the next beat, or that moment.
     void advanceToBeat(sim::Time until);
     // Runs to the moment of the next event or act; false when there is none up to that moment, and
@@ -57,6 +58,8 @@ public:
     void backToEvent();
     // Moves the cursor to any moment, past or future.
     void seek(sim::Time to, const std::atomic<bool>* stop = nullptr);
+    // The latest moment up to that one which seek() reaches at once.
+    sim::Time quickMoment(sim::Time at) const;
 
     // The world as it was at a moment of the current branch that was reached; the cursor stays.
     cluster::World worldAt(sim::Time at) const;
@@ -86,6 +89,9 @@ public:
     base::Status removeBranch(std::uint32_t branch);
     // Takes over a saved journal; the cursor is where its run begins.
     void adopt(Journal journal);
+    // Takes over a later version of the journal. If its path parts from this one before the cursor,
+    // the cursor goes back to a checkpoint of both.
+    void adoptChanged(Journal journal);
     // The earliest moment that the cursor can go to: power-on, or where the run of the branch
     // begins.
     sim::Time begin() const { return checkpoints_.front().at(); }
@@ -160,7 +166,9 @@ private:
     void takeCheckpoint();
     Extent extentOf(const cluster::World& world) const;
     std::size_t pastBytes() const;
+    std::size_t budget() const;
     void thinOut();
+    std::size_t oldestToSpare() const;
     std::size_t leastMissed() const;
     static std::size_t bytesOfBeat(const cluster::Beat& beat);
     void countBeats();
@@ -174,7 +182,8 @@ private:
     cluster::Topology topology_;
     cluster::Configuration configuration_;
     std::uint64_t seed_;
-    HistoryOptions options_;
+    HistoryOptions options_; // with budget() as its budget
+    std::size_t wholeBudget_ = options_.memoryBudget;
     Journal journal_;
     cluster::World world_;
     std::size_t done_ = 0; // acts of the path that the world has behind it
@@ -183,6 +192,8 @@ private:
     sim::Time end_;
     std::vector<Checkpoint>
         checkpoints_; // of the current path, in order of time; the first is where the run begins
+    // Shortly before the target of the last slow seek, so that seeks near it are quick.
+    std::optional<Checkpoint> revisited_;
     std::vector<cluster::Beat> beats_;
     std::size_t beatBytes_ = 0; // of all branches
     std::vector<cluster::Transit> transits_;

@@ -4,6 +4,7 @@
 #include "store/member.h"
 
 #include <algorithm>
+#include <functional>
 
 namespace maqueta::history {
 namespace {
@@ -15,9 +16,17 @@ constexpr std::size_t bytesPerCopy = 96 * 1024;
 constexpr std::size_t bytesPerProcess = 1024;
 constexpr std::size_t bytesPerRevision = 384;
 constexpr std::size_t bytesPerKey = 3072;
+constexpr std::size_t bytesPerSandbox = 8192;
+// Enough for gaps of a twentieth of their age in a day.
+constexpr std::size_t mostCheckpoints = 160;
 // A large cluster fills the budget with log entries in minutes. Those of this last stretch are not
 // counted, so that it stays in reach.
 constexpr sim::Duration recentPast = sim::minutes(15);
+
+// Whether an action worked is asked at the end of a run. These beats grow only with the journal.
+bool staysForGood(const cluster::Beat& beat) {
+    return beat.kind == cluster::BeatKind::Acted || beat.kind == cluster::BeatKind::RequestAnswered;
+}
 
 std::size_t bytesOf(const std::string& text) {
     return text.size() < 16 ? 0 : text.size() + 17; // short ones need no memory of their own
@@ -52,6 +61,7 @@ std::size_t containerBytes(const auto& checkpoints) {
 } // namespace
 
 std::size_t History::bytesOfBeat(const cluster::Beat& beat) {
+    if (staysForGood(beat)) return 0;
     std::size_t bytes = sizeof beat + bytesOf(beat.part) + bytesOf(beat.object) +
                         bytesOf(beat.text) + beat.fields.size() * sizeof beat.fields.front();
     for (const cluster::BeatField& one : beat.fields)
@@ -60,7 +70,9 @@ std::size_t History::bytesOfBeat(const cluster::Beat& beat) {
 }
 
 void History::takeCheckpoint() {
-    const Extent extent = extentOf(world_);
+    Extent extent = extentOf(world_);
+    for (std::uint32_t i = 0; i < world_.machineCount(); ++i)
+        extent.ownBytes += world_.runtime({i}).insides().size() * bytesPerSandbox;
     double entryBytes = 0;
     if (!checkpoints_.empty()) {
         const Checkpoint& last = checkpoints_.back();
@@ -71,6 +83,9 @@ void History::takeCheckpoint() {
     }
     checkpoints_.push_back(
         {done_, extent, entryBytes, std::make_shared<const cluster::World>(world_.toKeep())});
+    if (checkpoints_.size() > mostCheckpoints)
+        checkpoints_.erase(checkpoints_.begin() + static_cast<std::ptrdiff_t>(leastMissed()));
+    options_.memoryBudget = budget();
     thinOut();
 }
 
@@ -141,8 +156,20 @@ std::size_t History::memoryUsed() const {
     return bytes;
 }
 
+// With a small cluster the whole program is to fit into the usual budget. A large one cannot, and
+// needs all of it for a few checkpoints.
+std::size_t History::budget() const {
+    constexpr std::size_t smallCluster = 50; // machines
+    constexpr std::size_t least = std::size_t{80} << 20;
+    constexpr std::size_t restOfProgram = HistoryOptions{}.memoryBudget - least;
+    const std::size_t all = wholeBudget_;
+    if (world_.machineCount() > smallCluster || all <= least) return all;
+    return all - std::min(restOfProgram, all - least);
+}
+
 void History::setMemoryBudget(std::size_t bytes) {
-    options_.memoryBudget = bytes;
+    wholeBudget_ = bytes;
+    options_.memoryBudget = budget();
     forgetOldBeats();
     thinOut();
 }
@@ -153,11 +180,12 @@ void History::forgetOldBeats() {
     while (gone < beats_.size() && beatBytes_ > options_.memoryBudget / 3)
         for (const std::size_t end = gone + (beats_.size() - gone) / 10 + 1; gone < end; ++gone)
             beatBytes_ -= std::min(beatBytes_, bytesOfBeat(beats_[gone]));
-    beats_.erase(beats_.begin(), beats_.begin() + static_cast<std::ptrdiff_t>(gone));
+    const auto end = beats_.begin() + static_cast<std::ptrdiff_t>(gone);
+    beats_.erase(std::remove_if(beats_.begin(), end, std::not_fn(staysForGood)), end);
 }
 
 // The first and the newest checkpoint stay. Old revisions and log entries that only checkpoints
-// hold may take half of the budget: beyond that the oldest one goes, because no other lets go of
+// hold may take half of the budget: beyond that an old one goes, because no other lets go of
 // them. Else the one goes that leaves the smallest gap for its age.
 void History::thinOut() {
     // Other branches whose containers hold too much are run again when they are needed.
@@ -172,9 +200,17 @@ void History::thinOut() {
     }
     while (checkpoints_.size() > 2 && memoryUsed() > options_.memoryBudget) {
         const bool old = pastBytes() > options_.memoryBudget / 2;
-        const std::size_t victim = old ? 1 : leastMissed();
+        const std::size_t victim = old ? oldestToSpare() : leastMissed();
         checkpoints_.erase(checkpoints_.begin() + static_cast<std::ptrdiff_t>(victim));
     }
+}
+
+// While there is room, no seek replays more than a third of the run.
+std::size_t History::oldestToSpare() const {
+    const sim::Time newest = checkpoints_.back().at();
+    for (std::size_t i = 1; checkpoints_[i].at() < newest - recentPast; ++i)
+        if ((checkpoints_[i + 1].at() - checkpoints_[i - 1].at()) * 3 <= newest - begin()) return i;
+    return 1;
 }
 
 std::size_t History::leastMissed() const {

@@ -12,6 +12,7 @@ struct HistoryOptions {
     sim::Duration checkpointEvery = sim::seconds(20);
     // For everything that is kept besides the world itself: checkpoints thin out with age, the
     // oldest beats go. Bytes, estimated from what happened, so that the same run keeps the same.
+    // A small cluster leaves a part of it to the rest of the program (History::budget()).
     std::size_t memoryBudget = std::size_t{256} << 20;
     // The newest ones are kept.
     std::size_t mostTransits = 50'000;

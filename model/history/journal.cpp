@@ -45,7 +45,10 @@ std::vector<const Act*> Journal::path(std::uint32_t branch) const {
 
 const Act* Journal::nextRedo() const {
     const Branch& b = branches_[current_];
-    return b.undone == 0 ? nullptr : &b.acts[b.acts.size() - b.undone];
+    if (b.undone == 0) return nullptr;
+    const Act& act = b.acts[b.acts.size() - b.undone];
+    const bool previews = begin() && begin()->reason == BeginReason::Preview;
+    return previews && act.at < begin()->state.at ? nullptr : &act;
 }
 
 std::optional<std::uint32_t> Journal::branchOf(std::uint64_t number) const {

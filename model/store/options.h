@@ -15,7 +15,7 @@ struct MemberOptions {
     std::vector<MemberId> voters; // of a new cluster; a disk that was used before knows better
     sim::Duration heartbeat = sim::milliseconds(100);
     sim::Duration election = sim::milliseconds(1000); // randomised up to twice
-    Index snapshotCount = 100'000;                    // entries applied between two snapshots
+    Index snapshotCount = 10'000; // entries applied between two snapshots, as kubeadm sets it
     Index catchUpEntries = 5'000; // entries kept behind a snapshot for slow followers
     bool preVote = true;
     bool checkQuorum = true;

@@ -67,7 +67,7 @@ enum class RequestType : std::uint8_t { Range, Txn, Compact, LeaseGrant, LeaseRe
 
 // One request of a client. Immutable; the Raft log of every member shares it.
 struct Request : base::RefCounted {
-    // In the order of RequestType. A log holds 100,000 requests, so the kinds share their room.
+    // In the order of RequestType. A log holds 15,000 requests, so the kinds share their room.
     std::variant<RangeRequest, TxnRequest, CompactRequest, LeaseGrantRequest, LeaseRevokeRequest,
                  AlarmRequest>
         body;

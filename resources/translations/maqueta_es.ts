@@ -9834,6 +9834,22 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Se ha deshecho: %1.</translation>
     </message>
     <message>
+        <source>Replaying the past: %1 %.</source>
+        <translation>Reconstruyendo el pasado: %1 %.</translation>
+    </message>
+    <message>
+        <source>Meanwhile you can work with the saved state, whose processes start again.</source>
+        <translation>Mientras tanto puedes trabajar con el estado guardado, cuyos procesos arrancan de nuevo.</translation>
+    </message>
+    <message>
+        <source>The past is ready.</source>
+        <translation>El pasado está listo.</translation>
+    </message>
+    <message>
+        <source>The past is ready. Your actions were repeated after it, so new pods may have other names.</source>
+        <translation>El pasado está listo. Tus acciones se repitieron a continuación, así que los pods nuevos pueden tener otros nombres.</translation>
+    </message>
+    <message>
         <source>This is a copy of your cluster.</source>
         <translation>Esta es una copia de tu clúster.</translation>
     </message>
@@ -17319,6 +17335,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Manifests (*.yaml *.yml)</source>
         <translation>Manifiestos (*.yaml *.yml)</translation>
+    </message>
+    <message>
+        <source>This branch went on from the saved state while the past was replayed: it can be read up to %1.</source>
+        <translation>Esta rama siguió desde el estado guardado mientras se reconstruía el pasado: se puede leer hasta %1.</translation>
     </message>
     <message>
         <source>A setting was changed at %1: the run can be read up to there, and the cluster goes on from its saved state.</source>

@@ -3,6 +3,7 @@
 #include "diagram/motion/film.h"
 #include "test_program.h"
 
+#include <QDeadlineTimer>
 #include <QTest>
 
 using namespace maqueta;
@@ -20,6 +21,18 @@ class FilmTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    // Every frame looks up hundreds of beats. With a bend for each tick this takes minutes.
+    void quietHoursDoNotSlowTheFilmDown() {
+        MovieMap film(sim::Time{});
+        film.setPacing(diagram::Pacing::Clock, 1, 0);
+        film.add({.seq = 1, .at = atSecond(0)}, 0);
+        for (int tick = 0; tick < 200'000; ++tick)
+            film.quietUntil(atSecond(tick / 60.0 + 60), {}, tick / 0.06);
+        QVERIFY(std::abs((film.simulatedAt(1e6) - atSecond(1000)).seconds()) < 1e-4);
+        const QDeadlineTimer deadline(10'000);
+        for (int i = 0; i < 200'000; ++i) QVERIFY(film.movieOf(1) && !deadline.hasExpired());
+    }
+
     void theFormulaOfTheDesign() {
         QCOMPARE(MovieMap::gapMs(sim::milliseconds(1)), 120.0);
         QCOMPARE(MovieMap::gapMs(sim::milliseconds(100)), 120.0);

@@ -74,6 +74,21 @@ private Q_SLOTS:
         QCOMPARE(fingerprintAt(history, sim::seconds(300)), before);
     }
 
+    void aForgottenPastKeepsItsAnswersAndIsReplayedOnlyOnce() {
+        history::History history(cluster::makeTopology(1, 1), {}, 7);
+        history.advance(history.now() + sim::seconds(20));
+        QVERIFY(history.act(cluster::Cordon{"worker-1"}).ok());
+        const std::string then = fingerprintAt(history, sim::minutes(35));
+        history.advance(sim::Time{} + sim::minutes(45));
+        history.setMemoryBudget(1);
+        QCOMPARE(history.beats().back().kind, cluster::BeatKind::RequestAnswered);
+        history.seek(sim::Time{} + sim::minutes(40));
+        QVERIFY(history.quickMoment(history.now()) > sim::Time{} + sim::minutes(20));
+        QCOMPARE(fingerprintAt(history, sim::minutes(35)), then);
+        QVERIFY(history.undo());
+        QVERIFY(fingerprintAt(history, sim::minutes(35)) != then);
+    }
+
     // Figures are those of the run, however it was looked at.
     void aSeriesIsThatOfTheRunWhereverItWasLookedAt() {
         history::History straight(cluster::makeTopology(3, 2), {}, 7, {});

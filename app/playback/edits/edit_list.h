@@ -56,6 +56,9 @@ public:
     std::optional<Edit> nextRedo(const history::Journal& journal) const;
 
     void add(Edit edit);
+    void prepend(const EditList& earlier) {
+        done_.insert(done_.begin(), earlier.done_.begin(), earlier.done_.end());
+    }
     // An act of the journal; it joins the last edit when both are requests of one command.
     void addAct(std::uint64_t number, const history::Journal& journal);
     void joinAct(std::uint64_t number); // Adds the action to the last edit, to be undone with it.

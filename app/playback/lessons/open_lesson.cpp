@@ -67,7 +67,7 @@ lessonPlayer(const lessons::Lesson& lesson, lessons::Performance performance, co
 Resumed resumedPlayer(document::Document document, const cluster::Configuration& configuration,
                       const Opening& how) {
     const auto plain = [&](std::optional<base::Error> why) {
-        return Resumed{openPlayer(std::move(document), configuration, how.progress), false,
+        return Resumed{openAtOnce(std::move(document), configuration, how.progress), false,
                        std::move(why)};
     };
     if (document.handIn.is_null()) return plain({});

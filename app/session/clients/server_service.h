@@ -26,6 +26,7 @@ private:
     void attend(Player& player) override;
     Activity activity() const override { return server_ ? Activity::Routine : Activity::None; }
     void clusterGoes() override;
+    void runReplaced() override { clusterGoes(); }
 
     std::unique_ptr<EmbeddedServer> server_;
 };

@@ -183,6 +183,10 @@ QString DocumentFiles::whyRunBeginsLater(const Moment& moment) {
         return tr("A setting was changed at %1: the run can be read up to there, and the cluster "
                   "goes on from its saved state.")
             .arg(at);
+    case history::BeginReason::Preview:
+        return tr("This branch went on from the saved state while the past was replayed: it can be "
+                  "read up to %1.")
+            .arg(at);
     case history::BeginReason::Imported: return tr("A copy: nothing here reaches your cluster");
     case history::BeginReason::OtherModel: break;
     }

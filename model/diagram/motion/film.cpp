@@ -20,6 +20,22 @@ double ms(sim::Duration d) {
     return static_cast<double>(d.ns) / nsPerMs;
 }
 
+// Whether a new bend makes the last one needless. Each tick of a quiet cluster adds one, and every
+// search for a beat steps over them. Those near a beat stay, so that no rounding moves its
+// messages, and so do those of a fast clock, which together would count as shortened().
+bool goesStraightOn(const auto& knots, sim::Time at, double movie) {
+    constexpr std::size_t keptBends = 64;
+    constexpr double roundingMs = 2 / nsPerMs;
+    constexpr double fastest = 9;
+    if (knots.size() <= keptBends) return false;
+    for (std::size_t i = knots.size() - keptBends; i < knots.size(); ++i)
+        if (knots[i].seq != 0) return false;
+    const auto& from = knots[knots.size() - 2];
+    const double rate = ms(at - from.at) / (movie - from.movie);
+    const double off = ms(knots.back().at - from.at) - rate * (knots.back().movie - from.movie);
+    return rate < fastest && std::abs(off) <= roundingMs;
+}
+
 } // namespace
 
 std::span<const double> speedsOf(Pacing pacing) {
@@ -85,6 +101,7 @@ void MovieMap::dropProvisional(double shown) {
     const sim::Time at = simulatedAt(keep);
     while (knots_.size() > fixed_ && knots_.back().movie >= keep) knots_.pop_back();
     if (keep > knots_.back().movie) {
+        if (goesStraightOn(knots_, at, keep)) knots_.pop_back();
         knots_.push_back({at, keep, 0});
         if (at > knots_[knots_.size() - 2].at) instantHeld_ = 0;
     }
