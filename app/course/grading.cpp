@@ -1,50 +1,70 @@
 #include "app/course/grading.h"
 
-#include "app/platform/files.h"
-#include "app/platform/paths.h"
 #include "app/platform/process.h"
 #include "base/recover.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "lessons/exercise/start.h"
-#include "manifest/read_file.h"
 
 #include <algorithm>
-#include <filesystem>
+#include <future>
 #include <mutex>
+#include <numeric>
 #include <thread>
 
 namespace maqueta::app {
 namespace {
 
-// A folder of the wrong kind, such as a home folder, is refused after so many entries.
-constexpr std::size_t mostFolderEntries = 100'000;
+// Stops one grading at its limits, or when all are cancelled. The system measures only the whole
+// program, so the gradings that run share its processor time evenly.
+class GradingWatch {
+public:
+    enum class Excess { None, Time, Memory };
 
-base::Error tooManyHandIns(const std::string& path) {
-    return base::refusal(
-        {MAQUETA_TEXT("Refusals",
-                      "there are too many files: at most 2,000 submissions can be graded at once")},
-        path);
-}
-
-base::Status addFolder(const std::string& folder, std::vector<std::string>& files) {
-    namespace fs = std::filesystem;
-    const auto first = std::ssize(files);
-    std::error_code error;
-    std::size_t entries = 0;
-    for (fs::recursive_directory_iterator it(folder, fs::directory_options::skip_permission_denied,
-                                             error);
-         !error && it != fs::recursive_directory_iterator(); it.increment(error)) {
-        std::error_code unknown;
-        if (platform::isHiddenName(it->path().filename().string()))
-            it.disable_recursion_pending();
-        else if (manifest::endsIn(it->path(), {".maqueta"}) && !it->is_directory(unknown))
-            files.push_back(platform::withSlashes(it->path().string()));
-        if (++entries > mostFolderEntries) return tooManyHandIns(folder);
+    GradingWatch(double seconds, double mostMiB, lessons::Stop all) {
+        watcher_ = std::async(std::launch::async, &GradingWatch::watch, this, ended_.get_future(),
+                              seconds, mostMiB, all);
     }
-    if (error)
-        return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot open")}, error.value(), folder);
-    std::sort(files.begin() + first, files.end());
-    return {};
+
+    lessons::Stop stop() const { return &stop_; }
+    Excess finish() {
+        ended_.set_value();
+        return watcher_.get();
+    }
+
+private:
+    Excess watch(const std::future<void>& ended, double seconds, double mostMiB,
+                 lessons::Stop all) {
+        static std::atomic<int> running = 0;
+        ++running;
+        // What an earlier submission has freed may still be resident.
+        mostMiB = std::max(mostMiB, platform::residentMiB() + 64);
+        double before = platform::processSeconds();
+        Excess excess = Excess::None;
+        while (!stop_ &&
+               ended.wait_for(std::chrono::milliseconds(20)) == std::future_status::timeout) {
+            const double now = platform::processSeconds();
+            seconds -= (now - std::exchange(before, now)) / running;
+            if (platform::residentMiB() > mostMiB) excess = Excess::Memory;
+            if (seconds < 0) excess = Excess::Time;
+            stop_ = excess != Excess::None || (all && *all);
+        }
+        --running;
+        return excess;
+    }
+
+    std::atomic<bool> stop_ = false;
+    std::future<Excess> watcher_;
+    std::promise<void> ended_; // Destroyed first, which ends the watcher.
+};
+
+base::Error aboveLimit(GradingWatch::Excess excess, GradingLimits limits) {
+    if (excess == GradingWatch::Excess::Time)
+        return base::refusal({MAQUETA_TEXT("Refusals", "its replay takes more than {most} s"),
+                              {{"most", std::to_string(limits.seconds)}}});
+    return base::refusal(
+        {MAQUETA_TEXT("Refusals", "its replay needs more than {most} MiB of memory"),
+         {{"most", std::to_string(limits.mebibytes)}}});
 }
 
 // Only the parser names a line, and its message alone means little to a teacher.
@@ -56,11 +76,10 @@ base::Error asDamage(const base::Error& error) {
 }
 
 lessons::Grade gradeFile(const lessons::Lesson& lesson, const lessons::Start& start,
-                         const std::string& file, lessons::Stop stop) {
+                         const HandInFile& file, lessons::Stop stop) {
     lessons::Grade out;
     const auto thrown = base::recover([&] {
-        const auto bytes = platform::readPlainFile(file, largestHandIn);
-        const auto document = bytes ? document::fromFileContent(*bytes, file) : bytes.error();
+        const auto document = file.read();
         out = document ? lessons::grade(lesson, start, *document, stop)
                        : lessons::ungraded(lesson, asDamage(document.error()));
     });
@@ -70,14 +89,17 @@ lessons::Grade gradeFile(const lessons::Lesson& lesson, const lessons::Start& st
     return out;
 }
 
-// A spreadsheet takes an apostrophe to mean that the rest is text.
+// A spreadsheet takes an apostrophe to mean that the rest is text. One that splits at another
+// separator does not see the quotes, so a cell may begin after each separator in the text.
 std::string csvCell(const std::string& text) {
-    const std::size_t first = text.find_first_not_of(" \t\r\n");
-    const bool formula = first != std::string::npos &&
-                         std::string_view("=+-@").find(text[first]) != std::string_view::npos;
-    const bool control = text.starts_with('\t') || text.starts_with('\r');
-    std::string out = formula || control ? "\"'" : "\"";
-    for (const char c : base::validUtf8(text)) out.append(c == '"' ? 2 : 1, c);
+    std::string out = text.starts_with('\t') || text.starts_with('\r') ? "\"'" : "\"";
+    bool mayBegin = true;
+    for (const char c : base::validUtf8(text)) {
+        if (mayBegin && base::contains("=+-@", c)) out += '\'';
+        const bool isBlank = static_cast<unsigned char>(c) <= ' ' || c == '"';
+        mayBegin = base::contains(",;\t\r\n", c) || (mayBegin && isBlank);
+        out.append(c == '"' ? 2 : 1, c == '\0' ? ' ' : c);
+    }
     return out + '"';
 }
 
@@ -86,7 +108,7 @@ std::string csvRow(const lessons::Grade& grade, std::size_t questions) {
     const auto add = [&](const std::string& cell) {
         row.append(",").append(grade.error ? "" : cell);
     };
-    row += grade.solved ? ",yes" : ",no";
+    row += grade.isOther ? "," : grade.solved ? ",yes" : ",no";
     for (const lessons::Grade::Goal& goal : grade.goals) add(goal.met ? "yes" : "no");
     add(std::to_string(grade.brokenRules));
     for (std::size_t i = 0; i < questions; ++i) {
@@ -105,49 +127,51 @@ std::string csvRow(const lessons::Grade& grade, std::size_t questions) {
 
 } // namespace
 
-base::Result<std::vector<std::string>> handInFiles(const std::vector<std::string>& paths) {
-    std::vector<std::string> files;
-    for (const std::string& path : paths) {
-        std::error_code unknown;
-        if (!std::filesystem::is_directory(path, unknown))
-            files.push_back(platform::withSlashes(path));
-        else if (const base::Status status = addFolder(path, files); !status)
-            return status.error();
-        if (files.size() > mostHandIns) return tooManyHandIns(path);
-    }
-    return files;
-}
-
 base::Result<std::vector<lessons::Grade>>
-gradeFiles(const lessons::Lesson& lesson, const std::vector<std::string>& files,
-           const std::function<void(const lessons::Grade&)>& graded, lessons::Stop stop) {
+gradeFiles(const lessons::Lesson& lesson, const std::vector<HandInFile>& files,
+           const std::function<void(const lessons::Grade&)>& graded, lessons::Stop stop,
+           GradingLimits limits) {
     if (!lesson.exercise) return lessons::noExercise(lesson);
     std::vector<lessons::Grade> grades(files.size());
     std::optional<base::Error> failure;
     std::atomic<std::size_t> next = 0;
     std::mutex mutex;
+    std::vector<std::size_t> due(files.size()), again;
+    std::iota(due.begin(), due.end(), 0);
+    std::size_t threads = std::min<std::size_t>(std::thread::hardware_concurrency(), files.size());
+    const double mostMiB = platform::residentMiB() + limits.mebibytes;
+    const auto gradeOne = [&](std::size_t i, const lessons::Start& start) {
+        GradingWatch watch(limits.seconds, mostMiB, stop);
+        grades[i] = stop && *stop ? lessons::ungraded(lesson, lessons::cancelled())
+                                  : gradeFile(lesson, start, files[i], watch.stop());
+        const GradingWatch::Excess excess = watch.finish();
+        grades[i].file = base::validUtf8(files[i].path);
+        grades[i].isOther = files[i].isOther;
+        const std::lock_guard lock(mutex);
+        if (grades[i].error && excess != GradingWatch::Excess::None) {
+            if (excess == GradingWatch::Excess::Memory && threads > 1) return again.push_back(i);
+            grades[i].error = aboveLimit(excess, limits);
+        }
+        if (graded && !(stop && *stop)) graded(grades[i]);
+    };
     // A world stays on its thread, so each thread performs the start for itself.
     const auto work = [&] {
         const auto start = lessons::startOf(lesson, stop);
-        for (std::size_t i = next++; start && i < files.size(); i = next++) {
-            const bool stopped = stop && *stop;
-            grades[i] = stopped ? lessons::ungraded(lesson, lessons::cancelled())
-                                : gradeFile(lesson, *start, files[i], stop);
-            grades[i].file = files[i];
-            const std::lock_guard lock(mutex);
-            if (graded && !(stop && *stop)) graded(grades[i]);
-        }
+        for (std::size_t i = next++; start && i < due.size(); i = next++) gradeOne(due[i], *start);
         const std::lock_guard lock(mutex);
         if (!start) failure = start.error();
     };
     {
         std::vector<std::jthread> others;
-        const std::size_t threads =
-            std::min<std::size_t>(std::thread::hardware_concurrency(), files.size());
         for (std::size_t i = 1; i < threads; ++i)
             others.emplace_back([&] { base::recover([&] { platform::onLargeStack(work); }); });
         work();
     }
+    // Only a run by itself shows whose memory it was.
+    due.swap(again);
+    next = 0;
+    threads = 1;
+    if (!due.empty()) work();
     if (failure) return *failure;
     return grades;
 }

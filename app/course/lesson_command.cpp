@@ -48,8 +48,8 @@ try     simulates a student and writes a submission. A refused action is reporte
   --out SUBMISSION  the .maqueta file to write
 
 grade   replays each submission from the start of the exercise and prints one row for it. If a file
-        cannot be graded, its row says why. A folder is searched for .maqueta files, including its
-        subfolders. The limit is 2,000 files
+        cannot be graded, its row says why. Submissions are found by their content, in folders, zip
+        and tar files. Other files get a row too, but do not count. The limit is 2,000 submissions
   --format F        text, csv or json
 
 export  writes OUT.html to watch in a browser, or OUT.maqueta-lesson without the solution, to give
@@ -164,6 +164,7 @@ Json rowAsJson(const lessons::Grade& grade) {
     for (const lessons::Grade::Goal& goal : grade.goals) goals.push_back(goal.met);
     return {{"file", grade.file},
             {"name", grade.name},
+            {"submission", !grade.isOther},
             {"solved", grade.solved},
             {"goals", goals},
             {"broken_rules", grade.brokenRules},
@@ -182,16 +183,20 @@ void printGrades(const std::vector<lessons::Grade>& grades) {
                         ? grade.file
                         : std::string(grade.name).append(" (").append(grade.file).append(")"));
         if (grade.error)
-            print(stdout, "%-44s %s: %s\n", "no", who.c_str(),
+            print(stdout, "%-44s %s: %s\n", grade.isOther ? "-" : "no", who.c_str(),
                   oneLine(grade.error->message).c_str());
         else
             print(stdout, "%-7s %-6s %-13zu %-6zu %-8zu %s\n", grade.solved ? "yes" : "no",
                   goals.c_str(), grade.brokenRules, grade.hints.size(), grade.steps.size(),
                   who.c_str());
     }
-    print(stdout, "%td of %zu solved it. A + marks a goal that is met.\n",
-          std::count_if(grades.begin(), grades.end(), [](const auto& g) { return g.solved; }),
-          grades.size());
+    const auto others = std::ranges::count(grades, true, &lessons::Grade::isOther);
+    const auto errors = std::ranges::count_if(grades, [](auto& g) { return g.error.has_value(); });
+    print(stdout, "%td of %td solved it. ",
+          std::ranges::count(grades, true, &lessons::Grade::solved), std::ssize(grades) - others);
+    if (errors > others) print(stdout, "Not checked: %td. ", errors - others);
+    if (others > 0) print(stdout, "Other files: %td. ", others);
+    print(stdout, "A + marks a goal that is met.\n");
 }
 
 int gradeLesson(const Lesson& lesson, const Arguments& arguments) {
@@ -201,9 +206,6 @@ int gradeLesson(const Lesson& lesson, const Arguments& arguments) {
     if (words.size() < 2) return wrongLessonUsage("grade: name a submission, or a folder of them");
     const auto files = handInFiles({words.begin() + 1, words.end()});
     if (!files) return complain(files.error(), workFailed);
-    if (files->empty())
-        return complain({.message = "there is no .maqueta file in it", .file = words[1]},
-                        workFailed);
     const auto grades = [&] {
         ProgressLine progress("grading");
         std::size_t done = 0;
@@ -213,10 +215,13 @@ int gradeLesson(const Lesson& lesson, const Arguments& arguments) {
     if (!grades) return complain(grades.error(), workFailed);
     if (format == "text") printGrades(*grades);
     if (format == "csv") std::fputs(gradesAsCsv(lesson, *grades).c_str(), stdout);
-    if (format != "json") return success;
     Json rows = Json::array();
     for (const lessons::Grade& grade : *grades) rows.push_back(rowAsJson(grade));
-    printJson(rows);
+    if (format == "json") printJson(rows);
+    std::error_code unknown;
+    if (std::ranges::all_of(*files, &HandInFile::isOther) &&
+        std::filesystem::is_directory(words[1], unknown))
+        return complain({.message = "there is no submission in it", .file = words[1]}, workFailed);
     return success;
 }
 

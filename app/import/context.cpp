@@ -1,7 +1,7 @@
 #include "app/import/context.h"
 
-#include "api/kind.h"
-#include "app/input/programs.h"
+#include "api/kinds/network/gateway.h"
+#include "api/treatment.h"
 #include "base/strings.h"
 
 #include <algorithm>
@@ -11,12 +11,7 @@ namespace {
 
 using AskedKinds = std::vector<std::string>;
 
-constexpr std::string_view otherKinds =
-    "controllerrevisions,horizontalpodautoscalers,poddisruptionbudgets,"
-    "priorityclasses,runtimeclasses,resourcequotas,limitranges,services,endpoints,endpointslices,"
-    "ingresses,ingressclasses,networkpolicies,persistentvolumes,persistentvolumeclaims,"
-    "storageclasses,csidrivers,csinodes,serviceaccounts,configmaps,customresourcedefinitions,"
-    "validatingwebhookconfigurations,mutatingwebhookconfigurations";
+constexpr std::string_view lacksKind = "have a resource type \"";
 
 // kubectl may wait for a person who signs in.
 constexpr std::chrono::minutes longestGet{10};
@@ -25,11 +20,38 @@ constexpr const char* kubectlIsMissing =
     MAQUETA_TEXT("Import", "kubectl is not installed: install it (kubernetes.io/docs/tasks/tools), "
                            "or open a dump that was made elsewhere");
 
+// An import drops Events and the values of Secrets, and signing requests name people. Of the
+// admission kinds, even those that do not run put an answer in doubt.
 AskedKinds askedKinds() {
-    AskedKinds kinds{"nodes", "namespaces", "pods"};
-    for (const api::Kind kind : api::workloadKinds()) kinds.emplace_back(api::info(kind).plural);
-    for (const std::string_view kind : base::split(otherKinds, ',')) kinds.emplace_back(kind);
+    using enum api::Kind;
+    AskedKinds kinds{"nodes"}; // First, so that a server that is no cluster fails at once.
+    for (const api::KindInfo& kind : api::allKinds())
+        if (!base::isAmong(kind.kind,
+                           std::array{Other, Node, Event, Secret, CertificateSigningRequest}) &&
+            (api::treatmentOf(kind.kind).treatment != api::Treatment::Stored ||
+             kind.group == api::info(ValidatingAdmissionPolicy).group))
+            kinds.emplace_back(kind.plural);
     return kinds;
+}
+
+// With their group, because Istio has gateways, too.
+AskedKinds gatewayKinds() {
+    AskedKinds kinds{"gatewayclasses", "gateways", "httproutes", "referencegrants"};
+    for (std::string& kind : kinds) kind.append(".").append(api::gateway::group);
+    return kinds;
+}
+
+// No what-if reads roles, and the model makes its own Leases.
+bool canChangeAnswer(const std::string& plural) {
+    const api::Kind kind = api::findKindByWord(plural);
+    return kind != api::Kind::Lease && api::info(kind).group != api::info(api::Kind::Role).group;
+}
+
+// Whether kubectl's message has the kind after `lead`, with or without its group.
+bool namesKind(std::string_view message, std::string_view lead, const std::string& kind) {
+    const std::string words = std::string(lead).append(base::cut(kind, '.').first);
+    return std::ranges::any_of(std::string_view("\".)"),
+                               [&](char end) { return base::contains(message, words + end); });
 }
 
 std::vector<std::string> wordsOfGet(const std::string& context, const std::string& kinds) {
@@ -39,11 +61,19 @@ std::vector<std::string> wordsOfGet(const std::string& context, const std::strin
 class ContextReader {
 public:
     ContextReader(std::string context, const dump::DumpReader::Progress& progress,
-                  std::stop_token stop)
-        : context_(std::move(context)), stop_(std::move(stop)), reader_(progress) {}
+                  std::stop_token stop, platform::HearErrors hear)
+        : context_(std::move(context))
+        , stop_(std::move(stop))
+        , hear_(std::move(hear))
+        , reader_(progress) {}
 
     base::Result<dump::Reading> read() && {
         if (const base::Status got = get(askedKinds()); !got) return got.error();
+        if (const base::Status got = get(gatewayKinds()); !got) {
+            if (stop_.stop_requested()) return got.error();
+            failure_ = failure_.value_or(got.error());
+            refused_.emplace_back(api::gateway::group);
+        }
         dump::Reading reading = std::move(reader_).finish();
         if (reading.dump.objects.empty() && failure_) return *failure_;
         const auto remark = [&](const char* pattern, const AskedKinds& kinds) {
@@ -58,19 +88,25 @@ public:
         if (!failure_) return reading;
         // kubectl's messages name the user's account, so they are not saved in the file.
         reading.warnings.push_back(*failure_);
-        if (refused_.empty())
+        if (failedOtherwise_)
             reading.dump.remarks.insert(
                 reading.dump.remarks.begin(),
                 {MAQUETA_TEXT("Import", "kubectl failed in part, so objects may be missing.")});
-        reading.dump.gap = reading.dump.remarks.front();
+        if (failedOtherwise_ || std::ranges::any_of(refused_, canChangeAnswer))
+            reading.dump.gap = reading.dump.remarks.front();
         return reading;
     }
 
 private:
     base::Status get(AskedKinds kinds) {
         if (kinds.empty()) return {};
-        const auto child =
-            platform::runChild(wordsOfGet(context_, base::joined(kinds, ",")), longestGet, stop_);
+        // A kind that the cluster lacks is no error, and becomes a remark.
+        const auto hear = [this](const std::string& said) {
+            if (!base::contains(said, lacksKind) || base::wordsOf(said, "\n").size() > 1)
+                hear_(said);
+        };
+        const auto child = platform::runChild(wordsOfGet(context_, base::joined(kinds, ",")),
+                                              longestGet, stop_, {hear});
         if (!child) return child.error();
         if (child->end == platform::ChildOutput::End::TooMuch && kinds.size() > 1)
             return getEach(kinds);
@@ -79,27 +115,36 @@ private:
         const base::Error error = base::refusal(*failure, context_);
         if (child->end != platform::ChildOutput::End::Ended) return error;
         // kubectl prints nothing when one kind is missing, and all the others when one is refused.
-        const auto says = [&](const std::string& words) {
-            return child->errors.find(words) != std::string::npos;
-        };
         const auto missing = std::find_if(kinds.begin(), kinds.end(), [&](const std::string& kind) {
-            return says("have a resource type \"" + kind + "\"");
+            return namesKind(child->errors, lacksKind, kind);
         });
         if (missing != kinds.end()) {
             if (*missing == "nodes") return error;
-            missing_.push_back(*missing);
+            // kubectl says the same when it could not ask which kinds a group has.
+            const api::Kind kind = api::findKindByWord(*missing);
+            const std::string group(kind == api::Kind::Other ? api::gateway::group
+                                                             : api::info(kind).group);
+            const bool unknown = base::contains(child->errors, ' ' + group + "/v");
+            if (unknown) failure_ = failure_.value_or(error);
+            (unknown ? refused_ : missing_).push_back(*missing);
             kinds.erase(missing);
             return get(std::move(kinds));
         }
         const std::size_t before = refused_.size();
-        for (const std::string& kind : kinds)
-            if (says("resource \"" + kind + "\"") || says("(get " + kind + ")") ||
-                says("(get " + kind + "."))
-                refused_.push_back(kind);
+        for (const std::string_view line : base::wordsOf(child->errors, "\n")) {
+            const auto named = std::ranges::find_if(kinds, [&](const std::string& kind) {
+                return namesKind(line, "resource \"", kind) || namesKind(line, "(get ", kind);
+            });
+            if (named != kinds.end())
+                refused_.push_back(*named);
+            else if (base::isListed(base::cut(line, ' ').first, "Error error: Unable The"))
+                failedOtherwise_ = true;
+        }
         if (refused_.size() == before && child->out.find("\"name\"") == std::string::npos)
             return error;
-        failure_ = error;
-        return reader_.add(context_, child->out);
+        failedOtherwise_ |= refused_.size() == before;
+        failure_ = failure_.value_or(error);
+        return child->out.empty() ? base::Status() : reader_.add(context_, child->out);
     }
 
     base::Status getEach(const AskedKinds& kinds) {
@@ -110,9 +155,11 @@ private:
 
     std::string context_;
     std::stop_token stop_;
+    platform::HearErrors hear_;
     dump::DumpReader reader_;
     AskedKinds missing_;
     AskedKinds refused_;
+    bool failedOtherwise_ = false; // kubectl has reported an error that names no kind.
     std::optional<base::Error> failure_;
 };
 
@@ -124,8 +171,9 @@ std::string contextCommand(const std::string& context) {
 
 base::Result<dump::Reading> readContext(const std::string& context,
                                         const dump::DumpReader::Progress& progress,
-                                        const std::stop_token& stop) {
-    return ContextReader(context, progress, stop).read();
+                                        const std::stop_token& stop,
+                                        const platform::HearErrors& hear) {
+    return ContextReader(context, progress, stop, hear).read();
 }
 
 base::Result<std::vector<std::string>> knownContexts(const std::stop_token& stop) {

@@ -2,6 +2,7 @@
 
 #include "api/discovery.h"
 #include "api/view/manifests.h"
+#include "app/input/links.h"
 #include "app/input/manifests.h"
 #include "app/input/programs.h"
 #include "app/platform/files.h"
@@ -18,8 +19,6 @@
 
 namespace maqueta::app {
 namespace {
-
-constexpr std::size_t largestChart = std::size_t{100} << 20;
 
 std::string chartYamlOf(std::filesystem::path path) {
     if (manifest::folderKind(path) == manifest::FolderKind::HelmChart) path /= "Chart.yaml";
@@ -46,6 +45,18 @@ std::vector<std::string> templateForModel() {
                 served.insert({version, version + "/" + std::string(kind.name)});
     return {"helm", "template", "--kube-version=1.32.0",
             "--api-versions=" + base::joined(served, ",")};
+}
+
+// kustomize checks only the files that it reads itself.
+base::Status checkKustomizedChart(const std::filesystem::path& chart) {
+    std::error_code unknown;
+    if (!std::filesystem::exists(chart / "Chart.yaml", unknown)) return {};
+    std::filesystem::path above = chart.parent_path();
+    while (above.has_relative_path() &&
+           manifest::folderKind(above) != manifest::FolderKind::Kustomization)
+        above = above.parent_path();
+    if (above.has_relative_path() && leavesFolder(chart, above)) return linkRefusal(chart);
+    return checkChartLinks(chart);
 }
 
 } // namespace
@@ -81,7 +92,10 @@ int answerAsHelm(const std::vector<std::string>& words) {
     std::vector<std::string> call{"helm", "pull"};
     if (words[0] == "template") call = templateForModel();
     call.insert(call.end(), words.begin() + 1, words.end());
-    const auto child = platform::runChild(call, longestBuild);
+    for (const std::string& word : words)
+        if (const base::Status links = checkKustomizedChart(word); !links)
+            return complain(links.error(), workFailed);
+    const auto child = platform::runChild(call, longestBuild, {}, {.sharesGroup = true});
     if (!child) return complain(child.error(), workFailed);
     if (const auto why = failureOf(*child, "helm", {"helm is not installed"}, longestBuild))
         return complain(base::refusal(*why), workFailed);

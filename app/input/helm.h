@@ -7,6 +7,8 @@
 
 namespace maqueta::app {
 
+inline constexpr std::size_t largestChart = std::size_t{100} << 20;
+
 // The name in Chart.yaml, for a chart's folder, that file or a packed chart. Otherwise empty.
 std::string chartName(const std::filesystem::path& path);
 

@@ -6,7 +6,7 @@
 #include "app/console/output.h"
 #include "app/input/built_in_files.h"
 #include "app/input/helm.h"
-#include "app/input/programs.h"
+#include "app/input/links.h"
 #include "app/platform/paths.h"
 #include "app/platform/process.h"
 #include "base/strings.h"
@@ -57,7 +57,7 @@ Builder builderFor(FolderKind kind, const InputOptions& options) {
 }
 
 base::Result<std::string> build(const fs::path& folder, Builder builder, std::stop_token stop,
-                                ManifestInput& input) {
+                                const platform::HearErrors& hear, ManifestInput& input) {
     const std::string program = builder.words[0] + " " + builder.words[1];
     const auto refused = [&](Sentence why) {
         return base::refusal(std::move(why), folder.string());
@@ -67,7 +67,7 @@ base::Result<std::string> build(const fs::path& folder, Builder builder, std::st
     if (!platform::isWholePath(builder.words.back()))
         return refused({MAQUETA_TEXT("Refusals", "no such file or folder")});
     base::Result<platform::ChildOutput> child =
-        platform::runChild(builder.words, longestBuild, std::move(stop));
+        platform::runChild(builder.words, longestBuild, std::move(stop), {hear});
     if (!child) return child.error();
     if (child->status != 0 && base::contains(child->errors, "must specify --enable-helm")) {
         input.needsEnableHelm = true;
@@ -110,8 +110,22 @@ base::Result<Objects> readExample(const std::string& word, base::Warnings& warni
     return base::Error{.message = "no such example; there are " + known, .file = word};
 }
 
+// Unlike a chart's, such a link can bring only manifests, and people share those between folders.
+void warnOfLinks(const fs::path& folder, base::Warnings& warnings) {
+    const auto found = manifest::findManifests(folder);
+    if (!found) return;
+    for (const fs::path& file : found->manifests)
+        if (leavesFolder(file, folder))
+            base::warn(warnings,
+                       base::refusal(
+                           {MAQUETA_TEXT("Refusals", "this link leaves the folder: check what it "
+                                                     "brings before you share the simulation")},
+                           file.string()));
+}
+
 base::Result<Objects> readPath(const fs::path& path, const InputOptions& options,
-                               const std::stop_token& stop, ManifestInput& input) {
+                               const std::stop_token& stop, const platform::HearErrors& hear,
+                               ManifestInput& input) {
     const std::string usual = options.targetNamespace.empty() ? "default" : options.targetNamespace;
     const auto [folder, kind] = toBuild(path);
     input.hasChart |= kind == FolderKind::HelmChart;
@@ -123,10 +137,15 @@ base::Result<Objects> readPath(const fs::path& path, const InputOptions& options
         if (!text) return text.error();
         objects = manifest::readManifestText(*text, inputName(path), &input.warnings, usual);
     } else if (kind == FolderKind::Plain) {
+        warnOfLinks(path, input.warnings);
         return manifest::readManifests(std::vector{path}, &input.warnings, usual);
     } else {
+        if (kind == FolderKind::HelmChart)
+            if (const base::Status links = checkChartLinks(platform::wholePath(folder.string()));
+                !links)
+                return links.error();
         const Builder builder = builderFor(kind, options);
-        const base::Result<std::string> text = build(folder, builder, stop, input);
+        const base::Result<std::string> text = build(folder, builder, stop, hear, input);
         if (!text) return text.error();
         // Line numbers refer to the program's output, which the user can reproduce.
         const std::string name =
@@ -160,7 +179,8 @@ std::vector<base::Json*> lackingNamespace(Objects& objects) {
 }
 
 base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputOptions& options,
-                                const std::stop_token& stop, ManifestInput& input) {
+                                const std::stop_token& stop, const platform::HearErrors& hear,
+                                ManifestInput& input) {
     const std::string& target = options.targetNamespace;
     if (!target.empty() && !api::dns1123LabelErrors(target).empty())
         return base::refusal(
@@ -168,7 +188,7 @@ base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputO
                                       "and digits, with hyphens between them")});
     Objects all;
     for (const fs::path& path : paths) {
-        base::Result<Objects> objects = readPath(path, options, stop, input);
+        base::Result<Objects> objects = readPath(path, options, stop, hear, input);
         if (!objects) return objects;
         std::move(objects->begin(), objects->end(), std::back_inserter(all));
     }
@@ -188,9 +208,9 @@ base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputO
 } // namespace
 
 ManifestInput readInput(const std::vector<fs::path>& paths, const InputOptions& options,
-                        const std::stop_token& stop) {
+                        const std::stop_token& stop, const platform::HearErrors& hear) {
     ManifestInput input;
-    input.objects = readPaths(paths, options, stop, input);
+    input.objects = readPaths(paths, options, stop, hear, input);
     return input;
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "app/input/input_options.h"
+#include "app/input/programs.h"
 #include "manifest/manifest.h"
 
 #include <chrono>
@@ -30,7 +31,8 @@ struct ManifestInput {
 // "example:shop" names resources/examples/shop.yaml, which is compiled into the program.
 // "-" is standard input. The target namespace goes into an object's `json`, and not its `text`.
 ManifestInput readInput(const std::vector<std::filesystem::path>& paths,
-                        const InputOptions& options, const std::stop_token& stop = {});
+                        const InputOptions& options, const std::stop_token& stop = {},
+                        const platform::HearErrors& hear = printChildErrors);
 
 // For titles: the name of the chart, or else that of the file or folder.
 std::string inputName(const std::filesystem::path& path);

@@ -1,5 +1,7 @@
 #include "app/input/programs.h"
 
+#include "app/console/output.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 
 namespace maqueta::app {
@@ -23,6 +25,11 @@ std::string inShort(const std::string& said) {
 }
 
 } // namespace
+
+void printChildErrors(const std::string& said) {
+    print(stderr, "%s", base::replaced(said, "\r\n", "\n").c_str());
+    std::fflush(stderr);
+}
 
 std::optional<Sentence> failureOf(const platform::ChildOutput& child, const std::string& program,
                                   const Sentence& missing, std::chrono::milliseconds longest) {

@@ -1,4 +1,4 @@
-// Explains why another program produced no output.
+// Passes on what another program says, and explains why it produced no output.
 #pragma once
 
 #include "app/platform/child.h"
@@ -6,6 +6,8 @@
 #include <optional>
 
 namespace maqueta::app {
+
+void printChildErrors(const std::string& said);
 
 // Returns nothing when the program succeeded. `missing` says what to install.
 std::optional<base::Sentence> failureOf(const platform::ChildOutput& child,

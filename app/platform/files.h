@@ -4,6 +4,7 @@
 
 #include "base/result.h"
 
+#include <filesystem>
 #include <string>
 #include <string_view>
 
@@ -36,5 +37,8 @@ inline base::Status replaceFile(const std::string& path, std::string_view conten
 // There is a file, and it is protected from writing: ask before it is replaced. Its folder may
 // allow that all the same, and an administrator may always.
 bool isReadOnly(const std::string& path);
+// For comparing: resolves all links, which MinGW's std::filesystem does not see. Empty if there is
+// no such file.
+std::filesystem::path realPath(const std::filesystem::path& path);
 
 } // namespace maqueta::platform

@@ -11747,6 +11747,54 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>es demasiado grande: tiene más de {most} bytes</translation>
     </message>
     <message>
+        <source>it is too large: the limits are 64 MiB and a million values</source>
+        <translation>es demasiado grande: los límites son 64 MiB y un millón de valores</translation>
+    </message>
+    <message>
+        <source>links and hidden folders are not searched</source>
+        <translation>no se busca en enlaces ni en carpetas ocultas</translation>
+    </message>
+    <message>
+        <source>the archive needs a password: unpack it first</source>
+        <translation>el archivo comprimido pide una contraseña: descomprímelo antes</translation>
+    </message>
+    <message>
+        <source>the archive is damaged, so files may be missing</source>
+        <translation>el archivo comprimido está dañado, así que pueden faltar archivos</translation>
+    </message>
+    <message>
+        <source>the archive holds too much: open it by itself, or unpack it</source>
+        <translation>el archivo comprimido contiene demasiado: ábrelo por separado o descomprímelo</translation>
+    </message>
+    <message>
+        <source>this kind of archive cannot be read: unpack it first</source>
+        <translation>este tipo de archivo comprimido no se puede leer: descomprímelo antes</translation>
+    </message>
+    <message>
+        <source>it is not a Maqueta submission</source>
+        <translation>no es una entrega de Maqueta</translation>
+    </message>
+    <message>
+        <source>there is no submission in it</source>
+        <translation>no contiene ninguna entrega</translation>
+    </message>
+    <message>
+        <source>its replay takes more than {most} s</source>
+        <translation>repetir sus acciones lleva más de {most} s</translation>
+    </message>
+    <message>
+        <source>its replay needs more than {most} MiB of memory</source>
+        <translation>repetir sus acciones necesita más de {most} MiB de memoria</translation>
+    </message>
+    <message>
+        <source>this link leaves the chart, and could copy a file of your computer: remove it, or put a copy in its place</source>
+        <translation>este enlace sale del chart y podría copiar un archivo de tu equipo: quítalo o pon una copia en su lugar</translation>
+    </message>
+    <message>
+        <source>this link leaves the folder: check what it brings before you share the simulation</source>
+        <translation>este enlace sale de la carpeta: revisa lo que trae antes de compartir la simulación</translation>
+    </message>
+    <message>
         <source>is not a file on a disk</source>
         <translation>no es un archivo de un disco</translation>
     </message>
@@ -17377,8 +17425,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Volcados de clústeres reales</translation>
     </message>
     <message>
-        <source>Simulations, lessons, manifests, and pictures that hold a simulation (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.tgz *.svg *.png *.html)</source>
-        <translation>Simulaciones, lecciones, manifiestos e imágenes que contienen una simulación (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.tgz *.svg *.png *.html)</translation>
+        <source>Simulations, lessons, manifests, and pictures that hold a simulation (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.tgz *.zip *.svg *.png *.html)</source>
+        <translation>Simulaciones, lecciones, manifiestos e imágenes que contienen una simulación (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.tgz *.zip *.svg *.png *.html)</translation>
     </message>
 </context>
 <context>
@@ -18863,8 +18911,8 @@ GPL-3.0-or-later</translation>
         <translation>Cancelaste tras %1 de %2 entregas.</translation>
     </message>
     <message>
-        <source>There is no submission here. Its file would end in .maqueta.</source>
-        <translation>Aquí no hay ninguna entrega. Su archivo terminaría en .maqueta.</translation>
+        <source>There is no submission here.</source>
+        <translation>Aquí no hay ninguna entrega.</translation>
     </message>
     <message>
         <source>None of these files is a submission that can be read. With the exercise, each gets a row with the reason.</source>
@@ -18875,16 +18923,12 @@ GPL-3.0-or-later</translation>
         <translation>Estas entregas son de «%1». Elige tu propio archivo de ese ejercicio: Maqueta califica cada entrega repitiéndola a partir de ese archivo.</translation>
     </message>
     <message>
-        <source>The folder with the submissions</source>
-        <translation>La carpeta con las entregas</translation>
+        <source>The folder with the submissions, or with their zip file</source>
+        <translation>La carpeta con las entregas, o con su archivo zip</translation>
     </message>
     <message>
         <source>Add submissions</source>
         <translation>Añadir entregas</translation>
-    </message>
-    <message>
-        <source>Submissions (*.maqueta)</source>
-        <translation>Entregas (*.maqueta)</translation>
     </message>
     <message>
         <source>%1 has only the %2 submissions that are checked so far, with their names.</source>
@@ -22081,6 +22125,10 @@ GPL-3.0-or-later</translation>
             <numerusform>%n lo resolvió</numerusform>
             <numerusform>%n lo resolvieron</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>other files: %1</source>
+        <translation>otros: %1</translation>
     </message>
     <message>
         <source>%1 not checked</source>

@@ -86,8 +86,41 @@ private Q_SLOTS:
         standIn("kubectl", "echo 'error: no such resource' >&2\nexit 3\n");
         const Ending ending = run("k of mine");
         QCOMPARE(ending.status, 1);
-        QCOMPARE(ending.errors, QString("maqueta: k of mine: kubectl kustomize failed: error: no "
+        QCOMPARE(ending.errors, QString("error: no such resource\n"
+                                        "maqueta: k of mine: kubectl kustomize failed: error: no "
                                         "such resource\n"));
+    }
+    void aPromptComesAtOnceAndASignalEndsAllChildren() {
+        qputenv("PATH", qgetenv("PATH") + ':' + path_);
+        makeFolder("bin");
+        // The reader of the pipe ends only when the child of kubectl does.
+        QCOMPARE(QProcess::execute("mkfifo", {folder_.filePath("bin/kubectl.pipe")}), 0);
+        standIn("kubectl", "{ printf 'Code:' >&2; sleep 100; } >\"$0.pipe\" &\nwait\n");
+        QProcess reader, program;
+        reader.start("cat", {folder_.filePath("bin/kubectl.pipe")});
+        program.setReadChannel(QProcess::StandardError);
+        program.start(maqueta::tests::binaryPath("maqueta"),
+                      {"import", "--context", "c", "--out", folder_.filePath("c.maqueta")});
+        QVERIFY(program.waitForReadyRead(maqueta::tests::waitMs));
+        QCOMPARE(program.readAll(), "Code:");
+        program.terminate();
+        QVERIFY(program.waitForFinished(maqueta::tests::waitMs));
+        QVERIFY(reader.waitForFinished(maqueta::tests::waitMs));
+    }
+    void aLinkThatLeavesIsNamed() {
+        standIn("helm", "echo \"" + pod("a") + '"');
+        makeFolder("-chart/charts/db");
+        makeFolder("-chart-2");
+        const QString link = folder_.filePath("-chart/charts/db/x");
+        for (const QString target :
+             {"../../Chart.yaml", "../../../k of mine/pod.yaml", "../../../-chart-2"}) {
+            QVERIFY(QFile::link(target, link));
+            QCOMPARE(run("-chart").errors.contains("db/x: this link leaves"),
+                     !target.endsWith("Chart.yaml"));
+            QVERIFY(QFile::remove(link));
+        }
+        QVERIFY(QFile::link("../k of mine/pod.yaml", folder_.filePath("-chart-2/a.yaml")));
+        QVERIFY(run("-chart-2").errors.contains("a.yaml: warning: this link leaves"));
     }
     void mistakesInTheOutputAreToldWithItsPlace() {
         standIn("kubectl", "printf 'apiVersion: v1\\nkind: Pod\\n'\n");
@@ -148,6 +181,8 @@ private Q_SLOTS:
         QVERIFY(deployed("--apply k --enable-helm").contains("ab-default-true-false"));
         start({"export", "--apply", "k/charts/c", "--subject", "application", "--to", "c.svg"});
         QVERIFY(read("c.svg").contains(">till"));
+        QVERIFY(QFile::link("../../../my,own.yaml", folder_.filePath("k/charts/c/x")));
+        QVERIFY(deployed("--apply k --enable-helm").contains("c/x: this link leaves"));
     }
 
     void warningsAreToldAndTheRunGoesOn() {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <cerrno>
 #include <csignal>
 #include <cstddef>
@@ -64,14 +65,15 @@ private:
 // programs that it starts end with it.
 class Setup {
 public:
-    Setup(int out, int errors) {
+    Setup(int out, int errors, bool sharesGroup) {
         posix_spawn_file_actions_init(&files_);
         posix_spawn_file_actions_addopen(&files_, 0, "/dev/null", O_RDONLY, 0);
         posix_spawn_file_actions_adddup2(&files_, out, 1);
         posix_spawn_file_actions_adddup2(&files_, errors, 2);
         posix_spawnattr_init(&attributes_);
-        posix_spawnattr_setflags(&attributes_,
-                                 static_cast<short>(POSIX_SPAWN_SETPGROUP | native::spawnFlags()));
+        posix_spawnattr_setflags(
+            &attributes_,
+            static_cast<short>((sharesGroup ? 0 : POSIX_SPAWN_SETPGROUP) | native::spawnFlags()));
         posix_spawnattr_setpgroup(&attributes_, 0);
     }
     ~Setup() {
@@ -93,6 +95,36 @@ private:
     posix_spawnattr_t attributes_{};
 };
 
+// The terminal's signals do not reach these groups. 0 marks a free place.
+std::array<std::atomic<pid_t>, 64> childGroups{};
+
+extern "C" void endWithChildren(int number) {
+    for (const pid_t group : childGroups)
+        if (group != 0) ::kill(-group, SIGKILL);
+    std::signal(number, SIG_DFL);
+    std::raise(number);
+}
+
+void replaceChildGroup(pid_t from, pid_t to) {
+    for (std::atomic<pid_t>& place : childGroups)
+        if (pid_t expected = from; place.compare_exchange_strong(expected, to)) return;
+}
+
+// A signal that is ignored or handled does not end this program, and stays as it is.
+void passOnEndSignals() {
+    for (const int number : {SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGPIPE}) {
+        struct sigaction now = {};
+        ::sigaction(number, nullptr, &now);
+        if (now.sa_handler == SIG_DFL) std::signal(number, endWithChildren);
+    }
+}
+
+bool hasExited(pid_t child) {
+    siginfo_t info{};
+    return ::waitid(P_PID, static_cast<id_t>(child), &info, WEXITED | WNOHANG | WNOWAIT) != 0 ||
+           info.si_pid != 0;
+}
+
 void awaitEnd(pid_t child, ChildOutput& result) {
     int state = 0;
     rusage used{};
@@ -108,15 +140,18 @@ void awaitEnd(pid_t child, ChildOutput& result) {
 } // namespace
 
 base::Result<ChildOutput> runChild(const std::vector<std::string>& words,
-                                   std::chrono::milliseconds most, std::stop_token stop) {
+                                   std::chrono::milliseconds most, std::stop_token stop,
+                                   const ChildOptions& options) {
     using Steady = std::chrono::steady_clock;
     const Steady::time_point latest = Steady::now() + most;
+    passOnEndSignals();
     ReadEnd out, errors;
     const int outEnd = out.open();
     const int errorsEnd = errors.open();
     pid_t child = 0;
-    const int failed =
-        outEnd < 0 || errorsEnd < 0 ? errno : Setup(outEnd, errorsEnd).spawn(child, words);
+    const int failed = outEnd < 0 || errorsEnd < 0
+                           ? errno
+                           : Setup(outEnd, errorsEnd, options.sharesGroup).spawn(child, words);
     if (outEnd >= 0) ::close(outEnd);
     if (errorsEnd >= 0) ::close(errorsEnd);
     ChildOutput result;
@@ -127,21 +162,28 @@ base::Result<ChildOutput> runChild(const std::vector<std::string>& words,
     if (failed != 0)
         return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot start it")}, failed, words[0]);
 
-    // The pipes are closed when the program has ended, and all that it started, too.
-    while (result.end == ChildOutput::End::Ended && (out.isOpen() || errors.isOpen())) {
+    replaceChildGroup(0, child);
+    while (result.end == ChildOutput::End::Ended) {
+        // A browser that was started for signing in may keep standard error open.
+        const bool isDone = !out.isOpen() && hasExited(child);
         const auto left =
             std::chrono::duration_cast<std::chrono::milliseconds>(latest - Steady::now()).count();
         if (left <= 0) result.end = ChildOutput::End::TooLong;
         if (stop.stop_requested()) result.end = ChildOutput::End::Stopped;
         std::array<pollfd, 2> files{{{out.file(), POLLIN, 0}, {errors.file(), POLLIN, 0}}};
-        constexpr long long pollMs = 100; // the longest delay before a stop request is seen
+        // The longest delay before the end or a stop request is seen.
+        const long long pollMs = isDone ? 0 : out.isOpen() ? 100 : 2;
         const int wait = static_cast<int>(std::clamp(static_cast<long long>(left), 0LL, pollMs));
-        if (::poll(files.data(), files.size(), wait) <= 0) continue;
+        if (::poll(files.data(), files.size(), wait) == 0 && isDone) break;
+        const std::size_t heard = result.errors.size();
         if (files[0].revents != 0 && !out.take(result.out, ChildOutput::mostOutput))
             result.end = ChildOutput::End::TooMuch;
         if (files[1].revents != 0) errors.take(result.errors, ChildOutput::mostErrors);
+        if (options.hear && result.errors.size() > heard) options.hear(result.errors.substr(heard));
     }
-    if (result.end != ChildOutput::End::Ended) ::kill(-child, SIGKILL);
+    if (result.end != ChildOutput::End::Ended)
+        ::kill(options.sharesGroup ? child : -child, SIGKILL);
+    replaceChildGroup(child, 0);
     awaitEnd(child, result);
     return result;
 }

@@ -158,6 +158,11 @@ base::Status replaceFile(const std::string& path, std::string_view content, cons
     return {};
 }
 
+std::filesystem::path realPath(const std::filesystem::path& path) {
+    std::error_code missing;
+    return std::filesystem::canonical(path, missing);
+}
+
 bool isReadOnly(const std::string& path) {
     struct stat info {};
     if (::stat(path.c_str(), &info) != 0 || !S_ISREG(info.st_mode)) return false;

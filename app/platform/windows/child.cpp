@@ -69,10 +69,18 @@ DWORD startChild(const std::wstring& program, std::wstring line, std::array<HAND
     return reason;
 }
 
+// Windows closes the job however this program ends.
+void endJobOnClose(HANDLE job, bool ends) {
+    JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits{};
+    if (ends) limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE;
+    ::SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
+}
+
 } // namespace
 
 base::Result<ChildOutput> runChild(const std::vector<std::string>& words,
-                                   std::chrono::milliseconds most, std::stop_token stop) {
+                                   std::chrono::milliseconds most, std::stop_token stop,
+                                   const ChildOptions& options) {
     using End = ChildOutput::End;
     const auto latest = std::chrono::steady_clock::now() + most;
     ChildOutput result;
@@ -98,15 +106,19 @@ base::Result<ChildOutput> runChild(const std::vector<std::string>& words,
     const Handle process(child.hProcess), thread(child.hThread);
     // The programs that it starts belong to its job, and end with it.
     const Handle job = owned(::CreateJobObjectW(nullptr, nullptr));
+    endJobOnClose(job.get(), true);
     ::AssignProcessToJobObject(job.get(), process.get());
     ::ResumeThread(thread.get());
 
     while (result.end == End::Ended) {
+        // A browser that was started for signing in may keep standard error open.
+        const bool isDone =
+            !out.isOpen() && ::WaitForSingleObject(process.get(), 0) == WAIT_OBJECT_0;
+        const std::size_t heard = result.errors.size();
         const bool printed = out.take(result.out), complained = errors.take(result.errors);
         result.errors.resize(std::min(result.errors.size(), ChildOutput::mostErrors));
-        if (!out.isOpen() && !errors.isOpen() &&
-            ::WaitForSingleObject(process.get(), 0) == WAIT_OBJECT_0)
-            break;
+        if (options.hear && result.errors.size() > heard) options.hear(result.errors.substr(heard));
+        if (isDone && !complained) break;
         // Windows cannot wait for such a pipe.
         if (!printed && !complained) ::Sleep(5);
         if (std::chrono::steady_clock::now() >= latest) result.end = End::TooLong;
@@ -119,6 +131,7 @@ base::Result<ChildOutput> runChild(const std::vector<std::string>& words,
         ::TerminateProcess(process.get(), killed);
         ::WaitForSingleObject(process.get(), INFINITE);
     }
+    endJobOnClose(job.get(), false);
     DWORD status = 0;
     ::GetExitCodeProcess(process.get(), &status);
     result.status = static_cast<int>(status);

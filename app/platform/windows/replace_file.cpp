@@ -168,6 +168,15 @@ base::Status replaceFile(const std::string& path, std::string_view content, cons
     return replace(old, path, content, how);
 }
 
+std::filesystem::path realPath(const std::filesystem::path& path) {
+    const Handle file = owned(::CreateFileW(path.c_str(), 0, shareAll, nullptr, OPEN_EXISTING,
+                                            FILE_FLAG_BACKUP_SEMANTICS, nullptr));
+    if (!file) return {};
+    return textFrom([&](wchar_t* text, DWORD room) {
+        return ::GetFinalPathNameByHandleW(file.get(), text, room, VOLUME_NAME_NT);
+    });
+}
+
 bool isReadOnly(const std::string& path) {
     const std::wstring name = wide(path);
     const DWORD attributes = ::GetFileAttributesW(name.c_str());

@@ -45,6 +45,10 @@ bool confirmLoss(QWidget* parent, const QString& title, const QString& question,
     return box.clickedButton() == confirm;
 }
 
+QString lastMessages(const QString& before, const std::string& piece) {
+    return (before + QString::fromStdString(piece)).right(2000).section('\n', -15);
+}
+
 QString askSavePath(QWidget* parent, const SaveRequest& request) {
     QFileDialog dialog(parent, request.title, request.folder, request.filter);
     dialog.setAcceptMode(QFileDialog::AcceptSave);

@@ -21,6 +21,9 @@ QLineEdit* searchField(const QString& prompt, QDialog* dialog);
 bool confirmLoss(QWidget* parent, const QString& title, const QString& question,
                  const QString& answer, const QString& details = {});
 
+// Appends what a program has printed, and keeps as much of the end as a dialog can show.
+QString lastMessages(const QString& before, const std::string& piece);
+
 struct SaveRequest {
     QString title;
     QString filter;

@@ -109,8 +109,22 @@ void ImportReview::read() {
     using Named = std::pair<ManifestInput, std::string>;
     jobs_.cancel();
     jobs_.start(
-        [paths, options = form_->options()](Job& job) -> base::Result<Named> {
-            return Named{readInput(paths, options, job.stopToken()), inputName(paths.front())};
+        [this, paths, options = form_->options()](Job& job) -> base::Result<Named> {
+            QString said;
+            const auto hear = [&](const std::string& piece) {
+                said = lastMessages(said, piece);
+                job.report([this, said] {
+                    if (!waiting_) return;
+                    page_->setProperty("shown", said);
+                    page_->setPlainText(said.trimmed());
+                    page_->moveCursor(QTextCursor::End);
+                });
+            };
+            ManifestInput input = readInput(paths, options, job.stopToken(), hear);
+            if (input.objects)
+                for (const QString& line : said.split('\n', Qt::SkipEmptyParts))
+                    input.warnings.push_back({.message = line.toStdString()});
+            return Named{std::move(input), inputName(paths.front())};
         },
         [this](base::Result<Named> named) {
             if (!named) return judge({.objects = named.error()});

@@ -5,9 +5,9 @@
 #include "app/import/dump_files.h"
 #include "app/input/helm.h"
 #include "app/window/dialogs/cluster_boxes.h"
+#include "app/window/dialogs/common.h"
 #include "app/window/files/document_files.h"
 #include "document/origin.h"
-#include "views/style/as_is.h"
 #include "views/style/trace_words.h"
 
 #include <QFileInfo>
@@ -19,6 +19,7 @@ namespace maqueta::app {
 namespace {
 
 constexpr int importSteps = 1000;
+constexpr int widestMessage = 800;
 constexpr std::chrono::milliseconds importUntold{500}; // Manifests are told from dumps by then.
 constexpr std::chrono::milliseconds importToldEvery{100};
 
@@ -26,6 +27,16 @@ ClusterSource sourceOfPaths(const QStringList& paths) {
     ClusterSource source;
     for (const QString& path : paths) source.paths.push_back(path.toStdString());
     return source;
+}
+
+// A sign-in prompt has an address and a code to copy.
+void showMessages(QProgressDialog* box, const QString& text) {
+    auto* label = box->findChild<QLabel*>();
+    label->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    label->setWordWrap(true);
+    label->setMaximumWidth(widestMessage);
+    box->setLabelText(text);
+    box->resize(box->size().boundedTo({widestMessage, box->height()}));
 }
 
 } // namespace
@@ -67,7 +78,8 @@ void ClusterOpener::openIfDump(const QStringList& paths, const std::function<voi
 
 base::Result<ClusterOpener::Outcome> ClusterOpener::work(const ClusterSource& source, Job& job,
                                                          std::atomic<int>& steps,
-                                                         bool mayBeManifests) {
+                                                         bool mayBeManifests,
+                                                         const platform::HearErrors& hear) {
     const auto half = [&](int which) {
         return [&, which](double done) {
             steps = static_cast<int>((which + done) * importSteps / 2);
@@ -76,7 +88,9 @@ base::Result<ClusterOpener::Outcome> ClusterOpener::work(const ClusterSource& so
     };
     if (mayBeManifests && !chartName(source.paths[0]).empty()) return Outcome{};
     mayBeManifests = mayBeManifests && !dump::isNamedAsDump(source.paths[0]);
-    auto reading = readCluster(source, half(0), job.stopToken());
+    auto reading = source.paths.empty()
+                       ? readContext(source.context, half(0), job.stopToken(), hear)
+                       : readCluster(source, half(0), job.stopToken());
     // A folder of manifests may have large files that are of no interest.
     if (mayBeManifests && (reading ? !holdsCluster(reading->dump)
                                    : QFileInfo(QString::fromStdString(source.paths[0])).isDir()))
@@ -93,16 +107,22 @@ base::Result<ClusterOpener::Outcome> ClusterOpener::work(const ClusterSource& so
 void ClusterOpener::open(const ClusterSource& source, const std::function<void()>& otherwise) {
     const auto steps = std::make_shared<std::atomic<int>>(0);
     QProgressDialog* box = showProgress(source, steps);
+    const auto read = [source, steps, box, mayBeManifests = bool(otherwise),
+                       title = box->labelText()](Job& running) {
+        QString said;
+        return work(source, running, *steps, mayBeManifests, [&](const std::string& piece) {
+            said = lastMessages(said, piece);
+            running.report(
+                [box, text = title + "\n\n" + said.trimmed()] { showMessages(box, text); });
+        });
+    };
     const auto job =
-        jobs_.start([source, steps, mayBeManifests = bool(otherwise)](
-                        Job& running) { return work(source, running, *steps, mayBeManifests); },
-                    [this, box, otherwise](const base::Result<Outcome>& outcome) {
-                        delete box;
-                        if (!outcome)
-                            return files_.refuseOpening(views::errorText(outcome.error()));
-                        if (!outcome->document) return otherwise();
-                        files_.leave([this, outcome] { show(*outcome); });
-                    });
+        jobs_.start(read, [this, box, otherwise](const base::Result<Outcome>& outcome) {
+            delete box;
+            if (!outcome) return files_.refuseOpening(views::errorText(outcome.error()));
+            if (!outcome->document) return otherwise();
+            files_.leave([this, outcome] { show(*outcome); });
+        });
     const auto cancel = [this, box, job] {
         box->deleteLater();
         if (job->cancel()) files_.tellCancelled();
@@ -119,8 +139,9 @@ QProgressDialog* ClusterOpener::showProgress(const ClusterSource& source,
     box->setWindowTitle(tr("Import a real cluster"));
     const QString says =
         source.paths.empty() ? tr("Reading %1 with your kubectl…") : tr("Reading %1…");
-    box->setLabel(
-        new QLabel(views::shownAsIs(says.arg(QString::fromStdString(source.name()))), box));
+    auto* label = new QLabel(says.arg(QString::fromStdString(source.name())), box);
+    label->setTextFormat(Qt::PlainText);
+    box->setLabel(label);
     box->setCancelButtonText(tr("Cancel"));
     box->setWindowModality(Qt::WindowModal);
     auto* timer = new QTimer(box);

@@ -2,6 +2,7 @@
 // Cancel, and the cluster that is shown stays until the copy is ready.
 #pragma once
 
+#include "app/platform/child.h"
 #include "app/session/jobs.h"
 #include "app/window/feature.h"
 
@@ -30,7 +31,8 @@ private:
     struct Outcome;
     void open(const ClusterSource& source, const std::function<void()>& otherwise = {});
     static base::Result<Outcome> work(const ClusterSource& source, Job& job,
-                                      std::atomic<int>& steps, bool mayBeManifests);
+                                      std::atomic<int>& steps, bool mayBeManifests,
+                                      const platform::HearErrors& hear);
     QProgressDialog* showProgress(const ClusterSource& source,
                                   const std::shared_ptr<std::atomic<int>>& steps);
     void show(const Outcome& outcome);

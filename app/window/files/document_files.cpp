@@ -243,7 +243,7 @@ void DocumentFiles::chooseAndOpen() {
     workspace_.paths->open(QFileDialog::getOpenFileNames(
         window_, tr("Open"), folder(),
         tr("Simulations, lessons, manifests, and pictures that hold a simulation (*.maqueta "
-           "*.maqueta-lesson *.yaml *.yml *.json *.tgz *.svg *.png *.html)") +
+           "*.maqueta-lesson *.yaml *.yml *.json *.tgz *.zip *.svg *.png *.html)") +
             QStringLiteral(";;") + tr("Dumps of real clusters") +
             QStringLiteral(
                 " (*.json *.yaml *.yml *.zip *.tar *.tgz *.txz *.tzst *.gz *.xz *.zst *.db);;") +

@@ -156,6 +156,9 @@ std::optional<ArchiveReader::File> ArchiveReader::nextFile() {
             flaw_ = Flaw::Damaged;
         } else if (archive_entry_is_encrypted(entry)) {
             flaw_ = Flaw::Encrypted;
+        } else if (const char* target = archive_entry_symlink(entry); target && *target) {
+            const char* path = archive_entry_pathname(entry);
+            if (path && links_.size() < 1000) links_.emplace(path, target);
         } else if (archive_entry_filetype(entry) == AE_IFREG) {
             const char* path = archive_entry_pathname(entry);
             if (!path) path = archive_entry_pathname_utf8(entry);
@@ -170,6 +173,12 @@ std::optional<ArchiveReader::File> ArchiveReader::nextFile() {
 
 std::string ArchiveReader::readUpTo(std::size_t most) {
     return piecesUpTo(most, [this] { return nextPiece(); });
+}
+
+void ArchiveReader::skipFile() {
+    if (!isZip_ || flaw_ == Flaw::Stopped) return;
+    isInFile_ = false;
+    flaw_ = Flaw::None;
 }
 
 double ArchiveReader::done() const {

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -66,6 +67,10 @@ public:
     std::optional<File> nextFile();
     // The content of the current file. Stops as soon as it has more than `most` bytes.
     std::string readUpTo(std::size_t most);
+    // In a zip, leaves the current file without unpacking its rest, and forgets its flaw.
+    void skipFile();
+    // The symbolic links that were passed so far, with their targets. At most 1,000.
+    const std::map<std::string, std::string>& links() const { return links_; }
     Flaw flaw() const { return flaw_; }
     double done() const; // From 0 to 1.
 
@@ -80,6 +85,7 @@ private:
     Decompressor source_;
     std::unique_ptr<archive, CloseStream> stream_;
     std::string piece_;
+    std::map<std::string, std::string> links_;
     std::uint64_t unpacked_ = 0;
     bool isInFile_ = false;
     Flaw flaw_ = Flaw::None;

@@ -38,7 +38,8 @@ struct Grade {
     std::string name;
     // Set if the file could not be graded. All the exercise's goals are then listed as open.
     std::optional<base::Error> error;
-    bool solved = false; // Every goal is met and no rule is broken.
+    bool isOther = false; // The file is no submission, and counts in no total.
+    bool solved = false;  // Every goal is met and no rule is broken.
     std::vector<Goal> goals;
     std::vector<Breach> breaches;
     std::size_t brokenRules = 0;

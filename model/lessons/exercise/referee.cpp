@@ -44,11 +44,17 @@ Referee::Referee(const Exercise& exercise, cluster::World atTurn)
     look(track_, {});
 }
 
-void Referee::runTo(sim::Time to) {
+void Referee::runTo(sim::Time to, const std::atomic<bool>* stop) {
     LastBeat beats(stirred_);
+    const auto reach = [&](sim::Time time) {
+        while (stop && world_.step(time, beats))
+            if (*stop) return false;
+        world_.runUntil(time, beats);
+        return true;
+    };
     const auto nextLook = [&] { return start_->now() + lookEvery * (looks_ + 1); };
     while (nextLook() <= to) {
-        world_.runUntil(nextLook(), beats);
+        if (!reach(nextLook())) return;
         ++looks_;
         const std::int64_t revision = world_.storeRoot().revision;
         const sim::Duration calm = world_.now() - stirred_;
@@ -57,7 +63,7 @@ void Referee::runTo(sim::Time to) {
               .all = calm <= lookEvery || (calm >= quietAfter && calm < quietAfter + lookEvery) ||
                      looks_ % quietLooks == 0});
     }
-    if (to > world_.now()) world_.runUntil(to, beats);
+    if (to > world_.now()) reach(to);
 }
 
 base::Status Referee::act(const cluster::Intervention& what, std::uint64_t number) {

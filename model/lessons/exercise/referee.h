@@ -8,6 +8,8 @@
 #include "lessons/lesson.h"
 #include "lessons/pod_references.h"
 
+#include <atomic>
+
 namespace maqueta::lessons {
 
 class Referee {
@@ -15,7 +17,8 @@ public:
     // The exercise must outlive the referee. The world stands at the student's turn.
     Referee(const Exercise& exercise, cluster::World atTurn);
 
-    void runTo(sim::Time to);
+    // `stop` ends it between two events.
+    void runTo(sim::Time to, const std::atomic<bool>* stop = nullptr);
     // Does the act now. One that the exercise or the world refuses changes nothing.
     base::Status act(const cluster::Intervention& what, std::uint64_t number);
 

@@ -49,9 +49,9 @@ base::Status StudentRun::runTo(sim::Duration afterTurn) {
         if (referee_.world().events() > mostEvents)
             return base::refusal(
                 {MAQUETA_TEXT("Refusals", "the run has more than 100 million events")});
-        referee_.runTo(turn_ + std::min(afterTurn, length() + betweenStops));
+        referee_.runTo(turn_ + std::min(afterTurn, length() + betweenStops), stop_);
     }
-    return {};
+    return stop_ && *stop_ ? cancelled() : base::Status();
 }
 
 base::Status StudentRun::act(cluster::Intervention what) {

@@ -88,6 +88,7 @@ std::vector<std::optional<std::size_t>> twinsOf(const std::vector<Grade>& grades
 
 int placeForHelp(const Grade& grade) {
     constexpr std::size_t perGoal = mostRules + 1, unjudged = (mostGoals + 1) * perGoal;
+    if (grade.isOther) return int(unjudged + 2);
     if (grade.error) return int(unjudged);
     if (grade.solved) return int(unjudged + 1);
     return int(goalsMet(grade) * perGoal + mostRules - std::min(grade.brokenRules, mostRules));

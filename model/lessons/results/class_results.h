@@ -19,7 +19,7 @@ const Grade::Step* stepOf(const Grade& grade, std::uint64_t act);
 std::vector<std::optional<std::size_t>> twinsOf(const std::vector<Grade>& grades);
 
 // Sort key, lowest first: fewer goals, then more broken rules, then files that could not be graded,
-// and last those who solved the exercise.
+// those who solved the exercise, and last the files that are no submissions.
 int placeForHelp(const Grade& grade);
 
 // A problem that several submissions share.

@@ -86,7 +86,14 @@ QString ResultsModel::nameOf(int row) const {
 }
 
 QString ResultsModel::fileOf(int row) const {
-    return hidden_ ? QString() : QFileInfo(toQString(grade(row).file)).fileName();
+    if (hidden_) return {};
+    // Moodle has the student's name in the folder, so only the folders that all share are left out.
+    const std::string& path = grade(row).file;
+    std::string_view shared = path;
+    if (!numbers_.empty())
+        for (const std::string& other : {numbers_.begin()->first, numbers_.rbegin()->first})
+            shared = {shared.begin(), std::ranges::mismatch(shared, other).in1};
+    return toQString(path.substr(shared.rfind('/') + 1));
 }
 
 QString ResultsModel::reasonOf(int row) const {

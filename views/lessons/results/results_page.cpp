@@ -209,12 +209,14 @@ void ResultsPage::showChosen(bool sameMoment) {
 
 void ResultsPage::showTotals() {
     const lessons::Lesson* lesson = results_->lesson();
-    const int all = results_->rowCount(), unjudged = all - results_->judged();
+    const int others = int(std::ranges::count(results_->grades(), true, &lessons::Grade::isOther));
+    const int all = results_->rowCount() - others, unjudged = all - results_->judged();
     title_->setText(lesson ? inLanguage(lesson->title).simplified() : tr("Results of a class"));
     const auto solved = std::ranges::count(results_->grades(), true, &lessons::Grade::solved);
     QStringList totals{all == 1 ? tr("1 submission") : tr("%1 submissions").arg(all),
                        tr("%n solved it", nullptr, int(solved))};
     if (unjudged > 0) totals << tr("%1 not checked").arg(unjudged);
+    if (others > 0) totals << tr("other files: %1").arg(others);
     totals_->setText(all > 0 ? totals.join(" · ") : QString());
     csv_->setEnabled(all > 0);
     legend_->setVisible(all > 0);

@@ -1,7 +1,7 @@
 #include "app/window/course/browser/path_sorter.h"
 
 #include "app/course/course.h"
-#include "app/course/grading.h"
+#include "app/course/hand_in_files.h"
 #include "app/platform/files.h"
 #include "base/bytes/encoding.h"
 #include "base/saved_json.h"
@@ -19,16 +19,9 @@ namespace {
 
 enum class PathsHold : std::uint8_t { Others, Lesson, Course, HandIns };
 
-// So many documents are looked into before they count as no hand-ins.
-constexpr std::size_t handInSamples = 20;
-
-// Counts up to two. The grader says what is wrong with each, so the member's name is enough.
-int handInsAmong(const std::vector<std::string>& files) {
-    int found = 0;
-    for (std::size_t i = 0; i < std::min(files.size(), handInSamples) && found < 2; ++i)
-        if (const auto bytes = platform::readPlainFile(files[i], largestHandIn))
-            found += bytes->find("\"handIn\"") != std::string::npos;
-    return found;
+bool isZipFile(const QString& path) {
+    QFile file(path);
+    return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) && file.read(4) == "PK\3\4";
 }
 
 PathsHold whatFolderHolds(const QString& path, const std::atomic<bool>* stop) {
@@ -44,26 +37,27 @@ PathsHold whatFolderHolds(const QString& path, const std::atomic<bool>* stop) {
         for (const Chapter& chapter : course->chapters) lessons += chapter.entries.size();
     // A teacher keeps the exercise with its hand-ins, and may keep hand-ins below a course.
     if (lessons > 1 && has({"*.maqueta"}) < qsizetype(lessons)) return PathsHold::Course;
-    const auto documents = handInFiles({path.toStdString()});
-    const int handIns = documents ? handInsAmong(*documents) : 0;
+    const int handIns = handInsAmong({path.toStdString()}, stop);
     const bool manifests = has({"*.yaml", "*.yml", "*.json"}) > 0;
     if (handIns > 1 || (handIns == 1 && !manifests)) return PathsHold::HandIns;
     return lessons > 0 ? PathsHold::Course : PathsHold::Others;
 }
 
 PathsHold whatPathsHold(const QStringList& paths, const std::atomic<bool>* stop) {
-    if (paths.size() == 1) return whatFolderHolds(paths.constFirst(), stop);
+    if (paths.size() == 1 && !isZipFile(paths.constFirst()))
+        return whatFolderHolds(paths.constFirst(), stop);
     std::vector<std::string> documents;
     for (const QString& path : paths) {
         if (QFileInfo(path).isDir() && whatFolderHolds(path, stop) == PathsHold::HandIns)
             return PathsHold::HandIns;
-        if (path.endsWith(QLatin1String(".maqueta"), Qt::CaseInsensitive))
-            documents.push_back(path.toStdString());
+        if (QFileInfo(path).isFile()) documents.push_back(path.toStdString());
     }
-    if (handInsAmong(documents) > 0) return PathsHold::HandIns;
+    if (handInsAmong(documents, stop) > 0) return PathsHold::HandIns;
     if (std::ranges::all_of(paths, isLessonFile)) return PathsHold::Course;
     return isLessonFile(paths.constFirst()) ? PathsHold::Lesson : PathsHold::Others;
 }
+
+} // namespace
 
 QStringList localPathsOf(const QMimeData& data) {
     QStringList paths;
@@ -71,8 +65,6 @@ QStringList localPathsOf(const QMimeData& data) {
         if (url.isLocalFile()) paths << url.toLocalFile();
     return paths;
 }
-
-} // namespace
 
 bool isLessonFile(const QString& path) {
     if (QFileInfo(path).isDir()) return false;
@@ -114,7 +106,7 @@ void PathSorter::open(const QStringList& paths) {
         }
         Q_EMIT course(first.isDir() ? first.absoluteFilePath() : first.absolutePath());
     };
-    if (paths.size() == 1 && !first.isDir())
+    if (paths.size() == 1 && !first.isDir() && !isZipFile(paths.constFirst()))
         return tell(isLessonFile(paths.constFirst()) ? PathsHold::Lesson : PathsHold::Others);
     jobs_.start(
         [paths](Job& job) {
@@ -144,7 +136,7 @@ bool PathSorter::eventFilter(QObject* watched, QEvent* event) {
     // The canvas says what it would do with one document or manifest, so it keeps those.
     if (type == QEvent::DragEnter)
         takesDrag_ = widget == window_ || paths.size() > 1 || QFileInfo(paths[0]).isDir() ||
-                     isLessonFile(paths[0]);
+                     isZipFile(paths[0]) || isLessonFile(paths[0]);
     if (!takesDrag_) return false;
     drag->setDropAction(Qt::CopyAction);
     drag->accept();

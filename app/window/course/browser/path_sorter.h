@@ -1,9 +1,9 @@
 // Classifies the files and folders that the user opens or drops on the window. The first match
 // wins:
 //
-// A .maqueta-lesson, or JSON with `stage` and without `kind`, is a lesson. Any other single file is
-// a document, a snapshot or manifests. Several paths with a submission among them are results.
-// Several lesson files are the course of their folder.
+// A .maqueta-lesson, or JSON with `stage` and without `kind`, is a lesson. A zip with a submission
+// is results. Any other single file is a document, a snapshot or manifests. Several paths with a
+// submission among them are results. Several lesson files are the course of their folder.
 //
 // A folder with Chart.yaml or a kustomization is manifests. One with several lesson files, and
 // fewer documents than that at its top, is a course. One with two submissions, or with one and no
@@ -15,9 +15,12 @@
 #include <QStringList>
 #include <QTimer>
 
+class QMimeData;
 class QWidget;
 
 namespace maqueta::app {
+
+QStringList localPathsOf(const QMimeData& data);
 
 // Checks the extension, and the contents of a file with another extension.
 bool isLessonFile(const QString& path);
@@ -33,7 +36,7 @@ public:
     // that macOS hands over after a double click or a drop on the Dock.
     explicit PathSorter(QWidget* window);
 
-    // One of the signals follows: at once for one file, and later for several or for a folder.
+    // One of the signals follows: at once for one file, and later for several, a zip or a folder.
     void open(const QStringList& paths);
 
 Q_SIGNALS:

@@ -1,6 +1,7 @@
 #include "app/window/course/results/class_grading.h"
 
 #include "app/course/grading.h"
+#include "base/utf8.h"
 #include "lessons/exercise/start.h"
 #include "lessons/exercise/student_run.h"
 
@@ -36,7 +37,8 @@ ClassGrading::ClassGrading(QObject* parent) : QObject(parent) {
 
 void ClassGrading::clear() {
     cancel();
-    for (QStringList* list : {&paths_, &unlisted_, &files_, &waiting_}) list->clear();
+    for (QStringList* list : {&paths_, &unlisted_, &waiting_}) list->clear();
+    files_.clear();
     given_.clear();
     exercise_ = {};
     Q_EMIT exerciseChanged();
@@ -84,17 +86,19 @@ void ClassGrading::finish(std::optional<base::Error> failure) {
 void ClassGrading::goOn() {
     start([this, paths = paths_ + unlisted_, unlisted = unlisted_, before = files_, given = given_,
            known = knownLessons_, kept = exercise_](Job& job) -> base::Status {
-        const auto listed = handInFiles(plainPaths(unlisted));
+        const auto listed = handInFiles(plainPaths(unlisted), job.cancelled());
         QStringList added;
+        auto files = before;
         if (listed)
-            for (const std::string& file : *listed) added << QString::fromStdString(file);
-        QStringList files = before + added;
-        files.removeDuplicates();
+            for (const HandInFile& file : *listed) {
+                added << QString::fromStdString(base::validUtf8(file.path));
+                files[added.last()] = file;
+            }
         base::Result<FoundExercise> found = kept;
         if (!given.isEmpty())
             found = loadExercise(given);
         else if (!kept.lesson)
-            found = findExercise(files, paths, known, *job.cancelled());
+            found = findExercise(files.values(), paths, known, *job.cancelled());
         job.report([=, this] {
             unlisted_.clear();
             given_.clear();
@@ -106,7 +110,7 @@ void ClassGrading::goOn() {
             waiting_.removeDuplicates();
             if (!found) return finish(found.error());
             if (std::exchange(exercise_, *found).lesson != found->lesson) {
-                waiting_ = files_;
+                waiting_ = files_.keys();
                 solutionDue_ = true;
                 Q_EMIT exerciseChanged();
             }
@@ -117,7 +121,9 @@ void ClassGrading::goOn() {
 }
 
 void ClassGrading::grade() {
-    start([this, lesson = exercise_.lesson, files = plainPaths(waiting_),
+    std::vector<HandInFile> files;
+    for (const QString& path : std::as_const(waiting_)) files.push_back(files_[path]);
+    start([this, lesson = exercise_.lesson, files,
            withSolution = solutionDue_](Job& job) -> base::Status {
         const auto hear = [&](const lessons::Grade& one) {
             job.report([this, one] {

@@ -6,6 +6,7 @@
 #include "app/window/course/results/exercise_search.h"
 #include "lessons/exercise/grade.h"
 
+#include <QMap>
 #include <QObject>
 #include <QTimer>
 
@@ -19,8 +20,8 @@ public:
 
     // Forgets the class, and with it its exercise.
     void clear();
-    // The paths are hand-ins, folders of them, or the exercise. A known file is graded again.
-    // `knownLessons` are the teacher's files, among which the exercise is looked for.
+    // The paths are hand-ins, folders or archives of them, or the exercise. A known file is graded
+    // again. `knownLessons` are the teacher's files, among which the exercise is looked for.
     void add(const QStringList& paths, const QStringList& knownLessons);
     void useExercise(const QString& path);
     void cancel();
@@ -29,7 +30,7 @@ public:
     bool working() const { return working_; }
     bool cancelled() const { return cancelled_; }
     const QStringList& paths() const { return paths_; }
-    const QStringList& files() const { return files_; }
+    QStringList files() const { return files_.keys(); }
     qsizetype waiting() const { return waiting_.size(); }
     const FoundExercise& exercise() const { return exercise_; }
     const std::optional<base::Error>& failure() const { return failure_; }
@@ -52,7 +53,7 @@ private:
     QStringList unlisted_; // Paths that have not been examined yet.
     QStringList knownLessons_;
     QString given_; // The exercise that the teacher named, until it is read.
-    QStringList files_;
+    QMap<QString, HandInFile> files_;
     QStringList waiting_;
     FoundExercise exercise_;
     std::optional<base::Error> failure_;

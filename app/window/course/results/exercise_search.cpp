@@ -1,8 +1,6 @@
 #include "app/window/course/results/exercise_search.h"
 
-#include "app/course/grading.h"
 #include "app/course/lesson_file.h"
-#include "app/platform/files.h"
 
 #include <QDir>
 
@@ -16,15 +14,14 @@ struct ClaimedVersion {
 };
 
 // Returns the versions of the id that most files name. It reads only until that id is certain.
-std::vector<ClaimedVersion> claimsOf(const QStringList& files, const std::atomic<bool>& stop) {
+std::vector<ClaimedVersion> claimsOf(const QList<HandInFile>& files,
+                                     const std::atomic<bool>& stop) {
     constexpr std::size_t mostVersions = 16;
     std::map<std::string, std::pair<qsizetype, std::vector<ClaimedVersion>>> claims;
     std::string leader;
     qsizetype most = 0;
     for (qsizetype i = 0; i < files.size() && 2 * most <= files.size() && !stop; ++i) {
-        const std::string path = files[i].toStdString();
-        const auto bytes = platform::readPlainFile(path, largestHandIn);
-        const auto document = bytes ? document::fromFileContent(*bytes, path) : bytes.error();
+        const auto document = files[i].read();
         const auto handIn = document ? lessons::handInOf(*document) : document.error();
         if (!handIn) continue;
         auto& [count, versions] = claims[handIn->lesson.id];
@@ -69,8 +66,8 @@ base::Result<FoundExercise> loadExercise(const QString& name) {
     return FoundExercise{std::make_shared<const lessons::Lesson>(*std::move(lesson)), name};
 }
 
-FoundExercise findExercise(const QStringList& handIns, const QStringList& paths, QStringList known,
-                           const std::atomic<bool>& stop) {
+FoundExercise findExercise(const QList<HandInFile>& handIns, const QStringList& paths,
+                           QStringList known, const std::atomic<bool>& stop) {
     const std::vector<ClaimedVersion> versions = claimsOf(handIns, stop);
     if (versions.empty()) return {};
     const lessons::Lesson& claimed = versions.front().lesson;

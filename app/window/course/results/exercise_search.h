@@ -3,6 +3,7 @@
 // files with the right id and version, one with a solution wins.
 #pragma once
 
+#include "app/course/hand_in_files.h"
 #include "lessons/performance.h"
 
 #include <QStringList>
@@ -20,7 +21,7 @@ base::Result<FoundExercise> loadExercise(const QString& name);
 
 // `known` names the teacher's lessons. The folders of `paths` are searched after them. Only an
 // exercise with the id and the version of most hand-ins is taken.
-FoundExercise findExercise(const QStringList& handIns, const QStringList& paths, QStringList known,
-                           const std::atomic<bool>& stop);
+FoundExercise findExercise(const QList<HandInFile>& handIns, const QStringList& paths,
+                           QStringList known, const std::atomic<bool>& stop);
 
 } // namespace maqueta::app

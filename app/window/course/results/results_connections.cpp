@@ -24,17 +24,6 @@
 namespace maqueta::app {
 namespace {
 
-// Returns the folders, hand-ins and lessons of a drag.
-QStringList classPathsIn(const QMimeData& mime) {
-    QStringList paths;
-    for (const QUrl& url : mime.urls())
-        if (const QFileInfo file(url.toLocalFile());
-            url.isLocalFile() &&
-            (file.isDir() || file.suffix().startsWith(u"maqueta", Qt::CaseInsensitive)))
-            paths << file.filePath();
-    return paths;
-}
-
 // Returns the subject that the students had in front when their turn began.
 cluster::Subject subjectAtTurn(const lessons::Lesson& lesson) {
     cluster::Subject subject = lesson.subject;
@@ -146,8 +135,7 @@ void ResultsConnections::showState() {
     } else if (grading_->cancelled()) {
         notice = {tr("You cancelled after %1 of %2 submissions.").arg(done).arg(all), tr("Go on")};
     } else if (all == 0) {
-        notice = {tr("There is no submission here. Its file would end in .maqueta."),
-                  tr("Another class…")};
+        notice = {tr("There is no submission here."), tr("Another class…")};
     } else if (!exercise.lesson) {
         notice = {exercise.claimedTitle.empty()
                       ? tr("None of these files is a submission that can be read. With the "
@@ -189,13 +177,14 @@ QString ResultsConnections::nearFolder() const {
 
 void ResultsConnections::askForClass() {
     const QString folder = QFileDialog::getExistingDirectory(
-        workspace_.window, tr("The folder with the submissions"), nearFolder());
+        workspace_.window, tr("The folder with the submissions, or with their zip file"),
+        nearFolder());
     if (!folder.isEmpty()) open({folder});
 }
 
 void ResultsConnections::askForHandIns() {
-    const QStringList files = QFileDialog::getOpenFileNames(
-        workspace_.window, tr("Add submissions"), nearFolder(), tr("Submissions (*.maqueta)"));
+    const QStringList files =
+        QFileDialog::getOpenFileNames(workspace_.window, tr("Add submissions"), nearFolder());
     if (!files.isEmpty()) grading_->add(files, course_.lessonFiles());
 }
 
@@ -264,7 +253,7 @@ bool ResultsConnections::eventFilter(QObject*, QEvent* event) {
     case QEvent::DragEnter:
     case QEvent::Drop: {
         auto* drag = static_cast<QDropEvent*>(event);
-        const QStringList paths = classPathsIn(*drag->mimeData());
+        const QStringList paths = localPathsOf(*drag->mimeData());
         if (paths.isEmpty()) return false;
         drag->setDropAction(Qt::CopyAction);
         drag->accept();
