@@ -24,6 +24,7 @@ base::Result<scheduler::ClusterInput> clusterInDump(const std::vector<std::strin
     if (!reading) return reading.error();
     printWarnings(reading->warnings);
     if (!reading->flaws.empty()) return reading->flaws.front();
+    if (!reading->dump.gap.empty()) printWarnings({base::refusal(reading->dump.gap)});
     scheduler::ClusterInput cluster;
     for (std::size_t i = 0; i < reading->sources.size(); ++i) {
         const auto& [file, place] = reading->sources[i];

@@ -1,6 +1,7 @@
 #include "app/import/dump_files.h"
 
 #include "app/platform/paths.h"
+#include "dump/read/file_forms.h"
 #include "dump/read/members.h"
 
 #include <algorithm>
@@ -24,35 +25,8 @@ DumpFile dumpFileAt(const fs::path& path) {
     return {path.string(), unknown ? 0 : size};
 }
 
-base::Status listDumpFiles(const std::string& path, std::vector<DumpFile>& files,
-                           const std::function<bool()>& goesOn) {
-    std::error_code failed;
-    if (path != "-" && fs::status(path, failed).type() == fs::file_type::not_found)
-        return base::refusal({MAQUETA_TEXT("Refusals", "no such file or folder")}, path);
-    if (path == "-" || !fs::is_directory(path, failed)) {
-        files.push_back(dumpFileAt(path));
-        return {};
-    }
-    const auto before = std::ssize(files);
-    for (fs::recursive_directory_iterator at(path, fs::directory_options::skip_permission_denied,
-                                             failed);
-         !failed && at != fs::recursive_directory_iterator(); at.increment(failed)) {
-        if (!goesOn()) return dump::readingCancelled();
-        const std::string name = at->path().filename().string();
-        std::error_code ignored;
-        if (platform::isHiddenName(name))
-            at.disable_recursion_pending();
-        else if (dump::mayHoldObjects(name) && at->is_regular_file(ignored))
-            files.push_back(dumpFileAt(at->path()));
-    }
-    if (failed)
-        return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot read")}, failed.value(), path);
-    std::stable_sort(files.begin() + before, files.end(),
-                     [](const DumpFile& a, const DumpFile& b) { return a.path < b.path; });
-    return {};
-}
-
-base::Result<std::string> bytesOfDump(const DumpFile& file, const std::function<bool()>& goesOn) {
+base::Result<std::string> bytesOfDump(const DumpFile& file, const std::function<bool()>& goesOn,
+                                      std::size_t enough = SIZE_MAX) {
     const auto close = [](std::FILE* open) {
         if (open != stdin) std::fclose(open);
     };
@@ -67,10 +41,53 @@ base::Result<std::string> bytesOfDump(const DumpFile& file, const std::function<
         if (bytes.size() + size > dump::mostDumpBytes) return dump::dumpTooLarge(file.path);
         if (!goesOn()) return dump::readingCancelled();
         bytes.append(chunk.data(), size);
+        if (bytes.size() >= enough) break;
     }
     if (std::ferror(open.get()))
         return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot read")}, errno, file.path);
     return bytes;
+}
+
+base::Status listDumpFiles(const std::string& path, std::vector<DumpFile>& files,
+                           dump::DumpReader& reader, const std::function<bool()>& goesOn) {
+    std::error_code failed;
+    if (path != "-" && fs::status(path, failed).type() == fs::file_type::not_found)
+        return base::refusal({MAQUETA_TEXT("Refusals", "no such file or folder")}, path);
+    if (path == "-" || !fs::is_directory(path, failed)) {
+        files.push_back(dumpFileAt(path));
+        return {};
+    }
+    const auto before = std::ssize(files);
+    for (fs::recursive_directory_iterator at(path, fs::directory_options::skip_permission_denied,
+                                             failed);
+         !failed && at != fs::recursive_directory_iterator(); at.increment(failed)) {
+        if (!goesOn()) return dump::readingCancelled();
+        const std::string name = at->path().filename().string();
+        const std::string whole = at->path().string();
+        std::error_code why;
+        if (platform::isHiddenName(name)) {
+            at.disable_recursion_pending();
+            reader.passOver(name);
+        } else if (at->is_regular_file(why)) {
+            const auto sample = bytesOfDump({whole}, goesOn, dump::reading::formSampleBytes);
+            if (dump::reading::mayHoldObjects(whole, sample ? *sample : ""))
+                files.push_back(dumpFileAt(at->path()));
+            else if (sample)
+                reader.passOver(name);
+            else
+                reader.addFlaw(sample.error());
+        } else if (at->is_symlink(why) || !at->is_directory(why)) {
+            reader.passOver(name);
+        } else if (const fs::directory_iterator inside(at->path(), why); why) {
+            reader.addFlaw(
+                base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot read")}, why.value(), whole));
+        }
+    }
+    if (failed)
+        return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot read")}, failed.value(), path);
+    std::stable_sort(files.begin() + before, files.end(),
+                     [](const DumpFile& a, const DumpFile& b) { return a.path < b.path; });
+    return {};
 }
 
 } // namespace
@@ -85,13 +102,13 @@ base::Result<dump::Reading> readDumpFiles(const std::vector<std::string>& paths,
         return !progress || progress(all == 0 ? part : bytes / static_cast<double>(all));
     };
     const auto goesOn = [&] { return tell(0); };
+    dump::DumpReader reader(tell);
     std::vector<DumpFile> files;
     for (const std::string& path : paths)
-        if (const base::Status listed = listDumpFiles(path, files, goesOn); !listed)
+        if (const base::Status listed = listDumpFiles(path, files, reader, goesOn); !listed)
             return listed.error();
     for (const DumpFile& file : files)
         if ((all += file.size) > dump::mostDumpBytes) return dump::dumpTooLarge(file.path);
-    dump::DumpReader reader(tell);
     for (const DumpFile& file : files) {
         done += std::exchange(present, file.size);
         const auto bytes = bytesOfDump(file, goesOn);

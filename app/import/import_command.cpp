@@ -20,10 +20,11 @@ Creates a simulation file that starts from the state of a real cluster. Open it 
 pass it to `maqueta whatif`. The simulation is a copy, so the real cluster never changes.
 
   DUMP             a file, a folder, a zip or tar, or - for standard input, that contains one of:
-                     the output of `kubectl get -o json` or `-o yaml`, plain, gzip, xz or zstd
-                     the output of `kubectl cluster-info dump`
+                     the output of `kubectl get --all-namespaces` with `-o json` or `-o yaml`
+                     the output of `kubectl cluster-info dump --all-namespaces`
                      a must-gather, a support bundle or Sonobuoy results
-                     a snapshot of a real etcd, from `etcdctl snapshot save`
+                     a snapshot of a real etcd, from `etcdctl snapshot save`, or its data folder
+                   Files are recognised by content, and may be packed with gzip, xz or zstd.
                    The limits are 1 GiB unpacked and 500,000 objects
   --context NAME   read the cluster of this kubeconfig context with your own kubectl
   --out FILE       the simulation file to write, such as production.maqueta

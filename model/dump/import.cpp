@@ -54,6 +54,7 @@ base::Result<document::Document> importDump(Dump dump, const ImportOptions& opti
                             .skipped = std::move(dump.remarks),
                             .gap = std::move(dump.gap)};
     moveTimes(dump.objects);
+    renameInvalidNodes(dump.objects, origin);
     const auto all = static_cast<double>(dump.objects.size());
     auto decoded = decodeObjects(std::move(dump.objects), origin, [&](std::size_t done) {
         return goesOn(decodingShare * static_cast<double>(done) / all);

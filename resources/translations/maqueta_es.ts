@@ -7024,6 +7024,62 @@
         <translation>Estas versiones se convirtieron a las de Kubernetes 1.32: {list}.</translation>
     </message>
     <message>
+        <source>Namespaces are missing from the dump: {names}.</source>
+        <translation>Faltan namespaces en el volcado: {names}.</translation>
+    </message>
+    <message>
+        <source>The dump lacks pods that the status of these objects counts: {names}.</source>
+        <translation>Al volcado le faltan pods que cuenta el estado de estos objetos: {names}.</translation>
+    </message>
+    <message>
+        <source>The dump lacks {count} {count|object|objects} that others refer to: {names}.</source>
+        <translation>Al volcado le {count|falta|faltan} {count} {count|objeto|objetos} que otros mencionan: {names}.</translation>
+    </message>
+    <message>
+        <source>The dump has no pods, so they may be missing: get them with --all-namespaces.</source>
+        <translation>El volcado no tiene pods, así que pueden faltar: se obtienen con --all-namespaces.</translation>
+    </message>
+    <message>
+        <source>The dump covers only {count} {count|namespace|namespaces}: make it again with --all-namespaces.</source>
+        <translation>El volcado solo abarca {count} {count|namespace|namespaces}: hay que repetirlo con --all-namespaces.</translation>
+    </message>
+    <message>
+        <source>A must-gather collects the platform&apos;s namespaces, so those of applications are missing.</source>
+        <translation>Un must-gather recoge los namespaces de la plataforma, así que faltan los de las aplicaciones.</translation>
+    </message>
+    <message>
+        <source>Nodes with an invalid name in the dump were renamed: {names}.</source>
+        <translation>Se renombraron los nodos con un nombre no válido en el volcado: {names}.</translation>
+    </message>
+    <message>
+        <source>The dump reports that these could not be read: {list}.</source>
+        <translation>El volcado indica que no se pudo leer lo siguiente: {list}.</translation>
+    </message>
+    <message>
+        <source>These lists have a continue token, so their later pages are missing: {list}.</source>
+        <translation>Estas listas tienen un token continue, así que faltan sus páginas siguientes: {list}.</translation>
+    </message>
+    <message>
+        <source>Several objects share each of these names, so all but one are missing: {list}.</source>
+        <translation>Varios objetos comparten cada uno de estos nombres, así que faltan todos menos uno: {list}.</translation>
+    </message>
+    <message>
+        <source>Logs, hidden files, links to folders and other files were not read: {list}.</source>
+        <translation>No se leyeron logs, archivos ocultos, enlaces a carpetas ni otros archivos: {list}.</translation>
+    </message>
+    <message>
+        <source>Of {count} snapshots of etcd, only the one with the highest revision was read: {name}.</source>
+        <translation>De {count} instantáneas de etcd, solo se leyó la de la revisión más alta: {name}.</translation>
+    </message>
+    <message>
+        <source>Objects of these kinds cannot be read from the snapshot, and are missing: {list}.</source>
+        <translation>Faltan objetos de estos tipos, que no se pueden leer de la instantánea: {list}.</translation>
+    </message>
+    <message>
+        <source>kubectl cluster-info dump never lists disruption budgets, quotas, webhooks, volumes, StatefulSets or Jobs.</source>
+        <translation>kubectl cluster-info dump nunca incluye PodDisruptionBudgets, cuotas, webhooks, volúmenes, StatefulSets ni Jobs.</translation>
+    </message>
+    <message>
         <source>These files hold no objects: {list}.</source>
         <translation>Estos archivos no contienen objetos: {list}.</translation>
     </message>
@@ -16992,8 +17048,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Desde un volcado</translation>
     </message>
     <message>
-        <source>It may be what “kubectl get” or “kubectl cluster-info dump” printed, a must-gather, a support bundle, or a snapshot of etcd.</source>
-        <translation>Puede ser la salida de «kubectl get» o de «kubectl cluster-info dump», un must-gather, un paquete de soporte o una instantánea de etcd.</translation>
+        <source>It may be what “kubectl get” or “kubectl cluster-info dump” printed with --all-namespaces, a must-gather, a support bundle, or a snapshot of etcd.</source>
+        <translation>Puede ser la salida de «kubectl get» o de «kubectl cluster-info dump» con --all-namespaces, un must-gather, un paquete de soporte o una instantánea de etcd.</translation>
     </message>
     <message>
         <source>Choose &amp;files…</source>

@@ -24,6 +24,7 @@ private Q_SLOTS:
     void objectsBecomeWhatThisVersionServes();
     void noValueOfASecretStays();
     void aFolderHasEachObjectOnceAndItsNewestCopy();
+    void ofSeveralSnapshotsOnlyTheNewestIsRead();
     void aFlawSaysWhereItIs();
     void whatIsAboveTheLimitsOrCancelledIsRefused();
     void aContextIsReadWithOneCommandThatNeverAsksForSecrets();
@@ -211,8 +212,14 @@ void ReaderTest::everyFormGivesItsObjects() {
         {"gzip twice", gzipped(nodeJson) + gzipped(podJson)},
         {"a stream with logs", stream + "Cluster info dumped to standard output\n"},
         {"a stream that ends in a log", stream + log, "breaks off inside a log"},
-        {"tar", archive},
-        {"tar.gz", gzipped(archive)},
+        {"tar", archive, "not read: logs.txt."},
+        {"tar.gz", gzipped(archive), "not read: logs.txt."},
+        {"any name", tarEntry("nodes", nodeYaml) + tarEntry("b.txt", gzipped(podJson)) + tarEnd},
+        {"a tar in a tar", tarEntry("inner", gzipped(archive)) + tarEnd, "not read: logs.txt."},
+        {"etcd in a tar", tarEntry("member/snap/db", etcdFile()) + tarEnd, "1 object is encrypted"},
+        {"a cut digest", etcdFile() + "half", "damaged"},
+        {"a damaged second gzip", gzipped(nodeJson) + gzipped(podJson).substr(1), "damaged",
+         "Node/a"},
         {"pax",
          tarEntry("x", "24 path=a/b/objects.yml\n", 'x') + tarEntry("a/b/obj", both) +
              tarEntry("groups.json", R"([{"name": "apps"}])") + tarEnd,
@@ -315,6 +322,23 @@ void ReaderTest::aFolderHasEachObjectOnceAndItsNewestCopy() {
     QCOMPARE(reading->dump.version, string("v1.29.4+k3s1"));
 }
 
+void ReaderTest::ofSeveralSnapshotsOnlyTheNewestIsRead() {
+    using namespace reader_samples;
+    const string older = etcdFile().substr(0, 5 * pageSize) + leafOf({});
+    write("snapshots/a", older);
+    write("snapshots/b", etcdFile());
+    write("snapshots/c", older);
+    write("snapshots/notes", "An example:\n" + podYaml);
+    const auto reading = app::readDumpFiles({folder_.filePath("snapshots").toStdString()});
+    QVERIFY(reading.ok() && reading->dump.gap.empty());
+    QCOMPARE(namesIn(*reading), "Node/a Pod/web");
+    QVERIFY(remarksIn(*reading).contains("was read: b."));
+    QVERIFY(remarksIn(*reading).contains("not read: notes."));
+    string encrypted = etcdFile();
+    encrypted.replace(encrypted.find("secrets"), 7, "pods/ab");
+    QVERIFY(readingOf(encrypted).dump.gap.text().ends_with("missing: pods."));
+}
+
 void ReaderTest::aFlawSaysWhereItIs() {
     using namespace reader_samples;
     QCOMPARE(readingOf(listOf(nodeJson + ",\n" + nodeJson)).flaws.at(0).text(),
@@ -340,6 +364,14 @@ void ReaderTest::whatIsAboveTheLimitsOrCancelledIsRefused() {
         return added ? QString() : QString::fromStdString(added.error().message);
     };
     QVERIFY(refusal(tarEntry("pods.json", "", '0', 2ULL << 30)).contains("1 GiB"));
+    // The size at its end and the first pieces suffice.
+    string bomb;
+    const string piece = gzipped(string(1 << 20, '\0'));
+    for (int i = 0; i < 1100; ++i) bomb += piece;
+    bomb.replace(bomb.size() - 4, 4, little(1100 << 20, 4));
+    int pieces = 0;
+    const auto added = dump::DumpReader([&](double) { return ++pieces < 500; }).add("dump", bomb);
+    QVERIFY(!added && added.error().message.find("1 GiB") != string::npos);
     string many = "[";
     for (std::size_t i = 0; i < dump::mostDumpObjects; ++i) many += "{},";
     QVERIFY(refusal(many).contains("more than 500000 objects"));

@@ -36,8 +36,8 @@ ClusterChooser::ClusterChooser(QWidget* parent)
     QBoxLayout* all = clusterBoxLayout(this, "clusterChooser");
     addClusterWords(all, tr("From a dump"), "sideTitle");
     addClusterWords(all,
-                    tr("It may be what “kubectl get” or “kubectl cluster-info dump” printed, a "
-                       "must-gather, a support bundle, or a snapshot of etcd."),
+                    tr("It may be what “kubectl get” or “kubectl cluster-info dump” printed with "
+                       "--all-namespaces, a must-gather, a support bundle, or a snapshot of etcd."),
                     "soft");
     auto* file = new QPushButton(tr("Choose &files…"));
     auto* folder = new QPushButton(tr("Choose a f&older…"));

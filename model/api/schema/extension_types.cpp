@@ -10,8 +10,8 @@ constexpr TypeLine extensionLines[] = {
     {"CustomResourceDefinition",
      "+Object, spec CustomResourceDefinitionSpec, status? CustomResourceDefinitionStatus"},
     {"CustomResourceDefinitionSpec",
-     "group string, names CustomResourceDefinitionNames, scope string:ResourceScope, "
-     "versions []CustomResourceDefinitionVersion, conversion? *CustomResourceConversion, "
+     "group string, names#3 CustomResourceDefinitionNames, scope string:ResourceScope, "
+     "versions#7 []CustomResourceDefinitionVersion, conversion#9? *CustomResourceConversion, "
      "preserveUnknownFields? bool",
      R"(scope: required then {Cluster|Namespaced}
         versions[].schema.openAPIV3Schema: present "schemas are required"
@@ -26,10 +26,11 @@ constexpr TypeLine extensionLines[] = {
         [afterKinds]
         categories[]: resourceWord)"},
     {"CustomResourceDefinitionVersion",
-     "name string, served bool, storage bool, deprecated? bool, deprecationWarning? *string, "
-     "schema? *CustomResourceValidation, subresources? *CustomResourceSubresources, "
+     "name string, served bool, storage bool, deprecated#7? bool, "
+     "deprecationWarning? *string, schema#4? *CustomResourceValidation, "
+     "subresources? *CustomResourceSubresources, "
      "additionalPrinterColumns? []CustomResourceColumnDefinition, "
-     "selectableFields? []SelectableField",
+     "selectableFields#9? []SelectableField",
      R"(name: resourceWord
         [deprecated]
         deprecationWarning: maxLength=256 "must be <= 256 characters long")"},
@@ -50,7 +51,7 @@ constexpr TypeLine extensionLines[] = {
      "strategy string:ConversionStrategyType, webhook? *WebhookConversion",
      R"(strategy: required then {None|Webhook})"},
     {"WebhookConversion",
-     "clientConfig? *apiextensions/WebhookClientConfig, conversionReviewVersions []string",
+     "clientConfig#2? *apiextensions/WebhookClientConfig, conversionReviewVersions []string",
      R"(conversionReviewVersions: required then checkReviewVersions)"},
     {"apiextensions/WebhookClientConfig",
      "url#3? *string, service#1? *ServiceReference, caBundle? bytes"},
@@ -102,7 +103,9 @@ constexpr TypeLine extensionLines[] = {
         matchConditions[]: nested
         admissionReviewVersions: required "must specify one of v1, v1beta1"
             then checkReviewVersions)"},
-    {"MutatingWebhook", "+ValidatingWebhook, reinvocationPolicy#10? *string:ReinvocationPolicyType",
+    {"MutatingWebhook",
+     "+ValidatingWebhook, reinvocationPolicy#10? *string:ReinvocationPolicyType, "
+     "objectSelector? *LabelSelector, matchConditions? []MatchCondition@name",
      R"(+ValidatingWebhook
         reinvocationPolicy?: default=Never {IfNeeded|Never})"},
     {"WebhookClientConfig", "url#3? *string, service#1? *ServiceReference, caBundle? bytes"},
@@ -186,13 +189,13 @@ constexpr TypeLine extensionLines[] = {
         status.conditions[].status: {True|False|Unknown})"},
     {"APIServiceSpec",
      "service? *apiregistration/ServiceReference, group? string, version? string, "
-     "insecureSkipTLSVerify? bool, caBundle? bytes, groupPriorityMinimum int32, "
+     "insecureSkipTLSVerify? bool, caBundle? bytes, groupPriorityMinimum#7 int32, "
      "versionPriority int32",
      R"(version: dns1035Label
         groupPriorityMinimum: 1..20000 "must be positive and less than 20000"
         versionPriority: 1..1000 "must be positive and less than 1000"
         service?: nested)"},
-    {"apiregistration/ServiceReference", "namespace? string, name? string, port#4? *int32",
+    {"apiregistration/ServiceReference", "namespace? string, name? string, port? *int32",
      R"(namespace, name: required
         +ServiceReference)"},
     {"APIServiceStatus", "conditions? []APIServiceCondition@type"},

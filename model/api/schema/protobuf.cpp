@@ -35,7 +35,8 @@ Json intOrString(std::string_view message) {
 
 class ProtobufReader {
 public:
-    bool readStruct(std::string_view message, const Struct& type, std::uint8_t outer, Json& tree) {
+    bool readStruct(std::string_view message, const Struct& type, std::string_view outer,
+                    Json& tree) {
         if (++depth_ > deepestMessage) return false;
         Wire wire(message);
         for (WireField field; wire.next(field);)
@@ -45,16 +46,16 @@ public:
     }
 
 private:
-    bool readField(const WireField& wire, const Struct& type, std::uint8_t outer, Json& tree) {
+    bool readField(const WireField& wire, const Struct& type, std::string_view outer, Json& tree) {
         for (const Field& field : type.fields)
-            if (field.outer == outer && field.number == wire.number && field.number != 0)
+            if (field.number == wire.number && field.outer == outer && field.number != 0)
                 return put(wire, field, tree);
-        if (outer != 0) return true; // of a newer version
         // A struct that Go embeds is a message of its own.
         for (const Field& field : type.fields)
-            if (field.outer != 0 && field.outer == wire.number)
-                return readStruct(wire.bytes, type, field.outer, tree);
-        return true;
+            if (field.outer.size() > outer.size() && field.outer.starts_with(outer) &&
+                static_cast<std::uint8_t>(field.outer[outer.size()]) == wire.number)
+                return readStruct(wire.bytes, type, field.outer.substr(0, outer.size() + 1), tree);
+        return true; // of a newer version
     }
 
     bool put(const WireField& wire, const Field& field, Json& tree) {
@@ -104,7 +105,7 @@ private:
         }
         case Leaf::Struct:
             if (!out.is_object()) out = Json::object();
-            return readStruct(wire.bytes, *field.record, 0, out);
+            return readStruct(wire.bytes, *field.record, {}, out);
         case Leaf::Any: { // JSON in a message of its own
             auto inner = base::parseJson(fieldIn(wire.bytes, 1).bytes, {});
             if (!inner) return false;
@@ -154,7 +155,7 @@ std::string wireValue(std::uint8_t number, const Json& value, const Field& field
 }
 
 std::string messageOfStruct(const Json& tree, const Struct& type) {
-    std::map<std::uint8_t, std::string> messages; // By Field::outer.
+    std::map<std::string, std::string> messages; // By Field::outer.
     for (const Field& field : type.fields) {
         const auto value = tree.find(field.name);
         if (field.number == 0 || value == tree.end() || value->is_null()) continue;
@@ -168,9 +169,14 @@ std::string messageOfStruct(const Json& tree, const Struct& type) {
         else
             bytes += wireValue(field.number, *value, field);
     }
-    return base::joined(messages, "", [](const auto& one) {
-        return one.first == 0 ? one.second : wireBytes(one.first, one.second);
-    });
+    // An inner message sorts after the one around it.
+    while (!messages.empty() && !messages.rbegin()->first.empty()) {
+        const auto inner = messages.extract(std::prev(messages.end()));
+        const std::string& outer = inner.key();
+        messages[outer.substr(0, outer.size() - 1)] +=
+            wireBytes(static_cast<std::uint8_t>(outer.back()), inner.mapped());
+    }
+    return messages[""];
 }
 
 const Struct* typeOf(const std::string& apiVersion, const std::string& kind) {
@@ -198,7 +204,7 @@ std::optional<Json> readProtobuf(std::string_view bytes) {
     const std::string kind(fieldIn(about, 2).bytes);
     const Struct* type = typeOf(apiVersion, kind);
     Json tree = Json::object();
-    if (!type || !ProtobufReader().readStruct(fieldIn(envelope, 2).bytes, *type, 0, tree))
+    if (!type || !ProtobufReader().readStruct(fieldIn(envelope, 2).bytes, *type, {}, tree))
         return std::nullopt;
     // Go writes a plain value on the wire also when it is empty, and leaves it out of JSON.
     auto read = schema::read(tree, *type);

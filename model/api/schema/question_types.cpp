@@ -18,7 +18,10 @@ constexpr TypeLine questionLines[] = {
      "user? string, groups? []string, extra? map:strings:ExtraValue, uid? string"},
     {"ResourceAttributes",
      "namespace? string, verb? string, group? string, version? string, resource? string, "
-     "subresource? string, name? string, fieldSelector? any, labelSelector? any"},
+     "subresource? string, name? string, fieldSelector? *FieldSelectorAttributes, "
+     "labelSelector? *LabelSelectorAttributes"},
+    {"FieldSelectorAttributes", "rawSelector? string, requirements? []LabelSelectorRequirement"},
+    {"LabelSelectorAttributes", "+FieldSelectorAttributes"},
     {"NonResourceAttributes", "path? string, verb? string"},
     {"SubjectAccessReviewStatus",
      "allowed bool, denied#4? bool, reason#2? string, evaluationError? string"},

@@ -75,12 +75,15 @@ public:
 
 private:
     // "#7" or "#2.7" behind a name.
-    static void readNumber(std::string_view& name, std::uint8_t& outer, std::uint8_t& number) {
+    static void readNumber(std::string_view& name, std::string& outer, std::uint8_t& number) {
         const auto [bare, numbers] = base::cut(name, '#');
         name = bare;
-        if (!numbers.empty()) number = 0;
-        for (const std::string_view digits : base::wordsOf(numbers, "."))
-            outer = std::exchange(number, base::wholeNumber<std::uint8_t>(digits).value_or(0));
+        if (numbers.empty()) return;
+        for (const std::string_view digits : base::wordsOf(numbers, ".")) {
+            number = base::wholeNumber<std::uint8_t>(digits).value_or(0);
+            outer += static_cast<char>(number);
+        }
+        outer.pop_back();
     }
 
     void readFields(Struct& record, std::string_view fields) {
@@ -90,16 +93,19 @@ private:
             if (one.front() == '+') {
                 // Structs are written before those that take them over.
                 std::string_view name = one.substr(1);
-                std::uint8_t none = 0, embedded = 0;
+                std::string none;
+                std::uint8_t embedded = 0;
                 readNumber(name, none, embedded);
                 for (Field other : byName_.at(name)->fields) {
-                    if (embedded != 0) other.outer = embedded;
+                    if (embedded != 0) other.outer.insert(0, 1, static_cast<char>(embedded));
                     record.fields.push_back(std::move(other));
                 }
                 last = 1; // of "Object": its metadata
             } else {
-                record.fields.push_back(readField(one, last));
-                last = record.fields.back().outer == 0 ? record.fields.back().number : last;
+                Field field = readField(one, last);
+                if (field.outer.empty()) last = field.number;
+                std::erase_if(record.fields, [&](const Field& f) { return f.name == field.name; });
+                record.fields.push_back(std::move(field));
             }
         }
     }

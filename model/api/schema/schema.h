@@ -51,8 +51,8 @@ struct Field {
     std::string mergeKey;
     bool retainKeys = false;
     bool replaces = false; // the patch's value stands for the whole old one
-    // In protobuf; `outer` is not 0 where the message that has the field is a field itself.
-    std::uint8_t outer = 0;
+    // In protobuf; `outer` has a byte for the number of each embedded message around the field.
+    std::string outer;
     std::uint8_t number = 0;
 };
 

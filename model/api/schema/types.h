@@ -7,7 +7,8 @@
 // name of its own; before it stand "*" (pointer), "[]" (list) or "map:" (map with string keys).
 // Behind it "@key" says that the list merges by that key, "@." that it merges as a set, "!" that
 // retainKeys holds, "=" that a patch replaces the value whole. "+Other" in place of a field takes
-// over all fields of another struct, which stands further up.
+// over all fields of another struct, which stands further up; a later field of the same name
+// replaces one of them.
 //
 // Behind a name "#7" is the field's number in protobuf; without it the number is the one after that
 // of the field before, and 0 means that it has none. "#2.7" is field 7 of a message that is field

@@ -104,6 +104,9 @@ std::string_view Decompressor::nextInflated() {
                         inflateReset(zlib_.get()) != Z_OK;
         else if (state != Z_OK)
             hasEnded_ = isDamaged_ = true;
+        // Only padding may follow a gzip. Anything else may be a further one with a damaged mark.
+        if (hasEnded_ && compressionOf(bytes_) == Compression::Gzip)
+            isDamaged_ |= bytes_.find_first_not_of({"\0\r\n", 3}, at_) != bytes_.npos;
     }
     return {piece_.data(), pieceBytes - zlib_->avail_out};
 }

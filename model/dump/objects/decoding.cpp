@@ -258,6 +258,7 @@ decodeObjects(std::vector<Json> dumped, document::Origin& origin,
     tellOf(origin.skipped,
            MAQUETA_TEXT("Import", "{count} {count|object|objects} could not be read: {names}."),
            unreadable);
+    if (!unreadable.empty() && origin.gap.empty()) origin.gap = origin.skipped.back();
     tellOf(origin.skipped,
            MAQUETA_TEXT("Import", "The model's API cannot hold these objects: {names}."), unserved);
     return objects;

@@ -9,6 +9,8 @@ namespace maqueta::dump {
 // ages. A CronJob has missed no start, and is next due by the model's clock, which starts at
 // midnight (times.cpp).
 void moveTimes(std::vector<base::Json>& dumped);
+// A tool that hides names may write some that no machine can have (node_names.cpp).
+void renameInvalidNodes(std::vector<base::Json>& dumped, document::Origin& origin);
 // Decodes the objects, and gives each a unique uid. Consecutive pods with equal specs share one,
 // because decoding the spec is most of a pod's cost. `progress` gets the number done; if it
 // cancels, nothing is returned (decoding.cpp).

@@ -1,6 +1,7 @@
 #include "dump/read/collector.h"
 
 #include "base/strings.h"
+#include "dump/read/file_forms.h"
 #include "dump/read/members.h"
 #include "dump/read/old_versions.h"
 
@@ -10,6 +11,9 @@
 
 namespace maqueta::dump::reading {
 namespace {
+
+// A gap stands in headlines. What exceeds this is only among the remarks.
+constexpr std::size_t mostGapLetters = 280;
 
 // "Event (326), ComponentStatus (3)" names the most frequent first.
 std::string tallyText(const Tally& tally) {
@@ -26,8 +30,19 @@ std::string tallyText(const Tally& tally) {
     return text;
 }
 
-std::string_view lastNameIn(std::string_view path) {
-    return path.substr(path.find_last_of("/\\") + 1);
+// The text between `before` and the next quote.
+std::string quotedAfter(std::string_view line, std::string_view before) {
+    const std::size_t at = line.find(before);
+    if (at == line.npos) return {};
+    return base::excerpt(base::validUtf8(base::cut(line.substr(at + before.size()), '"').first));
+}
+
+// "shop" for "cluster-resources/pods/shop.json" of a support bundle.
+std::string namespaceOfPodsFile(std::string_view path) {
+    const auto parts = base::wordsOf(path, "/\\");
+    if (parts.size() < 3 || parts.end()[-3] != "cluster-resources" || parts.end()[-2] != "pods")
+        return {};
+    return std::string(base::cut(parts.back(), '.').first);
 }
 
 std::uint64_t revisionOfObject(const Json& object) {
@@ -73,6 +88,61 @@ ItemType typeOfFile(std::string_view name) {
 void Collector::beginFile(const std::string& name) {
     out_.files.push_back(name);
     isUseful_.push_back(false);
+    coverage_.isMustGather |= base::contains(name, "cluster-scoped-resources");
+    if (const std::string ns = namespaceOfPodsFile(name); !ns.empty()) coverage_.bundled.insert(ns);
+}
+
+void Collector::passOver(std::string_view name) {
+    ++passedOver_[base::validUtf8(lastNameIn(name))];
+}
+
+void Collector::noteList(const Json& head, bool isEmpty) {
+    const std::string kind(textAt(head, "kind"));
+    ++coverage_.lists[kind];
+    coverage_.emptyPodLists += isEmpty && kind == "PodList";
+    // The pages of a list share its version, and the last one has no token.
+    const std::pair list(kind, textAt(head, "metadata", "resourceVersion").str());
+    if (!textAt(head, "metadata", "continue").empty() && kind != "EventList")
+        continued_.insert(list);
+    else if (!isEmpty && !list.second.empty() && kind != "List" && coverage_.bundled.empty())
+        continued_.erase(list);
+}
+
+void Collector::takeErrorLine(std::string_view line) {
+    isUseful_.back() = true;
+    std::string what = quotedAfter(line, "resource \"") + quotedAfter(line, "resource type \"");
+    if (what.empty()) what = base::validUtf8(lastNameIn(out_.files.back()));
+    const std::string ns = quotedAfter(line, "namespace \"");
+    denied_[ns.empty() ? what : what + " (" + ns + ")"] = 1;
+}
+
+// It holds a list of messages, or a map from namespaces to messages.
+bool Collector::takeErrorFile(std::string_view text) {
+    const std::string name = base::validUtf8(lastNameIn(out_.files.back()));
+    if (!name.ends_with("errors.json") && name != "pod-disruption-budgets-info.json") return false;
+    const auto errors = base::parseJson(text, name);
+    if (!errors || !std::all_of(errors->begin(), errors->end(), std::mem_fn(&Json::is_string)))
+        return false;
+    isUseful_.back() = true;
+    const std::string what = name.substr(0, name.rfind('-'));
+    Tally& tally = affectsAnswers(api::info(typeOfFile(what).kind).kind) ? denied_ : otherErrors_;
+    for (const auto& error : errors->items())
+        tally[errors->is_object() ? what + " (" + base::excerpt(error.key()) + ")" : what] = 1;
+    return true;
+}
+
+bool Collector::takeLast(Json value, base::TextPlace place, const ItemType& type, bool endsInLine) {
+    const Json none;
+    const bool follows = !out_.sources.empty() && out_.sources.back().file + 1 == out_.files.size();
+    const Json& last = value.is_array() && !value.empty() ? value.back() : value;
+    const api::Kind kind = last.contains("kind")
+                               ? builtInKind(textAt(last, "apiVersion"), textAt(last, "kind"))
+                               : builtInKind(type.apiVersion, type.kind);
+    if (!last.is_array() &&
+        isCutOff(last, kind, follows ? out_.dump.objects.back() : none, endsInLine))
+        return false;
+    take(std::move(value), place, type);
+    return true;
 }
 
 void Collector::take(Json value, base::TextPlace place, const ItemType& type) {
@@ -98,7 +168,10 @@ void Collector::take(Json value, base::TextPlace place, const ItemType& type) {
     } else if (value.contains("items")) {
         const ItemType own = typeOfItems(value);
         isUseful_.back() = true;
+        noteList(value, value["items"].empty());
         take(std::move(value["items"]), place, own.kind.empty() ? type : own);
+    } else if (textAt(value, "kind") == "Status" && textAt(value, "status") == "Failure") {
+        takeErrorLine(textAt(value, "message"));
     } else if (value.contains("spec") && builtInKind(textAt(value, "apiVersion"),
                                                      textAt(value, "kind")) != api::Kind::Other) {
         lacks("metadata.name");
@@ -171,6 +244,10 @@ void Collector::keepOnce(api::Kind kind, Json object, base::TextPlace place) {
     }
     if (!differs) return;
     ++differing_;
+    // A tool that hides names may have given several objects the same one.
+    if (before.file == source.file && affectsAnswers(kind) &&
+        (uid != textAt(first, "metadata", "uid") || uid.empty()))
+        namesakes_[base::excerpt(name)] = 1;
     if (revisionOfObject(object) < revisionOfObject(first)) return;
     first = std::move(object);
     before = source;
@@ -184,6 +261,42 @@ void Collector::takeFlaw(base::Error flaw) {
     base::warn(out_.flaws, std::move(flaw));
 }
 
+void Collector::addGaps(bool hasSnapshot) {
+    const auto list = [&](const char* pattern, const Tally& tally) {
+        if (!tally.empty()) remarkOnGap({pattern, {{"list", tallyText(tally)}}});
+    };
+    // The lists of a namespace begin with its Events, and end with its pods.
+    if (damaged_.empty() && coverage_.isClusterInfo() &&
+        coverage_.count("EventList") > coverage_.count("PodList"))
+        damaged_["PodList"] = 1;
+    Tally paged;
+    for (const auto& [kind, version] : continued_) ++paged[base::excerpt(kind)];
+    list(MAQUETA_TEXT("Import",
+                      "The dump is damaged or breaks off here, so objects may be missing: {list}."),
+         damaged_);
+    list(MAQUETA_TEXT("Import", "The dump reports that these could not be read: {list}."), denied_);
+    list(MAQUETA_TEXT(
+             "Import",
+             "These lists have a continue token, so their later pages are missing: {list}."),
+         paged);
+    list(MAQUETA_TEXT(
+             "Import",
+             "Several objects share each of these names, so all but one are missing: {list}."),
+         namesakes_);
+    coverage_.hasKnownGap = !gaps_.empty();
+    if (!hasSnapshot)
+        for (base::Sentence& gap : gapsIn(out_.dump.objects, coverage_))
+            remarkOnGap(std::move(gap));
+    for (const base::Sentence& gap : gaps_) {
+        base::Sentence& all = out_.dump.gap;
+        if (all.empty())
+            all = gap;
+        else if (all.text().size() + gap.text().size() < mostGapLetters)
+            all = {"{first} {next}", {}, {{"first", all}, {"next", gap}}};
+    }
+    out_.dump.remarks.insert(out_.dump.remarks.begin(), gaps_.begin(), gaps_.end());
+}
+
 void Collector::addRemarks() {
     const auto list = [&](const char* pattern, const Tally& tally) {
         if (!tally.empty()) remark({pattern, {{"list", tallyText(tally)}}});
@@ -191,13 +304,12 @@ void Collector::addRemarks() {
     const auto count = [&](const char* pattern, std::size_t number) {
         if (number > 0) remark({pattern, {{"count", std::to_string(number)}}});
     };
+    if (coverage_.isClusterInfo())
+        remark({MAQUETA_TEXT("Import", "kubectl cluster-info dump never lists disruption budgets, "
+                                       "quotas, webhooks, volumes, StatefulSets or Jobs.")});
     Tally useless;
     for (std::size_t i = 0; i < isUseful_.size(); ++i)
         if (!isUseful_[i]) ++useless[base::validUtf8(lastNameIn(out_.files[i]))];
-    if (!damaged_.empty())
-        remarkOnGap({MAQUETA_TEXT("Import", "The dump is damaged or breaks off here, so objects "
-                                            "may be missing: {list}."),
-                     {{"list", tallyText(damaged_)}}});
     count(MAQUETA_TEXT("Import", "{count} {count|object appears|objects appear} twice in the dump "
                                  "and {count|differs|differ}. The newer copy counts."),
           differing_);
@@ -214,9 +326,16 @@ void Collector::addRemarks() {
     list(MAQUETA_TEXT("Import", "These objects only record the past, and were left out: {list}."),
          leftOut_);
     list(MAQUETA_TEXT("Import", "These files hold no objects: {list}."), useless);
+    list(
+        MAQUETA_TEXT("Import",
+                     "Logs, hidden files, links to folders and other files were not read: {list}."),
+        passedOver_);
+    list(MAQUETA_TEXT("Import", "The dump reports that these could not be read: {list}."),
+         otherErrors_);
 }
 
-Reading Collector::finish() && {
+Reading Collector::finish(bool hasSnapshot) && {
+    addGaps(hasSnapshot);
     addRemarks();
     if (!out_.dump.version.empty()) return std::move(out_);
     std::string newest;

@@ -6,6 +6,7 @@
 
 #include "dump/read/cleaning.h"
 #include "dump/read/dump_reader.h"
+#include "dump/read/gaps.h"
 
 namespace maqueta::dump::reading {
 
@@ -28,21 +29,32 @@ public:
     void takeFlaw(base::Error flaw);
     void warn(base::Error warning) { base::warn(out_.warnings, std::move(warning)); }
     void remark(base::Sentence sentence) { out_.dump.remarks.push_back(std::move(sentence)); }
-    void remarkOnGap(base::Sentence sentence) {
-        if (out_.dump.gap.empty()) out_.dump.gap = sentence;
-        remark(std::move(sentence));
-    }
-    Reading finish() &&;
+    void remarkOnGap(base::Sentence sentence) { gaps_.push_back(std::move(sentence)); }
+    // Takes the last value of a YAML file, unless it is cut off. Returns whether it did.
+    bool takeLast(base::Json value, base::TextPlace place, const ItemType& type, bool endsInLine);
+    void noteList(const base::Json& head, bool isEmpty);
+    // Errors name the user's account, so only the kind and the namespace are kept.
+    void takeErrorLine(std::string_view line);
+    // Returns false unless the file is one in which a support bundle reports its errors.
+    bool takeErrorFile(std::string_view text);
+    void passOver(std::string_view name);
+    // A snapshot has the whole cluster, so an object that it lacks does not exist.
+    Reading finish(bool hasSnapshot) &&;
 
 private:
     void takeObject(base::Json object, base::TextPlace place);
     void keepOnce(api::Kind kind, base::Json object, base::TextPlace place);
+    void addGaps(bool hasSnapshot);
     void addRemarks();
 
     Reading out_;
     std::map<std::string, std::size_t> indexes_; // By object identity.
     std::vector<bool> isUseful_;                 // One for each file.
-    Tally damaged_, leftOut_, converted_, unknownFields_;
+    Tally damaged_, leftOut_, converted_, unknownFields_, passedOver_;
+    Tally denied_, otherErrors_, namesakes_;
+    std::set<std::pair<std::string, std::string>> continued_; // Lists, by kind and version.
+    Coverage coverage_;
+    std::vector<base::Sentence> gaps_;
     std::size_t secrets_ = 0;
     std::size_t hidden_ = 0;
     std::size_t differing_ = 0;

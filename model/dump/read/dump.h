@@ -22,7 +22,7 @@ struct Dump {
     std::string version = {};
     // What was skipped, truncated, converted or dropped.
     std::vector<base::Sentence> remarks = {};
-    // The first remark that implies missing objects, and so puts answers in doubt.
+    // The first remarks that imply missing objects, and so put answers in doubt.
     base::Sentence gap = {};
 };
 

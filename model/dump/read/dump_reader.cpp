@@ -3,14 +3,17 @@
 #include "api/schema/protobuf.h"
 #include "base/bytes/archive.h"
 #include "base/bytes/encoding.h"
+#include "base/bytes/wire.h"
 #include "base/strings.h"
 #include "dump/read/collector.h"
 #include "dump/read/etcd_file.h"
+#include "dump/read/file_forms.h"
 #include "dump/read/members.h"
 #include "dump/read/text_parts.h"
 #include "yaml/yaml.h"
 
 #include <algorithm>
+#include <deque>
 
 namespace maqueta::dump::reading {
 namespace {
@@ -21,22 +24,16 @@ constexpr std::uint64_t mostArchiveBytes = std::uint64_t{8} << 30;
 constexpr std::size_t mostValueBytes = std::size_t{64} << 20;
 // A file with a zero byte among so many first ones is binary.
 constexpr std::size_t textSampleBytes = 512;
+// Archives inside archives.
+constexpr int mostArchiveDepth = 3;
+// After so many unpacked bytes, the size of the whole is estimated.
+constexpr std::size_t estimateAfterBytes = std::size_t{16} << 20;
 
-// In small letters, and not counting that of a compression. Empty for a hidden file.
-std::string extensionOf(std::string_view path) {
-    const std::string name = base::lowerCase(path.substr(path.find_last_of("/\\") + 1));
-    std::vector<std::string_view> parts = base::split(name, '.');
-    if (base::isListed(parts.back(), "gz xz zst zstd")) parts.pop_back();
-    return std::string(parts.size() < 2 || parts.front().empty() ? "" : parts.back());
-}
-
-bool isNamedAsText(std::string_view path) {
-    return base::isAmong(extensionOf(path), {"json", "yaml", "yml"});
-}
-
-// bzip2, 7z, rar, or a zip inside something else.
-bool isOtherArchive(std::string_view bytes) {
-    return base::isAmong(bytes.substr(0, 4), {"BZh9", "7z\xbc\xaf", "Rar!", "PK\3\4"});
+// "/registry/pods/shop/web" is the key of a Pod. The first part differs between distributions.
+api::Kind kindOfStored(std::string_view key) {
+    const auto parts = base::wordsOf(key, "/");
+    if (parts.size() < 2) return api::Kind::Other;
+    return parts[1] == "minions" ? api::Kind::Node : api::findKindByWord(parts[1]);
 }
 
 base::Error unknownPacking(const std::string& file) {
@@ -123,8 +120,10 @@ public:
         if (refusal_) return *refusal_;
         return {};
     }
+    Collector& collector() { return collector_; }
     Reading finish() {
-        Reading reading = std::move(collector_).finish();
+        if (snapshots_ > 0) readKeys(snapshot_.name, snapshot_.database);
+        Reading reading = std::move(collector_).finish(snapshots_ > 0);
         // Among the files of a dump, one that is empty or holds prose does no harm.
         if (noDump_ && reading.files.size() == 1 && reading.dump.objects.empty())
             reading.flaws = {*noDump_};
@@ -152,21 +151,43 @@ private:
         return !refusal_;
     }
 
+    // Measures without keeping anything. A gzip ends with its size, which is believed only if the
+    // estimate agrees, because the file may be cut off.
+    bool fitsUnpacked(const std::string& name, std::string_view bytes, std::uint64_t estimate) {
+        const base::Compression compression = base::compressionOf(bytes);
+        if (compression == base::Compression::Gzip &&
+            !fits(std::min(estimate, base::littleEndian(bytes.substr(bytes.size() - 4))), name))
+            return false;
+        base::Decompressor content(bytes, compression);
+        for (std::uint64_t all = 0; const std::size_t size = content.next().size();)
+            if (!fits(all += size, name) || !goesOn(0)) return false;
+        return true;
+    }
+
     void readFile(const std::string& name, std::string_view bytes) {
         const base::Compression compression = base::compressionOf(bytes);
         base::Decompressor content(bytes, compression);
         std::string unpacked;
         if (compression != base::Compression::None) {
-            for (std::string_view piece; !(piece = content.next()).empty(); unpacked += piece)
+            bool isMeasured = false;
+            for (std::string_view piece; !(piece = content.next()).empty(); unpacked += piece) {
                 if (!fits(unpacked.size() + piece.size(), name) || !goesOn(0)) return;
+                const std::uint64_t estimate =
+                    std::uint64_t{unpacked.size()} * bytes.size() / (content.bytesRead() + 1);
+                if (unpacked.size() > estimateAfterBytes && estimate > mostDumpBytes / 2 &&
+                    !std::exchange(isMeasured, true) && !fitsUnpacked(name, bytes, estimate))
+                    return;
+            }
             bytes = unpacked;
         }
         bytes_ += bytes.size();
+        if (auto database = readEtcdFile(bytes)) {
+            database->isDamaged |= content.isDamaged();
+            return keepIfNewest(name, *database);
+        }
         collector_.beginFile(name);
         if (content.isDamaged()) collector_.takeFlaw(brokenOff(name));
-        if (const auto database = readEtcdFile(bytes))
-            readKeys(name, *database);
-        else if (isOtherArchive(bytes))
+        if (isOtherArchive(bytes))
             collector_.takeFlaw(unknownPacking(name));
         else
             readText(name, bytes);
@@ -177,22 +198,42 @@ private:
     // Returns false if the bytes are no archive.
     bool readArchive(const std::string& name, std::string_view bytes) {
         using Flaw = base::ArchiveReader::Flaw;
+        if (!isArchive(bytes)) return false;
+        std::uint64_t counted = 0;
         base::ArchiveReader reader(bytes, [&](std::uint64_t unpacked) {
-            if (unpacked > mostArchiveBytes)
+            archiveBytes_ += unpacked - std::exchange(counted, unpacked);
+            if (archiveBytes_ > mostArchiveBytes)
                 refusal_ = base::refusal(
                     {MAQUETA_TEXT("Import", "the archive unpacks to more than 8 GiB")}, name);
             return goesOn(0);
         });
-        if (!reader.isArchive()) return false;
-        archive_ = &reader;
-        while (const auto file = reader.nextFile()) {
-            if (!isNamedAsText(file->path) || !fits(file->size, name)) continue;
-            const std::string content = reader.readUpTo(mostDumpBytes - bytes_);
-            // A file that is cut off could pass for a whole one.
-            if (fits(content.size(), name) && reader.flaw() == Flaw::None)
-                readFile(name + "/" + base::validUtf8(file->path), content);
+        if (depth_ == mostArchiveDepth) {
+            collector_.beginFile(name);
+            collector_.takeFlaw(unknownPacking(name));
+            return true;
         }
-        archive_ = nullptr;
+        if (depth_++ == 0)
+            archive_ = &reader;
+        else
+            bytes_ += bytes.size();
+        while (const auto file = reader.nextFile()) {
+            const std::string path = name + "/" + base::validUtf8(file->path);
+            std::string content = reader.readUpTo(formSampleBytes);
+            if (!mayHoldObjects(file->path, content)) {
+                if (count(1, name)) collector_.passOver(path);
+            } else if (fits(file->size, name)) {
+                while (content.size() <= mostDumpBytes - bytes_) {
+                    const std::string piece = reader.readUpTo(0);
+                    if (piece.empty()) break;
+                    content += piece;
+                }
+                // A file that is cut off could pass for a whole one.
+                if (fits(content.size(), name) && reader.flaw() == Flaw::None &&
+                    !readArchive(path, content))
+                    readFile(path, content);
+            }
+        }
+        if (--depth_ == 0) archive_ = nullptr;
         if (reader.flaw() == Flaw::None) return true;
         collector_.beginFile(name);
         if (reader.flaw() == Flaw::Encrypted)
@@ -206,15 +247,40 @@ private:
         return true;
     }
 
-    void readKeys(const std::string& name, const EtcdFile& database) {
+    // Merging snapshots would bring deleted objects back. Events may have an etcd of their own.
+    void keepIfNewest(const std::string& name, const EtcdFile& database) {
+        const auto isNode = [](const EtcdKey& entry) {
+            return base::contains(entry.key, "/minions/");
+        };
+        const std::pair rank(std::ranges::any_of(database.keys, isNode), database.revision);
+        collector_.beginFile(name);
+        // What is lost of a damaged one may be the newest.
         if (database.isDamaged) collector_.takeFlaw(brokenOff(name));
+        collector_.take(Json::array(), {}, {});
+        if (snapshots_++ > 0 && rank < snapshot_.rank) return;
+        values_ -= snapshot_.database.keys.size();
         if (!count(database.keys.size(), name)) return;
+        snapshot_ = {name, rank, database};
+        for (EtcdKey& entry : snapshot_.database.keys)
+            for (std::string_view* view : {&entry.key, &entry.value})
+                *view = snapshot_.storage.emplace_back(*view);
+    }
+
+    void readKeys(const std::string& name, const EtcdFile& database) {
+        if (!database.keys.empty()) collector_.beginFile(name);
+        if (snapshots_ > 1)
+            collector_.remark(
+                {MAQUETA_TEXT("Import", "Of {count} snapshots of etcd, only the one with the "
+                                        "highest revision was read: {name}."),
+                 {{"count", std::to_string(snapshots_)},
+                  {"name", base::validUtf8(lastNameIn(name))}}});
         std::size_t done = 0;
         std::size_t encrypted = 0;
         std::size_t unknown = 0;
+        std::set<std::string_view> lost;
         for (const EtcdKey& entry : database.keys) {
             if (!goesOn(static_cast<double>(done++) / static_cast<double>(database.keys.size())))
-                return;
+                return collector_.takeFlaw(readingCancelled());
             std::optional<Json> object = api::schema::readProtobuf(entry.value);
             if (entry.value.starts_with('{'))
                 if (auto json = base::parseJson(entry.value, name)) object = *std::move(json);
@@ -223,12 +289,18 @@ private:
             if (Json* metadata = object ? mapAt(*object, {"metadata"}) : nullptr) {
                 (*metadata)["resourceVersion"] = std::to_string(entry.revision);
                 collector_.take(*std::move(object), {}, {});
-            } else if (entry.value.starts_with("k8s:enc:")) {
-                ++encrypted;
-            } else if (entry.value.starts_with(api::schema::protobufMark) && !isInternal) {
-                ++unknown;
+                continue;
             }
+            encrypted += entry.value.starts_with("k8s:enc:");
+            unknown += entry.value.starts_with(api::schema::protobufMark) && !isInternal;
+            if (const api::Kind kind = kindOfStored(entry.key); affectsAnswers(kind))
+                lost.insert(api::info(kind).plural);
         }
+        if (!lost.empty())
+            collector_.remarkOnGap(
+                {MAQUETA_TEXT("Import", "Objects of these kinds cannot be read from the snapshot, "
+                                        "and are missing: {list}."),
+                 {{"list", base::joined(lost, ", ")}}});
         if (encrypted > 0)
             collector_.remark({MAQUETA_TEXT("Import", "{count} {count|object is|objects are} "
                                                       "encrypted in etcd, and cannot be read."),
@@ -243,14 +315,21 @@ private:
     void readText(const std::string& name, std::string_view bytes) {
         std::string storage;
         const std::string_view text = base::asUtf8(bytes, storage);
-        if (base::Sentence why = whyNoDump(text); !why.empty())
+        if (collector_.takeErrorFile(text)) return;
+        if (base::Sentence why = whyNoDump(text); !why.empty()) {
             noDump_ = base::refusal(std::move(why), name);
+            // A kubectl that fails leaves "pods.json" empty.
+            if (isNamedAsText(name) && affectsAnswers(api::info(typeOfFile(name).kind).kind) &&
+                (base::trimmed(text).empty() || text.starts_with('\0') || text.starts_with("NAME")))
+                collector_.takeFlaw(*noDump_);
+        }
         if (text.substr(0, textSampleBytes).find('\0') != text.npos) return;
         const TextParts cut = cutIntoParts(text, mostDumpObjects - values_);
         if (!count(cut.values, name)) return;
         OpenText file{name, text, LineCounter(text)};
         for (const TextPart& part : cut.parts)
             if (!refusal_) readPart(file, part);
+        for (const std::string_view line : cut.errors) collector_.takeErrorLine(line);
         if (cut.endsInLog)
             collector_.remarkOnGap({MAQUETA_TEXT("Import", "The dump breaks off inside a log. The "
                                                            "namespaces after it are missing.")});
@@ -273,6 +352,15 @@ private:
         return value;
     }
 
+    // Unlike JSON, YAML that is cut off is mostly still valid.
+    void take(const OpenText& file, std::string_view part, bool isYaml, Json value,
+              base::TextPlace place, const ItemType& type) {
+        if (!isYaml || part.data() + part.size() != file.all.data() + file.all.size())
+            collector_.take(std::move(value), place, type);
+        else if (!collector_.takeLast(std::move(value), place, type, !part.ends_with('\n')))
+            collector_.takeFlaw(brokenOff(file.name, place));
+    }
+
     void readPart(OpenText& file, const TextPart& part) {
         const base::TextPlace place = file.lines.placeOf(part.whole);
         base::Warnings unheard;
@@ -286,12 +374,13 @@ private:
         if (!value && !part.isYaml && !part.breaksOff)
             if (auto yaml = parse(file, part.whole, true, place)) value = std::move(yaml);
         if (!value) return collector_.takeFlaw(value.error());
-        collector_.take(*std::move(value), place, {});
+        take(file, part.whole, part.isYaml, *std::move(value), place, {});
     }
 
     void readItems(OpenText& file, const TextPart& list, const Json& head, base::TextPlace begin) {
         ItemType type = typeOfItems(head);
         if (type.kind.empty()) type = typeOfFile(file.name);
+        collector_.noteList(head, list.items.empty());
         if (list.items.empty()) collector_.take(Json::array(), begin, type);
         std::optional<base::Result<Json>> whole;
         for (std::size_t i = 0; i < list.items.size() && !refusal_; ++i) {
@@ -304,7 +393,7 @@ private:
                 if (all && all->is_array() && i < all->size()) item = std::move((*all)[i]);
             }
             if (item)
-                collector_.take(*std::move(item), place, type);
+                take(file, list.items[i], list.isYaml, *std::move(item), place, type);
             else
                 collector_.takeFlaw(item.error());
         }
@@ -316,11 +405,22 @@ private:
         collector_.takeFlaw(last || rest.empty() ? brokenOff(file.name, place) : last.error());
     }
 
+    struct Snapshot {
+        std::string name = {};
+        std::pair<bool, std::uint64_t> rank = {};
+        EtcdFile database = {};
+        std::deque<std::string> storage = {}; // What the keys point into.
+    };
+
     DumpReader::Progress progress_;
     Collector collector_;
     std::optional<base::Error> refusal_;
     std::optional<base::Error> noDump_;
-    const base::ArchiveReader* archive_ = nullptr;
+    const base::ArchiveReader* archive_ = nullptr; // The outermost one.
+    int depth_ = 0;
+    std::uint64_t archiveBytes_ = 0;
+    Snapshot snapshot_;
+    std::size_t snapshots_ = 0;
     std::size_t bytes_ = 0;
     std::size_t values_ = 0;
 };
@@ -331,10 +431,6 @@ namespace maqueta::dump {
 
 bool isNamedAsDump(std::string_view name) {
     return base::isAmong(reading::extensionOf(name), {"tar", "tgz", "txz", "tzst", "zip", "db"});
-}
-
-bool mayHoldObjects(std::string_view name) {
-    return reading::isNamedAsText(name) || isNamedAsDump(name);
 }
 
 base::Error dumpTooLarge(std::string file) {
@@ -354,6 +450,15 @@ DumpReader::~DumpReader() = default;
 
 base::Status DumpReader::add(const std::string& name, std::string_view bytes) {
     return files_->add(name, bytes);
+}
+
+void DumpReader::passOver(const std::string& name) {
+    files_->collector().passOver(name);
+}
+
+void DumpReader::addFlaw(base::Error flaw) {
+    files_->collector().beginFile(flaw.file);
+    files_->collector().takeFlaw(std::move(flaw));
 }
 
 Reading DumpReader::finish() && {

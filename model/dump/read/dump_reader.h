@@ -1,6 +1,6 @@
 // The reader of dumps (../README.md). It detects the format of each file by content. Unreadable
 // input becomes a remark; only input above the limits is refused. One object, or a YAML list that
-// uses anchors, may have 64 MiB. Archives inside archives are skipped.
+// uses anchors, may have 64 MiB. Of several snapshots of etcd, only the newest is read.
 //
 // A single file without any object gets one flaw that says what it looks like (empty, a kubectl
 // table, or no dump), because a parser's message about prose would not help.
@@ -40,9 +40,6 @@ struct Reading {
 
 // Whether the extension is that of an archive or of an etcd snapshot, and so not of a manifest.
 bool isNamedAsDump(std::string_view name);
-// Whether a file in a folder may hold objects, by its extension. Logs are excluded, because they
-// may contain lines that look like objects.
-bool mayHoldObjects(std::string_view name);
 base::Error dumpTooLarge(std::string file);
 base::Error readingCancelled();
 
@@ -56,6 +53,9 @@ public:
 
     // After an error, the reader cannot be used again.
     base::Status add(const std::string& name, std::string_view bytes);
+    // For what a folder holds besides the dump, and for what could not be opened there.
+    void passOver(const std::string& name);
+    void addFlaw(base::Error flaw);
     Reading finish() &&;
 
 private:

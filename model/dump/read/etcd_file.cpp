@@ -64,6 +64,9 @@ public:
         walk(root == 0 ? bytesFrom(history, boltHeader) : page(root),
              [&](std::string_view revision, std::string_view message) {
                  const EtcdKey entry = readKeyValue(message);
+                 out_.revision = 0;
+                 for (const char c : revision.substr(0, 8))
+                     out_.revision = out_.revision << 8 | static_cast<unsigned char>(c);
                  if (entry.key.empty())
                      out_.isDamaged = true;
                  else if (revision.size() > 17)
@@ -75,8 +78,7 @@ public:
         // A snapshot has a digest behind its pages; the file of a member has none.
         constexpr std::size_t digest = 32;
         const std::size_t pages = file_.size() - digest;
-        if (file_.size() % 512 == digest &&
-            base::sha256(file_.substr(0, pages)) != file_.substr(pages))
+        if (file_.size() % 512 != 0 && base::sha256(file_.substr(0, pages)) != file_.substr(pages))
             out_.isDamaged = true;
         return std::move(out_);
     }

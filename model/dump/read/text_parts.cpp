@@ -1,6 +1,7 @@
 #include "dump/read/text_parts.h"
 
 #include "base/strings.h"
+#include "dump/read/file_forms.h"
 
 #include <algorithm>
 #include <cstring>
@@ -34,9 +35,12 @@ public:
             if (text[at] == ' ') continue;
             const View line = withoutEnd(text.substr(at, next - at));
             const bool isLog = line.starts_with(logStart);
+            const bool isError = isErrorOfKubectl(line);
+            if (isError) out_.errors.push_back(line);
+            out_.values += isError;
             // A text that was copied from a chat stands between fences.
-            if (isLog || line.starts_with("```") || line == "---" || line.starts_with("--- #") ||
-                line == "...") {
+            if (isLog || isError || line.starts_with("```") || line == "---" ||
+                line.starts_with("--- #") || line == "...") {
                 cutDocument(text.substr(begin, at - begin));
                 if (isLog) {
                     // A log may lack its last line break, and may hold the frames of other logs.

@@ -25,6 +25,7 @@ struct TextParts {
     std::vector<TextPart> parts = {};
     std::size_t values = 0; // Number of documents and items.
     bool endsInLog = false;
+    std::vector<std::string_view> errors = {}; // Lines of kubectl's standard error.
 };
 
 // Skips the logs of `kubectl cluster-info dump`. Stops after more than `most` values.

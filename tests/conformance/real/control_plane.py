@@ -165,6 +165,9 @@ class ControlPlane:
     def start_scheduler(self, *flags: str) -> None:
         self._start("kube-scheduler", self._as_component(), flags)
 
+    def etcd_address(self) -> str:
+        return f"127.0.0.1:{self._etcd_port}"
+
     def process_ids(self) -> list[int]:
         return [child.pid for child in self._children.values()]
 
