@@ -21,7 +21,9 @@ using base::Json;
 
 constexpr char notForAdministrator[] =
     MAQUETA_TEXT("Treatment", "roles judge only pods, tokens of accounts and kubectl --as");
-constexpr char noWebhook[] = MAQUETA_TEXT("Treatment", "no webhook is called");
+constexpr char noWebhook[] = MAQUETA_TEXT(
+    "Treatment",
+    "no webhook is called, but one that fails closed refuses requests while it has no ready pod");
 constexpr char endlessStorage[] =
     MAQUETA_TEXT("Treatment", "storage drivers never run out of room");
 constexpr char noLimits[] = MAQUETA_TEXT("Treatment", "the API server takes all requests alike");
@@ -61,8 +63,8 @@ constexpr KindTreatment kindTable[] = {
     {Kind::ClusterRole, Treatment::Decides, notForAdministrator},
     {Kind::ClusterRoleBinding, Treatment::Decides, notForAdministrator},
     {Kind::CustomResourceDefinition, Treatment::Decides},
-    {Kind::ValidatingWebhookConfiguration, Treatment::Stored, noWebhook},
-    {Kind::MutatingWebhookConfiguration, Treatment::Stored, noWebhook},
+    {Kind::ValidatingWebhookConfiguration, Treatment::Decides, noWebhook},
+    {Kind::MutatingWebhookConfiguration, Treatment::Decides, noWebhook},
     {Kind::APIService, Treatment::Stored,
      MAQUETA_TEXT("Treatment", "no request is passed on to its server")},
     {Kind::RuntimeClass, Treatment::Decides,
@@ -216,7 +218,7 @@ constexpr FieldTreatment fieldTable[] = {
     {"PodSpec", "os"},
     // Kubernetes 1.32 has these behind feature gates that are off.
     {"RollingUpdateStatefulSetStrategy", "maxUnavailable"},
-    {"PodSpec", "resources"},
+    {"PodSpec", "resources"}, // An imported pod keeps it: podLevelResources().
     {"Container", "resizePolicy"},
     {"LeaseSpec", "strategy preferredHolder"},
     {"PersistentVolumeSpec", "volumeAttributesClassName"},

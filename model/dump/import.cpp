@@ -86,6 +86,7 @@ base::Result<document::Document> importDump(Dump dump, const ImportOptions& opti
     completeStorage(objects, origin);
     addSlices(objects);
     addUsualObjects(objects);
+    noteInjections(objects, origin);
     listNotModelled(objects, origin);
     origin.workloads = countWorkloads(objects);
     begin.state.store = storeOf(objects);

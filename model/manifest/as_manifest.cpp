@@ -21,12 +21,11 @@ using base::Json;
 
 constexpr const char* lastAppliedNote = api::lastAppliedAnnotation.data();
 // Annotations that controllers write.
-constexpr std::string_view controllersNotes[] = {"deployment.kubernetes.io/",
-                                                 "pv.kubernetes.io/",
-                                                 "volume.kubernetes.io/",
-                                                 "volume.beta.kubernetes.io/",
-                                                 "deprecated.daemonset.template.generation",
-                                                 "kubernetes.io/limit-ranger"};
+constexpr std::string_view controllersNotes[] = {
+    "deployment.kubernetes.io/",  "pv.kubernetes.io/",
+    "maqueta.dev/injected",       "volume.kubernetes.io/",
+    "volume.beta.kubernetes.io/", "deprecated.daemonset.template.generation",
+    "kubernetes.io/limit-ranger"};
 // Of a Job: the labels by which it finds its pods. Another Job gets others.
 constexpr const char* jobsLabels[] = {"batch.kubernetes.io/controller-uid",
                                       "batch.kubernetes.io/job-name", "controller-uid", "job-name"};

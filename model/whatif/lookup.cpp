@@ -1,5 +1,6 @@
 #include "whatif/lookup.h"
 
+#include "api/admission/injection.h"
 #include "api/kinds/volumes.h"
 #include "api/names.h"
 #include "api/selectors/node_place.h"
@@ -96,7 +97,9 @@ base::Ref<api::Pod> nextPodOf(const api::ClusterView& view, const Workload& work
             owner = std::ranges::max(sets, {}, [](const api::Object* set) {
                 return controllers::revisionOf(set->meta);
             });
-        return controllers::podFromTemplate(api::templateOf(*owner), *owner);
+        const auto next = controllers::podFromTemplate(api::templateOf(*owner), *owner);
+        api::admission::inject(*next, view);
+        return next;
     }
     const auto pods = view.podsOf(workload);
     if (pods.empty()) return {};

@@ -6932,8 +6932,40 @@
         <translation>No se ejecuta ningún operador para {count} {count|grupo|grupos} de recursos personalizados: {names}.</translation>
     </message>
     <message>
-        <source>{count} {count|webhook is|webhooks are} not called, so a new pod gets nothing injected: {names}.</source>
-        <translation>No se llama a {count} {count|webhook|webhooks}, así que no se inyecta nada en un pod nuevo: {names}.</translation>
+        <source>{count} {count|webhook is|webhooks are} not called. A webhook refuses requests only while it fails closed and has no ready pod: {names}.</source>
+        <translation>No se llama a {count} {count|webhook|webhooks}. Un webhook solo rechaza peticiones mientras su failurePolicy es Fail y no tiene ningún pod listo: {names}.</translation>
+    </message>
+    <message>
+        <source>New pods of these workloads get what admission gave to their pods in the dump: {names}.</source>
+        <translation>Los pods nuevos de estas cargas de trabajo reciben lo que la admisión dio a sus pods del volcado: {names}.</translation>
+    </message>
+    <message>
+        <source>The pods of {names} do not show clearly what a new one gets at admission.</source>
+        <translation>Los pods de {names} no muestran con claridad qué recibe uno nuevo en la admisión.</translation>
+    </message>
+    <message>
+        <source>A webhook may change new pods of {names}, and no pod shows how.</source>
+        <translation>Un webhook puede cambiar los pods nuevos de {names}, y ningún pod muestra cómo.</translation>
+    </message>
+    <message>
+        <source>These webhooks may be down and refuse new pods: {names}.</source>
+        <translation>Estos webhooks pueden estar caídos y rechazar pods nuevos: {names}.</translation>
+    </message>
+    <message>
+        <source>These admission checks do not run, and may refuse new pods: {names}.</source>
+        <translation>Estas comprobaciones de admisión no se ejecutan, y pueden rechazar pods nuevos: {names}.</translation>
+    </message>
+    <message>
+        <source>The controller that opens the readiness gates of {names} does not run.</source>
+        <translation>No se ejecuta el controlador que abre las readiness gates de {names}.</translation>
+    </message>
+    <message>
+        <source>The operator that would replace the pods of {names} does not run.</source>
+        <translation>No se ejecuta el operador que reemplazaría los pods de {names}.</translation>
+    </message>
+    <message>
+        <source>An autoscaler may change the number of pods of {names}.</source>
+        <translation>Un autoescalador puede cambiar el número de pods de {names}.</translation>
     </message>
     <message>
         <source>{count} {count|autoscaler keeps its|autoscalers keep their} number of pods, because a dump has no metrics: {names}.</source>
@@ -14831,8 +14863,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
 <context>
     <name>Treatment</name>
     <message>
-        <source>no webhook is called</source>
-        <translation>no se llama a ningún webhook</translation>
+        <source>no webhook is called, but one that fails closed refuses requests while it has no ready pod</source>
+        <translation>no se llama a ningún webhook, pero uno con failurePolicy Fail rechaza peticiones mientras no tiene ningún pod listo</translation>
     </message>
     <message>
         <source>the API server takes all requests alike</source>

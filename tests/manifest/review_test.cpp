@@ -32,8 +32,9 @@ kind: Secret
 metadata: {name: till-key}
 ---
 apiVersion: admissionregistration.k8s.io/v1
-kind: MutatingWebhookConfiguration
+kind: ValidatingAdmissionPolicyBinding
 metadata: {name: safe}
+spec: {policyName: safe, validationActions: [Deny]}
 )";
 
 std::vector<manifest::ManifestObject> read(const char* text) {
@@ -92,11 +93,11 @@ private Q_SLOTS:
         QVERIFY2(lines[0].startsWith("shop.yaml:12: deployment.apps/till: "
                                      "spec.template.spec.containers[0].resources.limits: "),
                  qPrintable(lines[0]));
-        QVERIFY2(
-            lines[1].startsWith("shop.yaml:19: "
-                                "mutatingwebhookconfiguration.admissionregistration.k8s.io/safe: "
-                                "stored; "),
-            qPrintable(lines[1]));
+        QVERIFY2(lines[1].startsWith(
+                     "shop.yaml:19: "
+                     "validatingadmissionpolicybinding.admissionregistration.k8s.io/safe: "
+                     "stored; "),
+                 qPrintable(lines[1]));
     }
 
     void theSameRemarkIsToldOnce() {

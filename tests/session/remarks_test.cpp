@@ -38,14 +38,15 @@ private Q_SLOTS:
 
     void theAnswerSaysThatNothingWillCome() {
         QCOMPARE(apply("apiVersion: admissionregistration.k8s.io/v1\n"
-                       "kind: MutatingWebhookConfiguration\nmetadata: {name: safe}"),
-                 QStringList({"mutatingwebhookconfiguration.admissionregistration.k8s.io/safe "
+                       "kind: ValidatingAdmissionPolicyBinding\nmetadata: {name: safe}\nspec: "
+                       "{policyName: safe, validationActions: [Deny]}"),
+                 QStringList({"validatingadmissionpolicybinding.admissionregistration.k8s.io/safe "
                               "created; stored, nothing acts on it in this model"}));
         const auto* rule = diagram::captionRule(lastAnswer());
         QVERIFY(rule);
         QCOMPARE(diagram::fillCaption(rule->rest, lastAnswer(), {}),
-                 std::string("no webhook is called."));
-        QVERIFY(said("describe mutatingwebhookconfiguration safe").contains("no webhook"));
+                 std::string("no request is judged by it."));
+        QVERIFY(said("describe validatingadmissionpolicybinding safe").contains("no request"));
         QVERIFY(!story_.picture().keptKinds.empty());
     }
 

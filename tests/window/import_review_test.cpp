@@ -19,7 +19,8 @@ namespace {
 constexpr const char* clean = "apiVersion: v1\nkind: Pod\nmetadata: {name: plain}\n"
                               "spec: {containers: [{name: c, image: \"plain:1\"}]}\n";
 constexpr const char* stored = "apiVersion: admissionregistration.k8s.io/v1\n"
-                               "kind: MutatingWebhookConfiguration\nmetadata: {name: reader}\n";
+                               "kind: ValidatingAdmissionPolicyBinding\nmetadata: {name: "
+                               "reader}\nspec: {policyName: reader, validationActions: [Deny]}\n";
 constexpr const char* wrong = "apiVersion: v1\nkind: Pod\nmetadata: {name: wrong}\n"
                               "spec:\n  containers: []\n";
 
@@ -84,8 +85,8 @@ private Q_SLOTS:
     void whatIsOnlyKeptIsToldFirst() {
         dropFile(write("reader.yaml", stored));
         QTRY_VERIFY_WITH_TIMEOUT(isOpen(), waitMs);
-        QVERIFY2(text().contains("MutatingWebhookConfiguration reader") &&
-                     text().contains("no webhook"),
+        QVERIFY2(text().contains("ValidatingAdmissionPolicyBinding reader") &&
+                     text().contains("no request"),
                  qPrintable(text()));
         QVERIFY(!applied().join(' ').contains("reader.yaml"));
         QTest::keyClick(box(), Qt::Key_Return);

@@ -1,5 +1,6 @@
 #include "app/server/handler/model_warning.h"
 
+#include "api/admission/webhooks.h"
 #include "api/codec/codec.h"
 #include "api/names.h"
 #include "api/system_objects.h"
@@ -25,7 +26,8 @@ std::string modelWarning(const api::Object& stored) {
     const Kind kind = stored.kind;
     // A client may be the operator of a custom resource, and no cluster acts on a PodTemplate.
     if (kind == Kind::Other || kind == Kind::PodTemplate) return {};
-    if (api::treatmentOf(kind).treatment == api::Treatment::Stored)
+    if (api::treatmentOf(kind).treatment == api::Treatment::Stored ||
+        base::isAmong(kind, api::admission::webhookKinds))
         return api::remarkOnKind(kind).text();
     const std::string name = stored.meta.name.str();
     const bool ofSystem = stored.meta.ns == api::names::systemNamespace;

@@ -20,7 +20,7 @@ void editPodSpec(Pod& pod, const PodSpecEdits& edits, PodSpecCache* cache) {
     base::Json rest = spec.rest ? spec.rest->value : base::Json::object();
     for (const PodSpecEdits::Edit& edit : edits.all) edit(spec, rest);
     spec.rest = base::shareJson(std::move(rest));
-    if (cache) *cache = {before, pod.spec, edits.inputs};
+    if (cache) *cache = {before, pod.spec, edits.inputs, cache->injected};
 }
 
 } // namespace

@@ -3,6 +3,7 @@
 #include "api/admission/plugins.h"
 #include "api/admission/quota_evaluator.h"
 #include "api/codec/codec.h"
+#include "api/defaulting/defaults.h"
 #include "api/kinds/limit_range.h"
 #include "api/registry/refusals.h"
 #include "api/validation/name_rules.h"
@@ -93,6 +94,7 @@ bool mergePodResourceRequirements(const LimitRangeItem& limit, Pod& pod) {
     if (limit.defaultRequest.empty() && limit.defaultLimit.empty()) return false;
     std::vector<std::string> notes;
     PodSpec spec = *pod.spec;
+    completePodSpec(spec); // A container's own limit comes before a default request.
     for (auto* list : {&spec.containers, &spec.initContainers})
         for (Container& container : *list) {
             const std::string named =

@@ -16,6 +16,10 @@ struct PodSpecCache {
     sim::Cow<PodSpec> before;
     sim::Cow<PodSpec> after;
     std::uint64_t inputs = 0; // PodSpecEdits::inputs
+    struct Injected {
+        Text mark;
+        sim::Cow<PodSpec> before, after;
+    } injected;
 };
 
 } // namespace maqueta::api::admission

@@ -23,8 +23,9 @@ struct Plugin {
 };
 
 CheckRequest checkNamespace;
-Mutate setDefaultLimits, setServiceAccount, taintNewNode, setPriority, addDefaultTolerations,
-    setDefaultStorageClass, addProtectionFinalizer, applyRuntimeClass, setDefaultIngressClass;
+Mutate injectAsImported, setDefaultLimits, setServiceAccount, taintNewNode, setPriority,
+    addDefaultTolerations, setDefaultStorageClass, addProtectionFinalizer, applyRuntimeClass,
+    setDefaultIngressClass;
 Validate validatePodSecurity, validateOverhead, validateLimits, validateDefaultPriority,
     validateClaimResize, validateCertificateApproval, validateCertificateSigning,
     validateCertificateSubject;
@@ -32,6 +33,8 @@ Charge chargeQuotas;
 
 inline constexpr std::array plugins{
     Plugin{.name = "NamespaceLifecycle", .checkRequest = checkNamespace},
+    // Kubernetes runs it late, and then the others again. Running it first has the same effect.
+    Plugin{.name = "MutatingAdmissionWebhook", .mutate = injectAsImported},
     Plugin{.name = "LimitRanger", .mutate = setDefaultLimits, .validate = validateLimits},
     Plugin{.name = "ServiceAccount", .mutate = setServiceAccount},
     Plugin{.name = "TaintNodesByCondition", .mutate = taintNewNode},

@@ -171,7 +171,11 @@ ResourceList podLimits(PodSpec spec) {
     for (auto* list : {&spec.containers, &spec.initContainers})
         for (Container& container : *list) container.requests = container.limits;
     spec.overhead = {};
-    return podRequests(spec);
+    const ResourceList own = podLevelResources(spec).limits;
+    spec.rest = {};
+    ResourceList limits = podRequests(spec);
+    for (const auto& [name, amount] : own) limits.set(name, amount);
+    return limits;
 }
 
 ResourceList claimRequests(const Object& claim) {

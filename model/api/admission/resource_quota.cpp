@@ -18,6 +18,7 @@ using base::Quantity;
 
 // Every container must say how much it needs of what is limited (PodEvaluator.Constraints).
 std::string missingAmounts(const ResourceList& hard, const Pod& pod) {
+    if (!podLevelResources(*pod.spec).empty()) return {};
     std::string missing;
     for (const auto& [name, limit] : hard) {
         std::string_view resource = name;

@@ -1,5 +1,6 @@
 // RuntimeClass gives a new pod the overhead of its class, and leads it to the nodes that have the
 // runtime (plugin/pkg/admission/runtimeclass).
+#include "api/admission/injection.h"
 #include "api/admission/plugins.h"
 #include "api/codec/special.h"
 #include "api/codec/typed.h"
@@ -95,6 +96,11 @@ std::optional<Failure> validateOverhead(const Attributes& attributes) {
     const Versioned found =
         attributes.context.source->find(Kind::RuntimeClass, {}, runtimeClassNameOf(pod));
     if (found && readRuntimeClass(*found.object).overhead) return std::nullopt;
+    if (const OwnerReference* owner = pod.meta.controller())
+        if (const Versioned workload =
+                attributes.context.source->find(info(owner->kind).kind, pod.meta.ns, owner->name);
+            workload && workload->meta.annotations.contains(injectedMark))
+            return std::nullopt;
     return rejectPod(pod, "Pod Overhead set without corresponding RuntimeClass defined Overhead");
 }
 

@@ -119,6 +119,12 @@ bool completePodSpec(PodSpec& spec) {
 }
 
 std::string_view qosClassOf(const PodSpec& spec) {
+    if (const PodResources& own = podLevelResources(spec); !own.empty()) {
+        Container whole;
+        whole.requests = own.requests;
+        whole.limits = own.limits;
+        return isGuaranteed({whole}) ? "Guaranteed" : "Burstable";
+    }
     if (asksForNothing(spec.containers) && asksForNothing(spec.initContainers)) return "BestEffort";
     if (isGuaranteed(spec.containers) && isGuaranteed(spec.initContainers)) return "Guaranteed";
     return "Burstable";

@@ -31,9 +31,16 @@ bool isSidecar(const PodSpec& spec, std::string_view initContainer) {
     return found && isSidecar(*found);
 }
 
+MAQUETA_FIELDS(PodResources, ("resources.requests", requests), ("resources.limits", limits))
+
+const PodResources& podLevelResources(const PodSpec& spec) {
+    return codec::readCached<PodResources>(spec.rest);
+}
+
 ResourceList podRequests(const PodSpec& spec, const ResourceList& leastOfContainer) {
     const bool simple = spec.containers.size() == 1 && spec.initContainers.empty();
-    if (simple && spec.overhead.empty() && leastOfContainer.empty())
+    const PodResources& own = podLevelResources(spec);
+    if (simple && own.empty() && spec.overhead.empty() && leastOfContainer.empty())
         return spec.containers.front().requests;
     const auto requestsOf = [&](const Container& c) {
         ResourceList requests = c.requests;
@@ -58,6 +65,9 @@ ResourceList podRequests(const PodSpec& spec, const ResourceList& leastOfContain
         raiseTo(starting, now);
     }
     raiseTo(running, starting);
+    for (const auto& [name, amount] : own.limits)
+        if (!running.find(name)) running.set(name, amount);
+    for (const auto& [name, amount] : own.requests) running.set(name, amount);
     addAmounts(running, spec.overhead);
     return running;
 }

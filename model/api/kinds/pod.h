@@ -96,6 +96,13 @@ bool isSidecar(const PodSpec& spec, std::string_view initContainer);
 // overhead (component-helpers/resource/helpers.go, PodRequests; sidecars count with the
 // containers). A container that does not name a resource counts with `leastOfContainer`.
 ResourceList podRequests(const PodSpec& spec, const ResourceList& leastOfContainer = {});
+// spec.resources, which prevails over the containers' amounts. The served API drops the field, so
+// only imported pods and their successors have it.
+struct PodResources {
+    ResourceList requests, limits;
+    bool empty() const { return requests.empty() && limits.empty(); }
+};
+const PodResources& podLevelResources(const PodSpec& spec);
 
 enum class PodPhase : std::uint8_t { Pending, Running, Succeeded, Failed, Unknown };
 std::string_view text(PodPhase phase);

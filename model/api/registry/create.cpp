@@ -86,7 +86,10 @@ Outcome prepareCreate(const RequestContext& context, Kind kind, const base::Json
     if (codec::at(sent, "metadata").is_object())
         for (const char* field : {"deletionTimestamp", "deletionGracePeriodSeconds"})
             sent["metadata"].erase(field);
-    dropGatedPodFields(body.kind(), tree, nullptr);
+    // The Jobs of an imported CronJob keep the fields of its newer Kubernetes.
+    if (kind != Kind::Job || !context.manager.empty() ||
+        codec::at(tree, "metadata", "ownerReferences").empty())
+        dropGatedPodFields(body.kind(), tree, nullptr);
     prepareContent(context, body.kind(), tree, nullptr, Subresource::None);
     const base::Ref<Object> object = codec::fromTree(body.kind(), tree)->copy();
     if (object->kind == Kind::Other) static_cast<Kept&>(*object).plural = context.plural;

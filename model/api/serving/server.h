@@ -201,6 +201,7 @@ private:
     admission::PodSpecCache podSpecCache_;
 
     store::Root picture_;
+    bool seenWebhooks_ = false; // Spares most clusters two look-ups for each write.
     bool filled_ = false;
     bool filling_ = false;
     bool connected_ = false; // to the etcd member

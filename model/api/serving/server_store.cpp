@@ -2,10 +2,12 @@
 // picture forward.
 #include "api/serving/server.h"
 
+#include "api/admission/webhooks.h"
 #include "api/kinds/pod.h"
 #include "api/serving/failures.h"
 #include "api/serving/timers.h"
 #include "base/hash.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -181,6 +183,8 @@ void ApiServer::takeCache(const store::Response& response, ServerOutbox& out) {
     rolesEnsured_ = false;
     windowBase_ = picture_.revision;
     windows_.write().assign(static_cast<std::size_t>(Kind::Count), {});
+    for (const Kind kind : admission::webhookKinds)
+        seenWebhooks_ |= !ClusterView(picture_).all(kind).empty();
     podsByNode_.clear();
     forEach(picture_.table, Kind::Pod, {}, [&](const Versioned& pod) {
         podsByNode_.set({base::hashBytes(pod.as<Pod>().nodeName), pod->key()}, true);
@@ -247,6 +251,7 @@ void ApiServer::apply(const store::Change& change, std::vector<ObjectChange>& ch
     made.deleted = deleted;
     made.at = out.now();
     if (made.now->kind == Kind::Pod) indexPod(made);
+    seenWebhooks_ |= base::isAmong(made.now->kind, admission::webhookKinds);
     window(made.now->kind).add(made);
     changes.push_back(std::move(made));
 }

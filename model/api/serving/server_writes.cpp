@@ -4,6 +4,7 @@
 #include "api/serving/server.h"
 
 #include "api/admission/chain.h"
+#include "api/admission/webhooks.h"
 #include "api/authentication/namespace_objects.h"
 #include "api/codec/codec.h"
 #include "api/custom/versions.h"
@@ -315,6 +316,10 @@ WritePlan ApiServer::plan(const Operation& op, sim::Time now) {
         return planDeletion(*op.before.object, op.before.resourceVersion, request.remove, now);
     case Operation::Phase::First: break;
     }
+    if (seenWebhooks_ && (request.verb == Verb::Delete || request.sub == Subresource::Eviction))
+        if (auto failure = admission::checkWebhooks(ClusterView(picture_), request,
+                                                    *op.before.object, nullptr, now))
+            return WritePlan::refuse(*failure);
     if (request.verb == Verb::Delete)
         return planDeletion(*op.before.object, op.before.resourceVersion, request.remove, now);
     if (request.sub == Subresource::Eviction) return planEviction(op, now);
@@ -350,6 +355,10 @@ WritePlan ApiServer::planBody(const Operation& op, const RequestContext& about) 
     const Request& request = *op.request;
     const auto planned = [&](const Outcome& outcome) {
         if (!outcome) return WritePlan::refuse(outcome.failure());
+        if (seenWebhooks_)
+            if (auto failure = admission::checkWebhooks(*about.source, request, *outcome.object(),
+                                                        op.before.object.get(), about.now))
+                return WritePlan::refuse(*failure);
         if (op.before && goesWithUpdate(*op.before.object, *outcome.object()))
             return WritePlan::remove(outcome.object());
         const ObjectRef object = withManagers(op, outcome.object(), about);

@@ -1,5 +1,6 @@
 #include "controllers/batch/cron_job.h"
 
+#include "api/admission/injection.h"
 #include "api/schedule.h"
 #include "controllers/batch/cron_look.h"
 #include "controllers/loop/kept.h"
@@ -30,6 +31,8 @@ Json jobFrom(const api::Object& cronJob, const api::CronJobSpec& spec, sim::Time
     Json meta = Json::object();
     if (spec.jobLabels.json) meta["labels"] = *spec.jobLabels.json;
     if (spec.jobAnnotations.json) meta["annotations"] = *spec.jobAnnotations.json;
+    if (const Text* given = cronJob.meta.annotations.find(api::admission::injectedMark))
+        meta["annotations"][api::admission::injectedMark] = given->view();
     meta["name"] = cronJobName(cronJob.meta.name, scheduled);
     meta["namespace"] = cronJob.meta.ns.view();
     meta["annotations"]["batch.kubernetes.io/cronjob-scheduled-timestamp"] =

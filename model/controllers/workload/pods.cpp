@@ -1,5 +1,6 @@
 #include "controllers/workload/pods.h"
 
+#include "api/admission/injection.h"
 #include "api/codec/parts.h"
 
 #include <algorithm>
@@ -92,6 +93,7 @@ base::Ref<api::Pod> podFromTemplate(const api::PodTemplate& podTemplate, const a
     pod->meta.generateName = owner.meta.name + "-";
     pod->meta.labels = podTemplate.labels;
     pod->meta.annotations = podTemplate.annotations;
+    api::admission::handOnInjection(owner.meta, pod->meta);
     if (podTemplate.rest)
         for (const api::Text& finalizer :
              api::codec::textsAt(api::codec::at(podTemplate.rest->value, "metadata"), "finalizers"))

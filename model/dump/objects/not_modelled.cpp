@@ -50,8 +50,8 @@ void listNotModelled(Objects& objects, document::Origin& origin) {
            operators);
     tellOf(list,
            MAQUETA_TEXT("Import",
-                        "{count} {count|webhook is|webhooks are} not called, so a new pod "
-                        "gets nothing injected: {names}."),
+                        "{count} {count|webhook is|webhooks are} not called. A webhook refuses "
+                        "requests only while it fails closed and has no ready pod: {names}."),
            webhooks);
     tellOf(list,
            MAQUETA_TEXT("Import", "{count} {count|autoscaler keeps its|autoscalers keep their} "

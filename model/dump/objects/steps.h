@@ -45,6 +45,9 @@ void completeStorage(Objects& objects, document::Origin& origin);
 void addSlices(Objects& objects);
 // Creates missing Namespaces, and the objects that every cluster has (stand_ins.cpp).
 void addUsualObjects(Objects& objects);
+// Compares pods with the template of their own revision, and notes on the workload what admission
+// gave to them (injections.cpp).
+void noteInjections(Objects& objects, document::Origin& origin);
 // Freezes the autoscalers, and lists other objects that the model ignores (not_modelled.cpp).
 void listNotModelled(Objects& objects, document::Origin& origin);
 

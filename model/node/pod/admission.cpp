@@ -1,5 +1,6 @@
 #include "node/pod/admission.h"
 
+#include "api/defaulting/defaults.h"
 #include "api/names.h"
 #include "api/selectors/matching.h"
 
@@ -108,21 +109,7 @@ bool hostPortsClash(const api::PodSpec& a, const api::PodSpec& b) {
 }
 
 std::string_view qosClass(const api::PodSpec& spec) {
-    bool any = false;
-    bool guaranteed = true;
-    const auto look = [&](const api::Container& c) {
-        for (const std::string_view resource : {names::cpu, names::memory}) {
-            const base::Quantity* request = c.requests.find(resource);
-            const base::Quantity* limit = c.limits.find(resource);
-            const bool asks = request && request->milliValue() > 0;
-            const bool limited = limit && limit->milliValue() > 0;
-            any = any || asks || limited;
-            if (!limited || (asks && !(*request == *limit))) guaranteed = false;
-        }
-    };
-    for (const api::Container& c : spec.initContainers) look(c);
-    for (const api::Container& c : spec.containers) look(c);
-    return !any ? "BestEffort" : guaranteed ? "Guaranteed" : "Burstable";
+    return api::qosClassOf(spec);
 }
 
 } // namespace maqueta::node

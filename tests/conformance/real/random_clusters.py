@@ -9,6 +9,8 @@ Json = dict[str, Any]
 ZONE = "topology.kubernetes.io/zone"
 HOST = "kubernetes.io/hostname"
 GPU = "example.com/gpu"
+DRIVER = "disk.example.com"
+GATE = {"service": {"namespace": "default", "name": "gate", "port": 443}}
 # A size has processors in thousandths, and memory in MiB.
 SIZES = [(1930, 3400), (3920, 7300), (3920, 15000), (7910, 30000)]
 
@@ -19,6 +21,8 @@ class Cluster:
     rules: list[Json]  # These must exist before the first pod does.
     workloads: list[Json]
     budgets: list[Json]
+    webhook: Json | None = None
+    injected: Json = dataclasses.field(default_factory=dict)
 
 
 def _object(version: str, kind: str, name: str, spec: Json) -> Json:
@@ -124,6 +128,59 @@ def _budget(rng: random.Random, name: str, apps: list[str], replicas: int) -> Js
     return _object("policy/v1", "PodDisruptionBudget", name, spec)
 
 
+def _add_webhook(rng: random.Random, cluster: Cluster) -> None:
+    labels = {"app": "gate"}
+    pod = {"containers": [{"name": "gate", "image": "registry.example/gate:1"}]}
+    spec = {
+        "replicas": rng.choice([1, 1, 2]),
+        "selector": {"matchLabels": labels},
+        "template": {"metadata": {"labels": labels}, "spec": pod},
+    }
+    service = {"selector": labels, "ports": [{"port": 443}]}
+    cluster.rules.append(_object("apps/v1", "Deployment", "gate", spec))
+    cluster.rules.append(_object("v1", "Service", "gate", service))
+    if rng.random() < 0.7:
+        proxy = _container(rng, "proxy")
+        native = {"initContainers": proxy | {"restartPolicy": "Always"}}
+        cluster.injected = rng.choice([{"containers": proxy}, native])
+        if rng.random() < 0.3:
+            cluster.injected["tolerations"] = {"key": "dedicated", "operator": "Exists"}
+    spared = {"key": "app", "operator": "NotIn", "values": [rng.choice(["gate", "auth", "feed"])]}
+    rule = {"apiGroups": [""], "apiVersions": ["v1"], "resources": ["pods"]}
+    hook = {
+        "name": "gate.example.com",
+        "sideEffects": "None",
+        "admissionReviewVersions": ["v1"],
+        "rules": [rule | {"operations": ["CREATE"]}],
+        "objectSelector": {"matchExpressions": [spared]},
+        "failurePolicy": "Fail" if cluster.injected else rng.choice(["Fail", "Ignore"]),
+    }
+    cluster.webhook = {
+        "kind": f"{'Mutating' if cluster.injected else 'Validating'}WebhookConfiguration",
+        "metadata": {"name": "gate"},
+        "webhooks": [hook],
+    }
+
+
+def _add_disks(rng: random.Random, cluster: Cluster) -> None:
+    version = "storage.k8s.io/v1"
+    late = {"provisioner": DRIVER, "volumeBindingMode": "WaitForFirstConsumer"}
+    cluster.rules.append({"kind": "StorageClass", "metadata": {"name": "disk"}, **late})
+    cluster.rules.append(_object(version, "CSIDriver", DRIVER, {"attachRequired": False}))
+    for name in (node["metadata"]["name"] for node in cluster.nodes):
+        driver = {"name": DRIVER, "nodeID": name, "allocatable": {"count": rng.randint(1, 3)}}
+        cluster.rules.append(_object(version, "CSINode", name, {"drivers": [driver]}))
+    claim = {
+        "storageClassName": "disk",
+        "accessModes": ["ReadWriteOnce"],
+        "resources": {"requests": {"storage": "1Gi"}},
+    }
+    specs = {each["metadata"]["name"]: each["spec"] for each in cluster.workloads}
+    specs["db"]["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": claim}]
+    scratch = {"name": "scratch", "ephemeral": {"volumeClaimTemplate": {"spec": claim}}}
+    specs["auth"]["template"]["spec"]["volumes"] = [scratch]
+
+
 def random_cluster(rng: random.Random) -> Cluster:
     zones = rng.choice(["", "ab", "abc", "abc"])
     cluster = Cluster([_node(rng, n, zones) for n in range(rng.randint(3, 7))], [], [], [])
@@ -147,4 +204,8 @@ def random_cluster(rng: random.Random) -> Cluster:
     if rng.random() < 0.3:
         bare = {"containers": [_container(rng, "bare")]}
         cluster.workloads.append(_object("v1", "Pod", "bare", bare))
+    if rng.random() < 0.6:
+        _add_webhook(rng, cluster)
+    if rng.random() < 0.5:
+        _add_disks(rng, cluster)
     return cluster

@@ -1,0 +1,96 @@
+// The part of CEL that usual matchConditions need: || && ! == != in, has(), startsWith(), literals,
+// and fields of the request and of the object's metadata. Null stands for an unknown value.
+#include "api/admission/webhooks.h"
+#include "api/codec/typed.h"
+#include "api/registry/refusals.h"
+#include "base/strings.h"
+
+namespace maqueta::api::admission {
+namespace {
+
+// The last place of the token outside brackets and quotes.
+std::size_t findOutermost(std::string_view code, std::string_view token) {
+    std::size_t found = code.npos;
+    int depth = 0;
+    for (std::size_t i = 0; i < code.size(); ++i) {
+        if (depth == 0 && code.substr(i).starts_with(token)) found = i;
+        depth += base::contains("([{", code[i]) - base::contains(")]}", code[i]);
+        if (code[i] == '"') i = std::min(code.find('"', i + 1), code.size());
+    }
+    return found;
+}
+
+base::Json applyOperator(std::string_view op, const base::Json& a, const base::Json& b) {
+    if (op == "||" || op == "&&") {
+        if (const bool decides = op == "||"; a == decides || b == decides) return decides;
+        return a == b ? a : base::Json();
+    }
+    if (a.is_null() || b.is_null()) return {};
+    if (op == "==" || op == "!=") return (a == b) == (op == "==");
+    if (op == " in " && b.is_array()) return base::isAmong(a, b);
+    if (op == " in " && a.is_string()) return b.contains(a.get<std::string>());
+    if (op == ".startsWith" && a.is_string() && b.is_string())
+        return a.get<std::string>().starts_with(b.get<std::string>());
+    return {};
+}
+
+base::Json evaluateCel(std::string_view code, const base::Json& variables, int depthLeft = 40) {
+    code = base::trimmed(code);
+    if (depthLeft == 0) return {};
+    const auto part = [&](std::size_t from, std::size_t to) {
+        return evaluateCel(code.substr(from, to - from), variables, depthLeft - 1);
+    };
+    const std::size_t end = code.size();
+    for (const std::string_view op : {"?", "||", "&&", "==", "!=", " in ", ".startsWith"})
+        if (const std::size_t at = findOutermost(code, op);
+            at != code.npos && (op[0] != '.' || code[0] != '!'))
+            return applyOperator(op, part(0, at), part(at + op.size(), end));
+    if (code.starts_with('!')) return applyOperator("==", part(1, end), false);
+    if (findOutermost(code, "(") == 0 && code.ends_with(')')) return part(1, end - 1);
+    if (code.starts_with("has(") && code.ends_with(')')) {
+        const base::Json field = part(4, end - 1);
+        return field.is_null() ? field : base::Json(!field.empty());
+    }
+    if (const auto literal = base::parseJson(code, {})) return *literal;
+    if (const std::size_t at = findOutermost(code, "["); at != code.npos && code.ends_with(']')) {
+        const base::Json key = part(at + 1, end - 1);
+        return key.is_string() ? codec::at(part(0, at), key.get<std::string>()) : base::Json();
+    }
+    return codec::follow(variables, code);
+}
+
+} // namespace
+
+Truth matchesConditions(const base::Json& conditions, const WebhookRequest& request) {
+    if (conditions.empty()) return Truth::Yes;
+    const ObjectMeta& meta = request.object.meta;
+    const registering::ResourceName resource = registering::resourceOf(request.object);
+    base::Json variables;
+    variables["request"] = {
+        {"operation", request.operation},
+        {"namespace", meta.ns.view()},
+        {"resource", {{"group", resource.group}, {"resource", resource.plural}}}};
+    if (!request.hasOwnBody()) {
+        base::Json& known =
+            variables[request.operation == "DELETE" ? "oldObject" : "object"]["metadata"];
+        known = {{"namespace", meta.ns.view()},
+                 {"labels", codec::treeOf(meta.labels)},
+                 {"annotations", codec::treeOf(meta.annotations)}};
+        if (meta.generateName.empty()) known["name"] = meta.name.view();
+        // A controller creates what it owns, with an account of its own.
+        if (const OwnerReference* owner = meta.controller();
+            owner && info(owner->kind).workload && request.operation == "CREATE")
+            variables["request"]["userInfo"]["groups"] = {"system:serviceaccounts",
+                                                          "system:serviceaccounts:kube-system",
+                                                          "system:authenticated"};
+    }
+    Truth all = Truth::Yes;
+    for (const base::Json& condition : conditions) {
+        const base::Json value = evaluateCel(
+            base::replaced(codec::textAt(condition, "expression"), "'", "\""), variables);
+        all = std::min(all, value.is_boolean() ? truthOf(value == true) : Truth::Unknown);
+    }
+    return all;
+}
+
+} // namespace maqueta::api::admission
