@@ -24,7 +24,8 @@ void printAnswerRows(const char* heading, const std::vector<Row>& rows, const au
 }
 
 void printRoom(const base::Sentence& when, const whatif::Room& room) {
-    printAnswerLine(when.text() + ": " + std::to_string(room.fits) + ". " + room.says.text());
+    printAnswerLine(when.text() + ": " + std::to_string(room.fits) + ". " +
+                    whatif::inARow({room.says, preemptionSentence(room)}).text());
     if (!room.message.empty()) printAnswerLine(room.message, 4);
 }
 
@@ -113,9 +114,15 @@ base::Json answerJson(const whatif::Answer& answer) {
             answer.fit->afterwards ? *answer.fit->afterwards : answer.fit->today;
         json["fits"] = room.fits;
         json["limit"] = room.limit;
+        json["limit_reason"] = room.message;
+        json["fits_with_preemption"] = room.fits + room.byPreemption;
         if (answer.fit->afterwards) json["fits_today"] = answer.fit->today.fits;
     }
     if (answer.question.changes.empty()) return json;
+    json["control_plane_stops"] = answer.controlPlaneStops;
+    if (answer.controlPlaneStops) json["reason"] = answer.whyItStops.text();
+    json["services_losing_requests"] = answer.hiccup.services;
+    json["services_losing_all_pods"] = answer.emptiedServices;
     json["down"] = json["moves"] = json["unplaced"] = base::Json::array();
     for (const whatif::Outage& outage : answer.down) {
         base::Json seconds = nullptr;

@@ -5,11 +5,12 @@
 
 namespace maqueta::app {
 
-WeakSpotsResult searchWeakSpots(const cluster::World& world, bool tryRemedies) {
+WeakSpotsResult searchWeakSpots(const cluster::World& world, bool tryRemedies,
+                                const base::Sentence& gap) {
     constexpr std::size_t events = 20'000;
     WeakSpotsResult result;
     {
-        whatif::WeakSpotSearch search(world);
+        whatif::WeakSpotSearch search(world, gap);
         ProgressLine line("looking for weak spots");
         while (!search.work(events))
             line.count(static_cast<std::size_t>(100 * search.progress()), 100);
@@ -36,6 +37,7 @@ void printWeakSpots(const WeakSpotsResult& result) {
         print(stdout, "\n%3zu  %s\n", i + 1,
               oneLine(spot.workload.text() + ": " + spot.weakness.text()).c_str());
         detail("Cost", spot.cost.text());
+        if (!spot.reason.empty()) detail("Why", spot.reason.text());
         detail("Trial", sentenceOf(spot.question).text());
         if (!spot.remedy) continue;
         const base::Sentence& caveat = spot.remedy->caveat;
@@ -47,13 +49,10 @@ void printWeakSpots(const WeakSpotsResult& result) {
 base::Json weakSpotsJson(const WeakSpotsResult& result) {
     base::Json rows = base::Json::array();
     for (const whatif::WeakSpot& spot : result.spots.ranked) {
-        base::Json row{{"rank", rows.size() + 1},
-                       {"workload", spot.workload.text()},
-                       {"kind", text(spot.kind)},
-                       {"weakness", spot.weakness.text()},
-                       {"cost", spot.cost.text()},
-                       {"callers", spot.callers},
-                       {"question", sentenceOf(spot.question).text()},
+        base::Json row{{"rank", rows.size() + 1},  {"workload", spot.workload.text()},
+                       {"kind", text(spot.kind)},  {"weakness", spot.weakness.text()},
+                       {"cost", spot.cost.text()}, {"reason", spot.reason.text()},
+                       {"callers", spot.callers},  {"question", sentenceOf(spot.question).text()},
                        {"nodes", spot.nodes}};
         if (spot.remedy) {
             base::Json& remedy = row["remedy"];

@@ -12,7 +12,8 @@ struct WeakSpotsResult {
 };
 
 // Shows its progress on standard error.
-WeakSpotsResult searchWeakSpots(const cluster::World& world, bool tryRemedies);
+WeakSpotsResult searchWeakSpots(const cluster::World& world, bool tryRemedies,
+                                const base::Sentence& gap = {});
 
 void printWeakSpots(const WeakSpotsResult& result);
 base::Json weakSpotsJson(const WeakSpotsResult& result);

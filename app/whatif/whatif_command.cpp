@@ -12,7 +12,9 @@
 #include "app/whatif/weak_spots_text.h"
 #include "cluster/defaults.h"
 #include "document/origin.h"
+#include "machines/saved_state.h"
 #include "manifest/read_file.h"
+#include "scheduler/framework/scoring.h"
 #include "whatif/run.h"
 #include "whatif/words.h"
 
@@ -35,6 +37,9 @@ FILE is a simulation file, or any dump that `maqueta import` reads. FILE is not 
   --scale KIND/NS/NAME=N    scale a workload to N pods
   --add NODES:N             add N more nodes like these
   --fit KIND/NS/NAME        count how many more pods of a workload fit, now and after the changes
+  --fit POD.yaml            do the same for a new Pod or workload in a file
+  --scoring S               the scheduler's scoring strategy: LeastAllocated, MostAllocated or
+                            RequestedToCapacityRatio (default: that of FILE, or the first)
   --weak-spots              try node losses, drains and full nodes, and rank them by their impact
   --try-remedies            also apply each suggested fix to a copy, and report whether it helps
   --remedies OUT.yaml       save the suggested fixes as manifests; review them before you apply them
@@ -48,6 +53,7 @@ You can combine questions. Nodes are added and workloads are scaled before anyth
 
   maqueta whatif prod.maqueta --lose zone=b --add pool=large:3 --fit Deployment/shop/checkout
 
+An answer begins with "Uncertain:" if something missing or not modelled could change it.
 The exit status is 0 even if the answer is that workloads go down or do not fit.
 )";
 
@@ -80,6 +86,13 @@ std::optional<std::int32_t> takeCount(std::string& word, char sign) {
     return static_cast<std::int32_t>(std::min<std::uint64_t>(*count, INT32_MAX));
 }
 
+bool namesManifests(const std::string& word) {
+    std::error_code unknown;
+    return word == "-" || manifest::endsIn(word, {".yaml", ".yml", ".json"}) ||
+           (std::filesystem::exists(word, unknown) &&
+            api::findKindByWord(word.substr(0, word.find('/'))) == api::Kind::Other);
+}
+
 base::Result<whatif::Question> questionIn(const Arguments& arguments) {
     const auto wrong = [](const std::string& option, const char* form, const std::string& word) {
         return base::Error{option + " takes " + form + ", not \"" + word + "\""};
@@ -110,17 +123,37 @@ base::Result<whatif::Question> questionIn(const Arguments& arguments) {
         question.changes.emplace_back(whatif::AddNodes{nodesIn(like), *count});
     }
     if (arguments.values("--fit").size() > 1) return base::Error{"--fit takes one workload"};
-    if (const auto word = arguments.value("--fit")) {
+    if (const auto word = arguments.value("--fit"); word && !namesManifests(*word)) {
         question.fit = workloadIn(*word);
-        if (!question.fit) return wrong("--fit", "KIND/NAMESPACE/NAME", *word);
+        if (!question.fit) return wrong("--fit", "KIND/NAMESPACE/NAME or a file", *word);
     }
     return question;
 }
 
+base::Status readFitFile(const std::string& path, whatif::Question& question) {
+    const ManifestInput input = readInput({path}, {});
+    printWarnings(input.warnings);
+    if (!input.objects) return input.objects.error();
+    auto asked = whatif::fitQuestion(*input.objects);
+    if (!asked) return base::Error{asked.error().message, path};
+    asked->changes = std::move(question.changes);
+    question = *std::move(asked);
+    return {};
+}
+
+// A scheduler reads its configuration when it starts, so the processes start again.
+cluster::World withScoring(const cluster::World& world, std::optional<scheduler::Scoring> scoring) {
+    cluster::Configuration configuration = world.configuration();
+    if (!scoring || configuration.scheduler.scoring == static_cast<int>(*scoring)) return world;
+    configuration.scheduler.scoring = static_cast<int>(*scoring);
+    return {world.save(), configuration, world.seed()};
+}
+
 base::Result<whatif::Run> runWithProgress(const cluster::World& world,
-                                          const whatif::Question& question) {
+                                          const whatif::Question& question,
+                                          const base::Sentence& gap) {
     constexpr std::size_t eventsOfOneStep = 20'000;
-    auto run = whatif::Run::start(world, question);
+    auto run = whatif::Run::start(world, question, gap);
     if (!run) return run.error();
     ProgressLine line(sentenceOf(question).text());
     while (!run->work(eventsOfOneStep))
@@ -191,22 +224,18 @@ void printFindings(const whatif::Answer* answer, const WeakSpotsResult* weak,
                                  : base::Json{{"question", "Find weak spots"},
                                               {"ok", weak->spots.ranked.empty()}};
         if (weak) json["weak_spots"] = weakSpotsJson(*weak);
+        json["headline"] =
+            (answer ? whatif::inARow({answer->headline, answer->rest}) : weak->spots.headline)
+                .text();
+        whatif::Doubts doubts = answer ? answer->doubts : weak->spots.doubts;
+        if (weak) doubts.add(weak->spots.doubts);
+        json["uncertain"] = assumptionsOf(doubts.sentences(), nullptr);
         json["assumed"] = assumed;
         return printJson(json);
     }
-    // What a damaged dump lacks neither goes down nor has weak spots.
-    const base::Sentence damage = origin ? origin->gap : base::Sentence();
-    if (answer) {
-        whatif::Answer shown = *answer;
-        shown.rest = whatif::inARow({shown.rest, damage});
-        printAnswer(shown);
-    }
+    if (answer) printAnswer(*answer);
     if (answer && weak) print(stdout, "\n");
-    if (weak) {
-        WeakSpotsResult shown = *weak;
-        if (!answer) shown.spots.headline = whatif::inARow({shown.spots.headline, damage});
-        printWeakSpots(shown);
-    }
+    if (weak) printWeakSpots(*weak);
     printAssumptions(assumed);
 }
 
@@ -220,6 +249,7 @@ int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport
                                                     {"--scale"},
                                                     {"--add"},
                                                     {"--fit"},
+                                                    {"--scoring"},
                                                     {"--weak-spots", false},
                                                     {"--try-remedies", false},
                                                     {"--remedies"},
@@ -232,11 +262,15 @@ int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport
     const std::string format = arguments->value("--format").value_or("text");
     if (format != "text" && format != "json")
         return complainUsage("whatif", "--format is text or json, not \"" + format + "\"");
-    const auto question = questionIn(*arguments);
+    const auto scoring = scheduler::scoringNamed(arguments->value("--scoring").value_or(""));
+    if (arguments->has("--scoring") && !scoring)
+        return complainUsage(
+            "whatif", "--scoring is LeastAllocated, MostAllocated or RequestedToCapacityRatio");
+    auto question = questionIn(*arguments);
     if (!question) return complainUsage("whatif", question.error().message);
     if (arguments->positional().size() != 1 || arguments->positional().front().empty())
         return complainUsage("whatif", "name one simulation file or one dump");
-    const bool asks = !question->changes.empty() || question->fit;
+    const bool asks = !question->changes.empty() || arguments->has("--fit");
     if (!asks && !arguments->has("--weak-spots"))
         return complainUsage("whatif",
                              "no question was given: try --lose, --drain, --fit or --weak-spots");
@@ -244,6 +278,9 @@ int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport
         !fault.empty())
         return complainUsage("whatif", fault);
 
+    if (const auto path = arguments->value("--fit"); path && !question->fit)
+        if (const base::Status read = readFitFile(*path, *question); !read)
+            return complain(read.error(), workFailed);
     const std::string& file = arguments->positional().front();
     auto plan = documentOrDump(file);
     if (!plan) return complain(plan.error(), workFailed);
@@ -253,17 +290,18 @@ int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport
     // An imported cluster has its nodes from the first moment on.
     if (!origin) awaitNodes(*history);
 
-    const cluster::World& world = history->world();
+    const cluster::World world = withScoring(history->world(), scoring);
+    const base::Sentence gap = origin ? origin->gap : base::Sentence();
     std::optional<whatif::Run> run;
     if (asks) {
-        auto ran = runWithProgress(world, *question);
+        auto ran = runWithProgress(world, *question, gap);
         if (!ran) return complain(ran.error(), workFailed);
         run.emplace(*std::move(ran));
     }
     const whatif::Answer* answer = run ? &run->answer() : nullptr;
     std::optional<WeakSpotsResult> weak;
     if (arguments->has("--weak-spots"))
-        weak = searchWeakSpots(world, arguments->has("--try-remedies"));
+        weak = searchWeakSpots(world, arguments->has("--try-remedies"), gap);
     printFindings(answer, weak ? &*weak : nullptr, origin.get(), format == "json");
 
     if (const auto path = arguments->value("--remedies"); path && weak)

@@ -47,7 +47,8 @@ Topology makeTopology(int controlPlanes, int workers, int etcd) {
 }
 
 Role etcdRoleIn(const Topology& topology) {
-    return topology.count(Role::Etcd) > 0 ? Role::Etcd : Role::ControlPlane;
+    const auto apart = [](const MachineSpec& spec) { return spec.hostsMember(Role::Etcd); };
+    return std::ranges::any_of(topology.machines, apart) ? Role::Etcd : Role::ControlPlane;
 }
 
 Topology defaultTopology() {

@@ -11,7 +11,8 @@
 namespace maqueta::cluster {
 
 // Etcd: a machine that hosts a member and nothing else. Where there is one, etcd is external, and
-// control-plane machines have no member; else it is stacked: each of them has one.
+// control-plane machines have no member; else it is stacked: each of them has one. An imported
+// machine of etcd may be a Node, too.
 enum class Role : std::uint8_t { ControlPlane, Worker, LoadBalancer, Client, Etcd };
 // "control-plane", "worker", "load-balancer", "client", "etcd"
 std::string_view text(Role role);
@@ -28,8 +29,16 @@ struct MachineSpec {
     std::string like = {};
     // A provider runs this control plane. It has no kubelet, and so it is no Node.
     bool managed = false;
+    // A control-plane machine that has a member although etcd is not stacked.
+    bool etcd = false;
 
-    bool isNode() const { return role == Role::Worker || (role == Role::ControlPlane && !managed); }
+    bool hostsMember(Role etcdRole) const {
+        return role == etcdRole || (etcd && role == Role::ControlPlane);
+    }
+    bool isNode() const {
+        return role == Role::Worker || (role == Role::ControlPlane && !managed) ||
+               (role == Role::Etcd && !like.empty());
+    }
     // An imported control plane may run everything, as the only node of minikube does.
     bool servesPods() const { return role == Role::Worker || (isNode() && !like.empty()); }
     friend bool operator==(const MachineSpec&, const MachineSpec&) = default;

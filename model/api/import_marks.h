@@ -8,6 +8,11 @@ namespace maqueta::api {
 
 // The object was missing from the dump, and the import created it.
 inline constexpr std::string_view assumedMark = "maqueta.dev/assumed";
+// The dump does not say that this Node runs etcd, or how large it is.
+inline constexpr std::string_view assumedEtcdMark = "maqueta.dev/assumed-etcd";
+inline constexpr std::string_view assumedSizeMark = "maqueta.dev/assumed-size";
+// The scheduler that placed the pod in the real cluster, if it is not the default one.
+inline constexpr std::string_view schedulerMark = "maqueta.dev/scheduler";
 // The object's controller leaves it unchanged, because the model lacks that controller's inputs.
 inline constexpr std::string_view heldMark = "maqueta.dev/held";
 // A quota may have refused the workload's missing pods for long, so its retries have slowed down.

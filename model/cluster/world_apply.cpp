@@ -33,7 +33,7 @@ public:
         if (w_.findMachine(spec.name).valid())
             return refusal({MAQUETA_TEXT("Refusals", "there is a machine called {machine} already"),
                             {{"machine", spec.name}}});
-        if (spec.role == Role::Etcd && w_.etcdRole() != Role::Etcd)
+        if (spec.hostsMember(Role::Etcd) && w_.etcdRole() != Role::Etcd)
             return refusal({MAQUETA_TEXT(
                 "Refusals", "etcd runs on the control-plane machines of this cluster: machines of "
                             "its own are chosen when a cluster is new")});

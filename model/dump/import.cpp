@@ -21,11 +21,12 @@ store::Snapshot storeOf(const Objects& objects) {
     return store::snapshotOf(store::Mvcc(std::move(root), {}));
 }
 
-void makeMachines(Objects& objects, cluster::SavedState& state, document::Origin& origin) {
+void makeMachines(Objects& objects, const std::vector<std::string>& etcdMembers,
+                  cluster::SavedState& state, document::Origin& origin) {
     std::vector<api::ObjectRef> all;
     for (const auto& [key, object] : objects.byKey()) all.emplace_back(object);
     const std::vector<api::ObjectRef> before = all;
-    const std::vector<base::Sentence> assumed = addMachines(all, state);
+    const std::vector<base::Sentence> assumed = addMachines(all, etcdMembers, state);
     origin.assumed.insert(origin.assumed.begin(), assumed.begin(), assumed.end());
     for (std::size_t i = 0; i < all.size(); ++i) {
         if (i < before.size() && all[i] == before[i]) continue;
@@ -78,7 +79,7 @@ base::Result<document::Document> importDump(Dump dump, const ImportOptions& opti
     begin.reason = history::BeginReason::Imported;
     document.settings.values = placeServices(objects, origin);
     addStandIns(objects, origin);
-    makeMachines(objects, begin.state, origin);
+    makeMachines(objects, dump.etcdMembers, begin.state, origin);
     if (!goesOn(decodingShare)) return cancelled;
     rebuildWorkloads(objects, origin);
     linkOwners(objects, origin);

@@ -16,7 +16,7 @@ void Machines::build(const Topology& topology, Step& step) {
     std::uint64_t clusterId = run_.rng.next();
     for (const MachineSpec& spec : topology.machines) {
         const network::MachineId id = step.supervisor().install(spec);
-        if (spec.role != etcdRole_) continue;
+        if (!spec.hostsMember(etcdRole_)) continue;
         supervisor_.initialMembers.write().push_back(raftIdOf(id));
         clusterId = base::mix(clusterId, base::hashBytes(spec.name));
     }

@@ -55,6 +55,16 @@ Status checkType(const ManifestObject& object) {
 }
 
 Status checkName(const ManifestObject& object) {
+    if (const api::Located all{object.json}; all.text("kind") == "KubeSchedulerConfiguration") {
+        const auto types = all.all("profiles.pluginConfig.args.scoringStrategy.type");
+        return object.errorAt(
+            "/kind",
+            {MAQUETA_TEXT("Refusals",
+                          "a KubeSchedulerConfiguration is the scheduler's own file, and cannot be "
+                          "applied; for its scoring, give --scoring {type} to whatif or explain, "
+                          "or change the simulation's setting scheduler.scoring"),
+             {{"type", types.empty() ? "LeastAllocated" : types.front().text()}}});
+    }
     const auto metadata = object.json.find("metadata");
     if (metadata == object.json.end() || metadata->is_null())
         return object.errorAt(

@@ -6,6 +6,8 @@
 #include "whatif/question.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 namespace maqueta::whatif {
 
@@ -22,6 +24,19 @@ struct Evidence {
     sim::Time at = {};
 };
 
+// What is missing or not modelled, and could change an answer.
+struct Doubts {
+    base::Sentence gap = {}; // Of the dump. It must not outlive its document::Origin.
+    // The {names} of each pattern, which is a string literal.
+    std::map<std::string_view, std::set<std::string>> names = {};
+
+    void add(const Doubts& more);
+    bool empty() const { return gap.empty() && names.empty(); }
+    std::vector<base::Sentence> sentences() const;
+    // "Uncertain: HEADLINE DOUBTS", or the headline alone.
+    base::Sentence around(const base::Sentence& headline) const;
+};
+
 // A workload that had a serving pod was left without any. A pod serves if it is ready, is not
 // terminating, and its machine is on. Mirror pods and CronJobs never count as down, and a DaemonSet
 // only if a Service selects its pods and all of them are lost.
@@ -35,6 +50,8 @@ struct Outage {
         NoOwner,     // Nothing that the model runs makes the pod again.
         NotEvicted,  // It tolerates the loss, or Kubernetes has stopped evicting.
         Preempted,   // The scheduler or the kubelet ended its pods to make room.
+        Refused,     // The API server refuses its new pods.
+        DiskHeld,    // Its disk is still attached to the old node.
         NotReady     // Its new pods have a node, and they do not get ready.
     };
     Workload workload;
@@ -145,8 +162,9 @@ struct Room {
     // "taint", "node-affinity", "pod-affinity", "anti-affinity", "spread", "volume",
     // "unschedulable" or "admission".
     std::string limit = {};
-    base::Sentence says = {}; // "CPU in the pool “general” runs out first."
-    std::string message = {}; // Why the scheduler or the API server refused the next pod.
+    base::Sentence says = {};      // "CPU in the pool “general” runs out first."
+    std::string message = {};      // Why the scheduler or the API server refused the next pod.
+    std::int64_t byPreemption = 0; // Further pods that fit when those of lower priority go.
 };
 struct Fit {
     Workload workload;
@@ -154,6 +172,8 @@ struct Fit {
     Room today = {};
     std::optional<Room> afterwards = {}; // No value if the question changes nothing.
     std::int64_t replicas = 0;           // Desired replicas today.
+    bool isNew = false;                  // The workload comes from a file, so it has no trial().
+    Doubts doubts = {};                  // Of the count alone.
 
     // The question that scales the workload up by the pods that fit today, plus one.
     Question trial() const {
@@ -169,6 +189,7 @@ struct Answer {
     base::Sentence headline = {}; // A whole sentence, shown in bold.
     base::Sentence rest = {};
     base::Sentence condition = {}; // "Without zone b"
+    Doubts doubts = {};            // The headline has them, too.
 
     std::vector<TimedAct> acts = {};
     sim::Time began = {};  // When the question was asked.
@@ -176,10 +197,13 @@ struct Answer {
     sim::Time ended = {};
     bool settled = true; // False if the run gave up while the cluster was still changing.
     bool controlPlaneStops = false;
+    base::Sentence whyItStops = {};
     std::string refused = {}; // The error of a refused change, which ended the run.
 
     std::vector<Outage> down = {}; // The longest comes first.
     Hiccup hiccup = {};
+    // Services that lose all their pods, although their workloads keep others.
+    std::vector<std::string> emptiedServices = {};
     std::size_t lostPods = 0;
     std::vector<FateCount> fates = {}; // Sums to lostPods; no count is zero.
     std::vector<Move> moves = {};

@@ -20,15 +20,8 @@ using base::Sentence;
 using ReplicaSlot = Tracker::ReplicaSlot;
 using Cause = Outage::Cause;
 
-bool controlPlaneWorks(const cluster::World& world) {
-    using cluster::ProcessKind;
-    std::set<ProcessKind> running;
-    for (std::uint32_t i = 0; i < world.processCount(); ++i)
-        if (world.process({i}).running) running.insert(world.process({i}).kind);
-    return running.contains(ProcessKind::ApiServer) && running.contains(ProcessKind::Scheduler) &&
-           running.contains(ProcessKind::ControllerManager) &&
-           world.quorum(world.electorate()).holds();
-}
+constexpr const char* outOfService = MAQUETA_TEXT(
+    "WhatIf", "The taint node.kubernetes.io/out-of-service on the dead node ends that.");
 
 // "in zones a and c" or "on worker-2"; empty where the list would be long.
 Sentence whereAre(const api::ClusterView& view, const std::set<std::string>& nodes, bool byZone) {
@@ -63,7 +56,9 @@ public:
     }
 
     void find() {
-        answer_.controlPlaneStops = !run_.plan.lost.empty() && !controlPlaneWorks(run_.after);
+        if (!run_.plan.lost.empty()) answer_.whyItStops = whyControlPlaneStops(run_.after);
+        answer_.controlPlaneStops = !answer_.whyItStops.empty();
+        answer_.emptiedServices = tracker_.emptiedServices();
         if (!tracker_.hiccup().services.empty()) answer_.hiccup = tracker_.hiccup();
         for (const ReplicaSlot& slot : tracker_.slots()) {
             verdicts_.push_back(judge(slot));
@@ -169,6 +164,8 @@ private:
         const api::Object* object = objectOf(view_, workload);
         const api::Pod& pod = *slot.pod;
         const api::OwnerReference* owner = pod.meta.controller();
+        const std::string error = creationErrorOf(view_, pod);
+        const bool replicas = api::info(workload.kind).workload.pods == api::Pods::Replicas;
         PodFate verdict{Fate::Stuck,
                         Cause::NoOwner,
                         {},
@@ -184,10 +181,15 @@ private:
             verdict.until = {MAQUETA_TEXT("WhatIf", "until its operator acts")};
         } else if (object->kind == api::Kind::Job && api::readJob(*object).status.finished()) {
             verdict.reason = {MAQUETA_TEXT("WhatIf", "The Job fails with its pod.")};
-        } else if (api::info(object->kind).workload.pods == api::Pods::Replicas) {
+        } else if (!error.empty() && !(replicas && base::contains(error, " quota: "))) {
+            verdict = {Fate::Stuck,
+                       Cause::Refused,
+                       refusalSentence(error),
+                       {MAQUETA_TEXT("WhatIf", "until its pods are admitted")}};
+        } else if (replicas) {
             verdict = {Fate::NoRoom,
                        Cause::NoRoom,
-                       limitSentence("admission", {}),
+                       limitSentence(error.empty() ? "admission" : "quota", {}),
                        {MAQUETA_TEXT("WhatIf", "until there is room")}};
         } else {
             verdict = {Fate::Stuck,
@@ -198,6 +200,8 @@ private:
                             : MAQUETA_TEXT("WhatIf", "The {kind} waits for another of its pods."),
                         {{"kind", owner->kind.str()}}},
                        untilBack(slot)};
+            if (stillThere(pod) && tracker_.onDeadMachine(pod))
+                verdict.reason = inARow({verdict.reason, {outOfService}});
         }
         return verdict;
     }
@@ -222,15 +226,24 @@ private:
                     Cause::NoRoom,
                     {MAQUETA_TEXT("WhatIf", "No node takes its pods.")},
                     {MAQUETA_TEXT("WhatIf", "until there is room")}};
-        return {Fate::Stuck,
-                Cause::NotReady,
-                {!scheduler::profileOf(pod)
-                     ? MAQUETA_TEXT("WhatIf", "Its scheduler {name} is not modelled.")
-                 : slot.first
-                     ? MAQUETA_TEXT("WhatIf", "The pod that replaces it does not get ready.")
-                     : MAQUETA_TEXT("WhatIf", "It has a node, and does not get ready."),
-                 {{"name", pod.spec->schedulerName.str()}}},
-                {MAQUETA_TEXT("WhatIf", "until its pod is ready")}};
+        const std::string why = whyNotReady(view_, pod);
+        const Sentence said = why.empty() ? Sentence() : base::verbatim(why + ".");
+        if (why.starts_with("Multi-Attach") && slot.first && tracker_.onDeadMachine(*slot.first))
+            return {Fate::Stuck,
+                    Cause::DiskHeld,
+                    inARow({said, {outOfService}}),
+                    {MAQUETA_TEXT("WhatIf", "while the old pod holds the disk")}};
+        return {
+            Fate::Stuck,
+            Cause::NotReady,
+            inARow({{!scheduler::profileOf(pod)
+                         ? MAQUETA_TEXT("WhatIf", "Its scheduler {name} is not modelled.")
+                     : slot.first
+                         ? MAQUETA_TEXT("WhatIf", "The pod that replaces it does not get ready.")
+                         : MAQUETA_TEXT("WhatIf", "It has a node, and does not get ready."),
+                     {{"name", pod.spec->schedulerName.str()}}},
+                    said}),
+            {MAQUETA_TEXT("WhatIf", "until its pod is ready")}};
     }
 
     // A rollout may end a successor again. Then the pod counts as not needed, and has not moved.
@@ -411,11 +424,15 @@ private:
                           : MAQUETA_TEXT("WhatIf", "All {n} pods were {where}."),
             {{"n", std::to_string(served)}, {"moves", std::to_string(moves)}},
             {{"where", whereAre(view_, nodes, byZone())}}};
-        if (slot.heldByQuota)
+        if (base::contains(slot.heldBy, "exceeded quota"))
             outage.reason =
                 inARow({outage.reason,
                         {MAQUETA_TEXT("WhatIf", "A quota refuses the replacement at first, and the "
                                                 "controller tries again only now and then.")}});
+        else if (!slot.heldBy.empty())
+            outage.reason = inARow({outage.reason,
+                                    {MAQUETA_TEXT("WhatIf", "At first it is refused: {why}."),
+                                     {{"why", slot.heldBy}}}});
         return outage;
     }
 

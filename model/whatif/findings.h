@@ -25,4 +25,12 @@ void findShortages(const Aftermath& run, Answer& answer);
 // Adds each DaemonSet whose Service has lost all its pods. Called by findOutcomes().
 void findDownDaemonSets(const Aftermath& run, const base::Sentence& until, Answer& answer);
 
+// Adds to the doubts of the answer and of its fit. Runs last.
+void findDoubts(const Aftermath& run, Answer& answer);
+
+// Empty while it works.
+base::Sentence whyControlPlaneStops(const cluster::World& world);
+// In the words of Kubernetes. May be empty.
+std::string whyNotReady(const api::ClusterView& view, const api::Pod& pod);
+
 } // namespace maqueta::whatif

@@ -200,6 +200,8 @@ void findUnmade(const Aftermath& run, Answer& answer) {
         if (missing <= 0) continue;
         Fitting fitting(run.after, workload);
         if (fitting.placeOne()) continue;
+        // findOutcomes() has listed these, and more room would not help them.
+        if (!track.edited && fitting.room().limit == "admission") continue;
         Shortage shortage = shortageOf(workload, static_cast<std::size_t>(missing));
         shortage.message = fitting.room().message;
         shortage.rest = fitting.room().says;

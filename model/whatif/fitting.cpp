@@ -1,10 +1,14 @@
 #include "whatif/fitting.h"
 
 #include "api/admission/plugins.h"
+#include "api/admission/webhooks.h"
 #include "api/kinds/pod_rest.h"
 #include "api/registry/registry.h"
+#include "api/view/manifests.h"
 #include "api/walk.h"
+#include "base/strings.h"
 #include "cluster/world.h"
+#include "controllers/workload/pods.h"
 #include "controllers/workload/stateful_identity.h"
 #include "whatif/words.h"
 
@@ -16,12 +20,14 @@ constexpr std::int64_t mostFitted = 150'000;
 
 } // namespace
 
-Fitting::Fitting(const cluster::World& world, const Workload& workload)
+Fitting::Fitting(const cluster::World& world, const Workload& workload,
+                 const std::vector<base::Json>& manifests)
     : table_(world.storeRoot().table)
     , admission_(world.configuration().apiServer.admissionOptions)
     , placer_(world)
     , owner_(objectOf(table_, workload)) {
-    const base::Ref<api::Pod> pod = nextPodOf(table_, workload);
+    const base::Ref<api::Pod> pod =
+        manifests.empty() ? nextPodOf(table_, workload) : takeManifests(workload, manifests);
     if (!pod) {
         stop("admission", workload.text() + " not found");
         return;
@@ -32,28 +38,77 @@ Fitting::Fitting(const cluster::World& world, const Workload& workload)
         controllers::updateStorage(*owner_, spec, *pod, firstOrdinal_);
     }
     // The copy of a pod without a template has passed admission before.
-    model_ = owner_ ? admit(pod) : api::ObjectRef(pod);
+    model_ = owner_ || !manifests.empty() ? admit(pod) : api::ObjectRef(pod);
+    if (const auto hook = api::admission::refusingWebhook(api::ClusterView(table_), {*pod}))
+        stop("admission", hook->failure.message.str());
     each_ = loadOf(api::podRequests(*(model_ ? api::objectAs<api::Pod>(*model_) : *pod).spec));
     each_.pods = 1;
 }
 
+base::Ref<api::Pod> Fitting::takeManifests(const Workload& workload,
+                                           std::vector<base::Json> manifests) {
+    using api::Kind;
+    constexpr std::string_view needed = "Namespace ServiceAccount PriorityClass RuntimeClass "
+                                        "LimitRange StorageClass PersistentVolumeClaim";
+    if (!api::ClusterView(table_).get(Kind::ServiceAccount, workload.ns, "default"))
+        manifests.push_back({{"apiVersion", "v1"},
+                             {"kind", "ServiceAccount"},
+                             {"metadata", {{"name", "default"}, {"namespace", workload.ns}}}});
+    std::ranges::stable_sort(manifests, {}, [&](const base::Json& manifest) {
+        return std::pair(api::kindOf(manifest) != Kind::Namespace, api::idOf(manifest) == workload);
+    });
+    for (base::Json& manifest : manifests) {
+        const api::ObjectId id = api::idOf(manifest);
+        const Kind kind = api::kindOf(manifest);
+        if (id != workload &&
+            (api::ClusterView(table_).get(id) || !base::isListed(id.kind, needed)))
+            continue;
+        // A manifest may come from `kubectl get`.
+        for (const char* field : {"resourceVersion", "uid", "managedFields"})
+            manifest["metadata"].erase(field);
+        api::ObjectRef made = admit({}, manifest);
+        if (!made) return {};
+        if (id == workload) {
+            // Admission of JSON drops requests at the pod's level, which a newer cluster counts.
+            manifest["metadata"]["namespace"] = id.ns;
+            manifest["metadata"]["uid"] = made->meta.uid.view();
+            if (const auto whole = api::readKept(manifest)) made = *whole;
+            owner_ = kind == Kind::Pod ? api::ObjectRef() : made;
+            if (owner_) return controllers::podFromTemplate(api::templateOf(*made), *made);
+            const base::Ref<api::Pod> pod = api::mutableCopy(api::objectAs<api::Pod>(*made));
+            pod->nodeName = {};
+            return pod;
+        }
+        table_.set(made->key(), {.value = made});
+        if (kind == Kind::Namespace || kind == Kind::StorageClass) placer_.keep(made);
+        if (kind == Kind::PersistentVolumeClaim) placer_.addClaim(made);
+    }
+    return {};
+}
+
 void Fitting::stop(std::string limit, std::string message, const std::string& pool) {
+    stopped_ = true;
+    // The limit stays that of the count without preemption.
+    if (!room_.limit.empty()) return;
     room_.says = limitSentence(limit, hasSeveralPools(table_) ? pool : std::string());
+    if (limit == "admission") room_.says = refusalSentence(message);
+    if (limit == "volume" && base::contains(message, "max volume count"))
+        room_.says = {MAQUETA_TEXT("WhatIf", "The nodes can attach no more disks.")};
     room_.limit = std::move(limit);
     room_.message = std::move(message);
 }
 
-api::ObjectRef Fitting::admit(const api::ObjectRef& pod, const base::Json& claim) {
+api::ObjectRef Fitting::admit(const api::ObjectRef& pod, const base::Json& manifest) {
     const api::ClusterView source(table_);
     sim::Rng rng(1);
     api::RequestContext context;
     context.rng = &rng;
     context.admissionOptions = admission_;
     context.source = &source;
-    context.ns = pod->meta.ns;
-    const api::Outcome outcome =
-        claim.is_null() ? api::prepareCreate(context, pod)
-                        : api::prepareCreate(context, api::Kind::PersistentVolumeClaim, claim);
+    context.ns = pod ? pod->meta.ns : api::Text(api::idOf(manifest).ns);
+    const api::Outcome outcome = manifest.is_null()
+                                     ? api::prepareCreate(context, pod)
+                                     : api::prepareCreate(context, api::kindOf(manifest), manifest);
     if (!outcome) stop("admission", outcome.failure().message.str());
     return outcome.object();
 }
@@ -109,21 +164,23 @@ std::int64_t Fitting::replicas() const {
 }
 
 bool Fitting::placeOne() {
-    if (!room_.limit.empty()) return false;
-    if (room_.fits == mostFitted) {
+    if (stopped_) return false;
+    const std::int64_t placed = room_.fits + room_.byPreemption;
+    if (placed == mostFitted) {
         stop("pods", "a cluster holds at most " + std::to_string(mostFitted) + " pods");
         return false;
     }
     const base::Ref<api::Pod> pod = api::mutableCopy(api::objectAs<api::Pod>(*model_));
-    pod->meta.name = pod->meta.name + "-" + std::to_string(room_.fits);
+    pod->meta.name = pod->meta.name + "-" + std::to_string(placed);
     pod->meta.uid = pod->meta.name;
-    if (!makeClaims(*pod, firstOrdinal_ + room_.fits) || !payQuotas(pod)) return false;
+    if (!makeClaims(*pod, firstOrdinal_ + placed) || !payQuotas(pod)) return false;
     if (!placer_.place(*pod)) {
         Placer::Refusal refusal = placer_.whyNot(*pod);
         stop(std::move(refusal.limit), std::move(refusal.message), refusal.pool);
-        return false;
+        stopped_ = !placer_.preemptFor(*pod) || !placer_.place(*pod);
+        if (stopped_) return false;
     }
-    ++room_.fits;
+    ++(room_.limit.empty() ? room_.fits : room_.byPreemption);
     return true;
 }
 

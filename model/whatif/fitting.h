@@ -1,7 +1,7 @@
 // Counts how many more pods of a workload fit. Each new pod goes through admission, quotas and the
-// scheduler's plugins, until one is refused. A StatefulSet's pods get claims. Scaling the workload
-// in the world would be too slow: at the controller's 20 requests a second, 40,000 pods take half
-// an hour of simulated time.
+// scheduler's plugins, until one is refused even with preemption. A StatefulSet's pods get claims.
+// Scaling the workload in the world would be too slow: at the controller's 20 requests a second,
+// 40,000 pods take half an hour of simulated time.
 #pragma once
 
 #include "api/admission/options.h"
@@ -11,7 +11,8 @@ namespace maqueta::whatif {
 
 class Fitting {
 public:
-    Fitting(const cluster::World& world, const Workload& workload);
+    Fitting(const cluster::World& world, const Workload& workload,
+            const std::vector<base::Json>& manifests = {});
 
     // Tries one more pod. Returns false if it is refused; room() is then final.
     bool placeOne();
@@ -21,7 +22,9 @@ public:
 
 private:
     // admit() and payQuotas() return null or false on a refusal, and record the reason.
-    api::ObjectRef admit(const api::ObjectRef& pod, const base::Json& claim = nullptr);
+    api::ObjectRef admit(const api::ObjectRef& pod, const base::Json& manifest = nullptr);
+    // Admits what the cluster lacks of them, and returns the pod to copy.
+    base::Ref<api::Pod> takeManifests(const Workload& workload, std::vector<base::Json> manifests);
     bool payQuotas(const api::ObjectRef& object);
     bool makeClaim(const api::Pod& pod, const std::string& name, base::Json claim);
     bool makeClaims(api::Pod& pod, std::int64_t ordinal);
@@ -35,6 +38,7 @@ private:
     std::int64_t firstOrdinal_ = 0;
     Load each_;
     Room room_;
+    bool stopped_ = false;
 };
 
 } // namespace maqueta::whatif

@@ -1,10 +1,12 @@
 #include "whatif/lookup.h"
 
 #include "api/admission/injection.h"
+#include "api/kinds/replica_set.h"
 #include "api/kinds/volumes.h"
 #include "api/names.h"
 #include "api/selectors/node_place.h"
 #include "base/strings.h"
+#include "controllers/autoscaling/node_groups.h"
 #include "controllers/workload/pods.h"
 #include "controllers/workload/rollout.h"
 
@@ -165,6 +167,23 @@ base::Ref<api::Node> copyOf(const api::Node& node, const std::string& name) {
         return taint.key.view().starts_with("node.kubernetes.io/");
     });
     return copy;
+}
+
+api::ObjectRef csiNodeOfCopy(const api::ClusterView& view, const api::Node& node,
+                             const std::string& name) {
+    const api::Object* its = view.get(api::Kind::CSINode, {}, node.meta.name);
+    return its ? controllers::csiNodeLike(*its, name) : api::ObjectRef();
+}
+
+std::string creationErrorOf(const api::ClusterView& view, const api::Pod& pod) {
+    const api::Object* owner = view.controllerOf(pod);
+    if (const auto* set = api::objectCast<api::ReplicaSet>(owner)) {
+        const api::Condition* failure =
+            api::findCondition(set->status.conditions, "ReplicaFailure");
+        return failure ? failure->message.str() : std::string();
+    }
+    const api::Event* failed = owner ? view.failedCreateOf(*owner) : nullptr;
+    return failed ? failed->message.str() : std::string();
 }
 
 std::vector<const api::Node*> reachingDisks(const api::ClusterView& view, const api::Pod& pod,

@@ -28,6 +28,11 @@ base::Result<std::vector<const api::Node*>> findNodes(const api::ClusterView& vi
 bool namesZone(const Nodes& nodes);
 // A healthy, schedulable copy of the node.
 base::Ref<api::Node> copyOf(const api::Node& node, const std::string& name);
+// Null if the node has no CSINode.
+api::ObjectRef csiNodeOfCopy(const api::ClusterView& view, const api::Node& node,
+                             const std::string& name);
+// Why the API server refuses the new pods of this pod's controller. Empty if it does not.
+std::string creationErrorOf(const api::ClusterView& view, const api::Pod& pod);
 // Returns those of the nodes that reach all the volumes to which the pod's claims are bound.
 std::vector<const api::Node*> reachingDisks(const api::ClusterView& view, const api::Pod& pod,
                                             std::vector<const api::Node*> nodes);

@@ -9,6 +9,7 @@
 #include "cluster/world.h"
 #include "expectations/objects.h"
 #include "scheduler/framework/pod_volumes.h"
+#include "scheduler/framework/registry.h"
 
 #include <algorithm>
 #include <functional>
@@ -76,7 +77,8 @@ std::string commonestPool(const std::vector<const api::Node*>& nodes) {
 
 } // namespace
 
-Placer::Placer(const cluster::World& world) {
+Placer::Placer(const cluster::World& world)
+    : scoring_(static_cast<scheduler::Scoring>(world.configuration().scheduler.scoring)) {
     const api::ClusterView view = world.storeRoot();
     for (const api::Kind kind : scheduler::Listers::kinds) listers_.set(kind, view.table());
     for (const api::Node* node : view.all<api::Node>()) {
@@ -100,11 +102,12 @@ Placer::Placer(const cluster::World& world) {
 }
 
 bool Placer::place(const api::Pod& pod) {
-    const scheduler::Choice choice =
-        scheduler::choose(cache_, listers_, nominated_, pod, turn_, rng_);
+    const scheduler::PodFactsRef facts = cache_.facts(pod);
+    scheduler::track(cache_, listers_, pod, *facts);
+    scheduler::Framework framework({cache_, listers_, pod, *facts, scoring_}, nominated_);
+    const scheduler::Choice choice = scheduler::choose(framework, turn_, {}, rng_);
     if (!choice.node) return false;
     const base::Ref<const api::Node> node = choice.node->node;
-    const scheduler::PodFactsRef facts = cache_.facts(pod);
     if (scheduler::PodVolumes volumes; volumes.read({cache_, listers_, pod, *facts}).ok()) {
         // A volume that was free is taken, and the claim needs no other.
         const scheduler::VolumeChoice chosen = volumes.on(*node);
@@ -120,6 +123,17 @@ bool Placer::place(const api::Pod& pod) {
     placed->nodeName = node->meta.name;
     cache_.addPod(placed);
     return true;
+}
+
+bool Placer::preemptFor(const api::Pod& pod) {
+    const scheduler::PodFactsRef facts = cache_.facts(pod);
+    scheduler::Framework framework({cache_, listers_, pod, *facts}, nominated_);
+    const scheduler::Search found = scheduler::search(framework);
+    const scheduler::Preemption preemption =
+        scheduler::postFilter(framework, found, sim::Time::never());
+    for (const scheduler::PreemptionCandidate& candidate : preemption.candidates)
+        for (const scheduler::PodInfo& victim : candidate.victims) cache_.removePod(*victim.pod);
+    return !preemption.candidates.empty();
 }
 
 Placer::Refusal Placer::whyNot(const api::Pod& pod) const {
@@ -172,6 +186,7 @@ Placer::Refusal Placer::whyNot(const api::Pod& pod) const {
 void Placer::addCopyOf(const api::Node& model, const api::ClusterView& view) {
     const std::string name = "copy " + std::to_string(++copies_);
     cache_.setNode(copyOf(model, name));
+    if (const api::ObjectRef csiNode = csiNodeOfCopy(view, model, name)) keep(csiNode);
     for (const api::Pod* pod : view.all<api::Pod>()) {
         if (pod->nodeName != model.meta.name || pod->finished() || !belongsToItsNode(*pod))
             continue;

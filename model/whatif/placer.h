@@ -1,5 +1,5 @@
-// Places pods one by one on a world's nodes, using the scheduler's own plugins. It preempts nothing
-// and leaves the world unchanged. Cheap to copy.
+// Places pods one by one on a world's nodes, using the scheduler's own plugins. It leaves
+// the world unchanged. Cheap to copy.
 #pragma once
 
 #include "scheduler/framework/decide.h"
@@ -17,6 +17,9 @@ public:
 
     // Returns false when no node takes the pod.
     bool place(const api::Pod& pod);
+    // Removes the pods that this one would preempt, on every node where that helps. Returns false
+    // if there are none.
+    bool preemptFor(const api::Pod& pod);
 
     struct Refusal {
         std::string message;
@@ -35,8 +38,10 @@ public:
     void addClaim(const api::ObjectRef& claim);
     bool hasClaim(std::string_view ns, std::string_view name) const;
 
-private:
     void keep(const api::ObjectRef& object);
+
+private:
+    scheduler::Scoring scoring_;
 
     scheduler::Cache cache_;
     scheduler::Listers listers_;

@@ -81,13 +81,12 @@ public:
         for (const std::string& name : upgraded_)
             if (!plan_.lost.contains(name)) plan_.upgraded.push_back(name);
         // The control plane is upgraded first, because no kubelet may be newer than it.
-        std::stable_partition(plan_.upgraded.begin(), plan_.upgraded.end(),
-                              [&](const std::string& name) {
-                                  return specOf(name).role == cluster::Role::ControlPlane;
-                              });
+        std::stable_partition(
+            plan_.upgraded.begin(), plan_.upgraded.end(),
+            [&](const std::string& name) { return specOf(name).role != cluster::Role::Worker; });
         for (const AddNodes& add : additions_)
             if (base::Status status = addNodes(add); !status) return status;
-        if (!plan_.question.fit) return {};
+        if (!plan_.question.fit || !plan_.question.fitManifests.empty()) return {};
         const auto found = findWorkload(view_, *plan_.question.fit);
         if (!found) return found.error();
         plan_.question.fit = *found;
@@ -147,9 +146,11 @@ private:
             const api::Node& model = *models[i % models.size()];
             cluster::MachineSpec spec = specOf(model.meta.name);
             spec.role = cluster::Role::Worker;
+            spec.etcd = false;
             do spec.name = "added-" + std::to_string(++lastNumber_);
             while (world_.findMachine(spec.name).valid() || view_.node(spec.name));
-            plan_.added.push_back({spec, copyOf(model, spec.name)});
+            plan_.added.push_back(
+                {spec, copyOf(model, spec.name), csiNodeOfCopy(view_, model, spec.name)});
             if (plan_.zonesLeft.contains(zoneOf(model)) &&
                 plan_.lost.contains(model.meta.name.str()))
                 plan_.lost.insert(spec.name);

@@ -15,6 +15,7 @@ struct Plan {
     struct Addition {
         cluster::MachineSpec machine;
         base::Ref<const api::Node> node; // What the machine's Node should look like.
+        api::ObjectRef csiNode;          // May be null.
     };
     Question question; // With kinds spelled as in the API.
     std::vector<Addition> added = {};

@@ -75,6 +75,8 @@ struct Question {
     std::vector<Change> changes = {};
     // Asks how many more pods of this workload fit, today and after the changes.
     std::optional<Workload> fit = {};
+    // For a workload that is not in the cluster: its manifest, and those of what it needs.
+    std::vector<base::Json> fitManifests = {};
     friend bool operator==(const Question&, const Question&) = default;
 };
 

@@ -1,7 +1,9 @@
 #include "whatif/run.h"
 
+#include "api/codec/codec.h"
 #include "api/kinds/workloads/apps.h"
 #include "api/selectors/node_place.h"
+#include "api/view/manifests.h"
 #include "cluster/world.h"
 #include "kubectl/drain_progress.h"
 #include "kubectl/kubectl_request.h"
@@ -166,6 +168,10 @@ struct Run::State final : cluster::Observer {
         tracker.emplace(world);
         answer.struck = world.now();
         enter(Stage::Joining);
+        cluster::ApplyObjects drivers{.objects = {}, .title = "CSINode"};
+        for (const Plan::Addition& addition : plan.added)
+            if (addition.csiNode) drivers.objects.push_back(api::encode(*addition.csiNode, 0));
+        if (!drivers.objects.empty()) perform(drivers);
         for (const Plan::Addition& addition : plan.added)
             perform(cluster::AddMachine{addition.machine});
         if (plan.added.empty()) edit();
@@ -276,13 +282,16 @@ struct Run::State final : cluster::Observer {
 
     void fitOne() {
         if (!plan.question.fit || !answer.refused.empty()) return finish();
-        if (!fitting) fitting.emplace(answer.fit ? world : before, *plan.question.fit);
+        if (!fitting)
+            fitting.emplace(answer.fit ? world : before, *plan.question.fit,
+                            plan.question.fitManifests);
         if (fitting->placeOne()) return;
         if (answer.fit)
             answer.fit->afterwards = fitting->room();
         else
-            answer.fit =
-                Fit{*plan.question.fit, fitting->each(), fitting->room(), {}, fitting->replicas()};
+            answer.fit = Fit{*plan.question.fit,  fitting->each(),
+                             fitting->room(),     {},
+                             fitting->replicas(), !plan.question.fitManifests.empty()};
         fitting.reset();
         if (answer.controlPlaneStops)
             answer.fit->afterwards =
@@ -294,7 +303,9 @@ struct Run::State final : cluster::Observer {
 
     void finish() {
         listAssumptions();
+        findDoubts({before, world, plan, *tracker, drains}, answer);
         sumUp(answer);
+        answer.headline = answer.doubts.around(answer.headline);
         enter(Stage::Done);
     }
 
@@ -316,7 +327,8 @@ struct Run::State final : cluster::Observer {
         assume(!plan.upgraded.empty(),
                MAQUETA_TEXT("WhatIf", "An upgrade takes one node at a time, adds no spare node, "
                                       "and reboots each for {length}."));
-        assume(answer.fit.has_value(),
+        assume(answer.fit && answer.fit->today.byPreemption == 0 &&
+                   answer.fit->afterwards.value_or(Room()).byPreemption == 0,
                MAQUETA_TEXT("WhatIf", "Further pods are placed by their requests, and preempt no "
                                       "other pod."));
     }
@@ -380,10 +392,12 @@ Run::Run(Run&&) noexcept = default;
 Run& Run::operator=(Run&&) noexcept = default;
 Run::~Run() = default;
 
-base::Result<Run> Run::start(const cluster::World& world, Question question) {
+base::Result<Run> Run::start(const cluster::World& world, Question question, base::Sentence gap) {
     base::Result<Plan> plan = planOf(world, std::move(question));
     if (!plan) return plan.error();
-    return Run(std::make_unique<State>(world, *std::move(plan)));
+    Run run(std::make_unique<State>(world, *std::move(plan)));
+    run.state_->answer.doubts.gap = std::move(gap);
+    return run;
 }
 
 bool Run::work(std::size_t events) {
@@ -404,11 +418,28 @@ const cluster::World& Run::afterwards() const {
     return state_->world;
 }
 
-base::Result<Answer> ask(const cluster::World& world, Question question) {
-    base::Result<Run> run = Run::start(world, std::move(question));
+base::Result<Answer> ask(const cluster::World& world, Question question, base::Sentence gap) {
+    base::Result<Run> run = Run::start(world, std::move(question), std::move(gap));
     if (!run) return run.error();
     run->work(SIZE_MAX);
     return run->answer();
+}
+
+base::Result<Question> fitQuestion(const std::vector<manifest::ManifestObject>& objects) {
+    std::vector<base::Json> manifests;
+    for (const manifest::ManifestObject& object : objects) manifests.push_back(object.json);
+    std::vector<Workload> found;
+    for (const base::Json& manifest : manifests)
+        if (const api::KindInfo& kind = api::info(api::kindOf(manifest));
+            kind.kind == api::Kind::Pod ||
+            (kind.workload && kind.workload.pods != api::Pods::OnePerNode))
+            found.push_back(api::idOf(manifest));
+    if (found.size() == 1) return Question{{}, found.front(), std::move(manifests)};
+    return base::refusal(
+        {MAQUETA_TEXT(
+             "WhatIf",
+             "counting needs one Pod or workload other than a DaemonSet, and the file has {n}"),
+         {{"n", std::to_string(found.size())}}});
 }
 
 Choices choicesIn(const cluster::World& world) {
@@ -426,7 +457,7 @@ Choices choicesIn(const cluster::World& world) {
     for (const api::Kind kind : api::workloadKinds())
         for (const api::Object* object : view.all(kind)) {
             if (!api::info(kind).workload.scales() || api::isMadeByWorkload(*object)) continue;
-            Load each = loadOf(api::podRequests(*api::templateOf(*object).spec));
+            Load each = loadOf(api::podRequests(*nextPodOf(view, api::idOf(*object))->spec));
             each.pods = 1;
             choices.workloads.push_back({api::idOf(*object),
                                          static_cast<std::int32_t>(api::countsOf(*object).wanted),

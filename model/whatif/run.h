@@ -6,6 +6,7 @@
 #pragma once
 
 #include "base/result.h"
+#include "manifest/manifest.h"
 #include "whatif/answer.h"
 
 #include <memory>
@@ -19,7 +20,9 @@ namespace maqueta::whatif {
 class Run {
 public:
     // Fails if the question names something that the cluster lacks, and suggests the nearest name.
-    static base::Result<Run> start(const cluster::World& world, Question question);
+    // `gap` is what the dump of an imported cluster lacks.
+    static base::Result<Run> start(const cluster::World& world, Question question,
+                                   base::Sentence gap = {});
     Run(Run&&) noexcept;
     Run& operator=(Run&&) noexcept;
     ~Run();
@@ -40,7 +43,10 @@ private:
 };
 
 // Does the whole run in one call.
-base::Result<Answer> ask(const cluster::World& world, Question question);
+base::Result<Answer> ask(const cluster::World& world, Question question, base::Sentence gap = {});
+
+// Asks how many pods fit of the one Pod or workload among the manifests.
+base::Result<Question> fitQuestion(const std::vector<manifest::ManifestObject>& objects);
 
 // What a question can name. All lists are sorted.
 struct Choices {

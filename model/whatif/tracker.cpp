@@ -1,7 +1,7 @@
 #include "whatif/tracker.h"
 
+#include "api/admission/webhooks.h"
 #include "api/kinds/network/service.h"
-#include "api/kinds/replica_set.h"
 #include "api/kinds/workloads/apps.h"
 #include "api/kinds/workloads/batch.h"
 #include "api/selectors/matching.h"
@@ -42,13 +42,6 @@ bool inheritsFrom(const api::Pod& heir, const api::Pod& gone) {
     const api::Pods pods = api::controllerKindOf(heir).workload.pods;
     if (!mine || !its || pods == api::Pods::Ordinals) return heir.meta.name == gone.meta.name;
     return pods == api::Pods::Replicas || mine->uid == its->uid;
-}
-
-bool wasRefusedByQuota(const api::ClusterView& view, const api::Pod& pod) {
-    const auto* set = api::objectCast<api::ReplicaSet>(view.controllerOf(pod));
-    const api::Condition* failure =
-        set ? api::findCondition(set->status.conditions, "ReplicaFailure") : nullptr;
-    return failure && base::contains(failure->message, "exceeded quota");
 }
 
 } // namespace
@@ -174,8 +167,12 @@ void Tracker::findHiccup(const std::vector<const api::Pod*>& ghosts) {
             return service.selects(pod->meta.labels);
         };
         const auto dead = std::ranges::find_if(it->second.dead, selected);
-        if (dead == it->second.dead.end() || std::ranges::none_of(it->second.alive, selected))
+        if (dead == it->second.dead.end()) continue;
+        if (std::ranges::none_of(it->second.alive, selected)) {
+            if (tracks_[view_.workloadOf(**dead)].serving > 0)
+                emptiedServices_.push_back(object->meta.ns + "/" + object->meta.name);
             continue;
+        }
         if (hiccup_.services.empty()) hiccup_.why.object = "Node " + (*dead)->nodeName;
         hiccup_.services.push_back(object->meta.ns + "/" + object->meta.name);
     }
@@ -235,8 +232,7 @@ void Tracker::welcome(const api::Pod& pod, const api::ClusterView& before) {
     if (vacant != track.vacant.end()) {
         known.slot = *vacant;
         ReplicaSlot& slot = slots_[*vacant];
-        if (world_.now() - slot.since > calmOfOpenSlot && wasRefusedByQuota(before, pod))
-            slot.heldByQuota = true;
+        if (world_.now() - slot.since > calmOfOpenSlot) slot.heldBy = creationErrorOf(before, pod);
         track.vacant.erase(vacant);
     } else if (!track.edited) {
         return; // This pod would come without the question, too.
@@ -337,8 +333,13 @@ sim::Time Tracker::patienceFor(const ReplicaSlot& slot) const {
     if (slot.state == SlotState::Filling)
         return pod.nodeName.empty() ? slot.since : slot.since + longestStart;
     if (slot.state == SlotState::Vacant) {
-        const bool backsOff = api::controllerKindOf(pod).workload.pods != api::Pods::Ordinals &&
+        const bool backsOff = (api::controllerKindOf(pod).workload.pods != api::Pods::Ordinals ||
+                               !creationErrorOf(view_, pod).empty()) &&
                               wanted(slot) && objectOf(view_, slot.workload());
+        // A controller tries again within 1,000 s, and the webhook may be back by then.
+        if (backsOff && base::contains(creationErrorOf(view_, pod), "failed calling webhook") &&
+            !api::admission::refusingWebhook(view_, {pod}))
+            return news_ + sim::seconds(1000);
         return backsOff ? slot.since + longestStart : slot.since;
     }
     if (!onDeadMachine(pod)) return slot.since;

@@ -46,10 +46,10 @@ public:
         PodRef pod;    // The current pod, or the last one.
         PodRef placed; // The last pod that had a node.
         State state = State::Filling;
-        sim::Time since = {};     // When the slot last made progress.
-        bool lost = false;        // Its pod was on a lost or drained node.
-        bool served = false;      // Its pod served when it was disturbed.
-        bool heldByQuota = false; // A quota has kept it vacant for a while.
+        sim::Time since = {};    // When the slot last made progress.
+        bool lost = false;       // Its pod was on a lost or drained node.
+        bool served = false;     // Its pod served when it was disturbed.
+        std::string heldBy = {}; // The refusal that has kept it vacant for a while.
 
         const Workload& workload() const { return track->first; }
         bool open() const { return state != State::Settled && state != State::Dropped; }
@@ -103,6 +103,7 @@ public:
     const std::vector<PodRef>& leftWithNodes() const { return leftWithNodes_; }
     const Span& notReady() const { return notReady_; }
     const Span& evictions() const { return evictions_; }
+    const std::vector<std::string>& emptiedServices() const { return emptiedServices_; }
     const Hiccup& hiccup() const { return hiccup_; }
 
 private:
@@ -139,6 +140,7 @@ private:
     std::vector<PodRef> leftWithNodes_;
     Span notReady_, evictions_;
     Hiccup hiccup_;
+    std::vector<std::string> emptiedServices_;
     std::size_t ghosts_ = 0;
     sim::Time lostAt_, news_, nodeNews_;
 };

@@ -62,6 +62,36 @@ Sentence conditionOf(const Question& question) {
     return {MAQUETA_TEXT("WhatIf", "If you {changes}"), {}, {{"changes", listOf(clauses)}}};
 }
 
+Sentence aboutNames(const char* pattern, const auto& names) {
+    std::vector<Sentence> items;
+    for (const std::string& name : names) items.push_back(base::verbatim(name));
+    return {pattern, {{"n", std::to_string(items.size())}}, {{"names", listOf(items)}}};
+}
+
+Sentence withHiccup(const Sentence& calm, const Hiccup& hiccup) {
+    if (hiccup.services.empty()) return calm;
+    return {
+        MAQUETA_TEXT("WhatIf",
+                     "{calm}, but {n} {n|Service loses|Services lose} some requests for {length}"),
+        {{"n", std::to_string(hiccup.services.size())}, {"length", lengthText(hiccup.length)}},
+        {{"calm", calm}}};
+}
+
+// Of the gravest harm that lasts.
+Sentence causeOf(const Answer& answer) {
+    const auto about = [](const std::string& name, const Sentence& reason) {
+        return Sentence{"{name}: {reason}", {{"name", name}}, {{"reason", reason}}};
+    };
+    if (answer.controlPlaneStops) return answer.whyItStops;
+    if (!answer.down.empty() && !answer.down[0].length)
+        return answer.down.size() == 1 ? answer.down[0].reason
+                                       : about(answer.down[0].workload.name, answer.down[0].reason);
+    if (!answer.shortages.empty())
+        return about(answer.shortages[0].workload.name, answer.shortages[0].rest);
+    return answer.stranded.empty() ? Sentence()
+                                   : about(answer.stranded[0].pod, answer.stranded[0].reason);
+}
+
 std::vector<Sentence> harmsIn(const Answer& answer) {
     std::vector<Sentence> harms;
     if (answer.controlPlaneStops)
@@ -75,6 +105,11 @@ std::vector<Sentence> harmsIn(const Answer& answer) {
     else if (!answer.down.empty())
         harms.push_back(
             counted(MAQUETA_TEXT("WhatIf", "{n} workloads go down"), answer.down.size()));
+    if (!answer.emptiedServices.empty())
+        harms.push_back(aboutNames(
+            MAQUETA_TEXT("WhatIf",
+                         "the {n|Service|Services} {names} {n|loses all its|lose all their} pods"),
+            answer.emptiedServices));
     std::size_t homeless = 0;
     for (const Shortage& shortage : answer.shortages) homeless += shortage.pods;
     if (homeless > 0)
@@ -119,15 +154,21 @@ Sentence howLongDown(const std::vector<Outage>& down, bool onlyHarm) {
 }
 
 Sentence detailOf(const Answer& answer, std::size_t harms) {
-    if (!answer.down.empty()) return howLongDown(answer.down, harms == 1);
+    if (!answer.down.empty()) return howLongDown(answer.down, harms == 1 && answer.doubts.empty());
     if (!answer.blocked.empty())
         return {"{pod}: {reason}",
                 {{"pod", answer.blocked.front().pod}},
                 {{"reason", answer.blocked.front().reason}}};
     if (answer.ok && answer.lostPods == 0 && asksFor<Lose>(answer.question))
-        return {MAQUETA_TEXT("WhatIf", "No pod runs there.")};
+        return {answer.doubts.gap.empty() ? MAQUETA_TEXT("WhatIf", "No pod runs there.")
+                                          : MAQUETA_TEXT("WhatIf", "The dump shows no pod there.")};
     if (answer.controlPlaneStops) return {MAQUETA_TEXT("WhatIf", "The other pods go on running.")};
-    if (!answer.ok) return {MAQUETA_TEXT("WhatIf", "Nothing goes down.")};
+    if (!answer.emptiedServices.empty()) return {};
+    if (!answer.ok)
+        return {
+            "{all}.",
+            {},
+            {{"all", withHiccup({MAQUETA_TEXT("WhatIf", "Nothing goes down")}, answer.hiccup)}}};
     for (const FateCount& count : answer.fates)
         if (count.fate == Fate::RunsAgain)
             return {"{n} {pods} {says}.",
@@ -138,13 +179,15 @@ Sentence detailOf(const Answer& answer, std::size_t harms) {
 
 Sentence fitsSentence(const Fit& fit) {
     const std::int64_t fits = fit.afterwards.value_or(fit.today).fits;
-    return {fit.afterwards ? MAQUETA_TEXT("WhatIf", "Then {n} more {n|pod|pods} of {name} "
-                                                    "{n|fits|fit}, and today {today}.")
-            : fits == 0    ? MAQUETA_TEXT("WhatIf", "No more pods of {name} fit.")
-                        : MAQUETA_TEXT("WhatIf", "{n} more {n|pod|pods} of {name} {n|fits|fit}."),
-            {{"n", std::to_string(fits)},
-             {"name", fit.workload.name},
-             {"today", std::to_string(fit.today.fits)}}};
+    const Sentence count{
+        fit.afterwards ? MAQUETA_TEXT("WhatIf", "Then {n} more {n|pod|pods} of {name} "
+                                                "{n|fits|fit}, and today {today}.")
+        : fits == 0    ? MAQUETA_TEXT("WhatIf", "No more pods of {name} fit.")
+                       : MAQUETA_TEXT("WhatIf", "{n} more {n|pod|pods} of {name} {n|fits|fit}."),
+        {{"n", std::to_string(fits)},
+         {"name", fit.workload.name},
+         {"today", std::to_string(fit.today.fits)}}};
+    return inARow({count, preemptionSentence(fit.afterwards.value_or(fit.today))});
 }
 
 Sentence joined(const char* pattern, const std::vector<Sentence>& items) {
@@ -270,6 +313,34 @@ Sentence limitSentence(const std::string& limit, const std::string& pool) {
             {{"what", what}}};
 }
 
+Sentence refusalSentence(const std::string& message) {
+    return {MAQUETA_TEXT("WhatIf", "The API server refuses its new pods: {why}."),
+            {{"why", message}}};
+}
+
+Sentence preemptionSentence(const Room& room) {
+    if (room.byPreemption == 0) return {};
+    return counted(
+        MAQUETA_TEXT("WhatIf", "With preemption of lower-priority pods, {n} {n|fits|fit}."),
+        room.fits + room.byPreemption);
+}
+
+void Doubts::add(const Doubts& more) {
+    for (const auto& [pattern, its] : more.names) names[pattern].insert(its.begin(), its.end());
+}
+
+std::vector<Sentence> Doubts::sentences() const {
+    std::vector<Sentence> all;
+    if (!gap.empty()) all.push_back(gap);
+    for (const auto& [pattern, its] : names) all.push_back(aboutNames(pattern.data(), its));
+    return all;
+}
+
+Sentence Doubts::around(const Sentence& headline) const {
+    if (empty()) return headline;
+    return inARow({{MAQUETA_TEXT("WhatIf", "Uncertain:")}, headline, inARow(sentences())});
+}
+
 void sumUp(Answer& answer) {
     answer.condition = conditionOf(answer.question);
     if (!answer.refused.empty()) {
@@ -286,7 +357,8 @@ void sumUp(Answer& answer) {
     }
     std::vector<Sentence> harms = harmsIn(answer);
     answer.ok = harms.empty();
-    if (answer.ok) harms.push_back({MAQUETA_TEXT("WhatIf", "nothing goes down")});
+    if (answer.ok)
+        harms.push_back(withHiccup({MAQUETA_TEXT("WhatIf", "nothing goes down")}, answer.hiccup));
     answer.headline = {
         "{condition}, {harms}.", {}, {{"condition", answer.condition}, {"harms", listOf(harms)}}};
     std::vector<Sentence> rest{detailOf(answer, harms.size())};
@@ -298,6 +370,7 @@ void sumUp(Answer& answer) {
         rest.insert(rest.begin(), {MAQUETA_TEXT("WhatIf", "The upgrade stops at {node}."),
                                    {{"node", answer.blocked.front().node}}});
     if (answer.fit) rest.push_back(fitsSentence(*answer.fit));
+    rest.push_back(causeOf(answer));
     if (!answer.settled)
         rest.push_back(
             {MAQUETA_TEXT("WhatIf", "The run ended after {length}, before all had settled."),

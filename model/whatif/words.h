@@ -24,6 +24,9 @@ std::string amountText(std::string_view resource, const base::Quantity& amount);
 bool hasSeveralPools(const api::ClusterView& view);
 // The sentence for a Room::limit. The pool may be empty.
 base::Sentence limitSentence(const std::string& limit, const std::string& pool);
+base::Sentence refusalSentence(const std::string& message);
+// Empty unless preemption makes room for more.
+base::Sentence preemptionSentence(const Room& room);
 // Sets `ok`, `condition`, `headline` and `rest` from the other fields.
 void sumUp(Answer& answer);
 

@@ -6856,6 +6856,10 @@
         <translation>El clúster no tiene estos tipos: {list}.</translation>
     </message>
     <message>
+        <source>etcd has {count} {count|machine|machines} outside the cluster, assumed to lie in no zone.</source>
+        <translation>etcd tiene {count} {count|máquina|máquinas} fuera del clúster, y se supone que en ninguna zona.</translation>
+    </message>
+    <message>
         <source>kubectl could not list these kinds, so they are missing: {list}.</source>
         <translation>kubectl no pudo listar estos tipos, así que faltan: {list}.</translation>
     </message>
@@ -10082,6 +10086,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Nodos</translation>
     </message>
     <message>
+        <source>A new pod from a file…</source>
+        <translation>Un pod nuevo de un archivo…</translation>
+    </message>
+    <message>
         <source>Scale %1, which has %2 today</source>
         <translation>Escalar %1, que hoy tiene %2</translation>
     </message>
@@ -10917,6 +10925,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>this kustomization uses Helm charts, which it may download: allow it to run helm (--enable-helm)</source>
         <translation>esta kustomization usa charts de Helm y puede descargarlos: hay que permitirle ejecutar helm (--enable-helm)</translation>
+    </message>
+    <message>
+        <source>a KubeSchedulerConfiguration is the scheduler&apos;s own file, and cannot be applied; for its scoring, give --scoring {type} to whatif or explain, or change the simulation&apos;s setting scheduler.scoring</source>
+        <translation>una KubeSchedulerConfiguration es el archivo propio del scheduler y no se puede aplicar; para usar su puntuación, pasa --scoring {type} a whatif o explain, o cambia el ajuste scheduler.scoring de la simulación</translation>
     </message>
     <message>
         <source>the name of a namespace has at most 63 lower-case letters and digits, with hyphens between them</source>
@@ -15480,6 +15492,118 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>en {n} nodos</translation>
     </message>
     <message>
+        <source>The real cluster may add nodes.</source>
+        <translation>El clúster real puede añadir nodos.</translation>
+    </message>
+    <message>
+        <source>The dump lacks the size of {names}.</source>
+        <translation>Al volcado le falta el tamaño de {names}.</translation>
+    </message>
+    <message>
+        <source>{names} may refuse evictions.</source>
+        <translation>Los desalojos pueden ser rechazados por {names}.</translation>
+    </message>
+    <message>
+        <source>The dump may have left out {names}.</source>
+        <translation>El volcado puede haber omitido {names}.</translation>
+    </message>
+    <message>
+        <source>The dump lacks the CSINodes with the attach limits.</source>
+        <translation>Al volcado le faltan los CSINodes con los límites de discos.</translation>
+    </message>
+    <message>
+        <source>The dump lacks the volumes of {names}.</source>
+        <translation>Al volcado le faltan los volúmenes de {names}.</translation>
+    </message>
+    <message>
+        <source>Devices of {names} are not modelled.</source>
+        <translation>No se modelan los dispositivos de {names}.</translation>
+    </message>
+    <message>
+        <source>The default scheduler stands in for {names}.</source>
+        <translation>El scheduler predeterminado sustituye a {names}.</translation>
+    </message>
+    <message>
+        <source>The dump lacks the zones of the external etcd.</source>
+        <translation>Al volcado le faltan las zonas del etcd externo.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether etcd runs on {names}.</source>
+        <translation>No se sabe si etcd se ejecuta en {names}.</translation>
+    </message>
+    <message>
+        <source>Only the cluster&apos;s quotas count, and not the file&apos;s.</source>
+        <translation>Solo cuentan las cuotas del clúster, y no las del archivo.</translation>
+    </message>
+    <message>
+        <source>At first it is refused: {why}.</source>
+        <translation>Al principio se rechaza: {why}.</translation>
+    </message>
+    <message>
+        <source>while the old pod holds the disk</source>
+        <translation>mientras el pod antiguo retenga el disco</translation>
+    </message>
+    <message>
+        <source>The taint node.kubernetes.io/out-of-service on the dead node ends that.</source>
+        <translation>El taint node.kubernetes.io/out-of-service en el nodo caído lo resuelve.</translation>
+    </message>
+    <message>
+        <source>until its pods are admitted</source>
+        <translation>hasta que se admitan sus pods</translation>
+    </message>
+    <message>
+        <source>No {name} is left.</source>
+        <translation>No queda ningún {name}.</translation>
+    </message>
+    <message>
+        <source>etcd has no quorum: {n} of {all} {all|member|members} {n|runs|run}, and it needs {needed}.</source>
+        <translation>etcd no tiene quórum: {n|funciona|funcionan} {n} de {all} {all|miembro|miembros}, y necesita {needed}.</translation>
+    </message>
+    <message>
+        <source>counting needs one Pod or workload other than a DaemonSet, and the file has {n}</source>
+        <translation>para contar hace falta un solo Pod o carga de trabajo que no sea un DaemonSet, y el archivo tiene {n}</translation>
+    </message>
+    <message>
+        <source>{pods}, and its disk stays attached to a dead node</source>
+        <translation>{pods}, y su disco sigue conectado a un nodo caído</translation>
+    </message>
+    <message>
+        <source>{pods}, and new ones are refused without {place}</source>
+        <translation>{pods}, y sin {place} se rechazan los nuevos</translation>
+    </message>
+    <message>
+        <source>The nodes can attach no more disks.</source>
+        <translation>Los nodos no pueden conectar más discos.</translation>
+    </message>
+    <message>
+        <source>With preemption of lower-priority pods, {n} {n|fits|fit}.</source>
+        <translation>Si se desalojan pods de menor prioridad, {n|cabe|caben} {n}.</translation>
+    </message>
+    <message>
+        <source>The API server refuses its new pods: {why}.</source>
+        <translation>El servidor de la API rechaza sus pods nuevos: {why}.</translation>
+    </message>
+    <message>
+        <source>the {n|Service|Services} {names} {n|loses all its|lose all their} pods</source>
+        <translation>{n|el Service|los Services} {names} {n|pierde|pierden} todos sus pods</translation>
+    </message>
+    <message>
+        <source>{calm}, but {n} {n|Service loses|Services lose} some requests for {length}</source>
+        <translation>{calm}, pero {n} {n|Service pierde|Services pierden} algunas peticiones durante {length}</translation>
+    </message>
+    <message>
+        <source>The dump shows no pod there.</source>
+        <translation>El volcado no muestra ningún pod allí.</translation>
+    </message>
+    <message>
+        <source>Nothing goes down</source>
+        <translation>Nada se cae</translation>
+    </message>
+    <message>
+        <source>Uncertain:</source>
+        <translation>Incierto:</translation>
+    </message>
+    <message>
         <source>until the node is uncordoned</source>
         <translation>hasta que el nodo vuelva a aceptar pods</translation>
     </message>
@@ -16234,10 +16358,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>The other pods go on running.</source>
         <translation>Los demás pods siguen en marcha.</translation>
-    </message>
-    <message>
-        <source>Nothing goes down.</source>
-        <translation>No se cae nada.</translation>
     </message>
     <message>
         <source>Then {n} more {n|pod|pods} of {name} {n|fits|fit}, and today {today}.</source>
@@ -19940,6 +20060,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>What if it is drained?</source>
         <translation>¿Y si se vacía?</translation>
+    </message>
+    <message>
+        <source>Manifests (*.yaml *.yml *.json)</source>
+        <translation>Manifiestos (*.yaml *.yml *.json)</translation>
     </message>
     <message>
         <source>Ask a question in “What if…” first.</source>

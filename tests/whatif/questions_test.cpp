@@ -1,11 +1,12 @@
 // An engineer asks questions of a small imported cluster, and reads the answers.
 #include "api/kinds/event.h"
+#include "api/view/cluster_view.h"
 #include "api/walk.h"
-#include "cluster/defaults.h"
-#include "document/replay.h"
-#include "dump/import.h"
+#include "asked_cluster.h"
+#include "base/strings.h"
 #include "test_program.h"
 #include "whatif/run.h"
+#include "whatif/weak_spots/search.h"
 
 #include <QTest>
 
@@ -14,107 +15,8 @@ using namespace maqueta;
 namespace {
 
 using base::Json;
+using tests::AskedCluster;
 using whatif::Question;
-
-// The nodes a1, a2, b1 and b2 have 2 CPUs each, and stand in the zone of their letter.
-class AskedCluster {
-public:
-    explicit AskedCluster(const std::string& region = {}) {
-        for (const std::string name : {"a1", "a2", "b1", "b2"}) {
-            Json node = Json::parse(R"({"apiVersion": "v1", "kind": "Node", "status": {
-                "capacity": {"cpu": "2", "memory": "8Gi", "pods": "10"},
-                "allocatable": {"cpu": "2", "memory": "8Gi", "pods": "10"},
-                "conditions": [{"type": "Ready", "status": "True"}]}})");
-            node["metadata"] = {
-                {"name", name},
-                {"labels",
-                 {{"kubernetes.io/hostname", name},
-                  {"failure-domain.beta.kubernetes.io/zone", region + name.substr(0, 1)},
-                  {"agentpool", "main"}}}};
-            dump_.objects.push_back(std::move(node));
-        }
-    }
-
-    // b2 becomes a pool with two GPUs, and web uses one. It must be called first.
-    AskedCluster& infers() {
-        const Json two = {{"nvidia.com/gpu", "2"}};
-        patch({{"metadata", {{"labels", {{"agentpool", "gpu"}}}}},
-               {"status", {{"capacity", two}, {"allocatable", two}}}});
-        return web({"b2"}, "100m", R"({"containers": [{"name": "c", "image": "infer:1",
-            "resources": {"requests": {"nvidia.com/gpu": 1}, "limits": {"nvidia.com/gpu": 1}}}]})");
-    }
-
-    // b2 becomes the only node of the control plane. It must be called first.
-    AskedCluster& ruledFromB2() {
-        patch({{"metadata", {{"labels", {{"node-role.kubernetes.io/control-plane", ""}}}}}});
-        for (const char* part :
-             {"etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager"})
-            runs("Pod", part, {"b2"})
-                .patch({{"metadata",
-                         {{"name", std::string(part) + "-b2"},
-                          {"namespace", "kube-system"},
-                          {"labels", {{"component", part}}},
-                          {"annotations", {{"kubernetes.io/config.mirror", "1"}}}}}});
-        return *this;
-    }
-
-    // The workload has a pod on each of the nodes. The import makes its object from them.
-    AskedCluster& runs(const std::string& kind, const std::string& name,
-                       const std::vector<std::string>& nodes, const char* cpu = "100m",
-                       const char* spec = "{}") {
-        for (std::size_t i = 0; i < nodes.size(); ++i) {
-            Json pod = Json::parse(R"({"apiVersion": "v1", "kind": "Pod",
-                "spec": {"containers": [{"name": "c", "image": "registry.example/app:1"}],
-                    "tolerations": [{"key": "node.kubernetes.io/unreachable", "operator": "Exists",
-                        "effect": "NoExecute", "tolerationSeconds": 20}]},
-                "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}],
-                    "containerStatuses": [{"name": "c", "ready": true, "started": true,
-                        "state": {"running": {}}}]}})");
-            pod["metadata"] = {{"name", name + "-" + std::to_string(i)},
-                               {"namespace", "default"},
-                               {"labels", {{"app", name}}}};
-            if (kind != "Pod")
-                pod["metadata"]["ownerReferences"] = {{{"apiVersion", "apps/v1"},
-                                                       {"kind", kind},
-                                                       {"name", name},
-                                                       {"uid", name},
-                                                       {"controller", true}}};
-            pod["spec"]["containers"][0]["resources"]["requests"]["cpu"] = cpu;
-            pod["spec"]["nodeName"] = nodes[i];
-            pod["spec"].merge_patch(Json::parse(spec));
-            dump_.objects.push_back(std::move(pod));
-        }
-        return *this;
-    }
-    AskedCluster& web(const std::vector<std::string>& nodes, const char* cpu = "100m",
-                      const char* spec = "{}") {
-        return runs("ReplicaSet", "web", nodes, cpu, spec);
-    }
-    AskedCluster& has(const char* version, const char* kind, const char* name, const char* spec) {
-        Json object = {{"apiVersion", version}, {"kind", kind}, {"spec", Json::parse(spec)}};
-        object["metadata"]["name"] = name;
-        if (object["kind"] != "PersistentVolume") object["metadata"]["namespace"] = "default";
-        dump_.objects.push_back(std::move(object));
-        return *this;
-    }
-    AskedCluster& keepsOfWeb(int pods) {
-        has("policy/v1", "PodDisruptionBudget", "keep",
-            R"({"selector": {"matchLabels": {"app": "web"}}})");
-        return patch({{"spec", {{"minAvailable", pods}}}});
-    }
-    AskedCluster& patch(const Json& changes) {
-        dump_.objects.back().merge_patch(changes);
-        return *this;
-    }
-
-    history::History opened() const {
-        document::Document document = *dump::importDump(dump_, {});
-        return document::replay(document, *cluster::configured(document.settings.values))->history;
-    }
-
-private:
-    dump::Dump dump_;
-};
 
 const char* const starved = R"({"replicas": 2, "selector": {"matchLabels": {"app": "starved"}},
         "template": {"metadata": {"labels": {"app": "starved"}},
@@ -124,10 +26,10 @@ const whatif::Lose losingB1{{"node", "b1"}};
 const whatif::Drain drainingB1{{"node", "b1"}};
 const whatif::Workload theWeb{"ReplicaSet", "default", "web"};
 
-// It has the sentences of the answer, with one line for each finding.
+// It has the sentences of the answer, with one line for each finding. "^" marks the beginning.
 QString toldBy(const base::Result<whatif::Answer>& answer) {
     if (!answer) return QString::fromStdString(answer.error().message);
-    std::string all = answer->headline.text() + " " + answer->rest.text();
+    std::string all = "^" + answer->headline.text() + " " + answer->rest.text();
     for (const whatif::Outage& outage : answer->down) all += "\n" + outage.reason.text();
     for (const whatif::Blocked& blocked : answer->blocked) all += "\n" + blocked.reason.text();
     for (const whatif::FateCount& count : answer->fates)
@@ -319,6 +221,120 @@ std::vector<AskedRow> rowsOfRoom() {
          {"If you scale web to 13, 1 pod finds no room."}}};
 }
 
+std::vector<AskedRow> rowsOfEtcd() {
+    using C = AskedCluster;
+    const whatif::Lose a1{{"node", "a1"}}, a2{{"node", "a2"}}, b2{{"node", "b2"}};
+    const C two = C().role("control-plane", {2, 3});
+    const C mixed = C(two).role("etcd", {0, 1, 2}).web({"a1", "b1"});
+    const C external =
+        C().role("master", {0, 2})
+            .staticPod(
+                "kube-apiserver", "a1",
+                "--etcd-servers=https://10.9.0.1:2379,https://[fd00::2]:2379,https://e3:2379");
+    return {
+        {"two of three members",
+         mixed,
+         {{a1, a2}},
+         {"^Without a1 and a2, the control plane stops", "1 of 3 members runs, and it needs 2"}},
+        {"a member with a server", mixed, {{losingB1}}, {"^Without b1, nothing goes down."}},
+        {"both servers", mixed, {{losingB}}, {"No kube-apiserver is left."}},
+        {"an upgrade of both", mixed, {{whatif::Upgrade{{"node", "a1"}}}}, {"nothing goes down"}},
+        {"a guess that decides", two, {{b2}}, {"^Uncertain:", "whether etcd runs on b2"}},
+        {"a guess that does not", two, {{a1}}, {"^Without a1, nothing"}},
+        {"a static pod", C(two).staticPod("etcd", "b1"), {{b2}}, {"^Without b2, nothing"}},
+        {"a snapshot", C(two).member("a1.example.com"), {{a1}}, {"^Without a1, the control plane"}},
+        {"external", external, {{losingB1}}, {"^Without b1, nothing"}},
+        {"external, in unknown zones", external, {{losingB}}, {"^Uncertain:", "lacks the zones"}}};
+}
+
+Question fitOfFile(const std::string& yaml) {
+    return *whatif::fitQuestion(*manifest::readManifestText(yaml, "new.yaml"));
+}
+
+std::vector<AskedRow> rowsOfCauses() {
+    using C = AskedCluster;
+    const char* onDisk =
+        R"({"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "data"}}]})";
+    const char* service = R"({"selector": {"app": "web"}, "ports": [{"port": 80}]})";
+    const std::string storage = "---\napiVersion: storage.k8s.io/v1\n";
+    C disks = C().with(storage +
+                       "kind: StorageClass\nmetadata: {name: s}\nprovisioner: ebs.csi.aws.com\n");
+    for (const char* node : {"a1", "a2", "b1", "b2"})
+        disks.with(
+            storage + "kind: CSINode\nmetadata: {name: " + node +
+            "}\nspec: {drivers: [{name: ebs.csi.aws.com, nodeID: i, allocatable: {count: 2}}]}");
+    const std::string pod = "---\napiVersion: v1\nkind: Pod\nmetadata: {name: new}\nspec:\n  "
+                            "containers: [{name: c, image: nginx}]\n";
+    Question added = fitOfFile(
+        pod + "  volumes: [{name: d, ephemeral: {volumeClaimTemplate: {spec: {storageClassName: s, "
+              "accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}}]");
+    added.changes = {whatif::AddNodes{{"node", "a1"}}};
+    const C limited =
+        C().web({"a1", "a2", "b1"}, "1500m")
+            .has("v1", "LimitRange", "l",
+                 R"({"limits": [{"type": "Container", "defaultRequest": {"cpu": "1"}}]})");
+    return {
+        {"an added node has the attach limit", disks, added, {"Then 10 more", "today 8."}},
+        {"a new pod gets defaults", limited, fitOfFile(pod), {"^2 more pods of new fit. CPU"}},
+        {"it preempts",
+         limited,
+         fitOfFile(pod + "  priorityClassName: high\n---\napiVersion: scheduling.k8s.io/v1\nkind: "
+                         "PriorityClass\nmetadata: {name: high}\nvalue: 9"),
+         {"^2 more pods of new fit. With preemption of lower-priority pods, 8 fit."}},
+        {"its class is missing",
+         limited,
+         fitOfFile(pod + "  priorityClassName: high"),
+         {"no PriorityClass with name high"}},
+        {"it asks at the pod's level",
+         C(),
+         fitOfFile(pod + "  resources: {requests: {cpu: 2}}"),
+         {"^4 more"}},
+        {"it brings a quota",
+         C(),
+         fitOfFile(pod + "---\napiVersion: v1\nkind: ResourceQuota\nmetadata: {name: q}\nspec: "
+                         "{hard: {pods: 3}}"),
+         {"^Uncertain:", "not the file's"}},
+        {"the old pod holds the disk",
+         C(disks)
+             .web({"b1"}, "100m", onDisk)
+             .has("v1", "PersistentVolumeClaim", "data",
+                  R"({"storageClassName": "s", "accessModes": ["ReadWriteOnce"],
+                      "resources": {"requests": {"storage": "1Gi"}}})")
+             .patch({{"status", {{"phase", "Bound"}}}}),
+         {{losingB1}},
+         {"Multi-Attach", "out-of-service", "lacks the volumes of web"}},
+        {"a missing volume elsewhere", C().web({"a1"}, "100m", onDisk), {{losingB1}}, {"^Without"}},
+        {"a webhook refuses its own pod",
+         C().web({"b1"}).has("v1", "Service", "web", service).with(R"(
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: guard}
+webhooks:
+- name: guard.example.com
+  clientConfig: {service: {namespace: default, name: web, port: 80}}
+  rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}])"),
+         {{losingB1}},
+         {"^Without b1, web goes down.", "failed calling webhook"}},
+        {"requests fail for a while",
+         C().web({"a1", "b1"}).has("v1", "Service", "web", service),
+         {{losingB1}},
+         {"nothing goes down, but 1 Service loses some requests for"}},
+        {"a Service of one replica",
+         C().web({"a1", "b1"})
+             .patch({{"metadata", {{"labels", {{"role", "primary"}}}}}})
+             .has("v1", "Service", "rw", R"({"selector": {"role": "primary"}})"),
+         {{losingB1}},
+         {"the Service default/rw loses all its pods"}},
+        {"budgets may be left out",
+         C().web({"a1", "b1"}).ofChosenKinds(),
+         {{drainingB1}},
+         {"^Uncertain:", "poddisruptionbudgets"}},
+        {"another scheduler",
+         C().web({"b1"}, "1", R"({"schedulerName": "gang"})"),
+         {{drainingB1}},
+         {"^Uncertain:", "stands in for gang"}}};
+}
+
 } // namespace
 
 class QuestionsTest : public QObject {
@@ -354,6 +370,61 @@ private Q_SLOTS:
                                if (event.reason == "FailedCreate") tries += event.count;
                            });
         QVERIFY2(tries >= 1 && tries <= 4, std::to_string(tries).c_str());
+    }
+    void etcdRunsWhereTheDumpSays() { askAll(rowsOfEtcd()); }
+    void answersNameCausesAndDoubts() { askAll(rowsOfCauses()); }
+    void aGapStandsInEveryHeadline() {
+        const history::History history = AskedCluster().web({"a1"}).opened();
+        const base::Sentence gap{"Pods are missing."};
+        whatif::WeakSpotSearch search(history.world(), gap);
+        while (!search.work(SIZE_MAX)) {
+        }
+        std::vector<std::string> headlines{search.found().headline.text()};
+        for (const Question& question :
+             {Question{{losingB}}, Question{{drainingB1}}, Question{{whatif::Upgrade{}}},
+              Question{{whatif::AddNodes{}}}, Question{{}, theWeb}})
+            headlines.push_back(whatif::ask(history.world(), question, gap)->headline.text());
+        for (const std::string& headline : headlines)
+            QVERIFY2(headline.starts_with("Uncertain:") && headline.ends_with(gap.pattern),
+                     headline.c_str());
+    }
+    void theAutoscalersNodeGetsAttachLimits() {
+        history::History history = AskedCluster()
+                                       .web({"a1", "a2", "b1", "b2"}, "2")
+                                       .with(R"(
+apiVersion: storage.k8s.io/v1
+kind: CSINode
+metadata: {name: a1}
+spec: {drivers: [{name: disk.example, nodeID: i, allocatable: {count: 2}}]})")
+                                       .opened();
+        history.advance(history.now() + sim::seconds(20));
+        const Question scaler = fitOfFile(R"(
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: scaler, namespace: kube-system}
+spec:
+  selector: {matchLabels: {app: scaler}}
+  template:
+    metadata: {labels: {app: scaler}}
+    spec:
+      containers:
+      - name: c
+        image: registry.k8s.io/autoscaling/cluster-autoscaler:v1.32.0
+        args: ["--nodes=0:1:extra"])");
+        QVERIFY(history.act(cluster::ApplyObjects{scaler.fitManifests, "scaler"}).ok());
+        QVERIFY(history.act(cluster::ScaleObject{"ReplicaSet", "default", "web", 5}).ok());
+        history.advance(history.now() + sim::minutes(3));
+        const api::ClusterView view = history.world().storeRoot();
+        QVERIFY(view.node("extra-1"));
+        QVERIFY(view.get(api::Kind::CSINode, {}, "extra-1"));
+    }
+    void aSchedulerConfigurationIsNamed() {
+        const auto read =
+            manifest::readManifestText("apiVersion: kubescheduler.config.k8s.io/v1\nkind: "
+                                       "KubeSchedulerConfiguration\nprofiles: [{pluginConfig: "
+                                       "[{args: {scoringStrategy: {type: MostAllocated}}}]}]",
+                                       "file");
+        QVERIFY(!read && base::contains(read.error().message, "--scoring MostAllocated"));
     }
     void nodesAreLost() { askAll(rowsOfLosses()); }
     void nodesAreDrained() { askAll(rowsOfDrains()); }

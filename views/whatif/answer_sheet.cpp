@@ -59,6 +59,12 @@ QFrame* answerCard(const QString& bold, const QString& rest, QBoxLayout*& button
 
 } // namespace
 
+QWidget* doubtsCard(const whatif::Doubts& doubts) {
+    QBoxLayout* buttons = nullptr;
+    return answerCard(sentenceText({MAQUETA_TEXT("WhatIf", "Uncertain:")}),
+                      sentenceTexts(doubts.sentences()).join(' '), buttons);
+}
+
 QToolButton* whatIfLink(const QString& text) {
     QToolButton* link = namedButton("underlined");
     link->setText(text);
@@ -69,6 +75,7 @@ AnswerSheet::AnswerSheet(const WhatIfState& state)
     : answer_(state.answer), column_(newColumn(this, {}, 0)) {
     if (state.remedy && state.remedy->tried && !state.outdated) addRemedy(*state.remedy);
     if (!answer_) return;
+    if (!answer_->doubts.empty()) column_->addWidget(doubtsCard(answer_->doubts));
     addOutages();
     addBlocked();
     addFates();
@@ -151,7 +158,8 @@ void AnswerSheet::addOutages() {
                none ? QString() : tr("0 to %1").arg(toQString(whatif::lengthText(scale))));
     if (answer_->controlPlaneStops)
         column_->addWidget(
-            wrappingLabel("note", tr("The control plane stops, so no lost pod is replaced.")));
+            wrappingLabel("note", tr("The control plane stops, so no lost pod is replaced.") + ' ' +
+                                      sentenceText(answer_->whyItStops)));
     else if (answer_->down.empty())
         column_->addWidget(wrappingLabel("note", tr("No workload loses its last ready pod.")));
     addRows(answer_->down.size(), 3, [this, scale](std::size_t i) {

@@ -39,5 +39,6 @@ private:
 };
 
 QToolButton* whatIfLink(const QString& text = {});
+QWidget* doubtsCard(const whatif::Doubts& doubts);
 
 } // namespace maqueta::views

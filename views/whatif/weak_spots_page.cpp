@@ -176,7 +176,7 @@ void WeakSpotsPage::fill() {
         work_->showProgress(tr("Copies of the cluster lose zones and nodes, and are drained…"),
                             *state_.searching / 100.0);
     else if (rows)
-        work_->showMessage({});
+        work_->showMessage(sentenceText(state_.spots->doubts.around({})));
     else if (state_.spots)
         work_->showMessage(sentenceText(state_.spots->headline), tr("Search again"));
     else if (state_.spotsOutdated)

@@ -10,6 +10,7 @@
 #include "views/whatif/answer_sheet.h"
 #include "views/whatif/note_box.h"
 #include "views/whatif/whatif_words.h"
+#include "whatif/words.h"
 
 #include <QBoxLayout>
 #include <QEvent>
@@ -286,8 +287,14 @@ void WhatIfPanel::fillFit() {
         connect(row, &QToolButton::clicked, this,
                 [this, one] { tellWhyItFits(one.first, one.second); });
     }
-    fits_->addWidget(wrappingLabel("note", sentenceText(rooms.back().second.says)));
-    if (state_.question == fit->trial()) return;
+    const whatif::Room& last = rooms.back().second;
+    fits_->addWidget(
+        wrappingLabel("note", sentenceText(whatif::inARow({last.says, preemptionSentence(last)}))));
+    // The answer above has told of the dump's gap.
+    whatif::Doubts doubts = fit->doubts;
+    if (state_.answer) doubts.gap = {};
+    if (!doubts.empty()) fits_->addWidget(doubtsCard(doubts));
+    if (fit->isNew || state_.question == fit->trial()) return;
     QToolButton* start = whatIfLink(rooms.size() > 1 ? tr("Try today's number in a branch")
                                                      : tr("Start them in a branch"));
     start->setToolTip(tr("The workload gets the pods that fit today, and one more."));

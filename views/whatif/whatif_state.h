@@ -12,6 +12,10 @@ namespace maqueta::cluster {
 struct Picture;
 }
 
+namespace maqueta::document {
+struct Origin;
+}
+
 namespace maqueta::views {
 
 struct RemedyState {
@@ -34,13 +38,15 @@ struct WhatIfState {
     std::shared_ptr<const cluster::Picture> end = {};
 
     std::optional<whatif::Workload> fitOf = {};
+    std::vector<base::Json> fitManifests = {};
     std::optional<int> fitting = {};
     std::shared_ptr<const base::Error> fitRefusal = {};
     std::shared_ptr<const whatif::Fit> fit = {};
 
     std::optional<int> searching = {};
     std::shared_ptr<const whatif::WeakSpots> spots = {};
-    bool spotsOutdated = false; // If so, the spots are null.
+    bool spotsOutdated = false;                          // If so, the spots are null.
+    std::shared_ptr<const document::Origin> origin = {}; // The doubts point into it.
 
     bool asked() const { return remedy || !question.changes.empty(); }
     friend bool operator==(const WhatIfState&, const WhatIfState&) = default;

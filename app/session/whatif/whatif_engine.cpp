@@ -2,6 +2,7 @@
 
 #include "app/playback/player.h"
 #include "diagram/layout/fleet/what_if_marks.h"
+#include "document/origin.h"
 #include "views/style/trace_words.h"
 #include "whatif/words.h"
 
@@ -64,12 +65,17 @@ const cluster::World& WhatIfEngine::worldOfToday() const {
 bool WhatIfEngine::forget() {
     cancelQuestion();
     cancelFit();
-    known_ = {.fitOf = known_.fitOf, .spots = known_.spots};
+    known_ = {.fitOf = known_.fitOf, .fitManifests = known_.fitManifests, .spots = known_.spots};
     today_.reset();
     afterwards_.reset();
     marksAfterwards_.reset();
     end_.reset();
     return !player_.lesson().exercise();
+}
+
+base::Sentence WhatIfEngine::gap() const {
+    const auto& origin = player_.editor().document().origin;
+    return origin ? origin->gap : base::Sentence();
 }
 
 void WhatIfEngine::takeToday() {
@@ -99,14 +105,15 @@ void WhatIfEngine::askAgain() {
 void WhatIfEngine::start(whatif::Question question) {
     known_.question = question;
     if (question.changes.empty()) return startFit(*today_);
-    base::Result<whatif::Run> run = whatif::Run::start(*today_, std::move(question));
+    base::Result<whatif::Run> run = whatif::Run::start(*today_, std::move(question), gap());
     if (run)
         run_ = *std::move(run);
     else
         known_.refusal = std::make_shared<const base::Error>(run.error());
 }
 
-void WhatIfEngine::askFit(whatif::Workload workload) {
+void WhatIfEngine::askFit(whatif::Workload workload, std::vector<base::Json> manifests) {
+    known_.fitManifests = std::move(manifests);
     known_.fitOf = std::move(workload);
     if (!known_.asked() || outdated()) return askAgain();
     cancelFit();
@@ -115,7 +122,8 @@ void WhatIfEngine::askFit(whatif::Workload workload) {
 
 void WhatIfEngine::startFit(const cluster::World& world) {
     if (!known_.fitOf) return;
-    base::Result<whatif::Run> run = whatif::Run::start(world, {.fit = known_.fitOf});
+    base::Result<whatif::Run> run =
+        whatif::Run::start(world, {{}, known_.fitOf, known_.fitManifests}, gap());
     if (run)
         fitRun_ = *std::move(run);
     else
@@ -127,7 +135,7 @@ void WhatIfEngine::search() {
     if (!answered()) branch_.showToday();
     known_.spots.reset();
     searchedAfter_ = branch_.actsOfToday();
-    search_.emplace(worldOfToday());
+    search_.emplace(worldOfToday(), gap());
 }
 
 void WhatIfEngine::cancelQuestion() {
@@ -146,6 +154,7 @@ void WhatIfEngine::close() {
     branch_.leave();
     forget();
     known_.fitOf.reset();
+    known_.fitManifests.clear();
 }
 
 void WhatIfEngine::showAfterwards() {
@@ -240,7 +249,9 @@ void WhatIfEngine::takeFit() {
         fitToday_ = std::move(answer);
         if (afterwards_) return startFit(*afterwards_);
     } else {
-        fitToday_->fit->afterwards = answer.fit->today;
+        fitToday_->fit->afterwards = known_.answer->controlPlaneStops
+                                         ? whatif::Room{0, "admission", known_.answer->whyItStops}
+                                         : answer.fit->today;
     }
     known_.fit = std::make_shared<const whatif::Fit>(*fitToday_->fit);
 }
@@ -250,6 +261,7 @@ void WhatIfEngine::takeFit() {
 views::WhatIfState WhatIfEngine::state() const {
     views::WhatIfState out = known_;
     out.outdated = outdated();
+    out.origin = player_.editor().document().origin;
     if (out.outdated) {
         out.answer.reset();
         out.fit.reset();

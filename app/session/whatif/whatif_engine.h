@@ -24,7 +24,7 @@ public:
     void ask(whatif::Question question);
     void tryRemedy(whatif::WeakSpot spot);
     void askAgain();
-    void askFit(whatif::Workload workload);
+    void askFit(whatif::Workload workload, std::vector<base::Json> manifests = {});
     void search();
     void cancelQuestion();
     void cancelFit();
@@ -57,6 +57,7 @@ private:
     const cluster::World& worldOfToday() const;
     bool forget(); // Returns false in an exercise, where nothing may be asked.
     void takeToday();
+    base::Sentence gap() const;
     void start(whatif::Question question);
     void startFit(const cluster::World& world);
     QString nameOfQuestion() const;

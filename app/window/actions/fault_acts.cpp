@@ -235,7 +235,7 @@ void FaultActs::askLink(cluster::FaultKind kind, const QString& from, const QStr
     };
     int first = 0;
     for (const cluster::MachinePicture& m : now->machines) {
-        if (m.spec.role == now->etcdRole) break;
+        if (m.spec.hostsMember(now->etcdRole)) break;
         first += m.exists;
     }
     begin(one, from, first);

@@ -227,7 +227,7 @@ void MachineActs::takeAway(const QString& machine, QPoint at) {
     const std::string name = machine.toStdString();
     const auto now = picture();
     const cluster::MachinePicture* m = now ? now->machine(name) : nullptr;
-    if (m && m->spec.role == now->etcdRole) return askRemoval(machine, at);
+    if (m && m->spec.hostsMember(now->etcdRole)) return askRemoval(machine, at);
     act(cluster::RemoveMachine{name});
 }
 

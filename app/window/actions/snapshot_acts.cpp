@@ -80,7 +80,7 @@ void SnapshotActs::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
     const bool shelf = part.kind == Part::Kind::Shelf || part.kind == Part::Kind::Snapshot;
     const bool etcd = part.kind == Part::Kind::Process
                           ? part.process == cluster::ProcessKind::Etcd
-                          : machine && machine->exists && machine->spec.role == now->etcdRole;
+                          : machine && machine->exists && machine->spec.hostsMember(now->etcdRole);
     if (part.kind == Part::Kind::Snapshot) {
         menu.addAction(
             hands(tr("Restore snapshot %1…").arg(part.snapshot), cluster::RestoreSnapshot{}), this,

@@ -132,8 +132,9 @@ void QuestionMenu::search(const std::vector<Kind>& kinds, const QString& prompt)
 }
 
 void QuestionMenu::searchWorkloads(const whatif::Choices& choices, QWidget* window,
-                                   const std::function<void(const whatif::Workload&)>& chosen) {
-    std::vector<Findable> all;
+                                   const std::function<void(const whatif::Workload&)>& chosen,
+                                   const std::function<void()>& fromFile) {
+    std::vector<Findable> all{{tr("A new pod from a file…"), {}, fromFile}};
     for (const whatif::Choices::Scalable& one : choices.workloads)
         all.push_back(workloadOffer(one, [chosen, workload = one.workload] { chosen(workload); }));
     new FindAction(std::move(all), tr("How many more pods of which workload fit?"), window);

@@ -19,7 +19,8 @@ public:
     void popUp(QPoint at) const;
     void search(const std::vector<Kind>& kinds, const QString& prompt) const;
     static void searchWorkloads(const whatif::Choices& choices, QWidget* window,
-                                const std::function<void(const whatif::Workload&)>& chosen);
+                                const std::function<void(const whatif::Workload&)>& chosen,
+                                const std::function<void()>& fromFile);
 
 private:
     std::vector<Findable> offers(Kind kind) const;

@@ -20,6 +20,7 @@
 #include "views/whatif/whatif_words.h"
 #include "whatif/words.h"
 
+#include <QFileDialog>
 #include <QPushButton>
 
 namespace maqueta::app {
@@ -97,7 +98,8 @@ void WhatIfConnections::connectPanel() {
     connect(panel_, &WhatIfPanel::cancelWindingWanted, workspace_.session,
             session().slot(&Playhead::cancelRun));
     connect(panel_, &WhatIfPanel::fitChoiceWanted, this, &WhatIfConnections::chooseFit);
-    connect(panel_, &WhatIfPanel::fitWanted, this, &WhatIfConnections::askFit);
+    connect(panel_, &WhatIfPanel::fitWanted, this,
+            [this](const whatif::Workload& same) { askFit(same, state_->fitManifests); });
     connect(panel_, &WhatIfPanel::cancelFitWanted, this,
             [this] { tell(&WhatIfEngine::cancelFit); });
     connect(panel_, &WhatIfPanel::sideWanted, this, [this](bool afterwards) {
@@ -255,9 +257,21 @@ void WhatIfConnections::askAlso(const whatif::Change& change) {
     ask(question);
 }
 
-void WhatIfConnections::askFit(const whatif::Workload& workload) {
+void WhatIfConnections::askFitOfFile() {
+    const QString path = QFileDialog::getOpenFileName(workspace_.window, tr("How many more fit?"),
+                                                      {}, tr("Manifests (*.yaml *.yml *.json)"));
+    if (path.isEmpty()) return;
+    const auto objects = manifest::readManifests(QFileInfo(path).filesystemFilePath());
+    if (!objects) return refuse(views::errorText(objects.error()));
+    const auto question = whatif::fitQuestion(*objects);
+    if (!question) return refuse(views::errorText(question.error()));
+    askFit(*question->fit, question->fitManifests);
+}
+
+void WhatIfConnections::askFit(const whatif::Workload& workload,
+                               const std::vector<base::Json>& manifests) {
     notify({});
-    service_.post([workload](WhatIfEngine& desk) { desk.askFit(workload); });
+    service_.post([workload, manifests](WhatIfEngine& desk) { desk.askFit(workload, manifests); });
 }
 
 void WhatIfConnections::choose(const std::vector<QuestionMenu::Kind>& kinds,
@@ -272,8 +286,9 @@ void WhatIfConnections::choose(const std::vector<QuestionMenu::Kind>& kinds,
 void WhatIfConnections::chooseFit() {
     if (!open()) return;
     withChoices([this](const whatif::Choices& choices) {
-        QuestionMenu::searchWorkloads(choices, workspace_.window,
-                                      [this](const whatif::Workload& one) { askFit(one); });
+        QuestionMenu::searchWorkloads(
+            choices, workspace_.window, [this](const whatif::Workload& one) { askFit(one); },
+            [this] { askFitOfFile(); });
     });
 }
 

@@ -50,7 +50,8 @@ private:
     bool needsAnswer();
     void ask(const whatif::Question& question);
     void askAlso(const whatif::Change& change);
-    void askFit(const whatif::Workload& workload);
+    void askFitOfFile();
+    void askFit(const whatif::Workload& workload, const std::vector<base::Json>& manifests = {});
     void loseColumn(const QString& label, const QString& value, const QStringList& machines);
     void tell(void (WhatIfEngine::*wish)());
     void withChoices(std::function<void(const whatif::Choices&)> then);

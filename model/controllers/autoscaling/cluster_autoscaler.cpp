@@ -1,5 +1,6 @@
 #include "controllers/autoscaling/cluster_autoscaler.h"
 
+#include "api/codec/codec.h"
 #include "api/import_marks.h"
 #include "api/names.h"
 #include "api/view/workloads.h"
@@ -138,6 +139,12 @@ private:
 
     void addNodeLike(const Node& like, const Text& name) {
         snapshot_.setNode(nodeLike(like, name));
+        if (const api::Object* drivers = listers_.get(Kind::CSINode, {}, like.meta.name)) {
+            store::Table table = listers_.table(Kind::CSINode);
+            const api::ObjectRef copy = csiNodeLike(*drivers, name);
+            table.set(copy->key(), {.value = copy});
+            listers_.set(Kind::CSINode, std::move(table));
+        }
         seen().forEachPodOn(like.meta.name, [&](const Versioned& each) {
             if (const Pod& pod = each.as<Pod>(); api::belongsToItsNode(pod) && !pod.finished())
                 assume(pod, name);
@@ -280,6 +287,8 @@ void deliver(Step& step) {
         if (order.delivered || order.arrives > step.now()) continue;
         own.requests.write().push_back(order.request);
         order.delivered = true;
+        if (step.seen().find(Kind::CSINode, {}, order.like))
+            step.add(Loop::SpareNodes, {order.like, order.request.machine});
     }
     std::erase_if(orders, [&](const ClusterAutoscaler::Order& order) {
         return order.delivered && (step.seen().get<Node>({}, order.request.machine) ||
@@ -327,6 +336,15 @@ void tickClusterAutoscaler(Step& step) {
 
 Outcome reconcileSpareNode(Sync& sync) {
     const Text& name = sync.key().name;
+    // The key of a node that has just been delivered also names the node that it copies.
+    if (const Text& like = sync.key().ns; !like.empty()) {
+        const Versioned drivers = sync.seen().find(Kind::CSINode, {}, like);
+        if (!drivers || sync.seen().find(Kind::CSINode, {}, name)) return Outcome::Done;
+        return doneIfOkOrGone(sync.ask([&] {
+            return createRequest(Kind::CSINode, {},
+                                 api::encode(*csiNodeLike(*drivers.object, name), 0));
+        }));
+    }
     const Versioned found = sync.seen().find(Kind::Node, {}, name);
     if (!found) return Outcome::Done;
     const Node& node = found.as<Node>();

@@ -67,4 +67,12 @@ std::optional<ScalingFlags> scalingFlagsOf(const api::Deployment& deployment) {
     return std::nullopt;
 }
 
+api::ObjectRef csiNodeLike(const api::Object& csiNode, const api::Text& node) {
+    const base::Ref<api::Object> copy = csiNode.copy();
+    copy->meta = {};
+    copy->meta.name = node;
+    copy->meta.annotations = csiNode.meta.annotations;
+    return copy;
+}
+
 } // namespace maqueta::controllers

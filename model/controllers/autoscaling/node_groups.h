@@ -33,4 +33,7 @@ struct ScalingFlags {
 // Nothing when the Deployment runs something else. A flag that cannot be read counts as not given.
 std::optional<ScalingFlags> scalingFlagsOf(const api::Deployment& deployment);
 
+// The CSINode that the drivers of a new node would register, with the same attach limits.
+api::ObjectRef csiNodeLike(const api::Object& csiNode, const api::Text& node);
+
 } // namespace maqueta::controllers

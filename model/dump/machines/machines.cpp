@@ -1,10 +1,12 @@
 #include "dump/machines/machines.h"
 
 #include "api/codec/parts.h"
+#include "api/import_marks.h"
 #include "api/kinds/network/service.h"
 #include "cluster/world.h"
 #include "dump/machines/address_book.h"
 #include "dump/machines/containers.h"
+#include "dump/machines/etcd_places.h"
 #include "dump/machines/nodes.h"
 #include "dump/objects/objects.h"
 #include "machines/processes/imported_spec.h"
@@ -18,6 +20,7 @@ namespace {
 
 // etcd's own advice is to have no more.
 constexpr std::size_t mostControlPlanes = 7;
+constexpr std::size_t mostMembers = 9;
 
 // A site is a Node of the dump with the pods that are bound to it.
 struct Site {
@@ -25,6 +28,7 @@ struct Site {
     std::vector<const api::Pod*> pods = {};
     std::vector<std::size_t> places = {}; // The pods stand here among the objects.
     bool controlPlane = false;
+    bool etcd = false;
 };
 
 network::Ip addressOfNode(const api::Node& node) {
@@ -63,7 +67,7 @@ public:
     MachineMaker(std::vector<api::ObjectRef>& objects, cluster::SavedState& state)
         : objects_(objects), state_(state), containers_(state.at) {}
 
-    std::vector<base::Sentence> make() {
+    std::vector<base::Sentence> make(const std::vector<std::string>& etcdMembers) {
         imported_->at = state_.at;
         imported_->images = imagesIn(objects_);
         findSites();
@@ -72,6 +76,7 @@ public:
         addOwn("kubectl", cluster::Role::Client);
         addOwn("load-balancer", cluster::Role::LoadBalancer);
         chooseControlPlanes();
+        chooseMembers(findEtcd(objects_, etcdMembers));
         for (const bool controlPlanes : {true, false})
             for (std::size_t i = 0; i < sites_.size(); ++i)
                 if (sites_[i].controlPlane == controlPlanes) addNode(i);
@@ -128,7 +133,6 @@ private:
         }
     }
 
-    // The API has answered, so etcd had a majority. Where the Nodes make none, it is elsewhere.
     void chooseControlPlanes() {
         std::size_t alive = 0;
         for (const bool dead : {false, true})
@@ -140,10 +144,36 @@ private:
                 ++controlPlanes_;
                 alive += !dead;
             }
-        if (alive * 2 > controlPlanes_) return;
+        if (alive > 0) return;
         for (Site& site : sites_) site.controlPlane = false;
         controlPlanes_ = 0;
         addOwn("control-plane", cluster::Role::ControlPlane).managed = true;
+    }
+
+    void chooseMembers(EtcdPlaces places) {
+        const bool guessed = places.nodes.empty() && places.outside == 0;
+        std::size_t members = 0, alive = 0;
+        for (Site& site : sites_) {
+            site.etcd = members < mostMembers &&
+                        (guessed ? site.controlPlane : places.nodes.contains(site.node->meta.name));
+            members += site.etcd;
+            alive += site.etcd && !isDead(*site.node);
+        }
+        if (members == 0 && controlPlanes_ == 0) return;
+        outside_ = std::min(places.outside, mostMembers);
+        // The API has answered, so etcd had a majority. Where these make none, it is elsewhere.
+        const bool elsewhere = (alive + outside_) * 2 <= members + outside_;
+        if (elsewhere) outside_ = controlPlanes_ > 0 ? 1 : 0;
+        stacked_ = outside_ == 0;
+        for (Site& site : sites_) {
+            if (site.etcd && (guessed || elsewhere))
+                site.node->meta.annotations.set(api::assumedEtcdMark, "true");
+            site.etcd = site.etcd && !elsewhere;
+            guessedMembers_ += site.etcd && guessed;
+            stacked_ = stacked_ && site.etcd == site.controlPlane;
+        }
+        for (std::size_t i = 1; i <= outside_; ++i)
+            addOwn("external-etcd-" + std::to_string(i), cluster::Role::Etcd);
     }
 
     cluster::SavedMachine& add(cluster::MachineSpec spec) {
@@ -165,6 +195,8 @@ private:
         const Site& site = sites_[number];
         api::Node& its = *site.node;
         cluster::SavedMachine& machine = add(cluster::specOf(its));
+        machine.spec.etcd = site.etcd && site.controlPlane && !stacked_;
+        if (site.etcd) machine.spec.role = cluster::Role::Etcd;
         if (site.controlPlane) machine.spec.role = cluster::Role::ControlPlane;
         if (const network::Ip ip = addressOfNode(its); ip.valid()) {
             machine.ip = ip;
@@ -265,7 +297,10 @@ private:
         say(containers_.endlessPods(),
             MAQUETA_TEXT("Import", "{count} running {count|pod is|pods are} assumed not to end, "
                                    "although the restart policy is Never or OnFailure."));
-        say(static_cast<std::int64_t>(controlPlanes_),
+        say(static_cast<std::int64_t>(outside_),
+            MAQUETA_TEXT("Import", "etcd has {count} {count|machine|machines} outside the cluster, "
+                                   "assumed to lie in no zone."));
+        say(guessedMembers_,
             MAQUETA_TEXT("Import", "etcd is assumed to run on {count|the control-plane node|the "
                                    "control-plane nodes}."));
         say(oldZones_, MAQUETA_TEXT("Import", "The old zone label of {count} {count|node|nodes} "
@@ -287,16 +322,18 @@ private:
         byName_; // Indices, valid while sites are being found.
     AddressBook book_;
     ContainerReader containers_;
-    std::size_t controlPlanes_ = 0;
+    std::size_t controlPlanes_ = 0, outside_ = 0;
+    bool stacked_ = true;
     std::int64_t dead_ = 0, madeNodes_ = 0, sizeless_ = 0, oldZones_ = 0;
-    std::int64_t madeAddresses_ = 0, madeRanges_ = 0;
+    std::int64_t madeAddresses_ = 0, madeRanges_ = 0, guessedMembers_ = 0;
 };
 
 } // namespace
 
 std::vector<base::Sentence> addMachines(std::vector<api::ObjectRef>& objects,
+                                        const std::vector<std::string>& etcdMembers,
                                         cluster::SavedState& state) {
-    return MachineMaker(objects, state).make();
+    return MachineMaker(objects, state).make(etcdMembers);
 }
 
 } // namespace maqueta::dump

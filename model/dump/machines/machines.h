@@ -7,7 +7,7 @@
 // healthy once powered on.
 //
 // A role label, a role taint or a kube-apiserver mirror pod marks a control-plane node. At most
-// seven become one, each with an etcd member. If there is none, or the live ones are no majority,
+// seven become one, and etcd_places.h finds the members. If none of them is alive,
 // one machine without kubelet or zone stands in: three would give the same answers for three times
 // the messages. A mirror pod runs like any other pod, independently of the model's process of that
 // name, and comes back when deleted.
@@ -31,6 +31,7 @@ namespace maqueta::dump {
 // that must be put right are replaced in place, and a Node that only pods name is appended, without
 // a uid.
 std::vector<base::Sentence> addMachines(std::vector<api::ObjectRef>& objects,
+                                        const std::vector<std::string>& etcdMembers,
                                         cluster::SavedState& state);
 
 } // namespace maqueta::dump

@@ -2,6 +2,7 @@
 
 #include "acts/topology.h"
 #include "api/codec/parts.h"
+#include "api/import_marks.h"
 #include "api/names.h"
 #include "api/view/workloads.h"
 #include "base/strings.h"
@@ -84,6 +85,7 @@ bool completeStatus(api::Node& node, sim::Time now) {
     complete(names::memory, base::Quantity::fromBytes(usual.memoryBytes), INT64_MAX / 2);
     complete(names::pods, base::Quantity::fromMilli(1000LL * node::NodeConfig().maxPods),
              mostCount);
+    if (lacked) node.meta.annotations.set(api::assumedSizeMark, "true");
     return lacked;
 }
 
@@ -115,6 +117,7 @@ base::Ref<api::Node> nodeAround(const std::vector<const api::Pod*>& itsPods, sim
         }
     }
     completeStatus(*made, now);
+    made->meta.annotations.set(api::assumedSizeMark, "true");
     return made;
 }
 

@@ -1,6 +1,7 @@
 #include "api/codec/parts.h"
 #include "api/codec/typed.h"
 #include "api/discovery.h"
+#include "api/import_marks.h"
 #include "api/kinds/kept.h"
 #include "api/names.h"
 #include "api/registry/registry.h"
@@ -124,11 +125,15 @@ private:
 // The model has one scheduler. It stands in for each other one that has placed a pod of the dump.
 void handToDefaultScheduler(std::vector<Json>& dumped, document::Origin& origin) {
     std::set<std::string> others;
-    for (const Json& object : dumped)
+    for (Json& object : dumped)
         if (const api::Text name = textAt(object, "spec", "schedulerName");
             !name.empty() && name != "default-scheduler" && at(object, "kind") == "Pod" &&
-            !textAt(object, "spec", "nodeName").empty())
+            !textAt(object, "spec", "nodeName").empty()) {
             others.insert(name.str());
+            if (Json& marks = object["metadata"]["annotations"];
+                marks.is_null() || marks.is_object())
+                marks[std::string(api::schedulerMark)] = name.view();
+        }
     if (others.empty()) return;
     for (Json& object : dumped)
         for (const std::string& path : {api::info(textAt(object, "kind")).podPath("spec"),

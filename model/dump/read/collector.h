@@ -23,6 +23,7 @@ ItemType typeOfFile(std::string_view name);
 class Collector {
 public:
     void beginFile(const std::string& name);
+    void takeMembers(std::vector<std::string> all) { out_.dump.etcdMembers = std::move(all); }
     // The value may be an object, a list of them, or something else.
     void take(base::Json value, base::TextPlace place, const ItemType& type);
     // Something could not be read. The remark names only the place: the reason may quote a Secret.

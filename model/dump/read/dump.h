@@ -20,6 +20,8 @@ struct Dump {
     std::vector<base::Json> objects = {};
     // Version of the API server ("v1.31.2+k3s1"), or else of the newest kubelet. May be empty.
     std::string version = {};
+    // From a snapshot: the JSON that etcd keeps of each of its members.
+    std::vector<std::string> etcdMembers = {};
     // What was skipped, truncated, converted or dropped.
     std::vector<base::Sentence> remarks = {};
     // The first remarks that imply missing objects, and so put answers in doubt.

@@ -275,6 +275,7 @@ private:
                  {{"count", std::to_string(snapshots_)},
                   {"name", base::validUtf8(lastNameIn(name))}}});
         std::size_t done = 0;
+        collector_.takeMembers(database.members);
         std::size_t encrypted = 0;
         std::size_t unknown = 0;
         std::set<std::string_view> lost;

@@ -56,6 +56,10 @@ public:
         std::string_view history;
         walk(page(littleEndian(meta, 32, 8)), [&](std::string_view name, std::string_view bucket) {
             if (name == "key") history = bucket;
+            if (name != "members") return;
+            const std::uint64_t top = littleEndian(bucket, 0, 8);
+            walk(top == 0 ? bytesFrom(bucket, boltHeader) : page(top),
+                 [&](std::string_view, std::string_view json) { out_.members.emplace_back(json); });
         });
         // A small bucket lies inside its value.
         const std::uint64_t root = littleEndian(history, 0, 8);

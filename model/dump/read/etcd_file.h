@@ -19,6 +19,7 @@ struct EtcdKey {
 };
 
 struct EtcdFile {
+    std::vector<std::string> members = {};
     std::vector<EtcdKey> keys = {}; // Sorted; they point into the file's bytes.
     std::uint64_t revision = 0;     // Of the last change, which may be a deletion.
     bool isDamaged = false;

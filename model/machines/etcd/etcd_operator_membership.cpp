@@ -277,7 +277,7 @@ base::Status EtcdOperator::replaceMember(network::MachineId id) {
     };
     const auto holdsData = [&](network::MachineId other) {
         const MachineSpec& spec = w_.machine(other).spec;
-        return other != id && spec.role == w_.etcdRole() && !damaged(spec.name);
+        return other != id && spec.hostsMember(w_.etcdRole()) && !damaged(spec.name);
     };
     if (std::ranges::none_of(w_.existingMachines(), holdsData))
         return base::refusal({MAQUETA_TEXT(

@@ -9,15 +9,15 @@
 namespace maqueta::cluster {
 namespace {
 
-std::vector<ProcessKind> kindsOn(Role role, Role etcdRole) {
+std::vector<ProcessKind> kindsOn(Role role, bool hostsMember) {
     switch (role) {
     case Role::ControlPlane:
-        if (etcdRole == Role::Etcd)
+        if (!hostsMember)
             return {ProcessKind::ApiServer, ProcessKind::Scheduler, ProcessKind::ControllerManager,
                     ProcessKind::Kubelet};
         return {ProcessKind::Etcd, ProcessKind::ApiServer, ProcessKind::Scheduler,
                 ProcessKind::ControllerManager, ProcessKind::Kubelet};
-    case Role::Etcd: return {ProcessKind::Etcd};
+    case Role::Etcd: return {ProcessKind::Etcd, ProcessKind::Kubelet};
     case Role::Worker: return {ProcessKind::Kubelet};
     case Role::LoadBalancer: return {ProcessKind::LoadBalancer};
     case Role::Client: return {ProcessKind::Client};
@@ -60,7 +60,7 @@ network::MachineId Supervisor::install(const MachineSpec& spec) {
     if (w_.configuration().apiServer.addOns && spec.isNode())
         for (const api::SystemImage& image : api::systemImages())
             runtime.addImage({image.name, image.bytes, {}});
-    for (const ProcessKind kind : kindsOn(spec.role, w_.etcdRole())) {
+    for (const ProcessKind kind : kindsOn(spec.role, spec.hostsMember(w_.etcdRole()))) {
         if (kind == ProcessKind::Kubelet && !spec.isNode()) continue;
         addProcess(id, kind);
     }
@@ -122,7 +122,7 @@ void Supervisor::install(const SavedMachine& saved) {
 network::MachineId Supervisor::addMachine(const MachineSpec& spec, std::string_view who) {
     const network::MachineId id = install(spec);
     Beat b = reporter().machineBeat(id, BeatKind::MachineAdded, "is added");
-    b.fields.emplace_back(field::hostsMember, spec.role == w_.etcdRole());
+    b.fields.emplace_back(field::hostsMember, spec.hostsMember(w_.etcdRole()));
     if (!who.empty()) b.fields.emplace_back(field::writer, std::string(who));
     beat(std::move(b));
     powerOn(id);

@@ -45,13 +45,15 @@ Names Reporter::silencedBy(const CutNetwork& cut) const {
         for (const network::MachineId id : w_.existingMachines()) {
             const Machine& m = w_.machine(id);
             if (!m.on || base::isAmong(m.spec.name, other)) continue;
-            out.members += m.spec.role == w_.etcdRole() ? 1 : 0;
+            out.members += m.spec.hostsMember(w_.etcdRole()) ? 1 : 0;
             out.balancers += m.spec.role == Role::LoadBalancer ? 1 : 0;
         }
         return out;
     };
     const Topology all = w_.topology();
-    const std::size_t quorum = all.count(w_.etcdRole()) / 2 + 1;
+    std::size_t members = 0;
+    for (const MachineSpec& spec : all.machines) members += spec.hostsMember(w_.etcdRole());
+    const std::size_t quorum = members / 2 + 1;
     const bool balanced = all.count(Role::LoadBalancer) > 0;
     const auto serves = [&](const Reach& r) {
         return r.members >= quorum && (r.balancers > 0 || !balanced);

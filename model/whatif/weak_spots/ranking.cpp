@@ -128,6 +128,10 @@ private:
         if (outage.cause == Outage::Cause::NoRoom)
             return because(SpotKind::NoRoom,
                            MAQUETA_TEXT("WhatIf", "{pods}, and no room is left without {place}"));
+        if (outage.cause == Outage::Cause::Refused)
+            return MAQUETA_TEXT("WhatIf", "{pods}, and new ones are refused without {place}");
+        if (outage.cause == Outage::Cause::DiskHeld)
+            return MAQUETA_TEXT("WhatIf", "{pods}, and its disk stays attached to a dead node");
         if (outage.cause == Outage::Cause::Terminating)
             return because(SpotKind::NotReplaced,
                            MAQUETA_TEXT("WhatIf", "{pods}, and nobody replaces a pod of a "

@@ -37,6 +37,7 @@ struct TrialSeries {
         if (!answer.refused.empty()) return giveUp(answer.refused);
         // The nodes are tried after the zones, so the smaller loss is the one that stays.
         if (answer.controlPlaneStops) stopsControlPlane = answer.condition;
+        doubts.add(answer.doubts);
         findings.read(survey, trials[done++], answer, run->afterwards());
         for (const base::Sentence& sentence : answer.assumed)
             if (std::ranges::none_of(assumed, [&](const base::Sentence& known) {
@@ -60,6 +61,7 @@ struct TrialSeries {
     base::Sentence stopsControlPlane;
     std::optional<Run> run;
     Weaknesses findings;
+    Doubts doubts;
     std::vector<base::Sentence> assumed;
 };
 
@@ -97,6 +99,8 @@ struct WeakSpotSearch::State {
                                      {MAQUETA_TEXT("WhatIf", "{loss}, the control plane stops."),
                                       {},
                                       {{"loss", series.stopsControlPlane}}}});
+        found.doubts = series.doubts;
+        found.headline = found.doubts.around(found.headline);
         found.counts = countsOf(found.ranked);
         if (series.refused > 0)
             found.assumed.push_back(
@@ -111,8 +115,10 @@ struct WeakSpotSearch::State {
     bool finished = false;
 };
 
-WeakSpotSearch::WeakSpotSearch(const cluster::World& world)
-    : state_(std::make_unique<State>(world)) {}
+WeakSpotSearch::WeakSpotSearch(const cluster::World& world, base::Sentence gap)
+    : state_(std::make_unique<State>(world)) {
+    state_->series.doubts.gap = std::move(gap);
+}
 WeakSpotSearch::WeakSpotSearch(WeakSpotSearch&&) noexcept = default;
 WeakSpotSearch& WeakSpotSearch::operator=(WeakSpotSearch&&) noexcept = default;
 WeakSpotSearch::~WeakSpotSearch() = default;

@@ -14,7 +14,7 @@ namespace maqueta::whatif {
 
 class WeakSpotSearch {
 public:
-    explicit WeakSpotSearch(const cluster::World& world);
+    explicit WeakSpotSearch(const cluster::World& world, base::Sentence gap = {});
     WeakSpotSearch(WeakSpotSearch&&) noexcept;
     WeakSpotSearch& operator=(WeakSpotSearch&&) noexcept;
     ~WeakSpotSearch();

@@ -20,8 +20,8 @@ void surveySites(Survey& survey, const cluster::World& world) {
         survey.sites[node->meta.name.str()] = {.node = node,
                                                .zone = zone,
                                                .pool = api::poolNameOf(*node),
-                                               .controlPlane = world.machine(id).spec.role ==
-                                                               cluster::Role::ControlPlane};
+                                               .controlPlane = world.machine(id).spec.role !=
+                                                               cluster::Role::Worker};
         if (!zone.empty()) survey.zones.insert(zone);
     }
     if (survey.zones.size() < 2) survey.zones.clear();

@@ -49,6 +49,7 @@ struct WeakSpots {
     base::Sentence headline = {};             // "23 weak spots were found in 61 trials."
     base::Sentence counts = {};               // "9 single pods · 5 in one zone · 9 others"
     std::vector<base::Sentence> assumed = {}; // Includes what was not tried.
+    Doubts doubts = {};                       // Of all trials. The headline has them, too.
 };
 
 struct TriedRemedy {

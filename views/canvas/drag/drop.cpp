@@ -18,7 +18,7 @@ const cluster::MachinePicture* machineOf(const Part& target, const cluster::Pict
 
 bool hostsEtcd(const Part& target, const cluster::Picture& picture) {
     const auto* machine = machineOf(target, picture);
-    return machine && machine->spec.role == picture.etcdRole;
+    return machine && machine->spec.hostsMember(picture.etcdRole);
 }
 
 // A Node object alone can be asked about, but nobody can lay a hand on it.

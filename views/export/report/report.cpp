@@ -11,6 +11,7 @@
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 #include "whatif/weak_spots/weak_spots.h"
+#include "whatif/words.h"
 
 #include <QCoreApplication>
 
@@ -129,8 +130,6 @@ private:
             pages_.paragraph(sentenceText(spots->headline), 21, semiBold);
             pages_.paragraph(sentenceText(spots->counts), 15);
         }
-        if (report_.origin && !report_.origin->gap.empty())
-            pages_.paragraph(sentenceText(report_.origin->gap), 14, regular, Tone::InkSoft);
     }
 
     void writeBoard() {
@@ -284,12 +283,15 @@ private:
         const auto rowOf = [](const QString& when, const whatif::Room& room) {
             return Row{{when},
                        {number(room.fits), {}, true},
-                       {sentenceText(room.says), toQString(room.message)}};
+                       {sentenceText(whatif::inARow({room.says, preemptionSentence(room)})),
+                        toQString(room.message)}};
         };
         std::vector<Row> rows{rowOf(tr("Today"), fit.today)};
         if (fit.afterwards) rows.push_back(rowOf(sentenceText(condition), *fit.afterwards));
         pages_.heading(tr("How many more pods of %1 fit")
                            .arg(toQString(fit.workload.ns + "/" + fit.workload.name)));
+        if (!fit.doubts.empty())
+            pages_.paragraph(sentenceText(fit.doubts.around({})), 14, semiBold);
         pages_.table({{tr("When"), 2.6}, {tr("Pods"), 0.8}, {tr("What runs out"), 6.6}}, rows);
     }
 

@@ -56,6 +56,7 @@ private:
     void sort() {
         for (std::uint32_t i = 0; i < frame_.picture.machines.size(); ++i) {
             if (!frame_.picture.machines[i].exists) continue;
+            members_ += hostsMember(i);
             switch (frame_.picture.machines[i].spec.role) {
             case Role::ControlPlane: controlPlanes_.push_back(i); break;
             case Role::Etcd: stores_.push_back(i); break;
@@ -98,7 +99,7 @@ private:
         if (slim_) {
             cpGrid_ =
                 rowsOf(n, free ? slimPlane : std::max(slimStore, 13 * frame_.words), widest, 4);
-            cpGrid_.cellH = external() ? 123 : 150;
+            cpGrid_.cellH = members_ == stores_.size() ? 123 : 150;
         } else {
             cpGrid_ = rowsOf(n, wide.cellW, widest, 3);
             cpGrid_.cellH = folded() ? chipsAt + 2 * (lowChip() + betweenChips) : 156;
@@ -124,7 +125,7 @@ private:
                                      besideName) /
                                         storeNameShare);
         cpGrid_ = gridAcross(frame_.width(), controlPlanes_.size(), plane);
-        cpGrid_.cellH = external() ? 123 : 150;
+        cpGrid_.cellH = members_ == stores_.size() ? 123 : 150;
         cpGrid_.rowGap = 2 * cardGap;
         storeGrid_ = gridAcross(frame_.width(), stores_.size(), store);
         storeGrid_.cellH = storeHeight;
@@ -188,7 +189,7 @@ private:
             out_.cards.push_back(card);
         }
         double y = cardsTop + cpGrid_.height(controlPlanes_.size());
-        if (external()) y = stores(y + badgeGap);
+        if (!stores_.empty()) y = stores(y + badgeGap);
         middleTop_ = y + (slim_ && !external() ? 26 : 18);
     }
 
@@ -219,7 +220,7 @@ private:
         if (card.slim) {
             double y = b.y + chipsAt;
             for (std::size_t k = 0; k < chipCount; ++k) {
-                if (external() && static_cast<Chip>(k) == Chip::Etcd) continue;
+                if (!hostsMember(card.machine) && static_cast<Chip>(k) == Chip::Etcd) continue;
                 card.chips[k] = {b.x + 10, y, b.w - 20, 24};
                 y += 27;
             }
@@ -231,7 +232,7 @@ private:
             return Box{b.x + cardPad + (wideChip + innerRoad) * static_cast<double>(column),
                        b.y + chipsAt + pitch * static_cast<double>(row), wideChip, h};
         };
-        if (!external()) {
+        if (hostsMember(card.machine)) {
             for (std::size_t k = 0; k < chipCount; ++k) card.chips[k] = at(k % 2, k / 2, high);
             return;
         }
@@ -239,11 +240,13 @@ private:
         card.chips[static_cast<std::size_t>(Chip::Scheduler)] = at(1, 0, high);
         card.chips[static_cast<std::size_t>(Chip::ControllerManager)] = at(1, 1, high);
     }
+    bool hostsMember(std::uint32_t machine) const {
+        return frame_.picture.machines[machine].spec.hostsMember(frame_.picture.etcdRole);
+    }
     bool external() const { return frame_.picture.etcdRole == Role::Etcd; }
 
     double moreLamps() const {
-        const std::size_t members = external() ? stores_.size() : controlPlanes_.size();
-        return lampRoom * static_cast<double>(std::clamp<std::size_t>(members, 3, 7) - 3);
+        return lampRoom * static_cast<double>(std::clamp<std::size_t>(members_, 3, 7) - 3);
     }
 
     // The tray has a row of its own while pods wait, and the network has one lane without
@@ -299,6 +302,7 @@ private:
     ControlPlaneLayout& out_;
     std::vector<std::uint32_t> controlPlanes_;
     std::vector<std::uint32_t> stores_;
+    std::size_t members_ = 0;
     CardGrid cpGrid_;
     CardGrid storeGrid_;
     bool slim_ = false;

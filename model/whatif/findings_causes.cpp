@@ -1,0 +1,44 @@
+#include "cluster/world.h"
+#include "whatif/findings.h"
+
+namespace maqueta::whatif {
+
+base::Sentence whyControlPlaneStops(const cluster::World& world) {
+    using enum cluster::ProcessKind;
+    std::map<cluster::ProcessKind, std::size_t> running;
+    for (std::uint32_t i = 0; i < world.processCount(); ++i)
+        running[world.process({i}).kind] += world.process({i}).running;
+    if (const cluster::Quorum quorum = world.quorum(world.electorate()); !quorum.holds())
+        return {MAQUETA_TEXT("WhatIf", "etcd has no quorum: {n} of {all} {all|member|members} "
+                                       "{n|runs|run}, and it needs {needed}."),
+                {{"n", std::to_string(running[Etcd])},
+                 {"all", std::to_string(quorum.voters)},
+                 {"needed", std::to_string(quorum.needed())}}};
+    for (const auto& [kind, name] : {std::pair(ApiServer, "kube-apiserver"),
+                                     {Scheduler, "kube-scheduler"},
+                                     {ControllerManager, "kube-controller-manager"}})
+        if (running[kind] == 0)
+            return {MAQUETA_TEXT("WhatIf", "No {name} is left."), {{"name", name}}};
+    return {};
+}
+
+std::string whyNotReady(const api::ClusterView& view, const api::Pod& pod) {
+    const api::Event* last = nullptr;
+    const auto rank = [&](const api::Event* event) {
+        // A mount that times out is only the effect of a disk that is not attached.
+        return std::pair(pod.status.podIp.empty() && event->reason == "FailedAttachVolume",
+                         event->lastTimestamp);
+    };
+    for (const api::Event* event : view.eventsOf(pod))
+        if (event->type == "Warning" && event->reason != "FailedScheduling" &&
+            (!last || rank(event) >= rank(last)))
+            last = event;
+    if (last) return last->message.str();
+    for (const char* type : {"PodScheduled", "Ready"})
+        if (const api::Condition* it = api::findCondition(pod.status.conditions, type);
+            it && !it->message.empty())
+            return it->message.str();
+    return {};
+}
+
+} // namespace maqueta::whatif
