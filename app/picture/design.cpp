@@ -1,6 +1,7 @@
 #include "app/picture/design.h"
 
 #include "api/discovery.h"
+#include "api/view/cluster_view.h"
 #include "api/view/manifests.h"
 #include "app/platform/files.h"
 #include "application/graph_maker.h"
@@ -201,8 +202,17 @@ base::Result<std::size_t> runUntilSettled(history::History& history, const Headl
     return workers;
 }
 
-QStringList waitingInModelOnly(const cluster::Picture& picture) {
+QStringList waitingInModelOnly(const cluster::World& world) {
+    const cluster::Picture picture = cluster::pictureOf(world);
     std::map<std::string, std::string> reasons;
+    // The server of a webhook may be installed by other manifests.
+    const api::ClusterView view = world.storeRoot();
+    if (!hasSettled(picture))
+        for (const api::Kind kind : api::workloadKinds())
+            for (const api::Object* owner : view.all(kind))
+                if (const api::Event* failed = view.failedCreateOf(*owner);
+                    failed && base::contains(failed->message, "failed calling webhook"))
+                    reasons.emplace(owner->meta.name.str(), failed->message.str());
     for (const cluster::PodPicture& pod : picture.pods) {
         if (pod.isFine()) continue;
         const std::string why = picture.why(pod).text();

@@ -44,7 +44,7 @@ base::Result<std::size_t> runUntilSettled(history::History& history, const Headl
 QString moreWorkersText(std::size_t added);
 // The workloads that do not get ready, with their reasons. The model lacks their operators, disks
 // and programs, so that says nothing of the design. Empty if a pod could not run anywhere.
-QStringList waitingInModelOnly(const cluster::Picture& picture);
+QStringList waitingInModelOnly(const cluster::World& world);
 
 base::Result<application::SideFile> loadSideFile(const std::string& path,
                                                  const application::Graph* graph);

@@ -272,7 +272,7 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
     if (design && plan.file.empty() && !scripted && !length) {
         const auto added = runUntilSettled(history, plan);
         if (!added) return complain(added.error(), workFailed);
-        const QStringList waiting = waitingInModelOnly(cluster::pictureOf(history.world()));
+        const QStringList waiting = waitingInModelOnly(history.world());
         wish.options.figure->state = waiting.isEmpty();
         if (!waiting.isEmpty())
             tellLines("The manifests are drawn as written, because some pods do not get ready in "

@@ -100,6 +100,20 @@ private Q_SLOTS:
         QVERIFY(problems[0]["message"].toString().contains("finder"));
     }
 
+    void aWebhookOfOtherManifestsBreaksNoDesign() {
+        write("hook.yaml", R"(apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata: {name: mesh}
+webhooks:
+- {name: mesh.example.com, sideEffects: None, admissionReviewVersions: [v1],
+   clientConfig: {service: {namespace: mesh, name: injector}},
+   rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}
+)");
+        const Ending ending = draw({"--apply", "hook.yaml", "--to", "hook.svg"});
+        QVERIFY2(ending.errors.contains("drawn as written"), qPrintable(ending.errors));
+        QVERIFY(ending.status == 0 && !read("hook.svg").contains("FailedCreate"));
+    }
+
     void aDesignGetsItsWorkersAndTheSameBytesInAnyOrder() {
         for (const QString ending : {".svg", ".pdf"}) {
             QCOMPARE(draw({"--to", "a" + ending}).status, 0);
