@@ -1,6 +1,6 @@
 #include "document/origin.h"
 
-#include "document/saved_values.h"
+#include "document/save_point/saved_values.h"
 
 namespace maqueta::document {
 namespace {

@@ -4,7 +4,7 @@
 #include "document/act_fields.h"
 #include "document/document.h"
 #include "document/packed.h"
-#include "document/saved_runtime.h"
+#include "document/save_point/saved_runtime.h"
 #include "machines/etcd/snapshot_bytes.h"
 
 #include <algorithm>

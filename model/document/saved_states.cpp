@@ -128,10 +128,10 @@ std::optional<base::Error> warningOfSave(const Document& document, const std::st
         }))
         return std::nullopt;
     return base::refusal(
-        {MAQUETA_TEXT(
-            "Refusals",
-            "it is saved without the state of its cluster, which could not be read again: a later "
-            "version will repeat its actions, and may come to another cluster")},
+        {MAQUETA_TEXT("Refusals",
+                      "it is saved without the state of its cluster, which is too large or "
+                      "unreadable: a later "
+                      "version will repeat its actions, and may come to another cluster")},
         path);
 }
 
