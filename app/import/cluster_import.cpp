@@ -22,8 +22,9 @@ std::string ClusterSource::name() const {
 
 base::Result<dump::Reading> readCluster(const ClusterSource& source,
                                         const dump::DumpReader::Progress& progress,
-                                        const std::stop_token& stop) {
-    if (source.paths.empty()) return readContext(source.context, progress, stop);
+                                        const std::stop_token& stop,
+                                        const platform::HearErrors& hear) {
+    if (source.paths.empty()) return readContext(source.context, progress, stop, hear);
     return readDumpFiles(source.paths, progress);
 }
 

@@ -2,6 +2,7 @@
 // long, and is safe on any thread.
 #pragma once
 
+#include "app/input/programs.h"
 #include "document/document.h"
 #include "dump/read/dump_reader.h"
 
@@ -22,7 +23,8 @@ struct ClusterSource {
 // Each of the two steps tells `progress` from 0 to 1.
 base::Result<dump::Reading> readCluster(const ClusterSource& source,
                                         const dump::DumpReader::Progress& progress = {},
-                                        const std::stop_token& stop = {});
+                                        const std::stop_token& stop = {},
+                                        const platform::HearErrors& hear = printChildErrors);
 // A dump without a node is refused, with its first flaw where it has one.
 base::Result<document::Document> documentOfCluster(dump::Reading reading,
                                                    const ClusterSource& source,

@@ -1,5 +1,6 @@
 #include "whatif/findings.h"
 
+#include "api/admission/webhooks.h"
 #include "api/kinds/pod_disruption_budget.h"
 #include "api/kinds/volumes.h"
 #include "api/kinds/workloads/batch.h"
@@ -141,9 +142,28 @@ private:
                        untilBack(slot)};
     }
 
+    // To evict, a controller manager must keep its Lease, taint the node and delete the pod.
+    std::string webhookAgainstEviction(const api::Pod& pod) const {
+        const std::pair<const api::Object*, const char*> writes[] = {
+            {view_.get(api::Kind::Lease, "kube-system", "kube-controller-manager"), "UPDATE"},
+            {view_.node(pod.nodeName), "UPDATE"},
+            {&pod, "DELETE"}};
+        for (const auto& [object, operation] : writes)
+            if (const auto hook = object
+                                      ? api::admission::refusingWebhook(view_, {*object, operation})
+                                      : std::nullopt)
+                return hook->failure.message.str();
+        return {};
+    }
+
     PodFate judgeDoomed(const ReplicaSlot& slot) const {
         PodFate verdict{Fate::Stuck, Cause::NotEvicted, {}, untilBack(slot)};
         const api::Node* node = view_.node(slot.pod->nodeName);
+        if (const std::string why = webhookAgainstEviction(*slot.pod); !why.empty()) {
+            verdict.reason = {MAQUETA_TEXT("WhatIf", "Its pod cannot be evicted: {why}."),
+                              {{"why", why}}};
+            return verdict;
+        }
         const bool tainted = node && std::ranges::any_of(*node->taints, [](const api::Taint& t) {
                                  return t.effect == "NoExecute";
                              });
@@ -307,6 +327,9 @@ private:
                 tracker_.onDeadMachine(pod)
                     ? MAQUETA_TEXT("WhatIf", "It stays Terminating, because its node is dead.")
                     : MAQUETA_TEXT("WhatIf", "It stays Terminating.")};
+            if (const auto hook = api::admission::refusingWebhook(view_, {pod, "DELETE"}))
+                blocked.reason =
+                    inARow({blocked.reason, base::verbatim(hook->failure.message + ".")});
         } else if (base::contains(error, "declare no controller")) {
             if (pod.meta.controller()) return std::nullopt;
             blocked.reason = {MAQUETA_TEXT(

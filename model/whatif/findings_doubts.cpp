@@ -2,17 +2,74 @@
 #include "api/admission/webhooks.h"
 #include "api/codec/parts.h"
 #include "api/import_marks.h"
+#include "api/kinds/network/service.h"
 #include "api/kinds/volumes.h"
 #include "api/view/not_modelled.h"
 #include "cluster/world.h"
 #include "expectations/objects.h"
+#include "scheduler/framework/registry.h"
 #include "whatif/findings.h"
+#include "whatif/placer.h"
 
 namespace maqueta::whatif {
 namespace {
 
 bool isAssumed(const api::Object* object) {
     return object && object->meta.annotations.contains(api::assumedMark);
+}
+
+// The workload of each pod that finds no room. A refused pod is tried again, because its affinity
+// may have waited for a later one.
+std::multiset<Workload> leftOver(Placer placer, std::vector<const Tracker::ReplicaSlot*> order) {
+    std::ranges::stable_sort(order, std::greater(), [](const Tracker::ReplicaSlot* slot) {
+        return slot->pod->spec->priority.value_or(0);
+    });
+    const auto place = [&](const Tracker::ReplicaSlot* slot) {
+        const base::Ref<api::Pod> pod = api::mutableCopy(*slot->pod);
+        pod->nodeName = {};
+        return placer.place(*pod);
+    };
+    for (std::size_t before = 0; std::exchange(before, order.size()) != order.size();)
+        std::erase_if(order, place);
+    std::multiset<Workload> left;
+    for (const Tracker::ReplicaSlot* slot : order) left.insert(slot->workload());
+    return left;
+}
+
+// Not a pod that waits for a gate, another scheduler or its binding.
+bool competes(const api::Pod& pod) {
+    const api::Condition* tried = api::findCondition(pod.status.conditions, "PodScheduled");
+    return scheduler::profileOf(pod) &&
+           (!pod.nodeName.empty() || (tried && tried->reason == "Unschedulable"));
+}
+
+// Real pods reach the scheduler in no fixed order. This tries others, first with the losers ahead.
+bool dependsOnOrder(const Aftermath& run) {
+    constexpr std::size_t mostOrders = 32, mostPlacements = 600;
+    std::vector<const Tracker::ReplicaSlot*> order;
+    std::multiset<Workload> losers;
+    std::set<Workload> rivals;
+    for (const Tracker::ReplicaSlot& slot : run.tracker.slots()) {
+        using enum Tracker::ReplicaSlot::State;
+        if ((slot.state != Settled && slot.state != Filling) || belongsToItsNode(*slot.pod) ||
+            !competes(*slot.pod) || (slot.first && slot.first->meta.uid == slot.pod->meta.uid))
+            continue;
+        rivals.insert(slot.workload());
+        if (slot.pod->nodeName.empty()) losers.insert(slot.workload());
+        order.insert(slot.pod->nodeName.empty() ? order.begin() : order.end(), &slot);
+    }
+    if (rivals.size() < 2) return false;
+    const std::size_t orders =
+        std::clamp<std::size_t>(mostPlacements / order.size(), losers.empty() ? 0 : 1, mostOrders);
+    Placer placer(run.after);
+    for (const Tracker::ReplicaSlot* slot : order)
+        if (!slot->pod->nodeName.empty()) placer.remove(*slot->pod);
+    sim::Rng rng(run.after.seed());
+    for (std::size_t tried = 0; tried < orders; ++tried) {
+        if (leftOver(placer, order) != losers) return true;
+        for (std::size_t i = order.size(); i > 1; --i) std::swap(order[i - 1], order[rng.below(i)]);
+    }
+    return false;
 }
 
 class DoubtFinder {
@@ -31,6 +88,8 @@ public:
             const auto runs = [&](std::size_t i) { return !run_.tracker.slots()[i].open(); };
             ofPlacing(workload, pod, std::ranges::any_of(track.slots, runs));
             disturbed.insert(workload);
+            if (api::info(workload.kind).workload.pods == api::Pods::ToCompletion)
+                ofRebuilt(view_.get(workload));
             if (!slot.first || !run_.drains.contains(pod.nodeName.str())) continue;
             ofAbsent(api::Kind::PodDisruptionBudget, workload.ns);
             for (const auto& hook :
@@ -38,6 +97,20 @@ public:
                 add(MAQUETA_TEXT("WhatIf", "{names} may refuse evictions."), hook.name);
         }
         for (const Workload& one : run_.plan.edited) ofAbsent(api::Kind::ResourceQuota, one.ns);
+        if (!run_.plan.added.empty())
+            for (const api::Object* set : view_.all(api::Kind::DaemonSet)) ofRebuilt(set);
+        if (run_.plan.upgraded.empty() && dependsOnOrder(run_))
+            add(MAQUETA_TEXT("WhatIf",
+                             "Workloads compete for the last room, so other pods may find none."));
+        for (const Outage& outage : answer.down)
+            if (outage.length) ofOwnWebhook(outage.workload);
+        // A pod on a dead node counts for the spread until it is evicted.
+        for (const Shortage& one : answer.shortages)
+            if (!run_.plan.lost.empty() && base::contains(one.message, "topology spread") &&
+                run_.tracker.tracks().at(one.workload).slots.size() > 1)
+                add(MAQUETA_TEXT("WhatIf",
+                                 "The spread of {names} depends on the order of evictions."),
+                    one.workload.name);
         const auto needsNodes = [](const Shortage& one) { return one.remedy.has_value(); };
         if (!disturbed.empty())
             ofNewPods(disturbed, nullptr, std::ranges::any_of(answer.shortages, needsNodes));
@@ -54,6 +127,15 @@ public:
         ofPlacing(fit.workload, *pod, true);
         ofAbsent(api::Kind::ResourceQuota, fit.workload.ns);
         const Room room = fit.afterwards.value_or(fit.today);
+        if (const PodRef next = nextPodOf(source, fit.workload); next && room.fits > 0)
+            ofSharedDisks(*next, fit.workload);
+        if (room.fits > 0 && !fit.afterwards) ofWaitingPods();
+        if (!scheduler::profileOf(*pod))
+            add(MAQUETA_TEXT("WhatIf", "The default scheduler stands in for {names}."),
+                pod->spec->schedulerName);
+        if (fit.isNew && !pod->nodeName.empty())
+            add(MAQUETA_TEXT("WhatIf", "All nodes count, although the file names {names}."),
+                pod->nodeName);
         ofNewPods({fit.workload}, fit.isNew ? pod.get() : nullptr,
                   room.fits == 0 && !base::isListed(room.limit, "quota admission"));
         if (fit.isNew && !source.all(api::Kind::ResourceQuota).empty())
@@ -92,18 +174,77 @@ private:
         if (!api::codec::at(api::codec::valueOf(pod.spec->rest), "resourceClaims").empty())
             add(MAQUETA_TEXT("WhatIf", "Devices of {names} are not modelled."), workload.name);
         for (const api::Text& name : api::claimsOf(pod)) {
-            const auto* claim = view_.get(api::Kind::PersistentVolumeClaim, pod.meta.ns, name);
-            if (!claim) continue;
-            const auto* volume =
-                view_.get(api::Kind::PersistentVolume, {}, api::readClaim(*claim).volumeName);
-            if (isAssumed(volume))
+            if (isAssumed(volumeOf(pod, name)))
                 add(MAQUETA_TEXT("WhatIf", "The dump lacks the volumes of {names}."),
                     workload.name);
-            // A node that mounts a CSI volume has a CSINode.
-            else if (getsNode && volume && api::readVolume(*volume).csi &&
-                     view_.node(pod.nodeName) && !view_.get(api::Kind::CSINode, {}, pod.nodeName))
-                add(MAQUETA_TEXT("WhatIf", "The dump lacks the CSINodes with the attach limits."));
         }
+        if (getsNode && !api::claimsOf(pod).empty() && !std::exchange(checkedLimits_, true))
+            ofAttachLimits();
+    }
+
+    // A node that mounts a CSI volume has a CSINode.
+    void ofAttachLimits() {
+        for (const api::Pod* pod : view_.all<api::Pod>())
+            for (const api::Text& name : api::claimsOf(*pod))
+                if (const api::Object* volume = volumeOf(*pod, name);
+                    volume && !isAssumed(volume) && api::readVolume(*volume).csi &&
+                    view_.node(pod->nodeName) && !view_.get(api::Kind::CSINode, {}, pod->nodeName))
+                    return add(MAQUETA_TEXT("WhatIf",
+                                            "The dump lacks the CSINodes with the attach limits."));
+    }
+
+    const api::Object* volumeOf(const api::Pod& pod, const api::Text& name) const {
+        const auto* claim = view_.get(api::Kind::PersistentVolumeClaim, pod.meta.ns, name);
+        return claim ? view_.get(api::Kind::PersistentVolume, {}, api::readClaim(*claim).volumeName)
+                     : nullptr;
+    }
+
+    // A pod that would fit may be in the scheduler's back-off, so it comes before or after new
+    // ones.
+    void ofWaitingPods() {
+        std::map<Workload, const api::Pod*> waiting;
+        for (const api::Pod* pod : view_.all<api::Pod>())
+            if (pod->nodeName.empty() && !pod->finished() && !pod->meta.terminating() &&
+                pod->spec->schedulingGates.empty())
+                waiting.emplace(view_.workloadOf(*pod), pod);
+        if (waiting.empty()) return;
+        Placer placer(run_.before);
+        for (const auto& [workload, pod] : waiting)
+            if (placer.place(*pod))
+                add(MAQUETA_TEXT("WhatIf", "Waiting pods of {names} may take room first."),
+                    workload.name);
+    }
+
+    // The scheduler spreads pods that share a disk, although it attaches to only one node.
+    void ofSharedDisks(const api::Pod& next, const Workload& workload) {
+        for (const api::Text& name : api::claimsOf(next))
+            if (const auto* claim = view_.get(api::Kind::PersistentVolumeClaim, workload.ns, name);
+                claim &&
+                api::readClaim(*claim).accessModes == std::vector<api::Text>{"ReadWriteOnce"})
+                add(MAQUETA_TEXT("WhatIf", "Only the pods of one node can use the claim {names}."),
+                    name);
+    }
+
+    // The workload came back only because its new pod was quicker than the loss of its endpoint, or
+    // because the model cannot read a condition.
+    void ofOwnWebhook(const Workload& workload) {
+        for (const api::Pod* pod : view_.podsOf(workload))
+            for (const auto& hook : api::admission::webhooksFor(view_, {*pod}))
+                if (const api::Object* service =
+                        hook.service.ns == workload.ns ? view_.get(hook.service) : nullptr;
+                    hook.failsClosed && service &&
+                    api::readService(*service).selects(pod->meta.labels))
+                    add(MAQUETA_TEXT(
+                            "WhatIf",
+                            "The webhook {names} may refuse its own new pod, and stay down."),
+                        hook.name);
+    }
+
+    // Pods show neither how often a Job tries again, nor all nodes that a DaemonSet would take.
+    void ofRebuilt(const api::Object* workload) {
+        if (isAssumed(workload))
+            add(MAQUETA_TEXT("WhatIf", "The dump has only the pods of {names}."),
+                workload->meta.name);
     }
 
     // A dump without Namespaces holds only chosen kinds, so an absent one proves nothing.
@@ -130,6 +271,7 @@ private:
     const Aftermath& run_;
     const api::ClusterView view_;
     Doubts& doubts_;
+    bool checkedLimits_ = false;
 };
 
 } // namespace

@@ -146,6 +146,13 @@ void findUnscheduled(const Aftermath& run, Answer& answer) {
         shortage.message = api::findCondition(pod.status.conditions, "PodScheduled")->message.str();
         shortage.why = {"Pod " + nameOf(pod), answer.ended};
         describe(shortage, pod, refusal, namesPool && !refusal.pool.empty());
+        if (base::contains(shortage.message, "max volume count") && refusal.limit == "volume")
+            shortage.rest = {MAQUETA_TEXT("WhatIf", "The nodes can attach no more disks.")};
+        if (base::contains(shortage.message, "failed calling webhook")) {
+            shortage.rest = refusalSentence(shortage.message);
+            answer.shortages.push_back(std::move(shortage));
+            continue;
+        }
         for (const std::string& name : refusal.full)
             if (NodeLoad* node = loadNamed(answer.nodes, name)) node->full = true;
         if (const std::string pool = grower.hold(pods, refusal.pool); !pool.empty())

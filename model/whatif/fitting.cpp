@@ -105,6 +105,7 @@ api::ObjectRef Fitting::admit(const api::ObjectRef& pod, const base::Json& manif
     context.rng = &rng;
     context.admissionOptions = admission_;
     context.source = &source;
+    context.fieldValidation = api::FieldValidation::Strict; // as with kubectl
     context.ns = pod ? pod->meta.ns : api::Text(api::idOf(manifest).ns);
     const api::Outcome outcome = manifest.is_null()
                                      ? api::prepareCreate(context, pod)

@@ -17,6 +17,8 @@ public:
 
     // Returns false when no node takes the pod.
     bool place(const api::Pod& pod);
+
+    void remove(const api::Pod& pod) { cache_.removePod(pod); }
     // Removes the pods that this one would preempt, on every node where that helps. Returns false
     // if there are none.
     bool preemptFor(const api::Pod& pod);

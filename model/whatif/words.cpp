@@ -3,6 +3,7 @@
 #include "api/names.h"
 #include "api/selectors/node_place.h"
 #include "base/overloaded.h"
+#include "whatif/lookup.h"
 
 #include <algorithm>
 
@@ -83,7 +84,8 @@ Sentence causeOf(const Answer& answer) {
         return Sentence{"{name}: {reason}", {{"name", name}}, {{"reason", reason}}};
     };
     if (answer.controlPlaneStops) return answer.whyItStops;
-    if (!answer.down.empty() && !answer.down[0].length)
+    if (!answer.down.empty() && !answer.down[0].length &&
+        (answer.down[0].cause != Outage::Cause::NoRoom || answer.shortages.empty()))
         return answer.down.size() == 1 ? answer.down[0].reason
                                        : about(answer.down[0].workload.name, answer.down[0].reason);
     if (!answer.shortages.empty())
@@ -358,7 +360,10 @@ void sumUp(Answer& answer) {
     std::vector<Sentence> harms = harmsIn(answer);
     answer.ok = harms.empty();
     if (answer.ok)
-        harms.push_back(withHiccup({MAQUETA_TEXT("WhatIf", "nothing goes down")}, answer.hiccup));
+        harms.push_back(withHiccup({answer.doubts.gap.empty()
+                                        ? MAQUETA_TEXT("WhatIf", "nothing goes down")
+                                        : MAQUETA_TEXT("WhatIf", "no known workload goes down")},
+                                   answer.hiccup));
     answer.headline = {
         "{condition}, {harms}.", {}, {{"condition", answer.condition}, {"harms", listOf(harms)}}};
     std::vector<Sentence> rest{detailOf(answer, harms.size())};

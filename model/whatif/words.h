@@ -1,9 +1,14 @@
 // The sentences of questions and answers.
 #pragma once
 
-#include "whatif/lookup.h"
+#include "base/quantity.h"
+#include "whatif/answer.h"
 
 #include <algorithm>
+
+namespace maqueta::api {
+class ClusterView;
+}
 
 namespace maqueta::whatif {
 

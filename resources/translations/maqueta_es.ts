@@ -12591,8 +12591,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>en esta imagen no hay ninguna simulación de Maqueta: expórtala con una</translation>
     </message>
     <message>
-        <source>it is saved without the state of its cluster, which could not be read again: a later version will repeat its actions, and may come to another cluster</source>
-        <translation>se ha guardado sin el estado de su clúster, que no se pudo volver a leer: una versión posterior repetirá sus acciones y puede llegar a otro clúster</translation>
+        <source>it is saved without the state of its cluster, which is too large or unreadable: a later version will repeat its actions, and may come to another cluster</source>
+        <translation>se ha guardado sin el estado de su clúster, que es demasiado grande o ilegible: una versión posterior repetirá sus acciones y puede llegar a otro clúster</translation>
     </message>
     <message>
         <source>action {number} at {time} is left out: {act}: {why}</source>
@@ -16546,6 +16546,42 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Spreading moves pods, so it may take more nodes.</source>
         <translation>Repartir mueve pods, así que pueden hacer falta más nodos.</translation>
+    </message>
+    <message>
+        <source>The dump has only the pods of {names}.</source>
+        <translation>El volcado solo tiene los pods de {names}.</translation>
+    </message>
+    <message>
+        <source>no known workload goes down</source>
+        <translation>no cae ninguna carga conocida</translation>
+    </message>
+    <message>
+        <source>Workloads compete for the last room, so other pods may find none.</source>
+        <translation>Las cargas compiten por el último hueco, así que otros pods pueden quedarse sin él.</translation>
+    </message>
+    <message>
+        <source>Its pod cannot be evicted: {why}.</source>
+        <translation>No se puede desalojar su pod: {why}.</translation>
+    </message>
+    <message>
+        <source>Only the pods of one node can use the claim {names}.</source>
+        <translation>Solo los pods de un nodo pueden usar el claim {names}.</translation>
+    </message>
+    <message>
+        <source>The webhook {names} may refuse its own new pod, and stay down.</source>
+        <translation>El webhook {names} puede rechazar su propio pod nuevo y seguir caído.</translation>
+    </message>
+    <message>
+        <source>All nodes count, although the file names {names}.</source>
+        <translation>Cuentan todos los nodos, aunque el archivo nombra {names}.</translation>
+    </message>
+    <message>
+        <source>Waiting pods of {names} may take room first.</source>
+        <translation>Los pods en espera de {names} pueden ocupar el sitio antes.</translation>
+    </message>
+    <message>
+        <source>The spread of {names} depends on the order of evictions.</source>
+        <translation>El reparto de {names} depende del orden de los desalojos.</translation>
     </message>
 </context>
 <context>

@@ -48,7 +48,8 @@ class ProtobufTest : public QObject {
             using enum api::schema::Shape;
             if (lettersOf(name) != lettersOf(field.name) ||
                 isRepeated != (field.shape == List || field.shape == Map)) {
-                wrong_ << (message + "." + field.name + " has the number of: " + name).c_str();
+                wrong_ << QString("%1.%2 has the number of: %3")
+                              .arg(message.c_str(), field.name.c_str(), name.c_str());
                 continue;
             }
             if (field.shape == Map) descend(2);

@@ -214,7 +214,7 @@ private Q_SLOTS:
 {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n"},
  "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"}}}]})");
         const Ending explained = start({"explain", "--cluster", "dump.json", "--pod", "pod.yaml"});
-        QCOMPARE(explained.errors, QString());
+        QVERIFY(explained.errors.contains("has no pods") && explained.errors.count('\n') == 1);
         QVERIFY2(explained.out.startsWith("Pod default/a goes to n."), qPrintable(explained.out));
         // Given where it does not belong, it is told where it does.
         for (const QStringList& words :

@@ -3,7 +3,6 @@
 #include "diagram/motion/film.h"
 #include "test_program.h"
 
-#include <QDeadlineTimer>
 #include <QTest>
 
 using namespace maqueta;
@@ -21,7 +20,7 @@ class FilmTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    // Every frame looks up hundreds of beats. With a bend for each tick this takes minutes.
+    // Every frame looks up hundreds of beats. Each look-up steps over the bends.
     void quietHoursDoNotSlowTheFilmDown() {
         MovieMap film(sim::Time{});
         film.setPacing(diagram::Pacing::Clock, 1, 0);
@@ -29,8 +28,7 @@ private Q_SLOTS:
         for (int tick = 0; tick < 200'000; ++tick)
             film.quietUntil(atSecond(tick / 60.0 + 60), {}, tick / 0.06);
         QVERIFY(std::abs((film.simulatedAt(1e6) - atSecond(1000)).seconds()) < 1e-4);
-        const QDeadlineTimer deadline(10'000);
-        for (int i = 0; i < 200'000; ++i) QVERIFY(film.movieOf(1) && !deadline.hasExpired());
+        QVERIFY(film.knotCount() < 1000);
     }
 
     void theFormulaOfTheDesign() {

@@ -96,7 +96,7 @@ private Q_SLOTS:
         const std::string pod = object("Pod", "p", "spec: {nodeName: a}\nstatus: {phase: Running}");
         const std::string both = node + pod;
         const std::string owner =
-            "q, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db}]";
+            "q, uid: u, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db}]";
         const std::string bound = "\nstatus: {phase: Bound}";
         const std::string page =
             list("Pod", "metadata: {continue: x, resourceVersion: '7'}\nitems: []");
@@ -131,6 +131,7 @@ private Q_SLOTS:
                   list("Pod", "metadata: {resourceVersion: '7'}\nitems: [{metadata: {name: r}}]")),
              ""},
             {with(object("Pod", owner)), "StatefulSet default/db"},
+            {with(object("Pod", owner) + list("", "items: []\nmetadata: {}")), ""},
             {with(object("Pod", owner, "status: {phase: Failed}")), ""},
             {with(object("StatefulSet", "db", "status: {replicas: 2}") + object("Pod", owner) +
                   shop),

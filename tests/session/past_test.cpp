@@ -1,9 +1,8 @@
 // A long run opens as a preview. Whatever is done there, the replay leads to the document's own
 // run.
 #include "app/playback/open_player.h"
+#include "seeded.h"
 #include "session/player_stage.h"
-
-#include <QRandomGenerator>
 
 using namespace maqueta;
 
@@ -63,10 +62,9 @@ private Q_SLOTS:
         }
     }
 
+    void workInThePreviewKeepsThePastAndTheBranches_data() { tests::addSeeds(1); }
     void workInThePreviewKeepsThePastAndTheBranches() {
-        const auto seed = QRandomGenerator::global()->generate();
-        qInfo("seed %u", seed);
-        sim::Rng rng(seed);
+        sim::Rng rng = tests::rngOfRow();
         const std::array documents{saved(), saved(70)};
         for (std::size_t round = 0; round < 12; ++round) {
             const auto player = opened(documents[round % 2]);

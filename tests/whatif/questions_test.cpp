@@ -269,6 +269,20 @@ std::vector<AskedRow> rowsOfCauses() {
         pod + "  volumes: [{name: d, ephemeral: {volumeClaimTemplate: {spec: {storageClassName: s, "
               "accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}}]");
     added.changes = {whatif::AddNodes{{"node", "a1"}}};
+    const auto guarded = [&](const std::string& operation) {
+        return C()
+            .web({"b1"})
+            .has("v1", "Service", "web", service)
+            .with(R"(
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: guard}
+webhooks:
+- name: guard.example.com
+  clientConfig: {service: {namespace: default, name: web, port: 80}}
+  rules: [{apiGroups: [""], apiVersions: [v1], operations: [)" +
+                  operation + "], resources: [pods]}]");
+    };
     const C limited =
         C().web({"a1", "a2", "b1"}, "1500m")
             .has("v1", "LimitRange", "l",
@@ -303,18 +317,46 @@ std::vector<AskedRow> rowsOfCauses() {
              .patch({{"status", {{"phase", "Bound"}}}}),
          {{losingB1}},
          {"Multi-Attach", "out-of-service", "lacks the volumes of web"}},
+        {"a race for the last room",
+         C().web({"a1", "b1"}, "2").runs("ReplicaSet", "api", {"b2"}, "2"),
+         {{losingB}},
+         {"^Uncertain:", "compete for the last room"}},
+        {"no race within a workload",
+         C().web({"a1", "b1", "b2"}, "2"),
+         {{losingB}},
+         {"^Without zone b, 1 pod"}},
+        {"a waiting pod may come first",
+         C().web({"a1"}, "2")
+             .has("v1", "Pod", "waits",
+                  R"({"containers": [{"name": "c", "image": "nginx",
+                 "resources": {"requests": {"cpu": "2"}}}]})"),
+         {{}, theWeb},
+         {"^Uncertain: 3 more", "Waiting pods of waits"}},
+        {"a rebuilt DaemonSet",
+         C().runs("DaemonSet", "logs", {"a1"}),
+         {{whatif::AddNodes{}}},
+         {"^Uncertain:", "only the pods of logs"}},
         {"a missing volume elsewhere", C().web({"a1"}, "100m", onDisk), {{losingB1}}, {"^Without"}},
         {"a webhook refuses its own pod",
-         C().web({"b1"}).has("v1", "Service", "web", service).with(R"(
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingWebhookConfiguration
-metadata: {name: guard}
-webhooks:
-- name: guard.example.com
-  clientConfig: {service: {namespace: default, name: web, port: 80}}
-  rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}])"),
+         guarded("CREATE"),
          {{losingB1}},
          {"^Without b1, web goes down.", "failed calling webhook"}},
+        {"it may do so in a drain", guarded("CREATE"), {{drainingB1}}, {"guard.example.com"}},
+        {"a webhook refuses the eviction",
+         guarded("DELETE"),
+         {{losingB1}},
+         {"cannot be evicted", "failed calling webhook"}},
+        {"a misspelt field", C(), fitOfFile(pod + "  nodeSelecter: {}"), {"unknown field"}},
+        {"a named node", C(), fitOfFile(pod + "  nodeName: a1"), {"^Uncertain:", "names a1"}},
+        {"a named scheduler", C(), fitOfFile(pod + "  schedulerName: gang"), {"in for gang"}},
+        {"a shared disk",
+         C().web({"a1"}, "100m", onDisk)
+             .has("v1", "PersistentVolumeClaim", "data",
+                  R"({"accessModes": ["ReadWriteOnce"],
+                 "resources": {"requests": {"storage": "1Gi"}}})")
+             .patch({{"status", {{"phase", "Bound"}}}}),
+         {{}, theWeb},
+         {"pods of one node"}},
         {"requests fail for a while",
          C().web({"a1", "b1"}).has("v1", "Service", "web", service),
          {{losingB1}},

@@ -1,7 +1,6 @@
 #include "app/window/files/cluster_opener.h"
 
 #include "app/import/cluster_import.h"
-#include "app/import/context.h"
 #include "app/import/dump_files.h"
 #include "app/input/helm.h"
 #include "app/window/dialogs/cluster_boxes.h"
@@ -88,9 +87,7 @@ base::Result<ClusterOpener::Outcome> ClusterOpener::work(const ClusterSource& so
     };
     if (mayBeManifests && !chartName(source.paths[0]).empty()) return Outcome{};
     mayBeManifests = mayBeManifests && !dump::isNamedAsDump(source.paths[0]);
-    auto reading = source.paths.empty()
-                       ? readContext(source.context, half(0), job.stopToken(), hear)
-                       : readCluster(source, half(0), job.stopToken());
+    auto reading = readCluster(source, half(0), job.stopToken(), hear);
     // A folder of manifests may have large files that are of no interest.
     if (mayBeManifests && (reading ? !holdsCluster(reading->dump)
                                    : QFileInfo(QString::fromStdString(source.paths[0])).isDir()))
@@ -139,8 +136,9 @@ QProgressDialog* ClusterOpener::showProgress(const ClusterSource& source,
     box->setWindowTitle(tr("Import a real cluster"));
     const QString says =
         source.paths.empty() ? tr("Reading %1 with your kubectl…") : tr("Reading %1…");
-    auto* label = new QLabel(says.arg(QString::fromStdString(source.name())), box);
+    auto* label = new QLabel(box);
     label->setTextFormat(Qt::PlainText);
+    label->setText(says.arg(QString::fromStdString(source.name())));
     box->setLabel(label);
     box->setCancelButtonText(tr("Cancel"));
     box->setWindowModality(Qt::WindowModal);

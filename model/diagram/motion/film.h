@@ -71,6 +71,7 @@ public:
     double end() const { return knots_.back().movie; }
     // The end without what may still be paced anew.
     double fixedEnd() const { return knots_[fixed_ - 1].movie; }
+    std::size_t knotCount() const { return knots_.size(); }
     sim::Time begin() const { return knots_[0].at; }
     sim::Time simulatedEnd() const { return knots_.back().at; }
 

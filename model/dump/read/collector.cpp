@@ -99,6 +99,7 @@ void Collector::passOver(std::string_view name) {
 void Collector::noteList(const Json& head, bool isEmpty) {
     const std::string kind(textAt(head, "kind"));
     ++coverage_.lists[kind];
+    coverage_.hasWholeList |= kind == "List" && head.contains("metadata");
     coverage_.emptyPodLists += isEmpty && kind == "PodList";
     // The pages of a list share its version, and the last one has no token.
     const std::pair list(kind, textAt(head, "metadata", "resourceVersion").str());

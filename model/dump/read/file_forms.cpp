@@ -70,10 +70,10 @@ bool mayHoldObjects(std::string_view path, std::string_view sample) {
     const std::string_view bytes = content.next();
     std::string storage;
     const std::string_view text = base::asUtf8(bytes, storage);
-    // Somebody may save a list as "dump.log". A program would log it on one line.
+    // Somebody may save a list as "dump.log". Programs log single objects.
     if (name.ends_with(".log") || base::contains(name, ".log."))
-        return beginsAsDump(text) &&
-               (base::contains(text, "\nitems:") || base::contains(text, "  \"items\": ["));
+        return beginsAsDump(text) && (base::contains(text, "\nitems:") ||
+                                      base::contains(text.substr(0, 200), "\"items\":"));
     return isEtcdFile(bytes) || isOtherArchive(bytes) || beginsAsDump(text) || isArchive(bytes) ||
            (bytes.empty() && content.isDamaged());
 }

@@ -31,7 +31,7 @@ bool isOfPlatform(std::string_view ns) {
 
 class GapFinder {
 public:
-    explicit GapFinder(const std::vector<Json>& objects) {
+    GapFinder(const std::vector<Json>& objects, bool hasWholeList) : mayBeCut_(!hasWholeList) {
         std::vector<std::pair<Name, const Json*>> living;
         for (const Json& object : objects) {
             const Name name{kindIn(object), viewAt(object, "metadata", "namespace"),
@@ -92,6 +92,7 @@ private:
     void note(const Name& name, const Json& object) {
         present_.insert(name);
         kinds_.insert(name.kind);
+        hasWorkloads_ |= bool(api::info(name.kind).workload);
         if (!name.ns.empty()) podsIn_[name.ns] += name.kind == Kind::Pod;
         if (name.kind == Kind::Pod || name.kind == Kind::ReplicaSet)
             for (const Json& owner : at(object, "metadata", "ownerReferences"))
@@ -124,10 +125,15 @@ private:
                 need(Kind::Pod, viewAt(target, "name"), viewAt(target, "namespace"));
         };
         if (user.kind == Kind::Other) return;
+        // Somebody may ask kubectl for nodes and pods alone, or write them by hand, without uids.
+        // The import rebuilds their controllers.
+        const bool expectsWorkloads =
+            hasWorkloads_ || (mayBeCut_ && !viewAt(object, "metadata", "uid").empty());
         for (const Json& owner : at(object, "metadata", "ownerReferences"))
             if (const Kind kind = kindIn(owner);
                 kind == Kind::Node ||
-                (!user.ns.empty() && (api::info(kind).workload || kind == Kind::Service)))
+                (!user.ns.empty() &&
+                 ((api::info(kind).workload && expectsWorkloads) || kind == Kind::Service)))
                 need(kind, viewAt(owner, "name"));
         const Json& spec = at(object, "spec");
         const Json& annotations = at(object, "metadata", "annotations");
@@ -208,6 +214,8 @@ private:
     bool hasDefaults_ = false; // The dump has a kind of which every namespace holds an object.
     bool hasNodeStatus_ = false;
     bool hasKubelets_ = false;
+    bool hasWorkloads_ = false;
+    bool mayBeCut_;
     std::map<Name, Name> absent_; // Each with the first object that names it.
     std::set<std::string> absentNamespaces_, shortOfPods_;
 };
@@ -231,7 +239,7 @@ bool affectsAnswers(Kind kind) {
 }
 
 std::vector<base::Sentence> gapsIn(const std::vector<Json>& objects, const Coverage& coverage) {
-    return GapFinder(objects).sentences(coverage);
+    return GapFinder(objects, coverage.hasWholeList).sentences(coverage);
 }
 
 // kubectl sorts the keys: metadata ends with the uid, and spec and status follow it.

@@ -16,7 +16,8 @@ struct Coverage {
     std::size_t emptyPodLists = 0;
     std::set<std::string> bundled = {}; // Namespaces with a file of pods in a support bundle.
     bool isMustGather = false;
-    bool hasKnownGap = false; // Damage or an error already explains why there is no pod.
+    bool hasWholeList = false; // kubectl has printed a list to its end.
+    bool hasKnownGap = false;  // Damage or an error already explains why there is no pod.
 
     std::size_t count(const std::string& list) const;
     bool isClusterInfo() const;

@@ -29,7 +29,7 @@ Rejection failed(std::string_view predicate, std::string_view why) {
 }
 
 bool survivesPressure(const api::PodSpec& spec) {
-    return spec.priority.value_or(0) >= criticalPriority || qosClass(spec) != "BestEffort" ||
+    return spec.priority.value_or(0) >= criticalPriority || api::qosClassOf(spec) != "BestEffort" ||
            api::tolerates(spec.tolerations, {names::taintMemoryPressure, {}, "NoSchedule", {}});
 }
 
@@ -106,10 +106,6 @@ bool hostPortsClash(const api::PodSpec& a, const api::PodSpec& b) {
                         return true;
         }
     return false;
-}
-
-std::string_view qosClass(const api::PodSpec& spec) {
-    return api::qosClassOf(spec);
 }
 
 } // namespace maqueta::node

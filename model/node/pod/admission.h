@@ -35,7 +35,5 @@ std::optional<Rejection> lackOfExtended(const api::PodSpec& spec,
                                         const std::vector<const api::PodSpec*>& admitted,
                                         const api::Node& node);
 bool hostPortsClash(const api::PodSpec& a, const api::PodSpec& b);
-// Guaranteed, Burstable, BestEffort (pkg/apis/core/v1/helper/qos).
-std::string_view qosClass(const api::PodSpec& spec);
 
 } // namespace maqueta::node

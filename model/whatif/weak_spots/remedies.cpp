@@ -10,6 +10,7 @@
 #include "application/wiring/trees.h"
 #include "base/strings.h"
 #include "manifest/as_manifest.h"
+#include "whatif/lookup.h"
 #include "whatif/words.h"
 
 #include <algorithm>

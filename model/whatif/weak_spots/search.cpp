@@ -1,6 +1,7 @@
 #include "whatif/weak_spots/search.h"
 
 #include "cluster/world.h"
+#include "whatif/lookup.h"
 #include "whatif/run.h"
 #include "whatif/weak_spots/remedies.h"
 #include "whatif/words.h"

@@ -26,7 +26,7 @@ from stand_ins import StandIns, is_ready
 
 # The scheduler tries a refused pod again after 1 s, and looks for such pods every second.
 QUIET_SECONDS = 3.0
-PATIENCE_SECONDS = 180.0
+PATIENCE_SECONDS = 360.0
 # The real programs wait this long instead of 300 s. A dump says 300.
 TOLERATION_SECONDS = 4
 ADMISSION = "/apis/admissionregistration.k8s.io/v1"
@@ -260,6 +260,10 @@ class Real:
                 break
             time.sleep(1)
         self.settle(quiet=2 * QUIET_SECONDS)
+        # A quota counts a dead node's pod until its grace period ends, and controllers back off.
+        failures = [condition(each, "ReplicaFailure") for each in self.items("ReplicaSet")]
+        if any("exceeded quota" in each.get("message", "") for each in failures):
+            self.settle(quiet=90)
         placed = {pod["metadata"]["uid"] for pod in before if "nodeName" in pod["spec"]}
         ready = [pod["metadata"] for pod in self.items("Pod") if is_ready(pod)]
         started = by_workload([meta["name"] for meta in ready if meta["uid"] not in placed])
@@ -304,6 +308,7 @@ def ask_real(seed: int) -> list[Json]:
             "--node-monitor-period=1s",
             "--node-monitor-grace-period=10s",
             "--node-eviction-rate=10",
+            "--resource-quota-sync-period=5s",
         )
         config = {
             "apiVersion": "kubescheduler.config.k8s.io/v1",
@@ -355,7 +360,7 @@ def difference(program: str, question: Json, folder: Path) -> str:
         down = [each["workload"] for each in model["down"] if each["seconds"] is None]
         names = [each.split("/")[-1] for each in down if not each.startswith("DaemonSet/")]
         ours = {"moved": by_workload(moved), "down": sorted(names)}
-        return "" if ours == real else f"{ours}, really {real}"
+        return "" if ours == real else f"{ours}, really {real}. {' '.join(model['uncertain'])}"
     blocked = [each["pod"] for each in model["blocked"]]
     same = by_workload(blocked) == by_workload(real["blocked"])
     return "" if same else f"{model['blocked']} block, really {real['blocked']}"
@@ -382,8 +387,8 @@ def replay(program: str, file: Path) -> int:
             seed, wrong = question["seed"], difference(program, question, Path(folder))
             if wrong:
                 print(f"Cluster {seed}, {' '.join(question['words'])}: {wrong}", flush=True)
-                is_loss = "moved" in question["real"]
-                if is_loss and agrees_in_another_order(program, question, Path(folder)):
+                is_told = "compete for the last room" in wrong
+                if is_told and agrees_in_another_order(program, question, Path(folder)):
                     races, wrong = races + 1, ""
             agrees[seed] = agrees.get(seed, True) and not wrong
     print(f"{sum(agrees.values())} of {len(agrees)} clusters agree.")
