@@ -1,4 +1,5 @@
 #include "app/playback/player.h"
+#include "base/check.h"
 #include "picture/picture.h"
 
 #include <algorithm>
@@ -54,8 +55,7 @@ Player::Player(document::Document document, std::vector<base::Json> objects, std
     if (!objects.empty()) {
         const base::Status status = history_.act(
             cluster::ApplyObjects{.objects = std::move(objects), .title = std::move(title)});
-        assert(status.ok());
-        static_cast<void>(status);
+        MAQUETA_CHECK(status.ok());
     }
     runTo(std::max(calm, history_.now()));
 }

@@ -12,6 +12,7 @@
 // checkpoints, so a run that writes large objects can exceed the budget.
 #pragma once
 
+#include "base/check.h"
 #include "cluster/world.h"
 #include "history/history_options.h"
 #include "history/journal.h"
@@ -20,7 +21,6 @@
 #include "history/series.h"
 
 #include <atomic>
-#include <cassert>
 #include <map>
 #include <memory>
 #include <optional>
@@ -74,7 +74,7 @@ public:
     // Forgets the acts of the current branch after that moment, which has to lie as far as the run
     // ever came.
     void forgetActsAfter(sim::Time at) {
-        assert(at >= end_);
+        MAQUETA_CHECK(at >= end_);
         journal_.forgetAfter(at);
     }
     // Goes to that moment of another branch. What is left behind keeps its beats, its journal and a

@@ -1,11 +1,11 @@
 #include "node/runtime.h"
 
 #include "api/kinds/workloads/pod_annotations.h"
+#include "base/check.h"
 #include "base/strings.h"
 #include "network/ip_range.h"
 
 #include <algorithm>
-#include <cassert>
 
 namespace maqueta::node {
 namespace {
@@ -175,7 +175,7 @@ bool Runtime::startSandbox(const PodRecord& identity, sim::Time now) {
 void Runtime::startContainer(std::string_view uid, const ContainerRecord& container,
                              const ProgramEnd& end, sim::Time now) {
     PodRecord* pod = edit(uid);
-    assert(pod && pod->sandboxReady);
+    MAQUETA_CHECK(pod && pod->sandboxReady);
     ContainerRecord* record = pod->find(container.name);
     if (!record) {
         pod->containers.push_back(container);

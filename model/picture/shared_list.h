@@ -6,9 +6,10 @@
 // through a copy gets elements of its own.
 #pragma once
 
+#include "base/check.h"
+
 #include <algorithm>
 #include <array>
-#include <cassert>
 #include <compare>
 #include <cstddef>
 #include <initializer_list>
@@ -89,7 +90,7 @@ public:
     bool empty() const { return size_ == 0; }
 
     const T& operator[](std::size_t i) const {
-        assert(i < size_);
+        MAQUETA_CHECK(i < size_);
         return *(*chunks_[i / chunkSize])[i % chunkSize];
     }
     const T& front() const { return (*this)[0]; }
@@ -99,7 +100,7 @@ public:
 
     // To write through: the element is this list's own from then on.
     T& operator[](std::size_t i) {
-        assert(i < size_);
+        MAQUETA_CHECK(i < size_);
         Element& element = own(i);
         if (element.use_count() > 1) element = std::make_shared<T>(*element);
         return *element;

@@ -1,10 +1,10 @@
 // Values that are copied with the world but share their content until one of the copies writes.
 #pragma once
 
+#include "base/check.h"
 #include "base/ref.h"
 
 #include <array>
-#include <cassert>
 #include <cstddef>
 #include <memory>
 #include <utility>
@@ -63,12 +63,12 @@ public:
 
     // In a unit of many files g++ stops inlining, and every event comes through here many times.
     [[gnu::always_inline]] const T& operator[](std::size_t i) const {
-        assert(i < size_);
+        MAQUETA_CHECK(i < size_);
         return chunks_[i / ChunkSize].read()[i % ChunkSize];
     }
     const T& back() const { return (*this)[size_ - 1]; }
     T& write(std::size_t i) {
-        assert(i < size_);
+        MAQUETA_CHECK(i < size_);
         return chunks_[i / ChunkSize].write()[i % ChunkSize];
     }
     T& push_back(T value) {
@@ -76,7 +76,7 @@ public:
         return write(size_++) = std::move(value);
     }
     void pop_back() {
-        assert(size_ > 0);
+        MAQUETA_CHECK(size_ > 0);
         write(size_ - 1) = T{};
         if (--size_ % ChunkSize == 0) chunks_.pop_back();
     }

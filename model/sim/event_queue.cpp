@@ -1,8 +1,9 @@
 #include "sim/event_queue.h"
 
+#include "base/check.h"
+
 #include <algorithm>
 #include <bit>
-#include <cassert>
 #include <utility>
 
 namespace maqueta::sim {
@@ -64,7 +65,7 @@ void makeHeap(std::vector<Event>& events) {
 
 std::uint64_t EventQueue::push(Event e) {
     e.seq = nextSeq_++;
-    assert(e.at.ns < INT64_MAX / 4); // Time::never() cannot be planned
+    MAQUETA_CHECK(e.at.ns < INT64_MAX / 4); // Time::never() cannot be planned
     ++size_;
     place(e);
     if (near_.empty()) refill();

@@ -1,11 +1,11 @@
 #include "store/change_history.h"
 
-#include <cassert>
+#include "base/check.h"
 
 namespace maqueta::store {
 
 std::span<const Change> ChangeHistory::operator[](std::size_t n) const {
-    assert(n < size_);
+    MAQUETA_CHECK(n < size_);
     const ChangeChunk& chunk = *chunks_[(head_ + n) / chunkSize];
     const std::size_t at = (head_ + n) % chunkSize;
     const std::size_t end =
@@ -42,7 +42,7 @@ void ChangeHistory::push(std::span<const Change> changes, std::uint64_t lineage,
 }
 
 void ChangeHistory::drop(std::size_t n) {
-    assert(n <= size_);
+    MAQUETA_CHECK(n <= size_);
     if (n == size_) {
         *this = {};
         return;

@@ -1,9 +1,9 @@
 #include "store/mvcc.h"
 
+#include "base/check.h"
 #include "base/hash.h"
 
 #include <algorithm>
-#include <cassert>
 
 namespace maqueta::store {
 
@@ -245,7 +245,7 @@ std::size_t Mvcc::rangeBytes(const RangeRequest& request) const {
 }
 
 Root Mvcc::at(std::int64_t wanted) const {
-    assert(wanted >= state_.compactRevision && wanted <= revision());
+    MAQUETA_CHECK(wanted >= state_.compactRevision && wanted <= revision());
     Root root = state_.root;
     for (std::int64_t r = revision(); r > wanted; --r) {
         const std::span<const Change> changes = this->changes(r);

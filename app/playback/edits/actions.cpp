@@ -3,6 +3,7 @@
 #include "acts/edit_summary.h"
 #include "app/server/handler/leases.h"
 #include "application/object_id.h"
+#include "base/check.h"
 #include "views/canvas/wiring/moved_places.h"
 #include "views/canvas/words.h"
 #include "views/style/trace_words.h"
@@ -180,7 +181,7 @@ Reply Actions::undoAct(std::uint64_t number) {
     playhead_.pause();
     // The further acts of its edit, and the renewals of Leases that came after it, go with it.
     const auto taken = history_.undo(number);
-    assert(taken);
+    MAQUETA_CHECK(taken);
     playhead_.reshoot(playhead_.film().movieAt(history_.now()));
     const history::Branch& own = journal.branches()[branch];
     if (branch != 0 && own.undone == own.acts.size() && !lesson_.exercise())
@@ -219,7 +220,7 @@ Reply Actions::redoAct(std::uint64_t number) {
     if (at > lookahead_.reached()) lookahead_.runTo(history_, at);
     const double movie = playhead_.film().movieAt(at);
     const auto again = history_.redo();
-    assert(again && again->number == number);
+    MAQUETA_CHECK(again && again->number == number);
     // The renewals that went with it come back with it, and lie ahead.
     while (journal.nextRedo() && renewsLease(journal.nextRedo()->what)) history_.redo();
     if (history_.now() != at) history_.seek(at);

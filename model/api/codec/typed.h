@@ -7,8 +7,8 @@
 #include "api/fields.h"
 #include "api/schema/times.h"
 #include "api/schema/tree.h"
+#include "base/check.h"
 
-#include <cassert>
 #include <map>
 #include <optional>
 #include <vector>
@@ -262,7 +262,7 @@ void readStruct(const Json& tree, T& out) {
             *rest = restOf(whole, typed.is_null() ? Json::object() : typed);
         }
     } else {
-        assert(in.rests().empty());
+        MAQUETA_CHECK(in.rests().empty());
     }
 }
 

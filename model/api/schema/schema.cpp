@@ -1,11 +1,11 @@
 #include "api/schema/schema.h"
 
 #include "api/schema/types.h"
+#include "base/check.h"
 #include "base/strings.h"
 
 #include <algorithm>
 #include <array>
-#include <cassert>
 #include <deque>
 #include <map>
 #include <tuple>
@@ -195,7 +195,7 @@ const Struct* findStruct(std::string_view name) {
 
 const Struct& structNamed(std::string_view name) {
     const Struct* found = table().find(name);
-    assert(found);
+    MAQUETA_CHECK(found);
     return *found;
 }
 

@@ -15,12 +15,12 @@
 #include "api/kinds/pod.h"
 #include "api/kinds/replica_set.h"
 #include "api/names.h"
+#include "base/check.h"
 #include "controllers/garbage/graph.h"
 #include "controllers/loop/expectations.h"
 #include "sim/cow.h"
 
 #include <bitset>
-#include <cassert>
 #include <vector>
 
 namespace maqueta::controllers {
@@ -79,7 +79,7 @@ public:
     }
     // The table of Kind::Other has all custom objects.
     const store::Table& tableOf(api::Kind kind) const {
-        assert(isWatched(kind) || kind == api::Kind::Other);
+        MAQUETA_CHECK(isWatched(kind) || kind == api::Kind::Other);
         return tables_[static_cast<std::size_t>(kind)];
     }
     // Walks the objects of a kind in order of their keys.

@@ -1,9 +1,9 @@
 #include "diagram/motion/film.h"
+#include "base/check.h"
 #include "picture/indices.h"
 
 #include <algorithm>
 #include <array>
-#include <cassert>
 #include <cmath>
 
 namespace maqueta::diagram {
@@ -162,7 +162,7 @@ void MovieMap::bend(const std::vector<Leg>& legs, double gap) {
 
 void MovieMap::add(const FilmBeat& beat, double shown) {
     dropProvisional(shown);
-    assert(beat.at >= knots_.back().at);
+    MAQUETA_CHECK(beat.at >= knots_.back().at);
     const sim::Duration dt = beat.at - knots_.back().at;
     const double from = knots_.back().movie;
     double gap = ms(dt) / rate_;

@@ -3,7 +3,7 @@
 // a command is meant to follow it (apply, then scale) and waits for its end in the same terminal.
 #include "machines/parts.h"
 
-#include <cassert>
+#include "base/check.h"
 
 namespace maqueta::cluster {
 
@@ -58,8 +58,7 @@ void Supervisor::goOnBehindDrain(network::ProcessId terminal) {
     if (!own_.persons[index]->hasMoreBehindDrain()) return;
     std::vector<KubectlRequest> behind = own_.persons.write(index).write().takeBehindDrain();
     const base::Status status = ask(std::move(behind));
-    assert(status.ok()); // this terminal runs, so another can be opened
-    static_cast<void>(status);
+    MAQUETA_CHECK(status.ok()); // this terminal runs, so another can be opened
 }
 
 } // namespace maqueta::cluster

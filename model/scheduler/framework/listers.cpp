@@ -3,10 +3,10 @@
 #include "api/kinds/kept.h"
 #include "api/kinds/network/service.h"
 #include "api/kinds/workloads/apps.h"
+#include "base/check.h"
 #include "base/strings.h"
 
 #include <algorithm>
-#include <cassert>
 
 namespace maqueta::scheduler {
 
@@ -16,7 +16,7 @@ namespace {
 
 std::size_t indexOf(api::Kind kind) {
     const auto at = std::find(Listers::kinds.begin(), Listers::kinds.end(), kind);
-    assert(at != Listers::kinds.end());
+    MAQUETA_CHECK(at != Listers::kinds.end());
     return static_cast<std::size_t>(at - Listers::kinds.begin());
 }
 

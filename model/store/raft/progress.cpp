@@ -1,12 +1,13 @@
 #include "store/raft/progress.h"
 
+#include "base/check.h"
+
 #include <algorithm>
-#include <cassert>
 
 namespace maqueta::store {
 
 void Inflights::add(Index last, std::size_t bytes) {
-    assert(!full());
+    MAQUETA_CHECK(!full());
     if (count_ == ring_.size()) {
         std::rotate(ring_.begin(), ring_.begin() + static_cast<std::ptrdiff_t>(head_), ring_.end());
         head_ = 0;

@@ -1,7 +1,8 @@
 #include "store/raft/raft.h"
 
+#include "base/check.h"
+
 #include <algorithm>
-#include <cassert>
 
 namespace maqueta::store {
 
@@ -38,7 +39,7 @@ Raft::Raft(const RaftOptions& options, const HardState& hard, const ConfState& c
     , log_(std::move(log))
     , tracker_(options.maxInflightMessages, options.maxInflightBytes) {
     const auto membership = ConfChanger(tracker_, log_.lastIndex()).restore(conf);
-    assert(membership.ok());
+    MAQUETA_CHECK(membership.ok());
     switchMembership(membership.value());
     becomeFollower(term_, 0);
     notes_.clear(); // no note: every member starts as a follower
@@ -218,7 +219,7 @@ void Raft::becomeFollower(Term term, MemberId leader) {
 }
 
 void Raft::becomeCandidate() {
-    assert(state_ != StateType::Leader);
+    MAQUETA_CHECK(state_ != StateType::Leader);
     reset(term_ + 1);
     vote_ = id();
     state_ = StateType::Candidate;
@@ -227,7 +228,7 @@ void Raft::becomeCandidate() {
 }
 
 void Raft::becomePreCandidate() {
-    assert(state_ != StateType::Leader);
+    MAQUETA_CHECK(state_ != StateType::Leader);
     // Asking changes neither term nor vote.
     tracker_.resetVotes();
     state_ = StateType::PreCandidate;
@@ -236,7 +237,7 @@ void Raft::becomePreCandidate() {
 }
 
 void Raft::becomeLeader() {
-    assert(state_ != StateType::Follower);
+    MAQUETA_CHECK(state_ != StateType::Follower);
     int granted = 0, rejected = 0;
     tracker_.tally(granted, rejected);
     reset(term_);

@@ -1,7 +1,8 @@
 #include "store/raft/raft_log.h"
 
+#include "base/check.h"
+
 #include <algorithm>
-#include <cassert>
 
 namespace maqueta::store {
 
@@ -12,7 +13,7 @@ RaftLog::RaftLog(Index base, Term baseTerm, EntryQueue entries, Index committed,
     , stable_(base + entries_.size())
     , committed_(std::max(committed, base))
     , applied_(std::max(applied, base)) {
-    assert(applied_ <= committed_ && committed_ <= lastIndex());
+    MAQUETA_CHECK(applied_ <= committed_ && committed_ <= lastIndex());
 }
 
 Term RaftLog::lastTerm() const {
@@ -42,7 +43,7 @@ bool RaftLog::maybeAppend(Index index, Term term, Index leaderCommit, const Entr
     for (std::size_t i = 0; i < count; ++i) {
         const Entry& e = *batch->entries[i];
         if (matchTerm(e.index, e.term)) continue;
-        assert(e.index > committed_);
+        MAQUETA_CHECK(e.index > committed_);
         truncateAndAppend(*batch, i);
         break;
     }
@@ -123,7 +124,7 @@ void RaftLog::stableSnapshotTo(Index index) {
 }
 
 void RaftLog::compact(Index index) {
-    assert(index <= applied_);
+    MAQUETA_CHECK(index <= applied_);
     if (index <= base_) return;
     term(index, baseTerm_);
     entries_.pop_front(index - base_);
