@@ -103,7 +103,9 @@ void Carrier::sendReset(network::End from, network::End to, ConnectionLife life)
 
 void Carrier::hangUp(const Connection& c) {
     const network::ProcessId balancer = balancerOf(c);
-    sendReset(c.client, balancer.valid() ? network::End(balancer) : c.server, c.life);
+    const network::End peer = balancer.valid() ? network::End(balancer) : c.server;
+    // Without a balancer, a connection that no server has accepted has no other end.
+    if (peer.valid()) sendReset(c.client, peer, c.life);
 }
 
 void Carrier::disconnect(network::ProcessId client) {
