@@ -90,6 +90,20 @@ private Q_SLOTS:
         QCOMPARE(stage.history().world().fingerprint().digest(), before);
     }
 
+    // `kubectl diff` names the version that it has read.
+    void aDryRunTakesTheVersionsOfTheShownMoment() {
+        HandlerStage stage;
+        stage.ask("POST", maps, configMap("a", "1"));
+        stage.ask("POST", maps, configMap("b", "1"));
+        stage.undo();
+        Json changed = stage.json(std::string(maps) + "/a");
+        changed["data"] = {{"k", "2"}};
+        const std::string url = std::string(maps) + "/a?dryRun=All";
+        QCOMPARE(stage.ask("PUT", url, changed).status, 200);
+        changed["metadata"]["resourceVersion"] = "5";
+        QCOMPARE(stage.ask("PUT", url, changed).status, 409);
+    }
+
     void clientsSeeTheShownMomentAsTheirNow() {
         HandlerStage stage;
         stage.ask("POST", maps, configMap("a", "1"));

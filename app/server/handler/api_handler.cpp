@@ -74,6 +74,7 @@ public:
             const api::Failure failure = api::tooOldVersion(0, server->picture().revision);
             return writer_.respond(number, failureResponse(failure));
         }
+        if (asked.what == What::Write && asked.body) takeDryRunBody(asked, http);
         const Watches::Moment moment = momentOf(*server, backend);
         if (asked.what == What::Watch) return watches_.begin(number, std::move(asked), moment);
         const api::ResponseRef answer = askNow(*server, backend, asked.request);
@@ -192,7 +193,28 @@ private:
         writer_.respond(number, asked.page);
     }
 
-    // A write is an act with its whole body, in the cluster's own time and versions.
+    // Returns the body in the cluster's own time and versions.
+    base::Json bodyForCluster(const RequestInfo& asked) const {
+        base::Json body = asked.body->value;
+        epoch_.take(body);
+        api::http::datesToCluster(body, asked.resource.kind, *shown().clock);
+        return body;
+    }
+
+    // A dry run is no act, and must send the server what the act would.
+    void takeDryRunBody(RequestInfo& asked, const HttpRequest& http) const {
+        const api::http::Call call{.method = http.method,
+                                   .contentType = headerText(http, "Content-Type"),
+                                   .userAgent = headerText(http, "User-Agent"),
+                                   .body = base::shareJson(bodyForCluster(asked))};
+        auto made = api::http::requestOf(call, asked.url, asked.route, asked.resource);
+        if (auto* request = std::get_if<base::Ref<api::Request>>(&made)) {
+            (*request)->user = asked.request->user;
+            asked.request = std::move(*request);
+        }
+    }
+
+    // A write is an act with its whole body.
     void write(RequestNumber number, RequestInfo asked, const HttpRequest& http) {
         cluster::ClientRequest act;
         act.method = http.method;
@@ -202,12 +224,7 @@ private:
         if (asked.request->user) act.groups = asked.request->user->groups;
         act.client = headerText(http, "User-Agent");
         act.session = headerText(http, "Kubectl-Session");
-        if (asked.body) {
-            base::Json body = asked.body->value;
-            epoch_.take(body);
-            api::http::datesToCluster(body, asked.resource.kind, *shown().clock);
-            act.body = std::make_shared<const base::Json>(std::move(body));
-        }
+        if (asked.body) act.body = std::make_shared<const base::Json>(bodyForCluster(asked));
         if (forbade(number, act) || answeredLease(number, asked, act)) return;
         const std::uint64_t actNumber = cluster_.history().journal().nextNumber();
         if (const base::Status status = cluster_.act(std::move(act)); !status)
