@@ -35,6 +35,7 @@ struct Operation {
     Stage stage = Stage::ReadObject;
     Phase phase = Phase::First;
     bool mutating = false;
+    bool ofSystem = false;     // creates an object that every cluster has
     bool removing = false;     // the transaction removes the key
     bool removeNext = false;   // once it is written, the object goes
     network::ProcessId client; // none = the server's own business, or the client has gone

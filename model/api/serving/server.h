@@ -208,6 +208,8 @@ private:
     bool healthy_ = false;
     bool wasReady_ = false;
     bool rolesEnsured_ = false; // The usual roles are seen to once after each start.
+    int systemRounds_ = 0;      // in a row that found a system object missing
+    sim::Time nextSystemRound_;
     sim::PersistentMap<PodOnNode, bool> podsByNode_;
     sim::Cow<std::vector<sim::Cow<WatchWindow>>> windows_; // by kind
     std::int64_t windowBase_ = 0;

@@ -31,6 +31,9 @@ constexpr std::string_view compactKey = "compact_rev_key";
 // much longer.
 constexpr sim::Duration leaseReuse = sim::seconds(60);
 constexpr int leaseObjects = 1000;
+// Between two rounds of system objects. A new cluster needs three rounds.
+constexpr sim::Duration quickPause = sim::milliseconds(300), slowPause = sim::seconds(10);
+constexpr int quickRounds = 10;
 
 // pkg/controlplane/controller/systemnamespaces; "default" among them.
 RequestRef creation(Kind kind, base::Json body) {
@@ -197,14 +200,17 @@ void ApiServer::ensurePresence(ServerOutbox& out) {
     sendOwn(Operation::Stage::EnsurePresence, ask, options_.requestTimeout, out);
 }
 
-// Creates what a cluster always has, where it is missing.
+// Creates what a cluster always has, where it is missing. One round is under way at a time, and the
+// pause grows while etcd refuses the writes.
 void ApiServer::ensureSystemObjects(ServerOutbox& out) {
-    if (!ready()) return;
+    if (!ready() || out.now() < nextSystemRound_) return;
+    for (const auto& [call, op] : operations_)
+        if (op.ofSystem) return;
     bool missing = false;
     const auto createOne = [&](RequestRef request) {
         missing = true;
         Operation op;
-        op.mutating = true;
+        op.mutating = op.ofSystem = true;
         op.request = std::move(request);
         op.deadline = out.now() + options_.requestTimeout;
         ++mutating_;
@@ -244,7 +250,10 @@ void ApiServer::ensureSystemObjects(ServerOutbox& out) {
     ensureRoles(installs, out);
     if (options_.addOns && !missing && !hostname_.empty()) ensurePresence(out);
     // What was written is looked at, and what needs it is written next.
-    if (missing) out.setTimer(out.now() + sim::milliseconds(300), server::systemTimer);
+    systemRounds_ = missing ? systemRounds_ + 1 : 0;
+    if (!missing) return;
+    nextSystemRound_ = out.now() + (systemRounds_ <= quickRounds ? quickPause : slowPause);
+    out.setTimer(nextSystemRound_, server::systemTimer);
 }
 
 } // namespace maqueta::api
