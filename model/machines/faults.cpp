@@ -151,7 +151,8 @@ Status Faults::healEverything() {
         const Process& p = w_.process({i});
         if (!etcdOperator().restoreLets(p.kind)) continue; // a restore starts what it has stopped
         const Machine& m = w_.machine(p.machine);
-        if (!m.exists || !m.on || p.running || p.wanted) continue;
+        if (!m.exists || !m.on) continue;
+        if ((p.running || p.wanted) && !staticPods().isBroken({i})) continue;
         supervisor().startWanted(network::ProcessId{i});
         healed = true;
     }

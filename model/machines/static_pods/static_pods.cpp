@@ -52,6 +52,7 @@ void StaticPods::addFiles(network::ProcessId id, const std::string& path) {
 void StaticPods::repair(network::ProcessId id) {
     if (!isStaticPod(w_, id)) return;
     if (!own_.read.contains(w_.process(id).machine.value)) boot(w_.process(id).machine);
+    if (isBroken(id)) follow(w_.process(id).machine);
     const Manifest* its = manifestOf(id);
     if (its && works(*its)) return;
     addFiles(id, its ? its->path : usualManifestPath(w_.process(id).kind));
@@ -137,6 +138,13 @@ void StaticPods::tellKubelet(network::MachineId machine) {
 const Manifest* StaticPods::manifestOf(network::ProcessId id) const {
     const auto* known = own_.read.find(w_.process(id).machine.value);
     return known ? base::findBy((*known)->pods, &Manifest::process, id) : nullptr;
+}
+
+bool StaticPods::isBroken(network::ProcessId id) const {
+    const auto* files = own_.written.find(w_.process(id).machine.value);
+    if (!files || !isStaticPod(w_, id)) return false;
+    const Manifest* its = base::findBy((*files)->pods, &Manifest::process, id);
+    return !its || !works(*its);
 }
 
 bool StaticPods::works(const Manifest& manifest) const {

@@ -22,6 +22,8 @@ public:
     // Puts back the last manifest that worked, when the process is started by an action.
     void repair(network::ProcessId id);
 
+    // Whether the files keep the process from running, or will when the kubelet reads them.
+    bool isBroken(network::ProcessId id) const;
     // Null when the process has none.
     const Manifest* manifestOf(network::ProcessId id) const;
     // Returns false when the manifest keeps the process from running.

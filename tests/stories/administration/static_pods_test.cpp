@@ -37,6 +37,31 @@ private Q_SLOTS:
         QVERIFY(story.pod("kube-system", mirror)->ready());
     }
 
+    void repairingEverythingRepairsManifests() {
+        tests::Administrator story(1);
+        story.type(plane, "sed -i '/--kubeconfig/s/scheduler/typo/' $M/kube-scheduler.yaml");
+        story.act(cluster::HealEverything{});
+        story.type(plane, "grep typo $M/kube-scheduler.yaml", "^1$");
+        QVERIFY(story.pod("kube-system", mirror)->ready());
+    }
+
+    // The server sees an empty etcd that refuses the objects which every cluster has.
+    void aServerBacksOffFromAnEmptyAndFullEtcd() {
+        tests::Administrator story(3);
+        story.act(cluster::InjectFault{{.kind = cluster::FaultKind::FullStore, .machine = plane}});
+        story.run(sim::seconds(10));
+        story.type(plane, "sed -i 's,data-dir=.*,data-dir=/var/lib/restored,' $M/etcd.yaml");
+        story.act(cluster::HealEverything{});
+        const auto eventsOfAMinute = [&] {
+            const std::uint64_t before = story.world().events();
+            story.run(sim::minutes(1));
+            return story.world().events() - before;
+        };
+        const std::uint64_t first = eventsOfAMinute();
+        story.run(sim::minutes(1));
+        QVERIFY(eventsOfAMinute() <= first * 11 / 10);
+    }
+
     void anApiServerNeedsThePortOfEtcd() {
         tests::Administrator story(3);
         story.type(plane, "sed -i s/:2379/:23790/ $M/kube-apiserver.yaml", "^0$");
