@@ -193,7 +193,7 @@ bool skipPast(HeadlessPlan& plan, sim::Duration least) {
     // A replay would check the ends of the branches, which only their past leads to.
     for (std::uint32_t i = 0; i < plan.document.journal.branches().size(); ++i)
         plan.document.journal.keepEnd(i, {}, nullptr);
-    complain({.message = "continuing from the saved state: processes, timers and counts start "
+    complain({.message = "continuing from the saved state: commands in containers and counts start "
                          "again. --from start replays the exact run",
               .file = plan.file},
              success);

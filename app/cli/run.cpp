@@ -33,7 +33,7 @@ Runs a cluster without a window and prints a summary of its final state.
   --seed N        the random seed; the same seed gives the same run
   --format F      text or json
   --from WHERE    start: replay FILE, and continue exactly. saved: continue at once from its saved
-                  state, where all processes start again; there is no fingerprint and no --out.
+                  state, where commands begin again; there is no fingerprint and no --out.
                   The default is saved only for a text summary of up to 10m, without --apply,
                   --script or --out, after a run whose last hour had no action
   --out FILE      save a simulation file (.maqueta) that opens at the end of the run
@@ -42,7 +42,7 @@ Exit status: 0 success, 1 failure, 2 wrong usage. A run also fails if the API se
 request, if objects are not applied in time, or if an expectation is not met.
 )";
 
-// The timers that an action has started are not in a saved state, so its effects would come late.
+// Some timers that an action has started are not in a saved state, so its effects would come late.
 bool endsWithoutActions(const document::Document& document) {
     const auto acts = document.journal.path();
     return acts.empty() || acts.back()->at + document::longRun <= document.cursor;

@@ -33,7 +33,7 @@ When the cluster is ready for clients, it prints a line to paste into your shell
   --open TARGET      open a free port for your browser, and print its address. TARGET is
                      service/NAMESPACE/NAME[:PORT] or ingress/HOST, and need not exist yet
   --from WHERE       start: replay FILE, and continue exactly (default). saved: continue at once
-                     from its saved state, where all processes start again; not with --out
+                     from its saved state, where commands begin again; not with --out
   --out FILE         save a simulation file (.maqueta) on exit
 
 To stop it, press Ctrl+C, close the terminal or, except on Windows, send SIGTERM. If the --out file

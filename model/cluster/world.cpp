@@ -44,6 +44,7 @@ void dispatch(TrafficStep& step, const sim::Event& event) {
     case EventKind::RestoreStep: step.etcdOperator().continueRestore(); break;
     case EventKind::MembershipLook: step.etcdOperator().lookAtMembership(); break;
     case EventKind::ManifestsLook: step.staticPods().look({slot}); break;
+    case EventKind::LoadsDue: step.sandboxes().onLoadsDue(); break;
     case EventKind::Retransmit: step.carrier().retransmit(event.payload); break;
     case EventKind::VisitorComes: step.visits().arrive(slot, event.epoch); break;
     case EventKind::VisitGoesOn: step.visits().goOn(slot); break;
@@ -81,7 +82,8 @@ World::World(const SavedState& state, Configuration configuration, std::uint64_t
     BlindObserver blind;
     TrafficStep first = beginStep(blind);
     load(state, first);
-    for (const SetVisitors& each : state.visitors) (void)first.visits().set(each);
+    resume(state, first, [&] { runUntil(now(), blind); });
+    first.visits().resume(state.visitors);
 }
 
 SavedState World::save() const {

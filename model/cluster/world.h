@@ -23,7 +23,7 @@ public:
 
     // From power-on.
     World(const Topology& topology, Configuration configuration, std::uint64_t seed);
-    // From a moment that another run has left (saved_state.h): every process is started again.
+    // From a moment that another run has left (saved_state.h). What ran then runs at once.
     World(const SavedState& state, Configuration configuration, std::uint64_t seed);
     // Defined in one file: who copies a world need not compile the copying of all that is in it.
     World(const World&);

@@ -5,6 +5,8 @@
 #include "api/meta.h"
 #include "sim/time.h"
 
+#include <optional>
+
 namespace maqueta::controllers {
 
 struct NodeLifecycleOptions {
@@ -32,6 +34,9 @@ struct HorizontalOptions {
 
 struct Options {
     api::Text identity; // of the leader election: "control-plane-1_<uid>"
+    // It was the leader of a saved state, which goes on at this moment. Its timers then count from
+    // the times in the objects, while those of a new leader begin anew.
+    std::optional<sim::Time> resumedAt;
     // --kube-api-qps, --kube-api-burst: each controller has a client, and so a limit, of its own
     // (component-base/config/v1alpha1; pkg/controller, clientbuilder). 0 = no limit, as for a scale
     // test.

@@ -1,5 +1,5 @@
-// A long run that goes on from its save points, because its past is not replayed yet. Its processes
-// have started again, so it is not the document's run, and never replaces it (README.md).
+// A long run that goes on from its save points, because its past is not replayed yet. Its commands
+// have begun again, so it is not the document's run, and never replaces it (README.md).
 #pragma once
 
 #include "document/document.h"

@@ -142,6 +142,15 @@ void storesFields(SavedIo io, SavedState& state) {
     all.erase(all.begin());
 }
 
+// An older file does not name etcd's leader, but its beats may tell of the last election.
+void leaderField(SavedIo io, history::SavePoint& savePoint) {
+    network::MachineId& leader = savePoint.state.etcdLeader;
+    if (io.has("etcdLeader", leader.valid()))
+        return io.field("etcdLeader", leader.value, 0, std::ssize(savePoint.state.machines) - 1);
+    for (const cluster::Beat& beat : savePoint.told)
+        if (beat.kind == cluster::BeatKind::LeaderElected) leader = beat.machine;
+}
+
 void savePointFields(SavedIo io, history::SavePoint& savePoint) {
     SavedState& state = savePoint.state;
     io.field("acts", savePoint.acts, 0, INT32_MAX);
@@ -170,6 +179,7 @@ void savePointFields(SavedIo io, history::SavePoint& savePoint) {
     if (io.has("imported", state.imported != nullptr))
         importedFields(io["imported"], detached(state.imported));
     toldFields(io["told"], savePoint.told, state);
+    leaderField(io, savePoint);
     constexpr auto usual = history::BeginReason::OtherModel;
     if (io.has("reason", savePoint.reason != usual))
         io["reason"].named(savePoint.reason, reasonNames, usual);

@@ -1,5 +1,7 @@
 #include "history/history.h"
 
+#include "history/unfinished_acts.h"
+
 #include <algorithm>
 
 namespace maqueta::history {
@@ -334,6 +336,11 @@ void History::beginAnew() {
     const SavePoint* begin = journal_.begin();
     world_ = begin ? cluster::World(begin->state, configuration_, seed_)
                    : cluster::World(topology_, configuration_, seed_);
+    if (begin) {
+        cluster::BlindObserver blind; // They were told when they began.
+        for (const Act* act : unfinishedActs(journal_.path(), *begin))
+            static_cast<void>(world_.apply(act->what, act->number, blind));
+    }
     done_ = begin ? begin->acts : 0;
     beats_ = begin ? begin->told : std::vector<cluster::Beat>();
     series_ = Series(world_.now());

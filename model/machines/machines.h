@@ -21,6 +21,9 @@ public:
     void reseed(std::uint64_t seed) { run_.rng = sim::Rng::stream(seed, "cluster"); }
 
     sim::Time now() const { return run_.now; }
+    // The processes of a saved state are starting. The clock stands meanwhile: messages and disks
+    // take no time, and nothing makes a beat.
+    bool resuming() const { return run_.resuming; }
     std::uint64_t events() const { return run_.events; }
     std::size_t pending() const { return run_.queue.size(); } // events to come, old timers included
     std::uint64_t nextSeq() const { return run_.queue.nextSeq(); } // of the next record
@@ -145,6 +148,8 @@ protected:
     // One of these two fills the states, before anything else happens.
     void build(const Topology& topology, Step& step);
     void load(const SavedState& state, Step& step);
+    // Follows load(). `settle` handles all events of the present moment.
+    void resume(const SavedState& state, Step& step, const std::function<void()>& settle);
     SavedState saveMachines() const;
 
 private:

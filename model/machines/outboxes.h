@@ -44,9 +44,14 @@ using PersonPartOutbox = ClientPartOutbox<PersonOutbox, PersonNote>;
 using SchedulerOutbox = ClientPartOutbox<scheduler::Outbox, scheduler::Note>;
 using ControllersOutbox = ClientPartOutbox<controllers::Outbox, controllers::Note>;
 
-class KubeletOutbox final : public ClientPartOutbox<node::Outbox, node::Note> {
+class KubeletOutbox : public ClientPartOutbox<node::Outbox, node::Note> {
 public:
     using ClientPartOutbox::ClientPartOutbox;
+    void record(node::Note note) override {
+        if (std::holds_alternative<node::ContainerStarted>(note))
+            step_.sandboxes().onContainerStarted();
+        step_.reporter().note(self_, note);
+    }
     shell::Host host() override { return step_.sandboxes().hostOn(machine()); }
     store::Table objects() override { return step_.machines().storeRoot().table; }
     void wakeSandbox(std::int32_t inside) override { step_.sandboxes().wake({machine(), inside}); }

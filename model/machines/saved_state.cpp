@@ -54,6 +54,8 @@ SavedState Machines::saveMachines() const {
                    .fingerprint = run_.fingerprint.text(),
                    .imported = sandboxes_.kubeletOptions->imported,
                    .alarm = hasAlarm()};
+    if (const network::ProcessId leader = etcdLeader(); leader.valid())
+        out.etcdLeader = process(leader).machine;
     out.volumes.erase(node::snapshotsVolume); // The shelf has them.
     for (const base::Text& image : sandboxes_.kubeletOptions->images.published())
         out.publishedImages.push_back(image.str());
@@ -102,21 +104,56 @@ void Machines::load(const SavedState& state, Step& step) {
         if (!info(f.kind).appliedAtStart) (void)step.supervisor().applyFault(f, true);
     }
     step.supervisor().restoreMembers(state.store);
-    if (state.alarm)
-        for (std::size_t i = 0; i < supervisor_.memberDisks.size(); ++i)
-            supervisor_.memberDisks.write(i).store.restoreAlarm(
-                supervisor_.initialMembers->front());
+    for (std::size_t i = 0; i < supervisor_.memberDisks.size(); ++i) {
+        store::Disk& disk = supervisor_.memberDisks.write(i);
+        if (state.alarm) disk.store.restoreAlarm(supervisor_.initialMembers->front());
+        // With a leader, the election in resume() begins the saved term again.
+        if (disk.hard.term > 0 && state.store.term > 1)
+            disk.hard.term = state.store.term - (state.etcdLeader.valid() ? 1 : 0);
+    }
     step.faults().troubleWays();
-    bool leaving = false;
-    for (std::uint32_t i = 0; i < supervisor_.machines.size(); ++i) {
-        leaving = leaving || supervisor_.machines[i].parting != Parting::None;
-        if (!supervisor_.machines[i].on) continue;
-        step.supervisor().startProcesses(network::MachineId{i});
-        for (const ProcessKind kind : state.machines[i].stopped)
-            if (const network::ProcessId id = findProcess(network::MachineId{i}, kind); id.valid())
+    for (const network::MachineId machine : existingMachines()) {
+        if (!this->machine(machine).on) continue;
+        step.staticPods().boot(machine);
+        for (const ProcessKind kind : state.machines[machine.value].stopped)
+            if (const network::ProcessId id = findProcess(machine, kind); id.valid())
                 supervisor_.processes.write(id.value).wanted = false;
     }
-    if (leaving) step.etcdOperator().watchMembership();
+}
+
+// Each process starts when all that it asks is there, so none has to wait for a timer.
+void Machines::resume(const SavedState& state, Step& step, const std::function<void()>& settle) {
+    run_.resuming = true;
+    const auto start = [&](ProcessKind kind) {
+        for (const network::ProcessId id : std::vector(processesOf(kind))) {
+            if (!hostOf(id).on || !process(id).wanted) continue;
+            step.supervisor().restart(id);
+            settle();
+        }
+    };
+    start(ProcessKind::Etcd);
+    std::vector<network::ProcessId> candidates = processesOf(ProcessKind::Etcd);
+    std::stable_partition(candidates.begin(), candidates.end(), [&](network::ProcessId id) {
+        return process(id).machine == state.etcdLeader;
+    });
+    for (const network::ProcessId id : candidates) {
+        if (etcdLeader().valid() || !works(id)) continue;
+        MemberOutbox out(step, id);
+        step.supervisor().member(id).campaign(out);
+        step.supervisor().afterMember(id);
+        settle();
+    }
+    start(ProcessKind::ApiServer);
+    start(ProcessKind::LoadBalancer);
+    for (const network::MachineId id : existingMachines())
+        if (machine(id).on) step.sandboxes().resume(id);
+    start(ProcessKind::Kubelet);
+    start(ProcessKind::Client);
+    start(ProcessKind::ControllerManager);
+    start(ProcessKind::Scheduler);
+    run_.resuming = false;
+    if (std::ranges::any_of(state.machines, &SavedMachine::leaving))
+        step.etcdOperator().watchMembership();
 }
 
 } // namespace maqueta::cluster

@@ -2,8 +2,9 @@
 // behaves otherwise can go on from here.
 //
 // It has etcd's data and what each machine keeps: power, cable, clock, containers, images. Also
-// faults, cuts and the list of snapshots. What processes knew is not in it: all of them are started
-// again. Containers go on with their files and logs, and their commands begin again.
+// faults, cuts, etcd's leader and the list of snapshots. What processes knew is not in it: they
+// start again, and learn it from etcd before the clock goes on (Machines::resume()). Containers go
+// on with their files and logs, and their commands begin again.
 #pragma once
 
 #include "machines/machines.h"
@@ -41,6 +42,7 @@ struct SavedState {
     std::string fingerprint = {}; // Of the run that led here; empty if unknown.
     std::shared_ptr<const node::Imported> imported = {}; // Null unless the run began with a dump.
     bool alarm = false;                                  // etcd's NOSPACE
+    network::MachineId etcdLeader = {};                  // Invalid if none is known.
 };
 
 } // namespace maqueta::cluster

@@ -82,6 +82,7 @@ inline constexpr std::size_t mostMembers = 16; // of a cluster that etcdutl foun
 struct RunState {
     sim::Rng rng;
     sim::Time now;
+    bool resuming = false; // See Machines::resuming().
     std::uint64_t events = 0;
     sim::EventQueue queue;
     sim::Fingerprint fingerprint;

@@ -47,6 +47,7 @@ enum class EventKind : std::uint16_t {
     SandboxWakes,   // The target is the machine, and the payload numbers the Inside.
     ExchangeGoesOn, // The payload is the exchange's ticket.
     ManifestsLook,  // payload: the machine
+    LoadsDue,
 };
 
 class Step {

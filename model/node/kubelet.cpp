@@ -53,8 +53,18 @@ Kubelet::Kubelet(sim::Cow<NodeConfig> config, sim::Cow<KubeletOptions> options, 
     : config_(std::move(config)), options_(std::move(options)), rng_(rng) {}
 
 void Kubelet::start(Runtime& runtime, Outbox& out) {
-    *this = Kubelet(std::move(config_), std::move(options_), sim::Rng(rng_.next()));
     Work s{runtime, out, out.now()};
+    begin(false, s);
+}
+
+void Kubelet::resume(Runtime& runtime, Outbox& out) {
+    Work s{runtime, out, out.now()};
+    begin(true, s);
+}
+
+void Kubelet::begin(bool resumes, Work& s) {
+    *this = Kubelet(std::move(config_), std::move(options_), sim::Rng(rng_.next()));
+    resumed_ = resumes;
     startedAt_ = s.now;
     hostIp_ = config_->ip.text();
     lastLook_ = s.now;
@@ -62,16 +72,16 @@ void Kubelet::start(Runtime& runtime, Outbox& out) {
     client_ = api::Client(
         {kubeletAgent(), options_->requestsPerSecond, options_->requestBurst, sim::seconds(60)},
         sim::Rng(rng_.next()));
-    // The kubelet of the dump has been running all along, and has told of its node.
-    if (isOriginal(*config_) && runtime.boots() == 1) {
+    // The kubelet of a dump, too, has been running all along, and has told of its node.
+    if (resumed_ || (isOriginal(*config_) && s.runtime.boots() == 1)) {
         announced_ = true;
         lastReport_ = s.now;
     } else {
         nodeEvent("Normal", "Starting", "Starting kubelet.", s);
     }
-    lease_.start(*options_, config_->name, tokenOf(Token::Lease), sim::Rng(rng_.next()), out);
-    client_.inform(api::Kind::Node, fieldEquals("metadata.name", config_->name), out);
-    client_.inform(api::Kind::Pod, fieldEquals("spec.nodeName", config_->name), out);
+    lease_.start(*options_, config_->name, tokenOf(Token::Lease), sim::Rng(rng_.next()), s.out);
+    client_.inform(api::Kind::Node, fieldEquals("metadata.name", config_->name), s.out);
+    client_.inform(api::Kind::Pod, fieldEquals("spec.nodeName", config_->name), s.out);
     registerNode(s);
 }
 
@@ -170,8 +180,8 @@ void Kubelet::onPod(const api::Versioned& before, const api::Versioned& now, Wor
                        closedGates(p.object()) != closedGates(now.as<api::Pod>());
     p.pod = now;
     if (heard) {
-        // Thousands of pods that a dump shows at work are no news.
-        if (!config_->like || (!s.runtime.find(p.uid) && !p.object().finished()))
+        // Pods that a dump or a saved state shows at work are no news.
+        if ((!config_->like && !resumed_) || (!s.runtime.find(p.uid) && !p.object().finished()))
             s.out.record(PodSeen{{now->meta.ns, now->meta.name, now->meta.uid}});
         if (podsSynced_) advance(entry->number, s);
         return;
@@ -207,7 +217,8 @@ void Kubelet::onPodsSynced(Work& s) {
             order.emplace_back(entry.state->object().meta.creationTime, entry.number);
     std::sort(order.begin(), order.end());
     for (const auto& [created, number] : order) advance(number, s);
-    if (config_->like) checkMemory(s); // Only its pods tell whether a use is the usual one.
+    // Only its pods tell whether a use is the usual one.
+    if (config_->like || resumed_) checkMemory(s);
     if (!s.runtime.pods().empty())
         s.out.setTimer(tickFrom(s.now, options_->housekeepingPeriod), tokenOf(Token::Housekeeping));
 }

@@ -58,6 +58,10 @@ public:
 
     // The process starts (again): memory is empty, the runtime is as it was left.
     void start(Runtime& runtime, Outbox& out);
+    // The same for a saved state: it goes on as the kubelet that has been running all along.
+    void resume(Runtime& runtime, Outbox& out);
+    // Begins the commands of a saved pod again. The kubelet need not run, or reach the API.
+    void resumePod(std::string_view podUid, Runtime& runtime, Outbox& out);
     void onMessage(const api::ToClient& message, Runtime& runtime, Outbox& out);
     void onConnectionLost(api::ConnectionEnd how, Runtime& runtime, Outbox& out);
     void onTimer(std::uint64_t token, Runtime& runtime, Outbox& out);
@@ -104,6 +108,7 @@ private:
     };
 
     // kubelet.cpp: what comes in
+    void begin(bool resumes, Work& s);
     void onReply(std::uint64_t cookie, const api::Response& response, Work& s);
     void onPod(const api::Versioned& before, const api::Versioned& now, Work& s);
     void onPodsSynced(Work& s);
@@ -220,6 +225,7 @@ private:
     EventRecorder events_;
     Text hostIp_;
     sim::Time startedAt_; // relists, housekeeping and eviction tick from here
+    bool resumed_ = false;
 
     api::Versioned node_; // as the API has it
     bool registered_ = false;

@@ -164,6 +164,20 @@ void Sandbox::suspend() {
         if (one.ownOfContainer && !one.status) running.push_back(one.number);
     killAll();
     for (const SessionNumber number : running) edit().session(number)->status.reset();
+    edit().earnedUntil = {}; // It may be started again at an earlier moment.
+}
+
+void Sandbox::takeFilesFrom(const Sandbox& other) {
+    SandboxState& state = edit();
+    for (const auto& [name, tree] : other.volumes()) state.volumes.set(name, tree);
+    for (const ContainerState& container : other.containers()) {
+        const Text& name = container.config->name;
+        const std::optional<std::size_t> index = state.indexOf(name);
+        if (!index) continue;
+        state.containers[*index].changed = container.changed;
+        for (SessionState& own : state.sessions)
+            if (own.ownOfContainer && own.id == name) own.output = other.session(name)->output;
+    }
 }
 
 void Sandbox::terminate(std::string_view container) {

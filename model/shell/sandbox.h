@@ -166,6 +166,8 @@ public:
     // same log when it is started.
     void restore(ContainerState container, Log log);
     void suspend(); // leaves every container as restore() does
+    // Its containers get the files and logs that they have in `other`, and so do its volumes.
+    void takeFilesFrom(const Sandbox& other);
     // Shows the files as root sees them. It may change them, so look through a copy of the sandbox.
     std::optional<FileSystem> files(std::string_view container, const Host& host);
     // A container that the model assumes may write to this volume. A command that misses a file

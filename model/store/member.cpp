@@ -88,10 +88,14 @@ void Member::start(Outbox& out) {
     syncToken_ = timerToken_ = static_cast<std::uint64_t>(now.ns);
     settle(out);
     // The only voter need not wait for an election timeout.
-    if (conf_.voters.size() == 1 && conf_.voters.front() == id() && conf_.votersOutgoing.empty()) {
-        raft_.campaign(now);
-        settle(out);
-    }
+    if (conf_.voters.size() == 1 && conf_.voters.front() == id() && conf_.votersOutgoing.empty())
+        return campaign(out);
+    arm(out);
+}
+
+void Member::campaign(Outbox& out) {
+    raft_.campaign(out.now());
+    settle(out);
     arm(out);
 }
 

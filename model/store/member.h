@@ -41,6 +41,7 @@ public:
     void onConnectionLost(network::ProcessId client, Outbox& out);
     void onTimer(std::uint64_t token, Outbox& out);
     void onSynced(std::uint64_t token, Outbox& out);
+    void campaign(Outbox& out); // without waiting for the election timeout
     // What an operator asks for; dropped when there is no leader to do it.
     void transferLeadership(MemberId to, Outbox& out);
     void proposeMembership(ConfChangeRef change, Outbox& out);

@@ -32,6 +32,13 @@ base::Status Visits::set(const SetVisitors& wish) {
     return {};
 }
 
+// The balancer has found out long ago which nodes are silent.
+void Visits::resume(const std::vector<SetVisitors>& saved) {
+    for (const SetVisitors& wish : saved) static_cast<void>(set(wish));
+    for (auto& [machine, node] : state().stale)
+        if (node.silentSince != sim::Time::never()) node.silentSince = now() - sim::longestRun;
+}
+
 // Rules are read, and nodes looked at, only while somebody asks for something.
 void Visits::begin() {
     if (state().looks) return;

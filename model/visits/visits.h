@@ -22,6 +22,7 @@ public:
     Visits(TrafficStep& step, VisitsState& own);
 
     base::Status set(const SetVisitors& wish);
+    void resume(const std::vector<SetVisitors>& saved);
     base::Status follow(const SendRequest& wish);
     // Event handlers, called by the world.
     void arrive(std::uint32_t group, std::uint16_t life);

@@ -87,6 +87,33 @@ private Q_SLOTS:
         }
     }
 
+    // Model 10 saved this just before it switched off etcd's leader, with visitors on a web server.
+    void aRehearsedFailoverLosesNoVisit() {
+        const auto document = app::loadDocument(tests::documentPath("failover.maqueta"));
+        QVERIFY2(document.ok(), document ? "" : document.error().text().c_str());
+        history::History history = tests::opened(*document);
+        const auto leader = [&] {
+            return history.world().hostOf(history.world().etcdLeader()).spec.name;
+        };
+        const std::string switchedOff =
+            std::get<cluster::PowerOff>(history.journal().path().back()->what).machine;
+        QCOMPARE(leader(), switchedOff);
+        history.advance(history.now() + sim::seconds(40));
+        QVERIFY(leader() != switchedOff);
+        const cluster::VisitCounts& visits = history.world().traffic()->groups.at(0).all;
+        QVERIFY(visits.answered > 300);
+        QCOMPARE(visits.refused + visits.timedOut, 0);
+        int elections = 0;
+        for (const cluster::Beat& beat : history.beats()) {
+            if (beat.at < document->cursor) continue;
+            elections += beat.kind == cluster::BeatKind::LeaderElected;
+            QVERIFY2(beat.kind != cluster::BeatKind::ProcessStarted &&
+                         beat.kind != cluster::BeatKind::NodeRegistered,
+                     beat.text.c_str());
+        }
+        QCOMPARE(elections, 1);
+    }
+
     void aSnapshotOfFormat1IsRestored() {
         const auto bytes = app::readSnapshotFile(tests::documentPath("library.snapshot"));
         QVERIFY(bytes.ok());

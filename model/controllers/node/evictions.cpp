@@ -83,6 +83,12 @@ void process(Step& step, const Pod& pod, const std::vector<api::Taint>& taints) 
     }
     if (stay.forEver) return cancel(step, key, node);
     sim::Time since = now;
+    if (step.state().options.resumedAt == now) {
+        for (const api::Taint& taint : taints)
+            since = std::min(since, taint.timeAdded.value_or(now));
+        since = std::min(now, std::max(since, pod.meta.creationTime));
+        return plan(step, key, node, since, std::max(now, since + stay.length));
+    }
     const Evictions::Planned* planned = step.state().evictions.planned.find(key);
     if (planned && !planned->happened) {
         since = planned->since;

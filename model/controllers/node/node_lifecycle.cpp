@@ -83,13 +83,20 @@ void classify(Step& step) {
         const Node& node = v.as<Node>();
         const Text& name = node.meta.name;
         if (health.entries.contains(name)) return;
-        nodeEvent(step, name, node.meta.uid, "RegisteredNode",
-                  "Node " + name + " event: Registered Node " + name + " in Controller");
+        const bool resumed = step.state().options.resumedAt == step.now();
+        if (!resumed)
+            nodeEvent(step, name, node.meta.uid, "RegisteredNode",
+                      "Node " + name + " event: Registered Node " + name + " in Controller");
         Entry entry;
         entry.uid = node.meta.uid;
         entry.zone = zoneOf(node);
         const bool everReady = api::findCondition(node.conditions, "Ready");
         entry.heard = everReady ? step.now() : node.meta.creationTime;
+        if (const auto* lease = step.seen().get<api::Lease>(api::names::nodeLeaseNamespace, name);
+            resumed && lease && lease->renewTime) {
+            entry.renewed = *lease->renewTime;
+            entry.heard = std::min(entry.renewed, step.now());
+        }
         addZone(health, entry.zone, options, step.now());
         health.entries.set(name, entry);
         if (hasTaint(node, api::names::taintNotReady, noExecute) ||

@@ -30,6 +30,9 @@ public:
     void onWritten(const api::ObjectWritten& written);
     base::Status publish(const PublishImage& act);
 
+    // Begins the commands of a saved machine's containers again (sandboxes_resume.cpp).
+    void resume(network::MachineId machine);
+
     // sandboxes_acts.cpp
     base::Status exec(const ExecInContainer& act, std::uint64_t number);
     base::Status write(const WriteToContainer& act);
@@ -46,11 +49,14 @@ public:
     base::Status setUsage(const SetUsage& act);
     base::Status misbehave(const Misbehave& act);
     void shareLoads();
+    void onContainerStarted();
+    void onLoadsDue();
 
 private:
     bool changeContainer(
         const RunningPod& pod, const std::string& container,
         const std::function<void(node::Runtime&, const base::Text&, sim::Time)>& change);
+    void resumePod(network::ProcessId kubelet, const base::Text& uid);
     void recountBudget();
     node::Inside& insideAt(SandboxPlace place);
     void plan(SandboxPlace place, node::Inside& inside, sim::Time at);

@@ -114,6 +114,17 @@ void Sandboxes::shareLoads() {
     }
 }
 
+// It gets its load at the next whole second, together with all that start until then.
+void Sandboxes::onContainerStarted() {
+    if (own_.loads->empty()) return;
+    schedule(EventKind::LoadsDue, sim::Time{} + shareEvery * (now().ns / shareEvery.ns + 1));
+}
+
+void Sandboxes::onLoadsDue() {
+    if (own_.loadsSharedAt != now()) own_.loadsSharedAt = {};
+    shareLoads();
+}
+
 base::Status Sandboxes::misbehave(const Misbehave& act) {
     const std::vector<RunningPod> pods = runningPods(act.ns, act.pod, act.workload);
     if (act.pod.empty() == act.workload.empty() || pods.empty())

@@ -51,8 +51,7 @@ public:
     void syncDisk(network::ProcessId self, std::size_t bytes, std::uint64_t token);
     void powerOn(network::MachineId machine);
     void powerOff(network::MachineId machine);
-    void startProcesses(network::MachineId machine); // as its system does once it is up
-    void buildPart(network::ProcessId id);           // a fresh part, knowing only its disk
+    void buildPart(network::ProcessId id); // a fresh part, knowing only its disk
     void startProcess(network::ProcessId id);
 
     void stopProcess(network::ProcessId id, Ending ending);

@@ -1,4 +1,7 @@
 // Builds the parts: what each is told when its process starts.
+#include "api/kinds/lease.h"
+#include "api/names.h"
+#include "api/view/cluster_view.h"
 #include "machines/parts.h"
 #include "node/imported.h"
 
@@ -31,6 +34,24 @@ base::Text identityOf(const Machines& w, network::ProcessId id, sim::Rng& rng) {
         uid += digits[rng.below(16)];
     }
     return w.hostOf(id).spec.name + "_" + uid;
+}
+
+// The identity in the saved Lease, if the process that is being resumed held it.
+std::optional<base::Text> resumedIdentity(const Machines& w, network::ProcessId id,
+                                          std::string_view leaseName) {
+    if (!w.resuming()) return std::nullopt;
+    const store::Root root = w.storeRoot();
+    const auto* lease =
+        api::ClusterView(root).get<api::Lease>(api::names::systemNamespace, leaseName);
+    if (!lease || !lease->holderIdentity.view().starts_with(w.hostOf(id).spec.name + "_"))
+        return std::nullopt;
+    return lease->holderIdentity;
+}
+
+// Whether the balancer that is being resumed has been sending requests to that server.
+bool resumesAsBackend(const Machines& w, network::ProcessId balancer, network::ProcessId server) {
+    return w.resuming() && w.works(server) && w.apiServer(w.process(server)).ready() &&
+           w.linked(w.process(balancer).machine, w.process(server).machine);
 }
 
 // "room 1" is what a person calls a zone; as the value of a label it is "room-1", since the API
@@ -86,14 +107,18 @@ void Supervisor::buildPart(network::ProcessId id) {
     }
     case ProcessKind::Scheduler: {
         scheduler::SchedulerOptions options = c.scheduler;
-        options.identity = identityOf(w_, id, rng);
+        options.identity =
+            resumedIdentity(w_, id, api::names::schedulerLease).value_or(identityOf(w_, id, rng));
         own_.schedulers.write(p.index) =
             sim::Cow<scheduler::Scheduler>(scheduler::Scheduler(std::move(options), rng));
         break;
     }
     case ProcessKind::ControllerManager: {
         controllers::Options options = c.controllers;
-        options.identity = identityOf(w_, id, rng);
+        const auto resumed = resumedIdentity(w_, id, api::names::controllerManagerLease);
+        options.identity = resumed.value_or(identityOf(w_, id, rng));
+        // The times in the objects come from other machines' clocks.
+        if (resumed && !own_.anyClockTrouble) options.resumedAt = localNow(id);
         own_.controllerManagers.write(p.index) = sim::Cow<controllers::ControllerManager>(
             controllers::ControllerManager(std::move(options), rng));
         break;
@@ -106,7 +131,8 @@ void Supervisor::buildPart(network::ProcessId id) {
     case ProcessKind::LoadBalancer: {
         LoadBalancer balancer;
         for (const network::ProcessId server : w_.processesOf(ProcessKind::ApiServer))
-            if (w_.hostOf(server).exists) balancer.addBackend(server);
+            if (w_.hostOf(server).exists)
+                balancer.addBackend(server, resumesAsBackend(w_, id, server));
         own_.balancers.write(p.index) = sim::Cow<LoadBalancer>(std::move(balancer));
         break;
     }

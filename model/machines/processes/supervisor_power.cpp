@@ -32,10 +32,6 @@ void Supervisor::powerOn(network::MachineId id) {
     ++machine.life;
     machine.diskBusyUntil = now();
     sandboxes().runtime(id).powerOn();
-    startProcesses(id);
-}
-
-void Supervisor::startProcesses(network::MachineId id) {
     staticPods().boot(id);
     const MachineOptions& options = w_.configuration().machines;
     const std::vector<network::ProcessId> processes = w_.machine(id).processes;
@@ -90,9 +86,13 @@ void Supervisor::startProcess(network::ProcessId id) {
         carrier().probeRound(id);
         carrier().watchBrokenConnections(); // those of its earlier life
         break;
+    case ProcessKind::Kubelet:
+        withKubelet(p.machine, [&](node::Kubelet& kubelet, auto&... rest) {
+            w_.resuming() ? kubelet.resume(rest...) : kubelet.start(rest...);
+        });
+        break;
     case ProcessKind::Scheduler:
     case ProcessKind::ControllerManager:
-    case ProcessKind::Kubelet:
     case ProcessKind::Client:
         clientPart(id, [](auto& part, auto&... rest) { part.start(rest...); });
         break;

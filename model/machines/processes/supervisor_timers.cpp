@@ -123,6 +123,7 @@ void Supervisor::setTimer(network::ProcessId self, sim::Time at, std::uint64_t t
 }
 
 void Supervisor::syncDisk(network::ProcessId self, std::size_t bytes, std::uint64_t token) {
+    if (w_.resuming()) return scheduleFor(self, EventKind::DiskSynced, now(), token);
     const MachineOptions& options = w_.configuration().machines;
     Machine& machine = own_.machines.write(w_.process(self).machine.value);
     const auto writing =

@@ -92,7 +92,7 @@ bool isBookkeeping(const KubectlRequestEnd& end) {
 } // namespace
 
 RecordSeq Step::beat(Beat b) {
-    if (isOfSystem(b) || isBookkeeping(b)) return cause_;
+    if (w_.resuming() || isOfSystem(b) || isBookkeeping(b)) return cause_;
     b.seq = queue().takeSeq();
     b.at = now();
     b.cause = cause_;

@@ -1,4 +1,5 @@
 // How messages get from part to part: connections, the load balancer's hop, loss, and resets.
+#include "base/check.h"
 #include "base/overloaded.h"
 #include "machines/parts.h"
 
@@ -32,7 +33,7 @@ template <class... Messages>
 struct NeverSentHere {
     template <class M>
     requires(std::same_as<M, Messages> || ...) void operator()(M&) const {
-        assert(false && "a message for somebody else");
+        MAQUETA_CHECK(false && "a message for somebody else");
     }
 };
 
@@ -49,10 +50,12 @@ void Carrier::transmit(Envelope&& envelope, sim::Duration after) {
                    peers ? &w_.member(w_.process(envelope.from.process())).raft().log() : nullptr);
     envelope.bytes = static_cast<std::uint32_t>(wireSize(envelope.body));
     envelope.routine = look.routine;
+    const network::MachineId from = w_.machineOf(envelope.from), to = w_.machineOf(envelope.to);
+    const auto carriage = peers ? network::Carriage::Datagram : network::Carriage::Stream;
     const network::Delivery way =
-        own_.fabric.send(w_.machineOf(envelope.from), w_.machineOf(envelope.to), envelope.bytes,
-                         peers ? network::Carriage::Datagram : network::Carriage::Stream,
-                         now() + after, step_.rng());
+        w_.resuming()
+            ? network::Delivery{now(), own_.fabric.stillArrives(from, to)}
+            : own_.fabric.send(from, to, envelope.bytes, carriage, now() + after, step_.rng());
     envelope.seq = step_.queue().takeSeq();
     step_.fingerprint().add(envelope.seq);
     step_.fingerprint().add(static_cast<std::uint64_t>(way.at.ns));

@@ -4,8 +4,8 @@
 
 namespace maqueta::cluster {
 
-void LoadBalancer::addBackend(network::ProcessId server) {
-    backends_.write().push_back({.server = server});
+void LoadBalancer::addBackend(network::ProcessId server, bool up) {
+    backends_.write().push_back({.server = server, .up = up});
 }
 
 void LoadBalancer::removeBackend(network::ProcessId server) {

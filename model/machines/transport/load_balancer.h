@@ -32,7 +32,7 @@ public:
         int streak = 0;       // answers in a row that contradict `up`
     };
 
-    void addBackend(network::ProcessId server);
+    void addBackend(network::ProcessId server, bool up = false);
     void removeBackend(network::ProcessId server);
     const std::vector<Backend>& backends() const { return backends_.read(); }
 

@@ -1,6 +1,7 @@
 // Handles a sandbox's notifications, and the work that has become due.
 #include "node/inside/worker.h"
 
+#include "api/view/cluster_view.h"
 #include "base/hash.h"
 #include "node/inside/projection.h"
 #include "node/inside/volume_names.h"
@@ -46,6 +47,19 @@ bool Kubelet::openContainer(std::string_view podUid, std::string_view container,
     const shell::Sandbox* sandbox = runtime.sandboxOf(*runtime.find(podUid));
     const shell::ContainerState* its = sandbox ? sandbox->container(container) : nullptr;
     return its && its->running;
+}
+
+void Kubelet::resumePod(std::string_view podUid, Runtime& runtime, Outbox& out) {
+    const store::Table objects = out.objects();
+    const api::ClusterView view(objects);
+    const PodRecord& record = *runtime.find(podUid);
+    PodState p;
+    p.uid = record.uid;
+    p.pod = view.find(api::Kind::Pod, record.ns, record.name);
+    node_ = view.find(api::Kind::Node, {}, config_->name);
+    if (!node_ || !p.pod || runtime.findFor(p.pod->meta) != &record) return;
+    Work s{runtime, out, out.now()};
+    InsideWorker(*this, p, s).open();
 }
 
 bool Kubelet::InsideWorker::hasSandbox() const {

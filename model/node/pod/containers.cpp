@@ -83,15 +83,15 @@ void Kubelet::resumeTrouble(PodState& p, const PodRecord& record) const {
     for (std::size_t i = 0; i < containerCount(*pod.spec); ++i) {
         const api::Container& c = containerAt(*pod.spec, i);
         const api::ContainerStatus* status = statusOf(pod.status, c.name);
-        if (!status || status->state.type != api::ContainerState::Type::Waiting ||
-            !importedStateOf(pod, c, *options_))
-            continue;
+        if (!status || status->state.type != api::ContainerState::Type::Waiting) continue;
+        const bool imported = importedStateOf(pod, c, *options_);
+        if (!imported && (!resumed_ || status->state.reason != "CrashLoopBackOff")) continue;
         Trouble& trouble = p.containers[i].trouble.write();
         trouble.reason = status->state.reason;
         trouble.message = status->state.message;
         const ContainerRecord* r = record.find(c.name);
         if (!r || r->current.endsAt == sim::Time::never()) continue;
-        for (std::int32_t n = 0; n <= std::min(r->attempt, mostDoublings); ++n)
+        for (std::int32_t n = imported ? 0 : 1; n <= std::min(r->attempt, mostDoublings); ++n)
             nextBackoff(trouble.crashBackoff, trouble.crashUpdatedAt, r->current.endsAt,
                         r->current.endsAt, options_->crashFirstBackoff, options_->crashLastBackoff);
     }

@@ -114,7 +114,7 @@ bool Kubelet::admit(std::uint32_t number, PodState& p, Work& s) {
     const api::Pod& pod = p.object();
     const PodRecord* record = s.runtime.find(p.uid);
     p.containers.resize(countWithEphemeral(*pod.spec));
-    const bool adopted = record && config_->like;
+    const bool adopted = record && (config_->like || resumed_);
     p.gatesAssumed = options_->imported && pod.meta.creationTime > options_->imported->at &&
                      std::ranges::any_of(pod.spec->containers, [&](const api::Container& c) {
                          return options_->images.find(c.image).imported;
@@ -135,7 +135,7 @@ bool Kubelet::admit(std::uint32_t number, PodState& p, Work& s) {
         return true;
     }
     p.asks = amountsOf(*pod.spec);
-    // The real kubelet has admitted what runs in the dump, by rules that may be other ones.
+    // What runs in a dump or a saved state was admitted before, by rules that may be other ones.
     const auto rejection = adopted ? std::nullopt : rejectionFor(number, p);
     const PodName name{pod.meta.ns, pod.meta.name, pod.meta.uid};
     if (rejection) {

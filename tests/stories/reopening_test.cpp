@@ -1,0 +1,193 @@
+// A cluster that goes on from a saved state is as it was: nothing starts, and no timer begins anew.
+#include "document/save_point_text.h"
+#include "document/saved_states.h"
+#include "history/save_point.h"
+#include "stories/story.h"
+#include "test_program.h"
+
+using namespace maqueta;
+using cluster::BeatKind;
+
+class ReopeningTest : public QObject {
+    Q_OBJECT
+
+    struct Reopened final : cluster::Observer {
+        cluster::World world;
+        std::vector<cluster::Beat> beats;
+
+        explicit Reopened(const cluster::World& saved)
+            : world(document::savePointIn(document::textOf({0, saved.save(), {}}))->state,
+                    saved.configuration(), saved.seed()) {}
+        void onBeat(const cluster::Beat& beat) override { beats.push_back(beat); }
+        void run(sim::Duration length) { world.runUntil(world.now() + length, *this); }
+        std::string told() const {
+            std::string all;
+            for (const cluster::Beat& beat : beats) all += beat.object + ' ' + beat.text + '\n';
+            return all;
+        }
+        const cluster::VisitCounts& visits() const { return world.traffic()->groups.at(0).all; }
+    };
+
+    std::optional<tests::Story> story_;
+
+    void deploy(const std::string& name, const std::string& container, int replicas = 2) {
+        base::Json object = tests::Story::deployment(name, replicas, "10m", "64Mi");
+        object["spec"]["template"]["spec"]["containers"][0].update(base::Json::parse(container));
+        story_->act(cluster::ApplyObjects{.objects = {object}, .title = name});
+    }
+    static std::string leadersOf(const cluster::World& world) {
+        const cluster::Picture picture = cluster::pictureOf(world);
+        const cluster::Process& etcd = world.process(world.etcdLeader());
+        return world.machine(etcd.machine).spec.name + " in term " +
+               std::to_string(world.member(etcd).term()) + ", " + picture.schedulerHolder + ", " +
+               picture.controllerManagerHolder;
+    }
+
+private Q_SLOTS:
+    void init() {
+        story_.emplace();
+        story_->boot();
+        deploy("web", R"({"image": "nginx:1.27", "readinessProbe": {"httpGet": {"port": 80}},
+                          "command": ["sh", "-c", "sleep 20; exec nginx -g 'daemon off;'"]})");
+        story_->act(cluster::ApplyObjects{.objects = {base::Json::parse(R"(
+            {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"},
+             "spec": {"selector": {"app": "web"}, "ports": [{"port": 80}]}})")},
+                                          .title = "service"});
+        QVERIFY(story_->runUntilAvailable("web", 2));
+        story_->run(sim::seconds(5));
+        story_->act(cluster::SetVisitors{.to = "service/default/web", .perSecond = 40});
+    }
+
+    void aHealthyClusterKeepsItsLeadersAndTellsNothing() {
+        story_->act(cluster::MoveLeader{story_->etcdLeaderMachine() == "control-plane-3"
+                                            ? "control-plane-2"
+                                            : "control-plane-3"});
+        story_->act(cluster::CrashProcess{story_->picture().schedulerHolder,
+                                          cluster::ProcessKind::Scheduler});
+        story_->run(sim::minutes(1));
+        Reopened reopened(story_->world());
+        QCOMPARE(reopened.world.now(), story_->world().now());
+        for (const auto& process : cluster::pictureOf(reopened.world).processes)
+            QVERIFY(process.running && process.healthy);
+        QCOMPARE(leadersOf(reopened.world), leadersOf(story_->world()));
+        reopened.run(sim::minutes(2));
+        QCOMPARE(leadersOf(reopened.world), leadersOf(story_->world()));
+        QCOMPARE(reopened.told(), "");
+        QVERIFY(reopened.visits().answered > 4000);
+        QCOMPARE(reopened.visits().refused + reopened.visits().timedOut, 0);
+    }
+
+    void podsGoOnServingWithoutAControlPlane() {
+        for (const char* machine : {"control-plane-1", "control-plane-2", "control-plane-3"})
+            story_->act(cluster::PowerOff{machine});
+        story_->run(sim::seconds(30));
+        Reopened reopened(story_->world());
+        reopened.run(sim::seconds(30));
+        QVERIFY(reopened.visits().answered > 1000);
+        QCOMPARE(reopened.visits().refused + reopened.visits().timedOut, 0);
+    }
+
+    void theTimersOfALostWorkerGoOn_data() {
+        QTest::addColumn<int>("savedAfter");
+        QTest::newRow("while it still counts as Ready") << 30;
+        QTest::newRow("while its pods wait for their eviction") << 200;
+    }
+    void theTimersOfALostWorkerGoOn() {
+        QFETCH(const int, savedAfter);
+        const cluster::Picture picture = story_->picture();
+        story_->act(
+            cluster::PowerOff{picture.machines.at(std::size_t(picture.pods[0].machine)).spec.name});
+        story_->run(sim::seconds(savedAfter));
+        Reopened reopened(story_->world());
+        reopened.run(sim::minutes(6));
+        story_->run(sim::minutes(6));
+        const auto evicted =
+            std::ranges::find(reopened.beats, BeatKind::PodEvicted, &cluster::Beat::kind);
+        QVERIFY(evicted != reopened.beats.end());
+        // The controller looks every five seconds, at a heartbeat as at a silence.
+        const double late = evicted->at.seconds() - story_->beatAt(BeatKind::PodEvicted);
+        QVERIFY2(std::abs(late) <= 10, std::to_string(late).c_str());
+    }
+
+    void aCommandThatCannotRunTwiceGoesOn_data() {
+        QTest::addColumn<QString>("folder");
+        QTest::newRow("in the container") << "/www";
+        QTest::newRow("in a volume") << "/data/www";
+    }
+    void aCommandThatCannotRunTwiceGoesOn() {
+        QFETCH(const QString, folder);
+        base::Json web = tests::Story::deployment("web", 2, "10m", "64Mi");
+        base::Json& pod = web["spec"]["template"]["spec"];
+        pod["volumes"] = {{{"name", "data"}, {"emptyDir", base::Json::object()}}};
+        const QString script = "mkdir %1 && echo hi > %1/index.html && exec httpd -f -p 80 -h %1";
+        pod["containers"][0].update(
+            {{"image", "busybox:1.36"},
+             {"command", {"sh", "-c", script.arg(folder).toStdString()}},
+             {"volumeMounts", {{{"name", "data"}, {"mountPath", "/data"}}}}});
+        story_->act(cluster::ApplyObjects{.objects = {web}, .title = "web"});
+        story_->run(sim::minutes(2));
+        Reopened reopened(story_->world());
+        reopened.run(sim::seconds(30));
+        QCOMPARE(reopened.told(), "");
+        QVERIFY(reopened.visits().answered > 1000);
+        QCOMPARE(reopened.visits().refused + reopened.visits().timedOut, 0);
+    }
+
+    void whatWasUnderWayIsFinished_data() {
+        QTest::addColumn<QString>("what");
+        for (const char* what : {"drain", "restore", "request"}) QTest::newRow(what) << what;
+    }
+    void whatWasUnderWayIsFinished() {
+        QFETCH(const QString, what);
+        const auto nodeOfFirstPod = [](const cluster::Picture& picture) {
+            return picture.machines.at(std::size_t(picture.pods[0].machine)).spec.name;
+        };
+        const std::string node = nodeOfFirstPod(story_->picture());
+        story_->budget("web", 2);
+        story_->act(cluster::SaveSnapshot{});
+        story_->run(sim::seconds(5));
+        if (what == "drain") story_->act(cluster::Drain{node});
+        if (what == "request") story_->act(cluster::PullCable{"load-balancer"});
+        if (what != "drain") story_->act(cluster::ScaleObject{.name = "web", .replicas = 3});
+        story_->run(sim::seconds(3));
+        if (what == "restore") story_->act(cluster::RestoreSnapshot{.snapshot = 1});
+        story_->run(sim::milliseconds(200));
+
+        history::History& run = story_->history();
+        run.adopt(*document::fromSavedStates(document::kept({}, run).journal,
+                                             history::BeginReason::OtherModel));
+        if (what == "drain")
+            story_->act(cluster::DeleteObject{"PodDisruptionBudget", "default", "web", {}});
+        if (what == "request") story_->act(cluster::PlugCable{"load-balancer"});
+        story_->run(sim::minutes(3));
+        QCOMPARE(story_->available("web"), what == "request" ? 3 : 2);
+        for (const cluster::Picture picture = story_->picture(); const auto& pod : picture.pods)
+            QVERIFY(what != "drain" ||
+                    picture.machines.at(std::size_t(pod.machine)).spec.name != node);
+    }
+
+    void aCrashLoopKeepsItsBackOffAndALoopRepeatsNoLines() {
+        deploy("bad", R"({"image": "busybox:1.36", "command": ["false"]})", 1);
+        deploy("clock", R"({"image": "busybox:1.36",
+                            "command": ["sh", "-c", "while true; do echo tick; sleep 1; done"]})",
+               1);
+        story_->run(sim::seconds(200)); // It has failed at about 160 s, and waits 160 s.
+        const auto ticks = [](const cluster::World& world) {
+            for (const network::MachineId machine : world.existingMachines())
+                for (const auto& pod : world.runtime(machine).pods())
+                    if (pod->workload == "clock")
+                        return std::ranges::count(
+                            world.runtime(machine).sandboxOf(*pod)->session("c")->output.text(),
+                            '\n');
+            return std::ptrdiff_t{0};
+        };
+        Reopened reopened(story_->world());
+        reopened.run(sim::seconds(30));
+        QCOMPARE(reopened.told(), "");
+        QVERIFY(ticks(story_->world()) > 150);
+        QVERIFY(std::abs(ticks(reopened.world) - ticks(story_->world()) - 30) <= 1);
+    }
+};
+
+MAQUETA_TEST(ReopeningTest)
+#include "reopening_test.moc"
