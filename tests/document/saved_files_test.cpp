@@ -68,7 +68,7 @@ spec:
     }
 
 private Q_SLOTS:
-    void anotherModelFindsTheFilesAndTheLogAndRunsTheCommandAgain() {
+    void anotherModelFindsTheFilesAndTheLogAndWritesNothingTwice() {
         document::Document document = written();
         document.journal =
             *document::fromSavedStates(document.journal, history::BeginReason::OtherModel);
@@ -78,11 +78,10 @@ private Q_SLOTS:
         QCOMPARE(history.world().kubeletOptions().images.published().size(), 1U);
 
         history.advance(history.now() + sim::seconds(30));
-        const std::string twice = std::string(line) + line;
         for (const char* path : {"/shelf/a", "/desk/a", "/a"})
-            QCOMPARE(read(history.world(), path), twice);
+            QCOMPARE(read(history.world(), path), line);
         const cluster::PodPlace place = cluster::findPod(history.world(), "default", "diary");
-        QCOMPARE(place.sandbox->session("pen")->output.text(), twice);
+        QCOMPARE(place.sandbox->session("pen")->output.text(), line);
         QCOMPARE(place.record->find("pen")->attempt, 0);
     }
 
@@ -104,10 +103,11 @@ private Q_SLOTS:
         const auto picture = document::withoutSecretValues(written());
         QVERIFY(picture.has_value());
         const history::History history = reopened(*picture);
-        for (const auto& [name, files] : history.world().volumes())
-            QVERIFY(name.view().starts_with("machine/control-plane"));
-        const cluster::PodPlace place = cluster::findPod(history.world(), "default", "diary");
-        QVERIFY(place.record && !place.sandbox);
+        const cluster::SavedState& saved = history.journal().begin()->state;
+        QVERIFY(saved.volumes.empty());
+        for (const cluster::SavedMachine& machine : saved.machines)
+            QVERIFY(machine.runtime.insides().empty());
+        QVERIFY(read(history.world(), "/a") != line);
     }
 };
 

@@ -49,7 +49,7 @@ private Q_SLOTS:
         for (const double cursor : {100, 70}) {
             document::Document document = saved(cursor);
             const auto player = opened(document);
-            QVERIFY(player->history().world().events() < 100);
+            QCOMPARE(player->history().journal().begin()->reason, history::BeginReason::Preview);
             QCOMPARE(player->moment()->frame.caption.bold, "Replaying the past: 0 %.");
             player->seek(at(120));
             document.cursor = now(*player);
