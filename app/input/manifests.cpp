@@ -202,7 +202,7 @@ base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputO
         input.lacksNamespace = true;
         if (!target.empty()) (*object)["metadata"]["namespace"] = target;
     }
-    return manifest::withoutReplaced(std::move(all));
+    return manifest::withoutReplaced(std::move(all), "default", &input.warnings);
 }
 
 } // namespace

@@ -116,6 +116,7 @@ std::uint32_t Branches::add(std::string name, std::vector<history::Act> acts) {
         history_.fork(history_.actsDone(), history_.now(), std::move(acts));
     history_.renameBranch(branch, std::move(name));
     const std::vector<history::Act>& own = history_.journal().branches()[branch].acts;
+    for (const history::Act& act : own) addedActs_.insert(act.number);
     for (const history::Act& act : own)
         &act == &own.front() ? editor_.edits().add({.act = act.number})
                              : editor_.edits().joinAct(act.number);

@@ -10,6 +10,7 @@
 #include "app/playback/playhead.h"
 
 #include <QCoreApplication>
+#include <set>
 
 namespace maqueta::app {
 
@@ -26,6 +27,7 @@ public:
     Reply remove(std::uint32_t branch);
     // A branch with these acts grows out of the displayed moment. They are undone in one step.
     std::uint32_t add(std::string name, std::vector<history::Act> acts);
+    const std::set<std::uint64_t>& addedActs() const { return addedActs_; } // by add()
     // Shows that moment of the branch. What was never shown is run as "Run until…" runs it.
     void visit(std::uint32_t branch, sim::Time at);
     void show(std::uint32_t branch, sim::Time at);
@@ -58,6 +60,7 @@ private:
     Lookahead& lookahead_ = playhead_.lookahead_;
     std::map<std::uint32_t, Lookahead::BranchFilm> branchFilms_; // of those that are not shown
     std::optional<ComparedBranch> compared_;
+    std::set<std::uint64_t> addedActs_;
     std::size_t memoryBudget_ = history::HistoryOptions{}.memoryBudget;
 };
 

@@ -1,17 +1,24 @@
 #include "document/manifests.h"
 
+#include "history/save_point.h"
 #include "manifest/as_manifest.h"
+
+#include <span>
 
 namespace maqueta::document {
 
-manifest::Originals originalsOf(const history::History& history) {
+manifest::Originals originalsOf(const history::History& history,
+                                const std::set<std::uint64_t>& ignoredActs) {
     manifest::Originals originals;
+    if (const history::SavePoint* begin = history.journal().begin(); begin && begin->state.imported)
+        originals.expectOthers();
     const std::vector<const history::Act*> path = history.journal().path();
-    for (std::size_t i = 0; i < history.actsDone(); ++i)
+    for (const history::Act* act : std::span(path).first(history.actsDone())) {
         // Files that were applied at this very moment have not reached the store yet.
-        if (path[i]->at < history.now() ||
-            !std::holds_alternative<cluster::ApplyObjects>(path[i]->what))
-            originals.add(path[i]->what);
+        const bool underWay =
+            act->at >= history.now() && std::holds_alternative<cluster::ApplyObjects>(act->what);
+        if (!underWay && !ignoredActs.contains(act->number)) originals.add(act->what, act->number);
+    }
     return originals;
 }
 
@@ -23,7 +30,7 @@ std::string originalText(const api::Object& object, const history::History& hist
     const base::Json now = manifest::asManifest(object);
     const manifest::Originals originals = originalsOf(history);
     const manifest::Original* original = originals.find(now);
-    return original ? original->textOf(now) : std::string();
+    return original ? original->textOf(now, history.world().storeRoot()) : std::string();
 }
 
 } // namespace maqueta::document

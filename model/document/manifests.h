@@ -4,9 +4,12 @@
 #include "history/history.h"
 #include "manifest/cluster_objects.h"
 
+#include <set>
+
 namespace maqueta::document {
 
-manifest::Originals originalsOf(const history::History& history);
+manifest::Originals originalsOf(const history::History& history,
+                                const std::set<std::uint64_t>& ignoredActs = {});
 
 // Returns the objects at the cursor. Save as manifests and the YAML export both write this.
 manifest::ClusterYaml manifestsOf(const history::History& history);

@@ -148,7 +148,12 @@ void forgetJobsSelector(Json& job) {
 }
 
 // Without the addresses and ports that the API server chose; None is a wish.
-void forgetAddresses(Json& spec, const std::optional<Json>& asked) {
+void forgetAddresses(Json& spec, std::optional<Json> asked) {
+    // Charts write an empty value to leave the choice to the server.
+    if (asked && asked->is_object())
+        std::erase_if(asked->get_ref<Json::object_t&>(), [](const auto& field) {
+            return field.second.empty() || field.second == "" || field.second == 0;
+        });
     if (api::codec::at(spec, "clusterIP") != "None") forgetUnasked(spec, asked, {"clusterIP"});
     forgetUnasked(spec, asked,
                   {"clusterIPs", "ipFamilies", "ipFamilyPolicy", "healthCheckNodePort"});

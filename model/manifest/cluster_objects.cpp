@@ -116,13 +116,15 @@ void sortAsInFiles(std::vector<Json>& objects, const Originals& originals) {
     for (std::size_t i = 0; i < placed.size(); ++i) objects[i] = std::move(placed[i].second);
 }
 
-std::string textToApply(Json object, const Originals& originals) {
+std::string textToApply(Json object, const Originals& originals, const store::Root& root) {
     const Original* original = originals.find(object);
     if (original) {
-        if (std::string text = original->textOf(object); !text.empty()) return text;
+        object = original->changedTo(object, root);
         const std::string whole =
             std::string(original->text) + (original->text.ends_with('\n') ? "" : "\n");
-        if (const auto text = editedYaml(whole, original->changedTo(object))) return *text;
+        if (const auto text = editedYaml(whole, object)) return *text;
+    } else if (const Original* made = originals.about(object)) {
+        object = made->asAsked(std::move(object));
     }
     const bool omits = original
                            ? !api::codec::at(*original->object, "metadata").contains("namespace")
@@ -194,6 +196,8 @@ std::vector<Json> objectsToApply(const store::Root& root) {
         out.push_back(asManifest(*object));
         forgetFilledFields(out.back(), *object, scaled.contains(api::idOf(*object)),
                            defaultClasses);
+        // No pod can be created with the containers of `kubectl debug`.
+        if (object->kind == Kind::Pod) out.back()["spec"].erase("ephemeralContainers");
         // Where it is applied, the provisioner makes another volume.
         const Json& spec = api::codec::at(out.back(), "spec");
         if (object->kind == Kind::PersistentVolumeClaim &&
@@ -209,8 +213,10 @@ ClusterYaml yamlToApply(const store::Root& root, const Originals& originals) {
     std::vector<Json> objects = objectsToApply(root);
     sortAsInFiles(objects, originals);
     for (Json& object : objects) {
+        // Its values are made up, and would replace the real ones.
+        if (object["kind"] == "Secret" && originals.isUnasked(object)) continue;
         if (!hasPlaceholder(object)) {
-            appendDocument(documents, textToApply(std::move(object), originals));
+            appendDocument(documents, textToApply(std::move(object), originals, root));
             continue;
         }
         const Json& meta = api::codec::at(object, "metadata");

@@ -3,14 +3,15 @@
 #include "api/view/manifests.h"
 #include "base/bytes/encoding.h"
 #include "base/strings.h"
+#include "manifest/document_texts.h"
 #include "manifest/folder.h"
-#include "manifest/original_text.h"
 #include "manifest/read_file.h"
 #include "yaml/pasted_text.h"
 #include "yaml/yaml.h"
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -314,16 +315,27 @@ Error ManifestObject::errorAt(std::string_view pointer, base::Sentence what) con
     return base::refusal(std::move(what), file, place.line, place.column);
 }
 
-Objects withoutReplaced(Objects objects, const std::string& usualNamespace) {
+Objects withoutReplaced(Objects objects, const std::string& usualNamespace, Warnings* warnings) {
     std::map<Identity, std::size_t> places;
+    std::set<std::pair<std::string, std::string>> told;
     Objects out;
     for (ManifestObject& object : objects) {
         const auto [at, isNew] =
             places.emplace(identityOf(object.json, usualNamespace), out.size());
-        if (isNew)
+        if (isNew) {
             out.push_back(std::move(object));
-        else
-            out[at->second] = std::move(object);
+            continue;
+        }
+        const std::string& other = out[at->second].file;
+        if (warnings && other != object.file && told.emplace(other, object.file).second)
+            base::warn(
+                *warnings,
+                object.errorAt("", {MAQUETA_TEXT("Refusals", "{kind} {name} is in {other}, too, "
+                                                             "and only this one is used"),
+                                    {{"kind", object.json["kind"]},
+                                     {"name", object.json["metadata"]["name"]},
+                                     {"other", other}}}));
+        out[at->second] = std::move(object);
     }
     return out;
 }
@@ -343,7 +355,7 @@ Result<Objects> readManifests(const std::vector<fs::path>& paths, Warnings* warn
     Result<Objects> objects = readAll(paths, found, warnings != nullptr);
     if (!objects) return objects;
     remarkOnDump(*objects, found);
-    return withoutReplaced(*std::move(objects), usualNamespace);
+    return withoutReplaced(*std::move(objects), usualNamespace, warnings);
 }
 
 Result<Objects> readManifests(const fs::path& path, Warnings* warnings) {

@@ -52,9 +52,10 @@ readManifestText(std::string_view text, const std::string& file, base::Warnings*
                  const std::string& usualNamespace = "default");
 
 // Each object once: a later one takes the place of an earlier one with the same kind, namespace and
-// name.
+// name. Two files that have the same objects get one warning.
 std::vector<ManifestObject> withoutReplaced(std::vector<ManifestObject> objects,
-                                            const std::string& usualNamespace = "default");
+                                            const std::string& usualNamespace = "default",
+                                            base::Warnings* warnings = nullptr);
 
 // A field of the API server's errors as a JSON pointer: "spec.containers[0].image" becomes
 // "/spec/containers/0/image", "metadata.labels[app/x]" becomes "/metadata/labels/app~1x".

@@ -12678,6 +12678,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>not every reference to {name} is known</source>
         <translation>no se conocen todas las referencias a {name}</translation>
     </message>
+    <message>
+        <source>{kind} {name} is in {other}, too, and only this one is used</source>
+        <translation>{kind} {name} también está en {other}, y solo se usa el de este archivo</translation>
+    </message>
 </context>
 <context>
     <name>ReportWriter</name>
@@ -17672,6 +17676,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>Simulations, lessons, manifests, and pictures that hold a simulation (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.tgz *.zip *.svg *.png *.html)</source>
         <translation>Simulaciones, lecciones, manifiestos e imágenes que contienen una simulación (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.tgz *.zip *.svg *.png *.html)</translation>
     </message>
+    <message>
+        <source>Save the simulation? The opened files do not keep its run.</source>
+        <translation>¿Guardar la simulación? Los archivos abiertos no guardan su ejecución.</translation>
+    </message>
+    <message>
+        <source>&amp;Write to the opened files…</source>
+        <translation>&amp;Escribir en los archivos abiertos…</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::EditorConnections</name>
@@ -18055,45 +18067,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>A link has two ends: choose two machines.</source>
         <translation>Un enlace tiene dos extremos: elige dos máquinas.</translation>
-    </message>
-</context>
-<context>
-    <name>maqueta::app::ManifestSaver</name>
-    <message>
-        <source>Write the changes to %1?
-
-Only a simulation file also keeps the run, notes and positions.</source>
-        <translation>¿Escribir los cambios en %1?
-
-Solo un archivo de simulación guarda también la ejecución, las notas y las posiciones.</translation>
-    </message>
-    <message>
-        <source>&amp;Write to the files</source>
-        <translation>&amp;Escribir en los archivos</translation>
-    </message>
-    <message>
-        <source>Save a &amp;simulation…</source>
-        <translation>Guardar una &amp;simulación…</translation>
-    </message>
-    <message>
-        <source>Changed outside this window: %1. Nothing is written yet.</source>
-        <translation>Con cambios fuera de esta ventana: %1. Aún no se ha escrito nada.</translation>
-    </message>
-    <message>
-        <source>&amp;Overwrite theirs</source>
-        <translation>&amp;Sobrescribir</translation>
-    </message>
-    <message>
-        <source>Only plain files are written back, not charts or kustomizations. Use Save as YAML for: %1</source>
-        <translation>Solo se escribe en archivos simples, no en charts ni kustomizations. Guardar como YAML conserva: %1</translation>
-    </message>
-    <message>
-        <source>No file was changed.</source>
-        <translation>No se cambió ningún archivo.</translation>
-    </message>
-    <message>
-        <source>Saved to %1.</source>
-        <translation>Guardado en %1.</translation>
     </message>
 </context>
 <context>
@@ -18623,6 +18596,41 @@ GPL-3.0-or-later</translation>
     <message>
         <source>The cluster</source>
         <translation>El clúster</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::ManifestSaver</name>
+    <message>
+        <source>No file was changed.</source>
+        <translation>No se cambió ningún archivo.</translation>
+    </message>
+    <message>
+        <source>Saved to %1.</source>
+        <translation>Guardado en %1.</translation>
+    </message>
+    <message>
+        <source>%1 is gone or cannot be read, and is not written.</source>
+        <translation>%1 ya no existe o no se puede leer, y no se escribe.</translation>
+    </message>
+    <message>
+        <source>The file is read-only.</source>
+        <translation>El archivo es de solo lectura.</translation>
+    </message>
+    <message>
+        <source>The file has hard links, which would keep the old text.</source>
+        <translation>El archivo tiene enlaces duros, que conservarían el texto anterior.</translation>
+    </message>
+    <message>
+        <source>%1 was changed outside this window meanwhile. Save again.</source>
+        <translation>%1 cambió mientras tanto fuera de esta ventana. Vuelve a guardar.</translation>
+    </message>
+    <message>
+        <source>These files were not written:</source>
+        <translation>Estos archivos no se escribieron:</translation>
+    </message>
+    <message>
+        <source>Some changes have no file to go to, such as those of a chart. Use Save as YAML for: %1</source>
+        <translation>Algunos cambios no tienen archivo de destino, como los de un chart. Guardar como YAML conserva: %1</translation>
     </message>
 </context>
 <context>
@@ -19576,6 +19584,14 @@ GPL-3.0-or-later</translation>
         <source>Tab completes. Alt+1 to Alt+4 change the view.</source>
         <translation>Tab completa. De Alt+1 a Alt+4 cambian la vista.</translation>
     </message>
+    <message>
+        <source>This shell runs on your real computer.</source>
+        <translation>Este shell se ejecuta en tu equipo real.</translation>
+    </message>
+    <message>
+        <source>rm and sudo act on your own files.</source>
+        <translation>rm y sudo actúan sobre tus propios archivos.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::SignsSheet</name>
@@ -20354,6 +20370,69 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Memory used</source>
         <translation>Memoria usada</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::WriteDialog</name>
+    <message>
+        <source>Save to the opened files</source>
+        <translation>Guardar en los archivos abiertos</translation>
+    </message>
+    <message>
+        <source>There is nothing to write into the opened files.</source>
+        <translation>No hay nada que escribir en los archivos abiertos.</translation>
+    </message>
+    <message>
+        <source>Only the ticked changes are written. Space sets or clears a tick.</source>
+        <translation>Solo se escriben los cambios marcados. Espacio pone o quita una marca.</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Cambios</translation>
+    </message>
+    <message>
+        <source>Only a simulation file keeps the run, notes and positions.</source>
+        <translation>Solo un archivo de simulación guarda la ejecución, las notas y las posiciones.</translation>
+    </message>
+    <message>
+        <source>Save a &amp;simulation…</source>
+        <translation>Guardar una &amp;simulación…</translation>
+    </message>
+    <message>
+        <source>%1: edited, with its values</source>
+        <translation>%1: editado, con sus valores</translation>
+    </message>
+    <message>
+        <source>%1: edited</source>
+        <translation>%1: editado</translation>
+    </message>
+    <message>
+        <source>%1: changed by a command, a restore or going back</source>
+        <translation>%1: cambiado por un comando, una restauración o al volver atrás</translation>
+    </message>
+    <message>
+        <source>%1: new, with its values</source>
+        <translation>%1: nuevo, con sus valores</translation>
+    </message>
+    <message>
+        <source>%1: new</source>
+        <translation>%1: nuevo</translation>
+    </message>
+    <message>
+        <source>%1: deleted</source>
+        <translation>%1: eliminado</translation>
+    </message>
+    <message>
+        <source>&amp;Write %1 of %2</source>
+        <translation>&amp;Escribir %1 de %2</translation>
+    </message>
+    <message>
+        <source>This replaces what was changed outside this window.</source>
+        <translation>Esto reemplaza lo que se cambió fuera de esta ventana.</translation>
+    </message>
+    <message>
+        <source>A ticked change needs what is not ticked: %1</source>
+        <translation>Un cambio marcado necesita algo que no está marcado: %1</translation>
     </message>
 </context>
 <context>

@@ -9,6 +9,7 @@
 #include "app/storage/document_file.h"
 #include "diagram/export/write_text.h"
 #include "document/document.h"
+#include "fuzz/field_places.h"
 #include "manifest/cluster_objects.h"
 #include "manifest/review.h"
 #include "picture/picture.h"
@@ -22,56 +23,15 @@
 #include <set>
 
 using namespace maqueta;
-using api::schema::Field;
 using api::schema::Leaf;
 using api::schema::Shape;
 using base::Json;
+using tests::everyKind;
+using tests::FieldFinder;
+using tests::FieldPlace;
+using tests::renameSample;
 
 namespace {
-
-// A field, or an element of a list or a map.
-struct FieldPlace {
-    Json::json_pointer pointer;
-    Leaf leaf = Leaf::Any;
-    Shape shape = Shape::Plain;
-};
-
-// A struct that stands at several places of a kind is entered at one of them: at one that the
-// sample has, because the object is more often valid there.
-class FieldFinder {
-public:
-    FieldFinder(const Json& sample, const api::schema::Struct& type) : sample_(sample) {
-        enter(type, Json::json_pointer());
-        while (!absent_.empty()) {
-            const auto [record, at] = absent_.back();
-            absent_.pop_back();
-            enter(*record, at);
-        }
-    }
-    std::vector<FieldPlace> places;
-
-private:
-    void enter(const api::schema::Struct& type, const Json::json_pointer& at) {
-        if (!entered_.insert(&type).second && !sample_.contains(at)) return;
-        for (const Field& field : type.fields) {
-            Json::json_pointer place = at / field.name;
-            places.push_back({place, field.leaf, field.shape});
-            if (field.shape == Shape::List || field.shape == Shape::Map) {
-                place /= field.shape == Shape::List ? "0" : "cpu";
-                places.push_back({place, field.leaf, Shape::Plain});
-            }
-            if (field.leaf != Leaf::Struct) continue;
-            if (sample_.contains(place))
-                enter(*field.record, place);
-            else
-                absent_.emplace_back(field.record, place);
-        }
-    }
-
-    const Json& sample_;
-    std::set<const api::schema::Struct*> entered_;
-    std::vector<std::pair<const api::schema::Struct*, Json::json_pointer>> absent_;
-};
 
 // Each line has the values of one type.
 const Json& valuesByType() {
@@ -111,32 +71,12 @@ api::Kind kindOfSample(const Json& sample) {
                          sample["kind"].get<std::string>());
 }
 
-// The name of a definition or of an APIService has to end in its group.
-void renameSample(Json& sample, const std::string& word) {
-    Json& name = sample["metadata"]["name"];
-    if (!sample.contains("spec") || !sample["spec"].contains("group")) {
-        name = word;
-        return;
-    }
-    const auto old = name.get<std::string>();
-    sample["spec"]["group"] = word + ".example";
-    name = old.substr(0, old.find('.') + 1) + word + ".example";
-}
-
 std::string collectionUrl(const Json& sample) {
     const api::KindInfo& kind = api::info(kindOfSample(sample));
     const auto version = sample["apiVersion"].get<std::string>();
     const std::string plural = kind.kind == api::Kind::Other ? "kites" : std::string(kind.plural);
     return (version == "v1" ? "/api/" : "/apis/") + version +
            (kind.namespaced ? "/namespaces/default/" : "/") + plural;
-}
-
-std::vector<Json> everyKind() {
-    auto read = manifest::readManifests(tests::sourceDir() + "/tests/data/every_kind.yaml");
-    if (!read) qFatal("%s", read.error().text().c_str());
-    std::vector<Json> samples;
-    for (manifest::ManifestObject& object : *read) samples.push_back(std::move(object.json));
-    return samples;
 }
 
 int numberFromEnvironment(const char* name, int otherwise) {

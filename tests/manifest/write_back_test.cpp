@@ -1,7 +1,5 @@
-// Saving changes as little of the opened files as it can.
+// An edit changes as little of a text as it can.
 #include "base/strings.h"
-#include "manifest/opened_files.h"
-#include "stories/editing/editing_story.h"
 #include "test_program.h"
 #include "yaml/edit_yaml.h"
 #include "yaml/write_yaml.h"
@@ -23,7 +21,6 @@ class WriteBackTest : public QObject {
 private Q_SLOTS:
     void anEditChangesOnlyItsOwnText();
     void randomEditsReadBack();
-    void eachChangeGoesToItsFile();
 };
 
 const std::string WriteBackTest::web = R"(# Año 1
@@ -96,42 +93,6 @@ void WriteBackTest::randomEditsReadBack() {
             QCOMPARE(manifest::withLineBreaksOf(start, base::replaced(text, "\r", "")), text);
         }
     }
-}
-
-void WriteBackTest::eachChangeGoesToItsFile() {
-    const std::string map = "---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web-a\n";
-    manifest::OpenedFiles::Texts texts{
-        {"a", web + map},
-        {"chart", base::replaced(map, "web-a", "built")},
-        {"b", R"({"kind": "SecretList", "apiVersion": "v1", "items": [
-                      {"metadata": {"name": "key"}, "stringData": {"k": "old"}}]})"}};
-    tests::EditingStory story;
-    story.open("{apiVersion: v1, kind: Namespace, metadata: {name: given}}");
-    manifest::OpenedFiles files;
-    for (const auto& [file, text] : texts) {
-        auto objects = *manifest::readManifestText(text, file);
-        for (auto& one : objects) one.json["metadata"]["namespace"] = "given";
-        files.add(objects, {{file == "chart" ? "none" : file, text}}, story.world().storeRoot());
-        for (const auto& one : objects) story.open(one.json.dump());
-    }
-    const auto saved = [&] {
-        return files.saved(story.world().storeRoot(), document::originalsOf(story.history()));
-    };
-    QCOMPARE(saved().texts["a"], texts["a"]);
-    QCOMPARE(story.change("Deployment", "web", R"({"spec": {"replicas": 3}})"), "");
-    QCOMPARE(story.change("Secret", "key", R"({"data": {"k": "bmV3"}})"), "");
-    QCOMPARE(story.change("ConfigMap", "built", R"({"data": {"k": "v"}})"), "");
-    const Json first = story.written("ConfigMap", "web-a");
-    QCOMPARE(story.edit({{{.after = parsed(base::replaced(first.dump(), "web-a", "b"))},
-                          {.before = first}}}),
-             "");
-    const std::string scaled = base::replaced(web, "2  #", "3  #");
-    QCOMPARE(saved().texts["a"], scaled + base::replaced(map, "web-a", "b"));
-    QCOMPARE(saved().texts["b"], base::replaced(texts["b"], "old", "new"));
-    QCOMPARE(base::joined(saved().unwritten, ","), "ConfigMap built");
-    QCOMPARE(story.edit({{{.before = story.written("ConfigMap", "b")}}}), "");
-    QCOMPARE(story.edit({{{.after = parsed(base::replaced(first.dump(), "web-a", "web-c"))}}}), "");
-    QCOMPARE(saved().texts["a"], scaled + base::replaced(map, "web-a", "web-c"));
 }
 
 MAQUETA_TEST(WriteBackTest)

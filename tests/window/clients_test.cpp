@@ -103,7 +103,8 @@ private Q_SLOTS:
             return shell->text().contains(QRegularExpression("[$#]\\s*$"));
         };
         QTRY_VERIFY_WITH_TIMEOUT(prompts(), waitMs);
-        QVERIFY(shell->text().startsWith("kubectl talks to the cluster in this window."));
+        QVERIFY(shell->text().startsWith("This shell runs on your real computer."));
+        QVERIFY(shell->text().contains("kubectl talks to the cluster in this window."));
         QTest::keyClicks(shell, "kubectl get nodes -o name | grep -c control-plane");
         QTest::keyClick(shell, Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(shell->text().contains("\n3\n"), waitMs);

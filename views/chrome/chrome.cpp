@@ -126,10 +126,12 @@ QSpinBox::up-button:hover, QSpinBox::down-button:hover { background: @hover; bor
 QSpinBox::up-arrow { image: url(:/icons/up-@theme.svg); width: 10px; height: 6px; }
 QSpinBox::down-arrow { image: url(:/icons/down-@theme.svg); width: 10px; height: 6px; }
 QCheckBox { padding: 2px 4px; }
-QCheckBox::indicator { width: 14px; height: 14px; background: @canvas;
+QCheckBox::indicator, QTreeView#changes::indicator {
+    width: 14px; height: 14px; background: @canvas;
     border: 1px solid @line2; border-radius: 4px; }
 QCheckBox::indicator:hover { border-color: @lead; }
-QCheckBox::indicator:checked { background: @ink; border-color: @ink;
+QCheckBox::indicator:checked, QTreeView#changes::indicator:checked {
+    background: @ink; border-color: @ink;
     image: url(:/icons/tick-@theme.svg); }
 QComboBox::drop-down { border: 0; width: 22px; }
 QComboBox::down-arrow { image: url(:/icons/down-@theme.svg); width: 10px; height: 6px; }
@@ -200,6 +202,8 @@ QTextEdit#sentence { font-size: 15px; }
 QTextEdit#captionField { font-size: 17px; }
 QTextEdit#lessonTitle { font-size: 19px; font-weight: 600; }
 QToolButton#fleetLabels { padding: 2px 4px; }
+QTreeView#changes { border: 1px solid @line2; border-radius: 7px; padding: 4px; }
+QTreeView#changes::item:selected { background: @hover; color: @ink; }
 QTreeView#glossaryWords { border: 0; border-bottom: 1px solid @line2; }
 QTreeView#glossaryWords::item { padding: 4px; border: 0; }
 QTreeView#glossaryWords::item:selected { background: @ink; color: @panel; }

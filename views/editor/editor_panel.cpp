@@ -90,6 +90,12 @@ void EditorPanel::compose() {
     both->addWidget(right_, 1);
 }
 
+bool EditorPanel::applyTyped() {
+    form_->leave();
+    yaml_->apply();
+    return !asked_.empty();
+}
+
 void EditorPanel::connectEditors() {
     const auto ask = [this](bool byYaml) {
         return [this, byYaml](const cluster::EditObjects& act) {

@@ -52,6 +52,9 @@ public:
     // empty pointer names the first field.
     void focusField(const ObjectReference& object, const QString& pointer);
     void focusYaml();
+    // Applies what is typed in the form or the YAML editor. Returns whether an edit awaits its
+    // answer.
+    bool applyTyped();
     // The field "Scheduler" suggests these names.
     void setSchedulers(const QStringList& names);
 

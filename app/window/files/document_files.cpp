@@ -3,8 +3,10 @@
 #include "app/import/dump_files.h"
 #include "app/window/course/browser/path_sorter.h"
 #include "app/window/dialogs/common.h"
+#include "app/window/panels/dock_pages.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/words.h"
+#include "views/editor/editor_panel.h"
 #include "views/style/as_is.h"
 #include "views/style/file_names.h"
 
@@ -106,6 +108,8 @@ DocumentFiles::DocumentFiles(const Workspace& workspace, RecoveryBar* bar)
     });
     connect(&session_, &Session::changedOnDisk, this, &DocumentFiles::askAboutOthers);
     connect(&session_, &Session::readOnly, this, &DocumentFiles::askAboutReadOnly);
+    connect(&manifests_, &ManifestSaver::simulationWanted, this, &DocumentFiles::saveSimulation,
+            Qt::QueuedConnection);
     session_.keepCopyAt(autosave_.path());
     connect(&autosaveTimer_, &QTimer::timeout, this, [this] { session_.autosave(); });
     autosaveTimer_.start(recoveryCopyEvery);
@@ -250,20 +254,34 @@ void DocumentFiles::chooseAndOpen() {
             documentFilter()));
 }
 
-void DocumentFiles::save() {
+bool DocumentFiles::takeInput() {
     Q_EMIT documentNeeded();
-    if (!path_.isEmpty()) return session_.save(path_);
-    if (!manifests_.hasFiles() || !loss_.isEmpty()) return saveAs();
-    if (onceSaved_) manifests_.askAgain(); // Leaving loses what only a simulation file keeps.
-    manifests_.save([this](ManifestSaver::Outcome outcome) {
-        if (outcome == ManifestSaver::Outcome::SimulationWanted) return saveAs();
-        const auto next = std::exchange(onceSaved_, nullptr);
-        if (next && outcome == ManifestSaver::Outcome::Saved) next();
-    });
+    // A name or a note on the diagram is entered when its field loses the focus.
+    const QWidget* focus = window_->focusWidget();
+    const bool onDiagram = focus && focus->testAttribute(Qt::WA_InputMethodEnabled) &&
+                           focus != workspace_.canvas && workspace_.canvas->isAncestorOf(focus);
+    if (onDiagram) workspace_.canvas->setFocus();
+    return workspace_.dock->editor()->applyTyped() || onDiagram;
+}
+
+void DocumentFiles::save() {
+    path_.isEmpty() && manifests_.hasFiles() && loss_.isEmpty() ? saveToOpenedFiles()
+                                                                : saveSimulation();
+}
+
+void DocumentFiles::saveSimulation() {
+    if (path_.isEmpty()) return saveAs();
+    takeInput();
+    session_.save(path_);
+}
+
+void DocumentFiles::saveToOpenedFiles() {
+    takeInput();
+    manifests_.save();
 }
 
 void DocumentFiles::saveAs() {
-    Q_EMIT documentNeeded();
+    takeInput();
     QString path = askSavePath(
         window_, {tr("Save as"), documentFilter(), "maqueta", autosave_.document(), folder()});
     // "shop.yaml" would be taken for a manifest by everybody else.
@@ -284,6 +302,7 @@ void DocumentFiles::saveAs() {
 
 // The document keeps its own file, and stays as changed as it is.
 void DocumentFiles::saveAsManifests() {
+    takeInput();
     const QString name = path_.isEmpty() ? "application" : QFileInfo(path_).completeBaseName();
     const QString path = askSavePath(window_, {tr("Save as YAML"), tr("Manifests (*.yaml *.yml)"),
                                                "yaml", name + ".yaml", folder()});
@@ -318,16 +337,24 @@ void DocumentFiles::bringBack(const QString& copy) {
 }
 
 bool DocumentFiles::mayLeave(std::function<void()> onceSaved) {
-    Q_EMIT documentNeeded();
-    if (!changed_) return true;
+    if (!takeInput() && !changed_) return true;
     QMessageBox box(QMessageBox::Question, tr("Maqueta"), tr("Save what was changed?"),
                     QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, window_);
     box.setDefaultButton(QMessageBox::Save);
     box.setInformativeText(loss_);
+    const QPushButton* write = nullptr;
+    if (manifests_.hasFiles()) {
+        box.setText(tr("Save the simulation? The opened files do not keep its run."));
+        write = box.addButton(tr("&Write to the opened files…"), QMessageBox::ActionRole);
+    }
     const int answer = box.exec();
+    if (write && box.clickedButton() == write) {
+        manifests_.save([this, onceSaved] { leave(onceSaved); });
+        return false;
+    }
     if (answer == QMessageBox::Save) {
         onceSaved_ = std::move(onceSaved);
-        save();
+        saveSimulation();
         return false;
     }
     return answer == QMessageBox::Discard;

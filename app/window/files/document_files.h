@@ -38,7 +38,8 @@ public:
     // The cluster that is open was read from these files, so nothing may replace them.
     void setDumpFiles(std::vector<std::string> files) { dumpFiles_ = std::move(files); }
     void saveAs();
-    void save();
+    void save(); // the opened manifests, while the work has no simulation file
+    void saveToOpenedFiles();
     void saveAsManifests();
     ManifestSaver& manifests() { return manifests_; }
     // Asks about changes that are not saved. Returns whether the document may be left now. When the
@@ -56,6 +57,9 @@ Q_SIGNALS:
     void documentNeeded(); // The document is about to be saved or closed.
 
 private:
+    // Applies what is typed and not yet entered. Returns whether that has changed the document.
+    bool takeInput();
+    void saveSimulation();
     QString folder() const;
     bool refusesToReplace(const QString& path);
     void showOpening(const QString& path, double part, const QString& length);

@@ -51,7 +51,9 @@ void ShellPage::begin() {
 
 // Short lines, for a terminal at the side.
 void ShellPage::greet() {
-    const QStringList lines{tr("kubectl talks to the cluster in this window."),
+    const QStringList lines{"\x1b[1m" + tr("This shell runs on your real computer.") + "\x1b[0m",
+                            tr("rm and sudo act on your own files."),
+                            tr("kubectl talks to the cluster in this window."),
                             tr("Try: %1").arg("\x1b[1mkubectl get pods -o wide\x1b[0m"),
                             tr("Tab completes. Alt+1 to Alt+4 change the view.")};
     take(lines.join("\r\n").toUtf8() + "\r\n");

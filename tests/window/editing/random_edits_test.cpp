@@ -34,6 +34,7 @@ class RandomEditsTest : public QObject {
 
     using FieldEditor = views::form::FieldEditor;
     static constexpr int allEdits = 2000;
+    static constexpr int editsOfOneSeed = 400;
     static constexpr int editsOfOneCluster = 100;
     static constexpr int editsOfOnePainting = 20;
     static constexpr std::size_t mostObjects = 12;
@@ -223,7 +224,7 @@ class RandomEditsTest : public QObject {
         const auto read = manifest::parseYaml(text, {});
         QVERIFY2(read && read->size() == 1, text.c_str());
         const Json& shown = read->front().json;
-        const bool original = !manifest::Original{&shown, text}.textOf(truth).empty();
+        const bool original = !manifest::Original{&shown, text}.textOf(truth, {}).empty();
         if (!original)
             QCOMPARE(QString::fromStdString(shown.dump()), QString::fromStdString(truth.dump()));
     }
@@ -296,12 +297,23 @@ class RandomEditsTest : public QObject {
     }
 
 private Q_SLOTS:
-    void formYamlAndBoardAlwaysAgree() {
-        const int seed = qEnvironmentVariableIsSet("MAQUETA_SEED")
-                             ? qEnvironmentVariableIntValue("MAQUETA_SEED")
-                             : 1;
+    void formYamlAndBoardAlwaysAgree_data() {
+        QTest::addColumn<int>("seed");
+        QTest::addColumn<int>("edits");
+        int seed = qEnvironmentVariableIsSet("MAQUETA_SEED")
+                       ? qEnvironmentVariableIntValue("MAQUETA_SEED")
+                       : 1;
         const int fewer = qEnvironmentVariableIntValue("MAQUETA_EDITS");
-        const int edits = fewer > 0 ? std::min(fewer, allEdits) : allEdits;
+        for (int left = fewer > 0 ? std::min(fewer, allEdits) : allEdits; left > 0;
+             left -= editsOfOneSeed, ++seed)
+            QTest::addRow("seed%d", seed) << seed << std::min(left, editsOfOneSeed);
+    }
+    void formYamlAndBoardAlwaysAgree() {
+        QFETCH(const int, seed);
+        QFETCH(const int, edits);
+        done_.clear();
+        fieldsCompared_ = 0;
+        selected_ = {};
         qInfo("seed %d, %d edits", seed, edits);
         chance_.seed(quint32(seed));
         stage_.open({.size = {1600, 900}}); // Form and YAML stand side by side.

@@ -35,6 +35,7 @@ public:
     void setObject(const Facts& facts);
     void setCluster(std::shared_ptr<const cluster::Picture> picture,
                     std::shared_ptr<const application::Graph> graph);
+    void leave(); // Applies what is typed.
     void setSchedulers(const QStringList& names) { context_.schedulers = names; }
     void setPreview(const cluster::EditObjects& act);
     // Takes the answer to the oldest editWanted() that has had none.
@@ -76,7 +77,6 @@ private:
     };
 
     const Json& expected() const;
-    void leave();
     void restyle();
     void rebuild();
     QWidget* buildPage(const Page& page);
