@@ -253,9 +253,8 @@ std::string ClusterChecker::unrest(const cluster::World& world) {
         if (!p.healthy) return what + " is not healthy";
     }
     for (const auto& m : picture.machines) {
-        const bool node =
-            m.spec.role == cluster::Role::ControlPlane || m.spec.role == cluster::Role::Worker;
-        if (node && m.exists && !m.ready) return m.spec.name + " is not Ready: " + m.readyReason;
+        if (m.spec.isNode() && m.exists && !m.ready)
+            return m.spec.name + " is not Ready: " + m.readyReason;
     }
     // A Lease may still name a process that has ended: then nobody works until it runs out.
     for (const auto kind :

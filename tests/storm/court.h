@@ -26,6 +26,9 @@ inline constexpr std::string_view admitted = "no kubelet runs more than it admit
 inline constexpr std::string_view convergence = "convergence after healing";
 inline constexpr std::string_view forbidden = "no policy is passed by";
 inline constexpr std::string_view services = "every Service with ready pods answers";
+inline constexpr std::string_view bounded = "memory and events stay bounded at rest";
+inline constexpr std::string_view unrelated = "an unrelated object changes no outcome";
+inline constexpr std::string_view reopened = "a reopened cluster goes on as it was";
 } // namespace promise
 
 struct Violation {

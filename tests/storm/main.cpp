@@ -1,10 +1,11 @@
 // Random clusters in random storms, every promise of Raft, etcd and Kubernetes watched.
 //
 //     storm [--seeds A..B] [--for 5m] [--format json|text] [--documents DIR] [--workers N]
-//           [--once] [--trace]
+//           [--once] [--trace] [--plain]
 //
 // Every seed is ridden twice, and both rides must have the same fingerprint (--once: only once;
-// --trace: once, telling every beat).
+// --trace: once, telling every beat). --plain leaves out odd topologies, commands on machines and
+// the trials, so that a seed that has once found a bug keeps its course.
 // A broken promise is told with its seed, and a document is written that opens just before it.
 // Exit status 0 when no promise was broken and every ride was the same twice, 1 otherwise, 2 for
 // wrong usage.
@@ -64,6 +65,10 @@ std::optional<Wishes> wishesFrom(int argc, char** argv) {
             w.twice = false;
             continue;
         }
+        if (word == "--plain") {
+            w.storm.plain = true;
+            continue;
+        }
         if (++i >= argc) return {};
         if (word == "--seeds") {
             if (!seeds(value, w)) return {};
@@ -109,7 +114,9 @@ void rideSeed(std::uint64_t seed, const Wishes& wishes, Sum& sum) {
     sum.longestRest = std::max(sum.longestRest, outcome.restSeconds);
     if (!outcome.violations.empty()) tell(outcome, wishes.documents);
     if (!wishes.twice) return;
-    const storm::Outcome again = storm::ride(seed, wishes.storm);
+    storm::Options repeated = wishes.storm;
+    repeated.trials = false;
+    const storm::Outcome again = storm::ride(seed, repeated);
     sum.simulated = sum.simulated + again.simulated;
     if (again.fingerprint == outcome.fingerprint) return;
     ++sum.mismatches;
@@ -153,7 +160,7 @@ int main(int argc, char** argv) {
     const auto wishes = wishesFrom(argc, argv);
     if (!wishes) {
         std::fputs("usage: storm [--seeds A..B] [--for 5m] [--format json|text] "
-                   "[--documents DIR] [--workers N] [--once] [--trace]\n",
+                   "[--documents DIR] [--workers N] [--once] [--trace] [--plain]\n",
                    stderr);
         return 2;
     }

@@ -17,8 +17,35 @@ constexpr std::array lastingScripts{
 constexpr std::array typedScripts{"ls -l / | head -n 3; env | wc -l", "wget -T 4 -qO- app-3",
                                   "yes | head -c 100000 > /tmp/big; sleep 20; rm /tmp/big",
                                   "timeout 3 sh -c 'while :; do :; done'", "kill 1"};
+// They run in the folder of the manifests.
+constexpr std::array tameCommands{
+    "mv kube-scheduler.yaml /tmp; sleep 25; mv /tmp/kube-scheduler.yaml .",
+    "mv kube-controller-manager.yaml /tmp",
+    "sed -i 's,- kube-apiserver$,- kube-apiserve,' kube-apiserver.yaml",
+    "sed -i 's,--kubeconfig=.*,--kubeconfig=/none,' kube-scheduler.yaml",
+    "echo '# edited' >> etcd.yaml; echo '}{' >> kube-scheduler.yaml",
+    "etcdctl endpoint status --cluster; etcdctl member list; etcdctl alarm list",
+    "etcdctl snapshot save /tmp/storm.db; etcdctl defrag",
+    "etcdctl compaction 1; etcdctl get /registry/pods --prefix --keys-only"};
+constexpr std::array wildCommands{
+    "sed -i 's,data-dir=.*,data-dir=/var/lib/restored,' etcd.yaml",
+    "etcdctl snapshot save /tmp/s.db; etcdutl snapshot restore /tmp/s.db --data-dir /var/lib/new; "
+    "sed -i 's,path: /var/lib/etcd,path: /var/lib/new,' etcd.yaml",
+    "sed -i 's,path: /var/lib/etcd,path: /var/lib/empty,' etcd.yaml",
+    "etcdctl member remove $(etcdctl member list | head -n 1 | cut -d, -f1)",
+    "etcdctl member add nobody --peer-urls=https://10.9.9.9:2380",
+    "rm -rf /var/lib/etcd",
+    "mv etcd.yaml /tmp",
+    "sed -i 's,--etcd-servers=.*,--etcd-servers=https://127.0.0.1:1,' kube-apiserver.yaml"};
 
 } // namespace
+
+cluster::ExecInContainer machineCommand(const std::string& machine, bool wild, sim::Rng& rng) {
+    const std::string command = wild ? wildCommands.at(rng.below(wildCommands.size()))
+                                     : tameCommands.at(rng.below(tameCommands.size()));
+    return {.pod = std::string(cluster::machinePrefix) + machine,
+            .command = {"sh", "-c", "cd /etc/kubernetes/manifests; " + command}};
+}
 
 void giveScript(base::Json& podSpec, bool ends, sim::Rng& rng) {
     const char* script = ends ? endingScripts.at(rng.below(endingScripts.size()))

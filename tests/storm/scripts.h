@@ -16,4 +16,8 @@ void giveScript(base::Json& podSpec, bool ends, sim::Rng& rng);
 // Returns a command for one of the pods that run, or nothing when there is none.
 std::optional<cluster::ExecInContainer> drawCommand(const cluster::World& world, sim::Rng& rng);
 
+// Edits a manifest of the control plane, or calls etcdctl. Unless it is `wild`, the command loses
+// no data, and "Repair everything" undoes it.
+cluster::ExecInContainer machineCommand(const std::string& machine, bool wild, sim::Rng& rng);
+
 } // namespace storm

@@ -6,6 +6,7 @@
 #include "storm/history_checker.h"
 #include "storm/raft_checker.h"
 #include "storm/traffic_checker.h"
+#include "storm/trials.h"
 #include "storm/weather.h"
 
 #include <cstdio>
@@ -48,7 +49,8 @@ class Ride {
 public:
     Ride(std::uint64_t seed, const Options& options)
         : options_(options)
-        , weather_(seed)
+        , weather_(seed, options.plain)
+        , trials_(sim::Rng::stream(seed, "trials"))
         , topology_(options.workers > 0 ? cluster::makeTopology(3, options.workers)
                                         : weather_.topology())
         , settings_(weather_.settings())
@@ -66,11 +68,13 @@ public:
 
     Outcome run() {
         runUntil(sim::Time{} + sim::seconds(10)); // it comes up
+        if (!options_.plain) act({trialSite(), {}});
         const sim::Time end = world_.now() + options_.length;
         while (!over()) {
             const sim::Time next = world_.now() + weather_.pause();
             runUntil(std::min(next, end));
             if (next >= end) break;
+            if (makesTrials() && trials_.below(24) == 0) tryReopening(world_, false, court_);
             if (const auto drawn = weather_.draw(world_)) act(*drawn);
         }
         comeToRest();
@@ -82,6 +86,8 @@ private:
         return options_.until.empty() ? !court_.violations().empty()
                                       : court_.broken(options_.until);
     }
+
+    bool makesTrials() const { return options_.trials && !options_.plain && !over(); }
 
     void act(const Drawn& drawn) {
         const std::uint64_t number = outcome_.document.journal.nextNumber();
@@ -135,6 +141,7 @@ private:
     // Everything is healed; what was asked for must come true.
     void comeToRest() {
         if (over()) return;
+        if (!options_.plain) runUntil(world_.now() + sim::seconds(30)); // Commands end.
         act({cluster::HealEverything{}, {}});
         const sim::Time healed = world_.now();
         std::string why = "it was not looked at";
@@ -144,10 +151,20 @@ private:
             deleteLeftNode();
             why = ClusterChecker::unrest(world_);
             outcome_.restSeconds = (world_.now() - healed).seconds();
-            if (why.empty()) return askAround();
+            if (!why.empty()) continue;
+            askAround();
+            return makeTrialsAtRest();
         }
         court_.setNow(world_.now());
         if (!over()) court_.report(promise::convergence, why);
+    }
+
+    void makeTrialsAtRest() {
+        if (!makesTrials()) return;
+        tryReopening(world_, ClusterChecker::unrest(world_).empty(), court_);
+        tryUnrelatedObjects(world_, trials_, court_);
+        for (int round = 0; round < 2; ++round)
+            tryLeavingAlone(world_, weather_.wildActs(world_), court_);
     }
 
     // Kubelets report readiness, and nodes hear of endpoints, within a few seconds.
@@ -196,6 +213,7 @@ private:
 
     Options options_;
     Weather weather_;
+    sim::Rng trials_;
     cluster::Topology topology_;
     std::map<std::string, double> settings_;
     cluster::World world_;

@@ -5,6 +5,7 @@
 #include "storm/scripts.h"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <tuple>
 
@@ -18,8 +19,11 @@ using cluster::FaultKind;
 using cluster::ProcessKind;
 using cluster::Role;
 
-Weather::Weather(std::uint64_t seed)
-    : rng_(sim::Rng::stream(seed, "weather")), scripts_(sim::Rng::stream(seed, "scripts")) {
+Weather::Weather(std::uint64_t seed, bool plain)
+    : rng_(sim::Rng::stream(seed, "weather"))
+    , scripts_(sim::Rng::stream(seed, "scripts"))
+    , machines_(sim::Rng::stream(seed, "machines"))
+    , plain_(plain) {
     meanPause_ = sim::milliseconds(rng_.between(800, 12'000));
     structure_ = static_cast<int>(rng_.between(0, 8));
     requests_ = static_cast<int>(rng_.between(10, 40));
@@ -48,7 +52,44 @@ cluster::Topology Weather::topology() {
     if (rng_.below(2) == 0)
         for (cluster::MachineSpec& m : t.machines)
             if (m.role == Role::Worker) m.cpuMilli = rng_.between(3, 10) * 100;
+    if (!plain_) reshape(t);
     return t;
+}
+
+// A file needs a control plane and a client. All else may be missing, repeated or in any order.
+void Weather::reshape(cluster::Topology& topology) {
+    std::vector<cluster::MachineSpec>& all = topology.machines;
+    const auto oneIn = [&](std::uint64_t n) { return machines_.below(n) == 0; };
+    for (const auto& [role, chance] : {std::pair(Role::LoadBalancer, 3U), {Role::Worker, 15U}})
+        if (oneIn(chance)) std::erase_if(all, [r = role](const auto& m) { return m.role == r; });
+    if (oneIn(6))
+        all.push_back({.name = "second-balancer", .role = Role::LoadBalancer, .zone = {}});
+    if (oneIn(6)) all.push_back({.name = "second.client", .role = Role::Client, .zone = {}});
+    const bool managed = oneIn(8), mixed = oneIn(3);
+    for (cluster::MachineSpec& m : all) {
+        if (m.role == Role::ControlPlane) m.managed = managed && !oneIn(4);
+        if (m.role == Role::ControlPlane) m.etcd = mixed && oneIn(3);
+        if (oneIn(8)) m.zone.clear();
+    }
+    if (oneIn(2))
+        for (std::size_t i = all.size(); i > 1; --i) std::swap(all[i - 1], all[machines_.below(i)]);
+}
+
+std::vector<cluster::Intervention> Weather::wildActs(const cluster::World& world) {
+    std::vector<std::string> names;
+    for (const cluster::MachineSpec& m : world.topology().machines)
+        if (m.role == Role::ControlPlane || m.role == Role::Etcd) names.push_back(m.name);
+    const std::string machine = names.at(machines_.below(names.size()));
+    std::vector<cluster::Intervention> acts;
+    constexpr std::array faults{FaultKind::FullStore, FaultKind::FullStore, FaultKind::FullDisk,
+                                FaultKind::LostDisk};
+    if (machines_.below(3) > 0)
+        acts.emplace_back(cluster::InjectFault{
+            {.kind = faults.at(machines_.below(faults.size())), .machine = machine}});
+    for (auto commands = machines_.between(1, 2); commands > 0; --commands)
+        acts.emplace_back(machineCommand(machine, true, machines_));
+    if (machines_.below(3) > 0) acts.emplace_back(cluster::HealEverything{});
+    return acts;
 }
 
 std::map<std::string, double> Weather::settings() {
@@ -82,6 +123,9 @@ sim::Duration Weather::pause() {
 }
 
 std::optional<Drawn> Weather::draw(const cluster::World& world) {
+    if (!plain_ && machines_.below(16) == 0)
+        return Drawn{machineCommand(anyMachine(world, planeOrEtcd(world)), false, machines_),
+                     "command-on-machine"};
     auto roll = static_cast<int>(rng_.below(100));
     if ((roll -= requests_) < 0) return drawRequest(world);
     if ((roll -= structure_) < 0) return drawStructure(world);
@@ -400,7 +444,8 @@ std::optional<Drawn> Weather::drawRequest(const cluster::World& world) {
     if (world.personBusy() && rng_.below(4) != 0) return {};
     if (scripts_.below(8) == 0)
         if (const auto command = drawCommand(world, scripts_)) return Drawn{*command, {}};
-    if (rng_.below(4) == 0)
+    // Without a worker, a Job could never end.
+    if (rng_.below(4) == 0 && world.topology().count(Role::Worker) > 0)
         return Drawn{rng_.below(3) == 0 ? trafficObject() : otherWorkload(), {}};
     if (deployments_ == 0 || (deployments_ < 6 && rng_.below(3) == 0))
         return Drawn{deployment("app-" + std::to_string(++deployments_)), {}};

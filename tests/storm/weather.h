@@ -24,7 +24,8 @@ struct Drawn {
 
 class Weather {
 public:
-    explicit Weather(std::uint64_t seed);
+    // Plain weather has only the topologies of the window, and no commands on machines.
+    Weather(std::uint64_t seed, bool plain);
 
     // The cluster that the storm comes over, and what of its configuration is not the default: a
     // storm is short, so in many of them histories are compacted, logs cut and etcd asked whether
@@ -35,8 +36,11 @@ public:
     sim::Duration pause();
     // Nothing, when what was drawn makes no sense now.
     std::optional<Drawn> draw(const cluster::World& world);
+    // A few acts that no cluster need survive.
+    std::vector<cluster::Intervention> wildActs(const cluster::World& world);
 
 private:
+    void reshape(cluster::Topology& topology);
     cluster::Role planeOrEtcd(const cluster::World& world);
     std::string anyMachine(const cluster::World& world, std::optional<cluster::Role> role = {});
     // The machine of the member that leads in the newest term that anybody has seen; invalid when
@@ -59,6 +63,8 @@ private:
 
     sim::Rng rng_;
     sim::Rng scripts_;
+    sim::Rng machines_;
+    bool plain_;
     sim::Duration meanPause_;
     int structure_ = 0; // weights of this storm, in a hundred
     int requests_ = 0;

@@ -65,6 +65,14 @@ plant(api/serving/server_watch.cpp "std::size_t i = changes.firstAfter(" "std::s
 
 # 20: a server draws its uids from a few only.
 plant(api/registry/create.cpp "return newUid(*context.rng);" "{ sim::Rng few(context.rng->below(1000)); return newUid(storm::planted == 20 ? few : *context.rng); }")
+# 21: a server begins a round of system objects whenever it is asked to.
+plant(api/serving/server_upkeep.cpp "out.now() < nextSystemRound_)" "(storm::planted != 21 && out.now() < nextSystemRound_))")
+plant(api/serving/server_upkeep.cpp "if (op.ofSystem) return" "if (op.ofSystem && storm::planted != 21) return")
+plant(api/serving/server_upkeep.cpp "(systemRounds_ <= quickRounds ?" "(storm::planted == 21 || systemRounds_ <= quickRounds ?")
+# 22: a container that starts gets no load.
+plant(machines/containers/sandboxes_applications.cpp "void Sandboxes::onLoadsDue() {" "void Sandboxes::onLoadsDue() { if (storm::planted == 22) return;")
+# 23: the commands of a saved state begin at the present moment.
+plant(machines/containers/sandboxes_resume.cpp "std::min(*age," "std::min(storm::planted == 23 ? sim::Duration{} : *age,")
 
 # A function may be inlined anywhere in its unit, so each unit with a planted file is built again as a whole.
 get_target_property(units maqueta_simulation MAQUETA_UNITS)
@@ -77,6 +85,7 @@ foreach(file IN LISTS planted_files)
         add_library(${copy} OBJECT ${sources})
         # The checkers are to find a bug, not the assertions.
         target_compile_definitions(${copy} PRIVATE NDEBUG)
+        target_compile_options(${copy} PRIVATE "SHELL:-include ${CMAKE_CURRENT_LIST_DIR}/no_checks.h")
         target_link_libraries(${copy} PRIVATE maqueta_simulation_usage)
         target_link_libraries(storm_planted PRIVATE ${copy})
         maqueta_level(${copy} cold)

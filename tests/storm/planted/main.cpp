@@ -45,7 +45,13 @@ constexpr Bug bugs[] = {
     {18, "a resumed watch leaves out what came first", storm::promise::watches, 43},
     {19, "a resumed watch tells once more what it told before", storm::promise::watches},
     {20, "a server draws its uids from a few only", storm::promise::ownUid},
+    {21, "a server creates missing system objects in ever more rounds", storm::promise::bounded,
+     39},
+    {22, "a restarted container gets its load only when it is measured", storm::promise::unrelated,
+     7},
+    {23, "the servers of a saved state need their time to start", storm::promise::reopened},
 };
+constexpr int firstBugOfTrials = 21;
 constexpr std::uint64_t mostSeeds = 200;
 
 bool caught(const Bug& bug, std::uint64_t seed) {
@@ -54,6 +60,8 @@ bool caught(const Bug& bug, std::uint64_t seed) {
         storm::planted = bug.number;
         storm::Options options;
         options.until = bug.promise;
+        options.plain = bug.number < firstBugOfTrials;
+        if (!options.plain) options.length = maqueta::sim::seconds(10); // The trials come last.
         bool found = false;
         for (const storm::Violation& v : storm::ride(seed, options).violations)
             found = found || v.promise == bug.promise;
