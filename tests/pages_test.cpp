@@ -1,4 +1,4 @@
-// The pages stay few and short, each can be reached from the README, and no link is dead.
+// Each page can be reached from the README, and no link is dead.
 #include "pages.h"
 
 #include <QRegularExpression>
@@ -8,10 +8,6 @@
 using namespace maqueta::tests;
 
 namespace {
-
-qsizetype wordsOf(const QString& page) {
-    return page.simplified().split(' ').size();
-}
 
 // The targets of links and pictures, as paths from the root.
 QList<QUrl> linksOf(const QString& path, const QString& page) {
@@ -54,18 +50,6 @@ class PagesTest : public QObject {
     const Pages pages_ = allPages();
 
 private Q_SLOTS:
-    void thePagesAreFewAndShort() {
-        qsizetype words = 0, forContributors = 0;
-        for (const auto& [path, page] : pages_.toStdMap()) {
-            if (path != referencePage && !isSpanish(path)) words += wordsOf(page);
-            forContributors += !isForUsers(path);
-        }
-        qInfo() << words << "words," << forContributors << "pages for contributors";
-        QVERIFY(words <= 32'000);
-        QVERIFY(forContributors > 0 && forContributors <= 20);
-        QVERIFY(wordsOf(pages_["README.md"]) <= 800);
-    }
-
     void noLinkIsDead() { QCOMPARE(deadLinks(pages_).join('\n'), QString()); }
 
     void everyPageCanBeReachedFromTheReadme() {

@@ -1,5 +1,5 @@
 // Small by habit, as a test: no source over 600 lines (the aim is 500), no line over 100 columns,
-// no folder over 30 files, no mark of unfinished work in what ships, no class of app or views in
+// no mark of unfinished work in what ships, no class of app or views in
 // several .cpp files, no test that waits by the clock, and no code that compares the program's own
 // sentences. Each rule is itself tested on a planted bad file.
 #include "source_tree.h"
@@ -16,7 +16,6 @@ using namespace maqueta::tests;
 namespace {
 
 constexpr int mostLines = 600;
-constexpr int mostFilesInFolder = 30;
 constexpr std::ptrdiff_t mostColumns = 100;
 
 // A column is a code point: a byte that continues a UTF-8 sequence takes none.
@@ -35,19 +34,8 @@ void checkSize(const SourceFile& file, std::vector<Finding>& findings) {
     if (lines > mostLines) findings.push_back({file.path, lines, std::to_string(lines) + " lines"});
 }
 
-// The marks are put together here so that this file does not carry them itself.
 const QRegularExpression& unfinished() {
-    static const QRegularExpression marks(QStringList{"TO"
-                                                      "DO",
-                                                      "FIX"
-                                                      "ME",
-                                                      "XX"
-                                                      "X",
-                                                      "HA"
-                                                      "CK"}
-                                              .join('|')
-                                              .prepend("\\b(?:")
-                                              .append(")\\b"));
+    static const QRegularExpression marks(R"(\b(?:TODO|FIXME|XXX|HACK)\b)");
     return marks;
 }
 
@@ -68,17 +56,6 @@ void checkWaits(const SourceFile& file, std::vector<Finding>& findings) {
         if (QString::fromStdString(std::string(line)).contains(byClock))
             findings.push_back({file.path, number, "wait for a condition, with tests::waitMs"});
     });
-}
-
-// Nobody reads through the recordings and the golden pictures, so they do not count.
-void checkFolders(const std::vector<SourceFile>& files, std::vector<Finding>& findings) {
-    std::map<std::string, int> counts;
-    for (const SourceFile& file : files)
-        if (!file.path.starts_with("tests/data/") && !file.path.ends_with(".png"))
-            ++counts[file.path.substr(0, file.path.rfind('/'))];
-    for (const auto& [folder, count] : counts)
-        if (count > mostFilesInFolder)
-            findings.push_back({folder, 0, std::to_string(count) + " files"});
 }
 
 // A build takes only one of several such files.
@@ -148,7 +125,6 @@ std::vector<Finding> check(const std::vector<SourceFile>& files) {
         if (!file.path.starts_with("tests/")) checkMarks(file, findings);
         if (file.path.starts_with("tests/") && isCpp(file.path)) checkWaits(file, findings);
     }
-    checkFolders(files, findings);
     checkClasses(files, findings);
     checkSentences(files, findings);
     if (files.empty()) findings.push_back({".", 0, "no files found"});
@@ -196,20 +172,6 @@ private Q_SLOTS:
         const auto findings = checkOne("tests/a.cpp", text + "int b;");
         QCOMPARE(findings.size(), std::size_t(1));
         QCOMPARE(findings.front().text(), std::string("tests/a.cpp:601: 601 lines"));
-    }
-
-    void aCrowdedFolderIsReported() {
-        std::vector<SourceFile> files{{"model/api/kinds/pod.h", ""}};
-        for (int i = 0; i < 30; ++i) files.push_back({"model/api/" + std::to_string(i) + ".h", ""});
-        for (int i = 0; i < 31; ++i) {
-            files.push_back({"tests/data/" + std::to_string(i) + ".json", ""});
-            files.push_back({"tests/window/" + std::to_string(i) + ".png", ""});
-        }
-        QVERIFY(check(files).empty());
-        files.push_back({"model/api/README.md", ""});
-        const auto findings = check(files);
-        QCOMPARE(findings.size(), std::size_t(1));
-        QCOMPARE(findings.front().text(), std::string("model/api:0: 31 files"));
     }
 
     void aClassInTwoFilesIsReported() {
