@@ -9,7 +9,6 @@
 #include <algorithm>
 
 namespace maqueta::manifest {
-namespace {
 
 using api::codec::at;
 using api::codec::textAt;
@@ -67,6 +66,8 @@ struct ParsedFile {
         return nullptr;
     }
 };
+
+namespace {
 
 // A Secret's values and a pod that nothing replaces seldom belong into files.
 bool needsSecondLook(const EditedObject& object) {
