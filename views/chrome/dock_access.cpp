@@ -58,6 +58,11 @@ public:
             QAccessible::deleteAccessibleInterface(id);
     }
 
+    QString text(QAccessible::Text what) const override {
+        const QString own = QAccessibleWidget::text(what);
+        return what == QAccessible::Name && own.isEmpty() ? bar_->tabText(bar_->currentIndex())
+                                                          : own;
+    }
     int childCount() const override { return bar_->count() + QAccessibleWidget::childCount(); }
     QAccessibleInterface* child(int index) const override {
         if (index >= bar_->count()) return QAccessibleWidget::child(index - bar_->count());
@@ -81,8 +86,8 @@ private:
 };
 
 QAccessibleInterface* makeDockAccess(const QString&, QObject* object) {
-    if (auto* bar = qobject_cast<QTabBar*>(object); bar && !bar->accessibleName().isEmpty())
-        return new DockTabBarAccess(bar);
+    // Qt keeps the first answer, and from 6.8 on it asks before a bar has its name.
+    if (auto* bar = qobject_cast<QTabBar*>(object)) return new DockTabBarAccess(bar);
     if (!qobject_cast<Dock*>(object->parent()) || object->objectName() != "grip") return nullptr;
     return new QAccessibleWidget(static_cast<QWidget*>(object), QAccessible::Splitter);
 }
