@@ -99,6 +99,9 @@ private Q_SLOTS:
         for (const std::string& script : tools_.at("rare"))
             if (const tests::Outcome ours = ofOurs(script); ours.unknown.empty())
                 differences += !agrees(script, ours);
+        if (ofBusybox("'" + busybox_.toStdString() + "'").starts_with("BusyBox v1.35."))
+            for (const std::string& script : tools_.at("old"))
+                differences += !agrees(script, ofOurs(script));
         QCOMPARE(differences, 0);
     }
 };
