@@ -89,7 +89,9 @@ library expat/bookworm with_cmake expat -DEXPAT_BUILD_TOOLS=OFF -DEXPAT_BUILD_EX
 library libyaml/bookworm with_cmake .
 library re2/bookworm with_tables . -DRE2_BUILD_TESTING=OFF
 library zlib/bookworm by_hand z 'zlib.h zconf.h' '*.c'
-library xz-utils/bookworm with_configure src/liblzma --disable-threads --disable-nls
+# xz calls _BitScanForward64 without its header.
+library xz-utils/bookworm with_configure src/liblzma --disable-threads --disable-nls --disable-assembler \
+    'CFLAGS=-O2 -include intrin.h'
 library libzstd/bookworm with_cmake build/cmake -DZSTD_BUILD_SHARED=OFF -DZSTD_BUILD_PROGRAMS=OFF \
     -DZSTD_LEGACY_SUPPORT=OFF -DZSTD_MULTITHREAD_SUPPORT=OFF
 library libarchive/bookworm with_configure . --disable-bsdtar --disable-bsdcat --disable-bsdcpio --without-openssl \
