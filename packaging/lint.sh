@@ -1,7 +1,17 @@
 #!/bin/sh
-# sh packaging/lint.sh: clang-format, clang-tidy, g++'s warnings and shellcheck over the sources, tests and scripts
-# included. Prints what they found and exits with 1 when there is anything.
+# sh packaging/lint.sh [--changed]: clang-format, clang-tidy and shellcheck over the sources, tests and scripts included.
+# Prints what they found and exits with 1 when there is anything.
+#
+# clang-tidy's analyzer needs a quarter of a minute for each file. So it reads only the files that were added after the
+# commit below, or with --changed also those that were changed since.
 set -eu
+
+analyzed_since=2eb2b0d5
+case "$#:${1-}" in
+0:) analyzed=A ;;
+1:--changed) analyzed=AM ;;
+*) echo "usage: sh packaging/lint.sh [--changed]" >&2 && exit 2 ;;
+esac
 
 cd "$(dirname "$0")/.."
 . packaging/setup.sh
@@ -23,8 +33,8 @@ find app model views tests \( -name '*.cpp' -o -name '*.h' \) -exec clang-format
 tidy=$(command -v clang-tidy-22 || command -v clang-tidy)
 # clang-tidy reads only the precompiled headers of its own version of clang. libstdc++ 12 calls what it has deprecated
 # itself, and clang 22 reports that. The build reports our own such calls.
-cmake --fresh --preset tidy -DCMAKE_CXX_COMPILER="$(dirname "$(realpath "$tidy")")/clang++" \
-    -DCMAKE_CXX_FLAGS=-Wno-deprecated-declarations
+clang=$(dirname "$(realpath "$tidy")")/clang++
+cmake --fresh --preset tidy -DCMAKE_CXX_COMPILER="$clang" -DCMAKE_CXX_FLAGS=-Wno-deprecated-declarations
 
 # The sources for Windows are in no build here. They are read as one unit, which may see no header of Linux.
 say "the sources for Windows: MinGW's syntax check, and $tidy"
@@ -39,12 +49,6 @@ cxx=$(dirname "$(x86_64-w64-mingw32-g++-posix -print-libgcc-file-name)")/include
 "$tidy" --quiet $windows/unit.cpp -- "$@" --target=x86_64-w64-mingw32 -nostdinc++ -isystem "$cxx" \
     -isystem "$cxx/x86_64-w64-mingw32" -Wno-deprecated-declarations 2>build/tidy/counts.log || found=1
 
-# The release preset is built with clang. The sanitizers' build shows what g++ says of the simulation, and this the rest.
-configure gcc
-say "g++'s syntax check"
-ninja -C build/gcc -t targets all | sed -n 's/^\(.*\/Unity\/.*\.o\): .*/\1/p' | grep -E '/maqueta_(model|commands|views|window)_.*\.dir/' |
-    xargs ninja -C build/gcc --quiet || found=1
-
 say "$tidy"
 # What Qt's moc writes is included by the sources.
 find build/tidy -name AutogenInfo.json -exec cmake -E cmake_autogen {} Debug \;
@@ -53,6 +57,16 @@ sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -u
     grep -vE '/(planted|planted_[a-z_]*\.dir|\.rcc|embedded|[a-z_]*_autogen)/|/cmake_pch\.' |
     GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -n 1 -P 2 "$tidy" --quiet -p build/tidy 2>>build/tidy/counts.log ||
     found=1
+
+# The analyzer passes over files that a unit only includes, so each gets a command of its own.
+if git diff --name-only --diff-filter=$analyzed $analyzed_since -- '*.cpp' >build/tidy/new; then
+    say "$tidy's analyzer"
+    cmake --preset tidy -DCMAKE_UNITY_BUILD=OFF -DCMAKE_CXX_COMPILER="$clang" >/dev/null
+    sed -n "s|^ *\"file\": \"$PWD/\(.*\)\".*|\1|p" build/tidy/compile_commands.json | sort -u | grep -xFf build/tidy/new |
+        xargs -r -n 1 -P 2 "$tidy" --quiet -p build/tidy --checks='-*,clang-analyzer-*' 2>>build/tidy/counts.log || found=1
+else
+    say "the analyzer is left out: without the commit $analyzed_since, nothing tells which files are new"
+fi
 
 [ "$found" -eq 0 ] || die "the findings are above"
 say "no findings"

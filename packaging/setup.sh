@@ -12,11 +12,12 @@ build_packages="clang g++ cmake ninja-build ccache mold pkg-config
     libgif-dev libavcodec-dev libavformat-dev libswscale-dev"
 # From Qt 6.7 on, the plugins that read our SVG icons have a package of their own.
 window_packages="fonts-inter fonts-jetbrains-mono qt6-translations-l10n qt6-svg-plugins|libqt6svg6(<<6.7)"
-lint_packages="clang-tidy-22|clang-tidy clang-format shellcheck g++-mingw-w64-x86-64-posix"
+lint_packages="clang-tidy-22|clang-tidy clang-format shellcheck git g++-mingw-w64-x86-64-posix"
 # Ubuntu has Chromium only as a snap. There the second choice is already installed, and the web page's test skips.
-test_packages="xvfb xauth x11-utils openbox xdotool imagemagick unzip busybox curl chromium|ubuntu-keyring"
+test_packages="xvfb xauth x11-utils openbox xdotool imagemagick unzip busybox curl graphviz chromium|ubuntu-keyring"
 # Installing nginx starts a server on port 80, so only CI gets it. Elsewhere the comparison with it skips.
-test_packages="$test_packages${CI:+ nginx-light}"
+# CI also needs the libraries of the sanitizers.
+test_packages="$test_packages${CI:+ nginx-light libclang-rt-dev}"
 
 say() { printf '==> %s\n' "$*"; }
 

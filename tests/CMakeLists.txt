@@ -19,7 +19,7 @@ function(maqueta_test_base name headers)
     target_include_directories(${name} PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
     target_link_libraries(${name} PUBLIC maqueta_options test_options Qt6::Core Qt6::Test ${ARGN})
     target_compile_definitions(${name} PUBLIC QT_NO_KEYWORDS)
-    target_compile_options(${name} PUBLIC $<$<CONFIG:Release>:-O0>) # the work is done in the libraries
+    target_compile_options(${name} PUBLIC $<$<OR:$<CONFIG:Release>,$<BOOL:${MAQUETA_QUICK_BUILD}>>:-O0>) # the work is done in the libraries
     # g++ takes a test that is compiled together with others for a header.
     target_compile_options(${name} PUBLIC $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
     target_precompile_headers(${name} PRIVATE ${headers})
@@ -34,10 +34,10 @@ endif()
 set_source_files_properties(test_program.cpp PROPERTIES
     COMPILE_DEFINITIONS "MAQUETA_SOURCE_DIR=\"${CMAKE_SOURCE_DIR}\";MAQUETA_BINARY_DIR=\"${CMAKE_BINARY_DIR}\"")
 
-# The programs whose tests continuous integration also runs under the sanitizers: those
-# where memory is shared or lent. Their tests carry the label asan-ci; the target asan_ci builds them and nothing else.
-set(asan_ci sim history)
-add_custom_target(asan_ci)
+# The folders whose code has several threads. Their tests carry the label threads, and thread_tests builds them.
+set(with_threads server session saving)
+add_custom_target(thread_tests)
+set(MAQUETA_TEST_SLOWDOWN 1 CACHE STRING "Tests may take this many times as long as usual")
 
 # maqueta_test_mocs(PROGRAM FILE...) runs Qt's moc on tests. AUTOMOC would let it read every header that a test includes,
 # which takes two minutes in all. So no slot of a test may depend on a macro. The target test_mocs makes all of them.
@@ -105,12 +105,12 @@ function(maqueta_tests folder base)
         if(base STREQUAL test_base_gui)
             set_tests_properties(${place}${name} PROPERTIES ENVIRONMENT QT_QPA_PLATFORM=offscreen)
         endif()
-        if(folder IN_LIST asan_ci)
-            set_tests_properties(${place}${name} PROPERTIES LABELS asan-ci)
+        if(folder IN_LIST with_threads)
+            set_property(TEST ${place}${name} APPEND PROPERTY LABELS threads)
         endif()
     endforeach()
-    if(folder IN_LIST asan_ci)
-        add_dependencies(asan_ci ${program})
+    if(folder IN_LIST with_threads)
+        add_dependencies(thread_tests ${program})
     endif()
 endfunction()
 
@@ -154,7 +154,7 @@ maqueta_tests(stories test_base_cluster maqueta_model)
 # Of what people see and touch: the views alone, the session, the whole window, and the course in it. They need no
 # display and get the program's resources.
 if(MAQUETA_GUI)
-    foreach(folder views session window course)
+    foreach(folder views session window saving course)
         maqueta_tests(${folder} test_base_gui maqueta_window maqueta_resources)
     endforeach()
     # The program's Spanish, which its own target compiles.
@@ -259,20 +259,33 @@ add_test(NAME storm/short COMMAND storm --seeds 1..60 --for 5m)
 set_tests_properties(storm/short PROPERTIES LABELS storm TIMEOUT 900)
 # These two remove a machine while visitors ask its pods.
 foreach(seed 7770011 6600236)
-    add_test(NAME storm/${seed} COMMAND storm --seeds ${seed}..${seed} --for 10m)
+    add_test(NAME storm/${seed} COMMAND storm --plain --seeds ${seed}..${seed} --for 10m)
     set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
 endforeach()
 # The first ends while a Lease names a process that has gone. In the second a leader commits and stops in one event.
 # In the third an EndpointSlice names pods that have gone, until a broken watch is back; then an
 # autoscaler ends a pod while a request is on its way there.
 foreach(seed 9260228 9260394 9261476)
-    add_test(NAME storm/${seed} COMMAND storm --seeds ${seed}..${seed})
+    add_test(NAME storm/${seed} COMMAND storm --plain --seeds ${seed}..${seed})
     set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
 endforeach()
+
+if(MAQUETA_SANITIZED_TESTS)
+    include(sanitized.cmake)
+endif()
 
 # The longest tests start first, so that none of them runs alone at the end.
 foreach(test window/presented_lessons window/random_edits window/random_clusters lessons/lessons storm/short storm/planted)
     if(TEST ${test})
         set_tests_properties(${test} PROPERTIES COST 100)
+    endif()
+endforeach()
+
+get_directory_property(tests TESTS)
+foreach(test IN LISTS tests)
+    get_test_property(${test} TIMEOUT seconds)
+    if(seconds)
+        math(EXPR seconds "${seconds} * ${MAQUETA_TEST_SLOWDOWN}")
+        set_tests_properties(${test} PROPERTIES TIMEOUT ${seconds})
     endif()
 endforeach()

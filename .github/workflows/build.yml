@@ -29,8 +29,11 @@ jobs:
       # With other flags than .ci/run has, packing would compile everything again.
       MAQUETA_WERROR: "ON"
     steps:
+      # The history tells packaging/lint.sh which files are new.
+      - run: apt-get update && apt-get install --yes git && git config --global safe.directory '*'
       - uses: actions/checkout@v6
         with:
+          fetch-depth: 0
           persist-credentials: false
       - run: .ci/run
       - run: sh packaging/bundle.sh
