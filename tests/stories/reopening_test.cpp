@@ -133,6 +133,38 @@ private Q_SLOTS:
         QCOMPARE(reopened.visits().refused + reopened.visits().timedOut, 0);
     }
 
+    void aServerDoesNotWaitAgainForWhatItNeededAtItsStart_data() {
+        QTest::addColumn<QString>("question");
+        QTest::newRow("wget") << "wget -q -T 2 -O /dev/null http://db";
+        QTest::newRow("nc") << "nc -z db 80";
+        QTest::newRow("nslookup") << "nslookup db.default.svc.cluster.local";
+    }
+    void aServerDoesNotWaitAgainForWhatItNeededAtItsStart() {
+        QFETCH(const QString, question);
+        const base::Json db{{"apiVersion", "v1"},
+                            {"kind", "Service"},
+                            {"metadata", {{"name", "db"}}},
+                            {"spec", {{"selector", {{"app", "db"}}}, {"ports", {{{"port", 80}}}}}}};
+        base::Json web = tests::Story::deployment("web", 2, "10m", "64Mi");
+        const QString script = "echo hi > /tmp/index.html; until %1; do sleep 2; done; sleep 10; "
+                               "exec httpd -f -p 80 -h /tmp";
+        web["spec"]["template"]["spec"]["containers"][0].update(
+            {{"image", "busybox:1.36"},
+             {"command", {"sh", "-c", script.arg(question).toStdString()}},
+             {"readinessProbe", {{"httpGet", {{"port", 80}}}}}});
+        story_->act(cluster::ApplyObjects{
+            .objects = {db, tests::Story::deployment("db", 1, "10m", "64Mi"), web},
+            .title = "web"});
+        story_->run(sim::minutes(3));
+        story_->act(cluster::DeleteObject{"Service", "default", "db", {}});
+        story_->run(sim::seconds(30));
+        Reopened reopened(story_->world());
+        reopened.run(sim::seconds(30));
+        QCOMPARE(reopened.told(), "");
+        QVERIFY(reopened.visits().answered > 1000);
+        QCOMPARE(reopened.visits().refused + reopened.visits().timedOut, 0);
+    }
+
     void whatWasUnderWayIsFinished_data() {
         QTest::addColumn<QString>("what");
         for (const char* what : {"drain", "restore", "request"}) QTest::newRow(what) << what;

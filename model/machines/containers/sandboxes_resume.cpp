@@ -1,6 +1,8 @@
 // A saved state has no processes, so the commands of its containers are run again, from the moment
 // at which they began. Servers then listen at once, and a `sleep` has only its rest to go. What the
 // commands write meanwhile is thrown away, because the saved files and logs have it already.
+#include "api/kinds/pod_rest.h"
+#include "api/view/cluster_view.h"
 #include "machines/parts.h"
 
 #include <algorithm>
@@ -47,6 +49,50 @@ const Effect* findEffect(const std::vector<shell::Effect>& effects) {
     return nullptr;
 }
 
+// Whether the container's last status proves that its command had come as far as its server.
+bool wasServing(const api::Pod& pod, const base::Text& container) {
+    const auto& statuses = *pod.status.containerStatuses;
+    const auto status = std::ranges::find(statuses, container, &api::ContainerStatus::name);
+    const auto spec = std::ranges::find(pod.spec->containers, container, &api::Container::name);
+    if (status == statuses.end() || !status->ready || spec == pod.spec->containers.end())
+        return false;
+    const auto asksAPort = [](const base::JsonRef& probe) {
+        return probe && (api::readProbe(probe).httpGet || api::readProbe(probe).tcpSocket);
+    };
+    return asksAPort(spec->readinessProbe) || asksAPort(spec->startupProbe);
+}
+
+// Nobody knows what was answered at the time, only that the command got past it.
+shell::DialResult emptySuccess(const shell::Dial& dial) {
+    const std::string address = "192.0.2.1"; // reserved for examples
+    return {.address = address,
+            .bytes = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n",
+            .name = dial.host,
+            .records = {dial.host + " A " + address}};
+}
+
+// Runs the commands from `lead` ago up to the present, or until one ends or connects. Only the
+// present cluster can answer a connection, unless the command is known to have got past it.
+std::vector<shell::Effect> repeatCommands(shell::Sandbox& sandbox, const api::Pod* pod,
+                                          const shell::Host& host, sim::Duration lead) {
+    std::vector<shell::Effect> effects;
+    sim::Time at = host.now - lead;
+    for (int pauses = 0; pauses < mostPausesRepeated && at <= host.now; ++pauses) {
+        const sim::Time next = sandbox.run(earlierBy(host, host.now - at), effects);
+        const auto answered = std::erase_if(effects, [&](const shell::Effect& effect) {
+            const auto* dialed = std::get_if<Dialed>(&effect);
+            if (!dialed || !pod || !wasServing(*pod, dialed->container) ||
+                !sandbox.openPorts().empty())
+                return false;
+            sandbox.answer(dialed->ticket, emptySuccess(dialed->dial));
+            return true;
+        });
+        if (findEffect<Dialed>(effects) || findEffect<Exited>(effects)) break;
+        if (answered == 0) at = next;
+    }
+    return effects;
+}
+
 // Leaves its containers only the files of their images, as at their first start.
 void dropChangedFiles(shell::Sandbox& sandbox) {
     for (shell::ContainerState container : std::vector(sandbox.containers())) {
@@ -80,18 +126,17 @@ void Sandboxes::resumePod(network::ProcessId kubelet, const base::Text& uid) {
     const shell::Volumes volumes = own_.volumes;
     node::Runtime before = w_.runtime(machine);
     const shell::Sandbox* files = before.sandboxOf(*before.find(uid));
+    const store::Table objects = step_.machines().storeRoot().table;
+    const node::PodRecord& record = *before.find(uid);
+    const api::Versioned stored =
+        api::ClusterView(objects).find(api::Kind::Pod, record.ns, record.name);
+    const api::Pod* pod = stored ? &stored.as<api::Pod>() : nullptr;
     const shell::Sandbox saved = files ? *files : shell::Sandbox();
     for (bool withChangedFiles = true;; withChangedFiles = false) {
         const SandboxPlace place = launch(lead);
         if (place.inside < 0) return;
-        std::vector<shell::Effect> effects;
-        // Only the present cluster can answer a connection.
-        const auto stops = [&] {
-            return findEffect<Dialed>(effects) || findEffect<Exited>(effects);
-        };
-        sim::Time at = now() - lead;
-        for (int pauses = 0; pauses < mostPausesRepeated && at <= now() && !stops(); ++pauses)
-            at = edit(place).run(earlierBy(hostOn(machine), now() - at), effects);
+        const std::vector<shell::Effect> effects =
+            repeatCommands(edit(place), pod, hostOn(machine), lead);
         own_.volumes = volumes;
 
         // A command such as `mkdir` fails on what its first run has left. If it also fails on the
@@ -107,7 +152,8 @@ void Sandboxes::resumePod(network::ProcessId kubelet, const base::Text& uid) {
             continue;
         }
         // Its end is still to come, and a connection needs its whole time.
-        if (withChangedFiles && stops() && (exited || edit(place).openPorts().empty())) {
+        if (withChangedFiles &&
+            (exited || (findEffect<Dialed>(effects) && edit(place).openPorts().empty()))) {
             runtime(machine) = std::move(before);
             launch({});
             return;
