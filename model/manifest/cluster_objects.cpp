@@ -120,8 +120,8 @@ std::string textToApply(Json object, const Originals& originals, const store::Ro
     const Original* original = originals.find(object);
     if (original) {
         object = original->changedTo(object, root);
-        const std::string whole =
-            std::string(original->text) + (original->text.ends_with('\n') ? "" : "\n");
+        std::string whole(original->text);
+        if (!whole.ends_with('\n')) whole += withLineBreaksOf(whole, "\n");
         if (const auto text = editedYaml(whole, object)) return *text;
     } else if (const Original* made = originals.about(object)) {
         object = made->asAsked(std::move(object));

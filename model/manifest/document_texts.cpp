@@ -1,5 +1,8 @@
 #include "manifest/document_texts.h"
 
+#include <algorithm>
+#include <utility>
+
 namespace maqueta::manifest {
 namespace {
 
@@ -44,6 +47,33 @@ std::vector<std::string_view> documentTexts(std::string_view text) {
     else if (!parts.empty() && text.find('#', begin) != text.npos)
         parts.back() = text.substr(static_cast<std::size_t>(parts.back().data() - text.data()));
     return parts;
+}
+
+std::vector<std::string> itemTexts(std::string_view list) {
+    std::vector<std::string> items;
+    std::string comments; // They wait for the line that tells whose they are.
+    std::size_t dash = 0, margin = 0;
+    bool inItems = false;
+    for (std::size_t at = 0; at < list.size(); at += lineFrom(list, at).size()) {
+        const std::string_view line = lineFrom(list, at);
+        const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
+        const std::string_view rest = line.substr(indent);
+        if (!inItems) {
+            inItems = line.starts_with("items:");
+        } else if (!items.empty() && indent >= margin) {
+            items.back() += std::exchange(comments, {}).append(line.substr(margin));
+        } else if (!hasYamlContent(line)) {
+            comments += rest;
+        } else if (rest.starts_with("- ") && (items.empty() || indent == dash)) {
+            dash = indent;
+            margin = std::min(line.find_first_not_of(' ', dash + 1), line.size());
+            items.push_back(std::exchange(comments, {}).append(line.substr(margin)));
+        } else {
+            break;
+        }
+    }
+    if (!items.empty()) items.back() += comments;
+    return items;
 }
 
 std::string_view commentBefore(std::string_view text) {

@@ -88,7 +88,7 @@ Status checkName(const ManifestObject& object) {
 }
 
 // Checks an object and appends it, or the items of a list.
-Status addObject(ManifestObject object, Objects& out, std::string_view text = {}) {
+Status addObject(ManifestObject object, Objects& out, std::string_view text) {
     if (const Status type = checkType(object); !type) return type;
     const std::string kind = object.json["kind"];
     const auto items = object.json.find("items");
@@ -104,6 +104,8 @@ Status addObject(ManifestObject object, Objects& out, std::string_view text = {}
         return object.errorAt("/items",
                               {MAQUETA_TEXT("Refusals", "the items of a list must be a list")});
     const std::string itemKind = kind.substr(0, kind.size() - std::string_view("List").size());
+    std::vector<std::string> texts = itemTexts(text);
+    if (texts.size() != items->size()) texts.assign(items->size(), {});
     for (std::size_t i = 0; i < items->size(); ++i) {
         Json& json = (*items)[i];
         // The items of a typed list, such as PodList, may leave out what the list says for all.
@@ -118,7 +120,7 @@ Status addObject(ManifestObject object, Objects& out, std::string_view text = {}
                                         .line = place.line,
                                         .column = place.column,
                                         .lines = object.lines.under(pointer)},
-                                       out);
+                                       out, texts[i]);
         if (!added) return added;
     }
     return {};
@@ -331,7 +333,7 @@ Objects withoutReplaced(Objects objects, const std::string& usualNamespace, Warn
             base::warn(
                 *warnings,
                 object.errorAt("", {MAQUETA_TEXT("Refusals", "{kind} {name} is in {other}, too, "
-                                                             "and only this one is used"),
+                                                             "and the one there is not used"),
                                     {{"kind", object.json["kind"]},
                                      {"name", object.json["metadata"]["name"]},
                                      {"other", other}}}));

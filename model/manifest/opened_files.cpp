@@ -105,6 +105,12 @@ public:
         std::set<EditedObject> inFiles;
         for (const auto& [key, entry] : entries_) {
             const Original* original = originals_.about(key);
+            // It was added to the file here, and its creation was undone.
+            if (!original && entry.applied.is_null()) {
+                Original gone{.first = key};
+                gone.deleted = true;
+                offerChanges(entry, gone);
+            }
             if (!original) continue;
             inFiles.insert(original->first);
             // Applying this version of the file may have been undone.

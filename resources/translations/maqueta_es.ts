@@ -12679,8 +12679,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>no se conocen todas las referencias a {name}</translation>
     </message>
     <message>
-        <source>{kind} {name} is in {other}, too, and only this one is used</source>
-        <translation>{kind} {name} también está en {other}, y solo se usa el de este archivo</translation>
+        <source>{kind} {name} is in {other}, too, and the one there is not used</source>
+        <translation>{kind} {name} también está en {other}, y el de allí no se usa</translation>
     </message>
 </context>
 <context>

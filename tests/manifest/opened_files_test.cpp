@@ -199,6 +199,33 @@ spec:
         QCOMPARE(story_->offered(), "[x] edit ConfigMap web-settings-2 in web.yaml");
     }
 
+    void anObjectThatWasWrittenAndUndoneCanBeTakenOut() {
+        const sim::Time before = story_->world().now();
+        story_->run(sim::seconds(1));
+        drop("{apiVersion: v1, kind: ConfigMap, metadata: {name: web-settings-2}}");
+        story_->write();
+        story_->history().seek(before);
+        QCOMPARE(story_->offered(), "[ ] deletion ConfigMap web-settings-2 in settings.yaml");
+        story_->write(Ticks::All);
+        QCOMPARE(story_->disk["settings.yaml"], settings_);
+        QCOMPARE(story_->offered(), "");
+    }
+
+    void theItemsOfAListAreExportedWithTheirCommentsAndLineBreaks() {
+        story_.emplace();
+        story_->openFiles(
+            {{"list.yaml", "apiVersion: v1\r\nkind: List\r\nitems:\r\n"
+                           "  - apiVersion: v1\r\n    kind: ConfigMap\r\n"
+                           "    metadata: {name: a} # first\r\n"
+                           "    data:\r\n      text: |\r\n        - x\r\n\r\n        # y\r\n"
+                           "  # second\r\n"
+                           "  - {apiVersion: v1, kind: ConfigMap, metadata: {name: b}}"}});
+        QCOMPARE(story_->saved(),
+                 "apiVersion: v1\r\nkind: ConfigMap\r\nmetadata: {name: a} # first\r\n"
+                 "data:\r\n  text: |\r\n    - x\r\n\r\n    # y\r\n---\r\n"
+                 "# second\r\n{apiVersion: v1, kind: ConfigMap, metadata: {name: b}}\r\n");
+    }
+
     void aRenamedObjectStaysInItsPlace() {
         for (const auto& [from, to] : {std::pair("web-settings", "a"), {"a", "b"}}) {
             const auto act =
