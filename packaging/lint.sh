@@ -58,12 +58,14 @@ sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -u
     GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -n 1 -P 2 "$tidy" --quiet -p build/tidy 2>>build/tidy/counts.log ||
     found=1
 
-# The analyzer passes over files that a unit only includes, so each gets a command of its own.
-if git diff --name-only --diff-filter=$analyzed $analyzed_since -- '*.cpp' >build/tidy/new; then
+# The analyzer passes over files that a unit only includes, so each gets a command of its own. Its
+# optin checks are about style, such as the order of members.
+if git diff --name-only --diff-filter="$analyzed" $analyzed_since -- '*.cpp' >build/tidy/new; then
     say "$tidy's analyzer"
     cmake --preset tidy -DCMAKE_UNITY_BUILD=OFF -DCMAKE_CXX_COMPILER="$clang" >/dev/null
     sed -n "s|^ *\"file\": \"$PWD/\(.*\)\".*|\1|p" build/tidy/compile_commands.json | sort -u | grep -xFf build/tidy/new |
-        xargs -r -n 1 -P 2 "$tidy" --quiet -p build/tidy --checks='-*,clang-analyzer-*' 2>>build/tidy/counts.log || found=1
+        xargs -r -n 1 -P 2 "$tidy" --quiet -p build/tidy --checks='-*,clang-analyzer-*,-clang-analyzer-optin.*' \
+            2>>build/tidy/counts.log || found=1
 else
     say "the analyzer is left out: without the commit $analyzed_since, nothing tells which files are new"
 fi

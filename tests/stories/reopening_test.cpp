@@ -2,6 +2,7 @@
 #include "document/save_point_text.h"
 #include "document/saved_states.h"
 #include "history/save_point.h"
+#include "store/member.h"
 #include "stories/story.h"
 #include "test_program.h"
 
