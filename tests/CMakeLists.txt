@@ -269,6 +269,11 @@ foreach(seed 9260228 9260394 9261476)
     add_test(NAME storm/${seed} COMMAND storm --plain --seeds ${seed}..${seed})
     set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
 endforeach()
+# These are reopened while the nodes' Leases are old: the controllers have no leader, or a new one.
+foreach(seed 1394 1479)
+    add_test(NAME storm/${seed} COMMAND storm --seeds ${seed}..${seed} --once)
+    set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
+endforeach()
 
 if(MAQUETA_SANITIZED_TESTS)
     include(sanitized.cmake)

@@ -65,6 +65,13 @@ void addZone(NodeHealth& health, const Text& zone, const NodeLifecycleOptions& o
     health.zones.write(zone).line.setRate(options.evictionRate, now);
 }
 
+// A new leader gives every node the whole grace period, however old the node's Lease is.
+sim::Time leadingSince(Step& step) {
+    const auto* lease = step.seen().get<api::Lease>(api::names::systemNamespace,
+                                                    api::names::controllerManagerLease);
+    return lease ? lease->acquireTime.value_or(step.now()) : step.now();
+}
+
 // Nodes that came and went since the last look.
 void classify(Step& step) {
     NodeHealth& health = step.state().nodes;
@@ -95,7 +102,7 @@ void classify(Step& step) {
         if (const auto* lease = step.seen().get<api::Lease>(api::names::nodeLeaseNamespace, name);
             resumed && lease && lease->renewTime) {
             entry.renewed = *lease->renewTime;
-            entry.heard = std::min(entry.renewed, step.now());
+            entry.heard = std::min(std::max(entry.renewed, leadingSince(step)), step.now());
         }
         addZone(health, entry.zone, options, step.now());
         health.entries.set(name, entry);

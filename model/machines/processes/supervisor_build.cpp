@@ -48,6 +48,15 @@ std::optional<base::Text> resumedIdentity(const Machines& w, network::ProcessId 
     return lease->holderIdentity;
 }
 
+// A Lease goes on naming a holder that has stopped leading.
+bool hasRunOut(const Machines& w, std::string_view leaseName, sim::Time now) {
+    const store::Root root = w.storeRoot();
+    const auto* lease =
+        api::ClusterView(root).get<api::Lease>(api::names::systemNamespace, leaseName);
+    return !lease || !lease->renewTime ||
+           *lease->renewTime + sim::seconds(lease->leaseDurationSeconds) <= now;
+}
+
 // Whether the balancer that is being resumed has been sending requests to that server.
 bool resumesAsBackend(const Machines& w, network::ProcessId balancer, network::ProcessId server) {
     return w.resuming() && w.works(server) && w.apiServer(w.process(server)).ready() &&
@@ -118,7 +127,9 @@ void Supervisor::buildPart(network::ProcessId id) {
         const auto resumed = resumedIdentity(w_, id, api::names::controllerManagerLease);
         options.identity = resumed.value_or(identityOf(w_, id, rng));
         // The times in the objects come from other machines' clocks.
-        if (resumed && !own_.anyClockTrouble) options.resumedAt = localNow(id);
+        if (resumed && !own_.anyClockTrouble &&
+            !hasRunOut(w_, api::names::controllerManagerLease, localNow(id)))
+            options.resumedAt = localNow(id);
         own_.controllerManagers.write(p.index) = sim::Cow<controllers::ControllerManager>(
             controllers::ControllerManager(std::move(options), rng));
         break;
