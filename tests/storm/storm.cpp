@@ -152,7 +152,7 @@ private:
             why = ClusterChecker::unrest(world_);
             outcome_.restSeconds = (world_.now() - healed).seconds();
             if (!why.empty()) continue;
-            askAround();
+            askAround(healed);
             return makeTrialsAtRest();
         }
         court_.setNow(world_.now());
@@ -168,7 +168,7 @@ private:
     }
 
     // Kubelets report readiness, and nodes hear of endpoints, within a few seconds.
-    void askAround() {
+    void askAround(sim::Time healed) {
         runUntil(world_.now() + sim::seconds(5));
         for (const Probe& probe : probesOf(world_)) {
             if (over()) return;
@@ -177,6 +177,12 @@ private:
             // request is lost then, as in a real cluster, but the next one has to be answered.
             if (probe.allowed && wentToEndedPod(world_, probe)) {
                 runUntil(world_.now() + sim::seconds(2));
+                if (!send(probe)) continue;
+            }
+            // So is one to a machine that started during an outage. Its pods still count as ready,
+            // and its kubelet backs off for up to a minute before it lists and starts them.
+            if (probe.allowed && !wasAnswered(world_) && world_.now() < healed + sim::minutes(1)) {
+                runUntil(healed + sim::seconds(70));
                 if (!send(probe)) continue;
             }
             court_.setNow(world_.now());

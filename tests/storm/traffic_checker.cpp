@@ -80,6 +80,11 @@ bool isOver(const cluster::World& world) {
            picture.request.front()[cluster::Question::Back].given(picture.now);
 }
 
+bool wasAnswered(const cluster::World& world) {
+    const cluster::Picture picture = cluster::pictureOf(world);
+    return !picture.request.empty() && picture.request.front()[cluster::Question::Back].good;
+}
+
 bool wentToEndedPod(const cluster::World& world, const Probe& probe) {
     const cluster::Picture picture = cluster::pictureOf(world);
     if (picture.request.empty()) return false;
@@ -93,7 +98,7 @@ void judge(const cluster::World& world, const Probe& probe, Court& court) {
     const cluster::Picture picture = cluster::pictureOf(world);
     if (picture.request.empty()) return;
     const cluster::RequestLeg& leg = picture.request.front();
-    const bool answered = leg[cluster::Question::Back].good;
+    const bool answered = wasAnswered(world);
     const std::string who = probe.request.workload.empty() ? "a visitor" : probe.request.workload;
     // A visitor who enters by the pod's own node comes from there, and that may always ask it.
     const bool ofNode = leg.pod.empty() && leg.node == leg.toNode;

@@ -23,6 +23,7 @@ struct Probe {
 std::vector<Probe> probesOf(const maqueta::cluster::World& world);
 // Whether the request that was sent has come to its end.
 bool isOver(const maqueta::cluster::World& world);
+bool wasAnswered(const maqueta::cluster::World& world);
 // Whether it failed at a pod that has left its Service since the asking began.
 bool wentToEndedPod(const maqueta::cluster::World& world, const Probe& probe);
 void judge(const maqueta::cluster::World& world, const Probe& probe, Court& court);

@@ -6,6 +6,7 @@
 #include "history/save_point.h"
 #include "picture/picture.h"
 
+#include <algorithm>
 #include <array>
 #include <fstream>
 
@@ -108,7 +109,9 @@ void tryReopening(const World& world, bool atRest, Court& court) {
     if (atRest && !starts.told.empty()) court.report(promise::reopened, "it tells: " + starts.told);
     // What is under way may reach the visitors some seconds sooner or later.
     runFor(original, sim::seconds(30));
-    if (lostVisits(original) == 0 && lostVisits(reopened) > 0)
+    const bool byChance = std::ranges::any_of(
+        world.faults(), [](const auto& fault) { return fault.kind == cluster::FaultKind::Loss; });
+    if (!byChance && lostVisits(original) == 0 && lostVisits(reopened) > 0)
         court.report(promise::reopened, std::to_string(lostVisits(reopened)) + " visits are lost");
 }
 

@@ -321,13 +321,18 @@ bool Weather::voterToSpare(const cluster::World& world) {
 std::optional<Drawn> Weather::drawStructure(const cluster::World& world) {
     const Role plane = planeOrEtcd(world);
     const auto planes = world.topology().count(plane);
+    // A file may put members on machines of any role.
+    const bool hostsMembers =
+        std::ranges::any_of(world.topology().machines, [&](const cluster::MachineSpec& spec) {
+            return spec.role == plane && spec.hostsMember(world.etcdRole());
+        });
     const auto workers = world.topology().count(Role::Worker);
     switch (rng_.below(8)) {
     case 0:
         if (planes >= 7) return {};
         return Drawn{cluster::AddMachine{{.name = {}, .role = plane, .zone = {}}}, {}};
     case 1:
-        if (planes < 2 || (plane == world.etcdRole() && !voterToSpare(world))) return {};
+        if (planes < 2 || (hostsMembers && !voterToSpare(world))) return {};
         // In order, and etcd has its say; or by force.
         if (rng_.below(3) > 0)
             return Drawn{cluster::RemoveMachine{anyMachine(world, plane)}, "remove-machine"};
