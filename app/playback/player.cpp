@@ -71,9 +71,8 @@ Activity Player::activity() const {
 std::shared_ptr<Moment> Player::moment() {
     auto out = moments_.moment();
     if (!past_) return out;
-    out->frame.caption = {
-        .bold = tr("Replaying the past: %1 %.").arg(past_->percent()),
-        .rest = tr("Meanwhile you can work with the saved state, whose processes start again.")};
+    out->frame.caption = {.bold = tr("Replaying the past: %1 %.").arg(past_->percent()),
+                          .rest = tr("Meanwhile you can work with the saved state.")};
     if (!out->recording) out->runBegins.reset(); // Its notice would cover the caption.
     return out;
 }

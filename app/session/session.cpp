@@ -239,7 +239,7 @@ void Session::setReadsCommands(bool reads) {
                         [](sim::Duration, sim::Duration) { return true; }));
         files_.seen = std::move(file);
         thread_.player()->editor().setChanged();
-        thread_.player()->play(); // The control plane needs a moment to come up from a saved state.
+        thread_.player()->play();
         thread_.showAtOnce();
     });
 }

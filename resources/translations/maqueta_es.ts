@@ -9930,8 +9930,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Reconstruyendo el pasado: %1 %.</translation>
     </message>
     <message>
-        <source>Meanwhile you can work with the saved state, whose processes start again.</source>
-        <translation>Mientras tanto puedes trabajar con el estado guardado, cuyos procesos arrancan de nuevo.</translation>
+        <source>Meanwhile you can work with the saved state.</source>
+        <translation>Mientras tanto puedes trabajar con el estado guardado.</translation>
     </message>
     <message>
         <source>The past is ready.</source>
