@@ -136,23 +136,29 @@ private Q_SLOTS:
 
     void aServerDoesNotWaitAgainForWhatItNeededAtItsStart_data() {
         QTest::addColumn<QString>("question");
-        QTest::newRow("wget") << "wget -q -T 2 -O /dev/null http://db";
-        QTest::newRow("nc") << "nc -z db 80";
-        QTest::newRow("nslookup") << "nslookup db.default.svc.cluster.local";
+        QTest::addColumn<bool>("probed");
+        QTest::addColumn<bool>("wasServing");
+        QTest::newRow("wget") << "wget -q -T 2 -O /dev/null http://db" << true << true;
+        QTest::newRow("nc") << "nc -z db 80" << true << true;
+        QTest::newRow("nslookup") << "nslookup db.default.svc.cluster.local" << true << true;
+        QTest::newRow("no probe") << "nc -z db 80" << false << true;
+        QTest::newRow("still waiting") << "nc -z absent 80" << false << false;
     }
     void aServerDoesNotWaitAgainForWhatItNeededAtItsStart() {
         QFETCH(const QString, question);
+        QFETCH(const bool, probed);
+        QFETCH(const bool, wasServing);
         const base::Json db{{"apiVersion", "v1"},
                             {"kind", "Service"},
                             {"metadata", {{"name", "db"}}},
                             {"spec", {{"selector", {{"app", "db"}}}, {"ports", {{{"port", 80}}}}}}};
         base::Json web = tests::Story::deployment("web", 2, "10m", "64Mi");
-        const QString script = "echo hi > /tmp/index.html; until %1; do sleep 2; done; sleep 10; "
+        const QString script = "until %1; do sleep 2; done; sleep 10; echo hi > /tmp/index.html; "
                                "exec httpd -f -p 80 -h /tmp";
-        web["spec"]["template"]["spec"]["containers"][0].update(
-            {{"image", "busybox:1.36"},
-             {"command", {"sh", "-c", script.arg(question).toStdString()}},
-             {"readinessProbe", {{"httpGet", {{"port", 80}}}}}});
+        base::Json& container = web["spec"]["template"]["spec"]["containers"][0];
+        container["image"] = "busybox:1.36";
+        container["command"] = {"sh", "-c", script.arg(question).toStdString()};
+        if (probed) container["readinessProbe"] = {{"httpGet", {{"port", 80}}}};
         story_->act(cluster::ApplyObjects{
             .objects = {db, tests::Story::deployment("db", 1, "10m", "64Mi"), web},
             .title = "web"});
@@ -161,6 +167,10 @@ private Q_SLOTS:
         story_->run(sim::seconds(30));
         Reopened reopened(story_->world());
         reopened.run(sim::seconds(30));
+        if (!wasServing) {
+            QCOMPARE(reopened.visits().answered, 0);
+            return;
+        }
         QCOMPARE(reopened.told(), "");
         QVERIFY(reopened.visits().answered > 1000);
         QCOMPARE(reopened.visits().refused + reopened.visits().timedOut, 0);

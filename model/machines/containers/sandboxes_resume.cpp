@@ -49,17 +49,36 @@ const Effect* findEffect(const std::vector<shell::Effect>& effects) {
     return nullptr;
 }
 
-// Whether the container's last status proves that its command had come as far as its server.
-bool wasServing(const api::Pod& pod, const base::Text& container) {
+bool isReady(const api::Pod& pod, const base::Text& container) {
     const auto& statuses = *pod.status.containerStatuses;
     const auto status = std::ranges::find(statuses, container, &api::ContainerStatus::name);
-    const auto spec = std::ranges::find(pod.spec->containers, container, &api::Container::name);
-    if (status == statuses.end() || !status->ready || spec == pod.spec->containers.end())
-        return false;
+    return status != statuses.end() && status->ready;
+}
+
+bool probesAPort(const api::Container& container) {
     const auto asksAPort = [](const base::JsonRef& probe) {
         return probe && (api::readProbe(probe).httpGet || api::readProbe(probe).tcpSocket);
     };
-    return asksAPort(spec->readinessProbe) || asksAPort(spec->startupProbe);
+    return asksAPort(container.readinessProbe) || asksAPort(container.startupProbe);
+}
+
+bool hasFilesBeyond(const shell::Tree& tree, const shell::Tree& saved) {
+    for (const auto& [path, file] : tree.files())
+        if (!saved.find(path)) return true;
+    return false;
+}
+
+// A command that makes a file which the saved pod lacks had not come so far.
+bool hasFilesBeyond(const shell::Sandbox& sandbox, const shell::Sandbox& saved) {
+    for (const shell::ContainerState& container : saved.containers())
+        if (const shell::ContainerState* repeated = sandbox.container(container.config->name);
+            repeated && hasFilesBeyond(repeated->changed, container.changed))
+            return true;
+    for (const auto& [name, tree] : saved.volumes())
+        if (const shell::Tree* repeated = sandbox.volumes().find(name);
+            repeated && hasFilesBeyond(*repeated, tree))
+            return true;
+    return false;
 }
 
 // Nobody knows what was answered at the time, only that the command got past it.
@@ -71,26 +90,48 @@ shell::DialResult emptySuccess(const shell::Dial& dial) {
             .records = {dial.host + " A " + address}};
 }
 
-// Runs the commands from `lead` ago up to the present, or until one ends or connects. Only the
-// present cluster can answer a connection, unless the command is known to have got past it.
-std::vector<shell::Effect> repeatCommands(shell::Sandbox& sandbox, const api::Pod* pod,
-                                          const shell::Host& host, sim::Duration lead) {
+struct Repetition {
     std::vector<shell::Effect> effects;
+    bool assumedAnswers = false;
+};
+
+// Runs the commands from `lead` ago up to the present, or until one ends or connects. With a `pod`,
+// its ready containers get past the connections that they make before anybody listens.
+Repetition repeatCommands(shell::Sandbox& sandbox, const api::Pod* pod, const shell::Host& host,
+                          sim::Duration lead) {
+    const shell::Volumes volumes = host.volumes;
+    Repetition out;
     sim::Time at = host.now - lead;
     for (int pauses = 0; pauses < mostPausesRepeated && at <= host.now; ++pauses) {
-        const sim::Time next = sandbox.run(earlierBy(host, host.now - at), effects);
-        const auto answered = std::erase_if(effects, [&](const shell::Effect& effect) {
+        const sim::Time next = sandbox.run(earlierBy(host, host.now - at), out.effects);
+        const auto answered = std::erase_if(out.effects, [&](const shell::Effect& effect) {
             const auto* dialed = std::get_if<Dialed>(&effect);
-            if (!dialed || !pod || !wasServing(*pod, dialed->container) ||
+            if (!dialed || !pod || !isReady(*pod, dialed->container) ||
                 !sandbox.openPorts().empty())
                 return false;
             sandbox.answer(dialed->ticket, emptySuccess(dialed->dial));
-            return true;
+            return out.assumedAnswers = true;
         });
-        if (findEffect<Dialed>(effects) || findEffect<Exited>(effects)) break;
+        if (findEffect<Dialed>(out.effects) || findEffect<Exited>(out.effects)) break;
         if (answered == 0) at = next;
     }
-    return effects;
+    host.volumes = volumes;
+    return out;
+}
+
+// Only the present cluster can answer a client. But a server does not wait again for what it needed
+// at its start, unless the saved files show that it was still waiting.
+std::vector<shell::Effect> repeatUpToServing(shell::Sandbox& sandbox, const shell::Sandbox& saved,
+                                             const api::Pod* pod, const shell::Host& host,
+                                             sim::Duration lead) {
+    const shell::Sandbox launched = sandbox;
+    Repetition past = repeatCommands(sandbox, pod, host, lead);
+    if (!past.assumedAnswers) return std::move(past.effects);
+    if (!sandbox.openPorts().empty() && (std::ranges::any_of(pod->spec->containers, probesAPort) ||
+                                         !hasFilesBeyond(sandbox, saved)))
+        return std::move(past.effects);
+    sandbox = launched;
+    return repeatCommands(sandbox, nullptr, host, lead).effects;
 }
 
 // Leaves its containers only the files of their images, as at their first start.
@@ -123,7 +164,6 @@ void Sandboxes::resumePod(network::ProcessId kubelet, const base::Text& uid) {
         return SandboxPlace{machine, w_.runtime(machine).find(uid)->inside};
     };
     const sim::Duration lead = std::min(*age, now() - sim::Time{});
-    const shell::Volumes volumes = own_.volumes;
     node::Runtime before = w_.runtime(machine);
     const shell::Sandbox* files = before.sandboxOf(*before.find(uid));
     const store::Table objects = step_.machines().storeRoot().table;
@@ -136,8 +176,7 @@ void Sandboxes::resumePod(network::ProcessId kubelet, const base::Text& uid) {
         const SandboxPlace place = launch(lead);
         if (place.inside < 0) return;
         const std::vector<shell::Effect> effects =
-            repeatCommands(edit(place), pod, hostOn(machine), lead);
-        own_.volumes = volumes;
+            repeatUpToServing(edit(place), saved, pod, hostOn(machine), lead);
 
         // A command such as `mkdir` fails on what its first run has left. If it also fails on the
         // files of its image, the container is assumed to work on.
