@@ -14,7 +14,11 @@
 namespace maqueta::tests {
 
 // How long a test waits for a condition. Only a failing test waits so long, so it is generous.
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+constexpr int waitMs = 600'000; // The sanitizers' presets run the model ten times slower.
+#else
 constexpr int waitMs = 60'000;
+#endif
 
 // The root of the sources, and the build folder.
 std::string sourceDir();
