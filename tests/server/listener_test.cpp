@@ -426,6 +426,9 @@ private Q_SLOTS:
     }
 
     void manyConnectionsNeedLittleMemory() {
+#ifdef __SANITIZE_THREAD__
+        QSKIP("the thread sanitizer's own memory would be counted");
+#endif
         ListenerOptions few;
         few.mostConnections = 200;
         open(few);
