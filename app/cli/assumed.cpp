@@ -1,6 +1,5 @@
 #include "app/cli/assumed.h"
 
-#include "api/system_objects.h"
 #include "app/console/output.h"
 #include "base/utf8.h"
 #include "cluster/world.h"
@@ -17,7 +16,7 @@ base::Json assumedOf(const cluster::World& world, const cluster::Picture& pictur
     if (!world.kubeletOptions().readsCommands) return rows;
     std::map<std::pair<std::string, std::string>, int> counts;
     for (const cluster::PodPicture& pod : picture.pods) {
-        if (api::isSystemObject(pod.ns, pod.name)) continue;
+        if (pod.system) continue;
         const node::PodRecord* record = cluster::findPod(world, pod.ns, pod.name).record;
         if (!record) continue;
         for (const node::ContainerRecord& container : record->containers)

@@ -146,7 +146,7 @@ int showStatus(const std::vector<std::string>& words) {
 bool hasPodsOfEarlierModel(const store::Table& objects) {
     bool hasPods = false;
     api::forEachObject(objects, api::Kind::Pod, {}, [&](const api::Object& pod) {
-        hasPods = hasPods || !api::isSystemObject(pod.meta.ns, pod.meta.name);
+        hasPods = hasPods || !api::isSystemObject(pod);
     });
     return hasPods && !objects.find(api::keyOf(api::Kind::ConfigMap, "default",
                                                api::authentication::rootCertificateMap));

@@ -1,6 +1,5 @@
 #include "app/cli/summary.h"
 
-#include "api/system_objects.h"
 #include "api/treatment.h"
 #include "app/cli/assumed.h"
 #include "app/console/output.h"
@@ -19,8 +18,8 @@ namespace {
 using base::Json;
 
 Json jsonOf(const cluster::WorkloadPicture& w) {
-    Json out = {{"kind", w.kind}, {"namespace", w.ns}, {"name", w.name}};
-    if (w.kind == "CronJob") {
+    Json out = {{"kind", w.kindName()}, {"namespace", w.ns}, {"name", w.name}};
+    if (cluster::runsOnSchedule(w.kind)) {
         out["schedule"] = w.schedule;
         out["suspended"] = w.suspended;
         out["running"] = w.running;
@@ -28,7 +27,7 @@ Json jsonOf(const cluster::WorkloadPicture& w) {
     }
     out["replicas"] = w.wanted;
     out["ready"] = w.ready;
-    if (w.kind == "Job") {
+    if (cluster::runsOnce(w.kind)) {
         out["succeeded"] = w.succeeded;
         out["failed"] = w.failed;
     }
@@ -60,14 +59,14 @@ struct Counts {
         if (p.phase == "Pending")
             pending.push_back({{"pod", p.ns + "/" + p.name}, {"reason", picture.why(p).text()}});
     }
-    void add(const cluster::DeploymentPicture& d) {
-        deployments.push_back({{"namespace", d.ns},
-                               {"name", d.name},
-                               {"replicas", d.replicas},
-                               {"ready", d.ready},
-                               {"available", d.available}});
+    void add(const cluster::WorkloadPicture& w) {
+        if (!w.isDeployment()) return workloads.push_back(jsonOf(w));
+        deployments.push_back({{"namespace", w.ns},
+                               {"name", w.name},
+                               {"replicas", w.wanted},
+                               {"ready", w.ready},
+                               {"available", w.available}});
     }
-    void add(const cluster::WorkloadPicture& w) { workloads.push_back(jsonOf(w)); }
     void putInto(Json& out) const {
         out["pods"] = phases;
         out["pending"] = pending;
@@ -147,11 +146,8 @@ Json summaryOf(const history::History& history, const RunFacts& run) {
     const store::Root root = world.storeRoot();
     Counts people, system;
     for (const cluster::PodPicture& p : picture.pods)
-        if (!p.onlyRunning) (api::isSystemObject(p.ns, p.name) ? system : people).add(p, picture);
-    for (const cluster::DeploymentPicture& d : picture.deployments)
-        (api::isSystemObject(d.ns, d.name) ? system : people).add(d);
-    for (const cluster::WorkloadPicture& w : picture.workloads)
-        (api::isSystemObject(w.ns, w.name) ? system : people).add(w);
+        if (!p.onlyRunning) (p.system ? system : people).add(p, picture);
+    for (const cluster::WorkloadPicture& w : picture.workloads) (w.system ? system : people).add(w);
     Json visitors = Json::array();
     for (const cluster::VisitorsPicture& v : picture.visitors) visitors.push_back(jsonOf(v));
     Json kept = Json::object();

@@ -46,11 +46,9 @@ bool hasSettled(const cluster::Picture& picture) {
         return pod.look == cluster::PodLook::Ready || pod.look == cluster::PodLook::Succeeded;
     };
     return std::ranges::all_of(picture.pods, runs) &&
-           std::ranges::all_of(picture.deployments,
-                               [](const auto& d) { return d.available == d.replicas; }) &&
            std::ranges::all_of(picture.workloads, [](const cluster::WorkloadPicture& w) {
-               return w.kind == "CronJob" || w.suspended ||
-                      (w.kind == "Job" ? w.ended : w.ready == w.wanted);
+               return cluster::runsOnSchedule(w.kind) || w.suspended ||
+                      (w.lasts() ? w.available == w.wanted : w.ended);
            });
 }
 

@@ -22,7 +22,7 @@ views::Caption troubleCaption(const std::string& name, const cluster::Trouble& t
 }
 
 views::Caption complaintCaption(const cluster::Picture& picture,
-                                const cluster::DeploymentPicture& of) {
+                                const cluster::WorkloadPicture& of) {
     const QString name = QString::fromStdString(of.name);
     if (of.complaint.message.find("exceeded quota") != std::string::npos)
         return {PresentText::tr("%1 gets no more pods: the quota of its namespace is used up.")
@@ -71,7 +71,7 @@ views::Caption calmCaption(const cluster::Picture& picture) {
 } // namespace
 
 views::Caption presentCaption(const cluster::Picture& picture) {
-    for (const cluster::DeploymentPicture& deployment : picture.deployments)
+    for (const cluster::WorkloadPicture& deployment : picture.workloads)
         if (!deployment.complaint.reason.empty()) return complaintCaption(picture, deployment);
     if (!picture.faults.empty())
         return {PresentText::tr("This is still broken:"),
@@ -105,7 +105,7 @@ bool isOvertaken(const cluster::Picture& picture, const cluster::Beat& beat) {
     if (beat.kind != cluster::BeatKind::RolloutProgress || !told ||
         picture.now - beat.at < sim::seconds(1))
         return false;
-    return std::ranges::any_of(picture.deployments, [&](const auto& d) {
+    return std::ranges::any_of(picture.workloads, [&](const auto& d) {
         return beat.object == cluster::objectText("Deployment", d.ns, d.name) &&
                *told != std::to_string(d.available);
     });
@@ -125,7 +125,7 @@ std::optional<views::Caption> stuckCaption(const cluster::Picture& picture,
                                            const cluster::Beat& beat) {
     if (beat.kind == cluster::BeatKind::PodUnschedulable) return unfitCaption(picture, beat);
     if (beat.kind != cluster::BeatKind::RolloutFailed) return {};
-    for (const cluster::DeploymentPicture& d : picture.deployments)
+    for (const cluster::WorkloadPicture& d : picture.workloads)
         if (!d.complaint.reason.empty() &&
             beat.object == cluster::objectText("Deployment", d.ns, d.name))
             return complaintCaption(picture, d);

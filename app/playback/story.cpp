@@ -104,10 +104,8 @@ const cluster::MachinePicture* silentNode(const Picture& now) {
 
 std::int64_t missingPods(const Picture& now) {
     std::int64_t missing = 0;
-    for (const cluster::DeploymentPicture& d : now.deployments)
-        missing += std::max(0, d.replicas - d.available);
     for (const cluster::WorkloadPicture& w : now.workloads)
-        if (w.kind != "Job" && w.kind != "CronJob") missing += std::max(0, w.wanted - w.ready);
+        if (w.lasts()) missing += std::max(0, w.wanted - w.available);
     // The workloads' counts follow a lost node late.
     return std::max<std::int64_t>(missing, std::ranges::count(cluster::podTableOf(now)->rows(),
                                                               cluster::PodLook::Unknown,

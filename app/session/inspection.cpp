@@ -331,19 +331,9 @@ private:
                   const std::string& name) {
         const std::string kind = reference.kind.toStdString();
         std::string complaint;
-        for (const cluster::DeploymentPicture& d : picture_.deployments) {
-            if (!reference.is(api::Kind::Deployment) || d.ns != ns || d.name != name) continue;
-            complaint = d.complaint.message;
-            row(tr("Wanted"), d.replicas);
-            row(tr("Up to date"), d.updated);
-            row(tr("Ready"), d.ready);
-            row(tr("Available"), d.available);
-            row(tr("Image"), d.image);
-        }
-        for (const cluster::WorkloadPicture& w : picture_.workloads) {
-            if (w.kind != kind || w.ns != ns || w.name != name) continue;
-            complaint = w.complaint.message;
-            rowsOf(w);
+        if (const cluster::WorkloadPicture* w = picture_.workload({kind, ns, name})) {
+            complaint = w->complaint.message;
+            rowsOf(*w);
         }
         for (const std::uint32_t pod : cluster::podsOfWorkload(picture_, kind, ns, name))
             if (const cluster::PodPicture& p = picture_.pods[pod]; !picture_.isOld(p)) {
@@ -357,20 +347,22 @@ private:
         trouble(cluster::troubleOfWorkload(picture_, kind, ns, name), q(complaint));
     }
     void rowsOf(const cluster::WorkloadPicture& w) {
-        if (w.kind == "CronJob") {
+        if (cluster::runsOnSchedule(w.kind)) {
             row(tr("Schedule"), w.schedule);
             row(tr("Suspended"), yesNo(w.suspended));
             row(tr("Jobs that run"), w.running);
             if (w.last) row(tr("Last run"), clock(*w.last));
             if (w.next) row(tr("Next run"), clock(*w.next));
-        } else if (w.kind == "Job") {
+        } else if (cluster::runsOnce(w.kind)) {
             row(tr("Completions wanted"), w.wanted);
             row(tr("Succeeded"), w.succeeded);
             row(tr("Running"), w.running);
             row(tr("Failed pods"), w.failed);
         } else {
             row(tr("Wanted"), w.wanted);
+            if (w.isDeployment()) row(tr("Up to date"), w.updated);
             row(tr("Ready"), w.ready);
+            if (w.isDeployment()) row(tr("Available"), w.available);
         }
         row(tr("Image"), w.image);
     }

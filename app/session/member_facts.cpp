@@ -86,8 +86,8 @@ private:
     }
 
     void workload(const std::string& kind) {
-        for (const cluster::DeploymentPicture& d : picture_.deployments) {
-            if (d.ns != ns_) continue;
+        for (const cluster::WorkloadPicture& d : picture_.workloads) {
+            if (d.ns != ns_ || !d.isDeployment()) continue;
             if (kind == "Deployment" && d.name == name_) replicaSets(d);
             for (const cluster::ReplicaSetPicture& set : d.replicaSets) {
                 if (kind != "ReplicaSet" || set.name != name_) continue;
@@ -105,7 +105,7 @@ private:
         pods(cluster::podsOfWorkload(picture_, kind, ns_, name_));
     }
 
-    void replicaSets(const cluster::DeploymentPicture& deployment) {
+    void replicaSets(const cluster::WorkloadPicture& deployment) {
         views::EntryList list{QStringLiteral("ReplicaSets")};
         for (const cluster::ReplicaSetPicture& set : deployment.replicaSets) {
             sets_.insert(set.name);

@@ -127,7 +127,10 @@ ActEffect effectOf(const Intervention& act) {
     if (const auto* visitors = std::get_if<SetVisitors>(&act))
         return visitors->perSecond == 0 ? ActEffect::VisitorsLeave : ActEffect::VisitorsCome;
     const auto* program = std::get_if<Misbehave>(&act);
-    if (program && program->how == Misbehave::How::Silent) return ActEffect::ProgramHangs;
+    if (program)
+        return program->how == Misbehave::How::Silent ? ActEffect::ProgramHangs
+                                                      : ActEffect::ProgramChanges;
+    if (isAnyOf<StartProcess, HealEverything, DisarmAlarms>(act)) return ActEffect::Repairs;
     const auto* request = std::get_if<ClientRequest>(&act);
     if (request && request->method != "POST" && request->method != "DELETE")
         return ActEffect::ClientUpdates;

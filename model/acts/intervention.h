@@ -291,7 +291,9 @@ enum class ActEffect : std::uint8_t {
     VisitorsLeave,
     LoadChanges,
     ProgramHangs,
-    ClientUpdates
+    ClientUpdates,
+    ProgramChanges, // It crashes, slows down or recovers.
+    Repairs         // It has no beat of its own.
 };
 ActEffect effectOf(const Intervention& act);
 

@@ -1,5 +1,7 @@
 #include "api/system_objects.h"
 
+#include "api/kinds/pod.h"
+#include "api/kinds/workloads/pod_annotations.h"
 #include "api/names.h"
 
 #include <algorithm>
@@ -49,23 +51,38 @@ std::vector<SystemImage> systemImages() {
             {"registry.k8s.io/kube-proxy:v1.32.13", 30'900'000}};
 }
 
-bool isSystemObject(std::string_view ns, std::string_view name) {
-    if (ns == "kube-public") return name == "cluster-info";
-    if (ns != names::systemNamespace) return ns == "default" && name == "kubernetes";
-    const bool isIdentityLease = name.starts_with("apiserver-") && name.size() == 36;
-    if (isIdentityLease || name == "kubelet-config") return true;
-    constexpr std::array<std::string_view, 9> roots = {"coredns",
-                                                       "kube-dns",
-                                                       "kube-proxy",
-                                                       "etcd",
-                                                       "kube-apiserver",
-                                                       "kube-scheduler",
-                                                       "kube-controller-manager",
-                                                       clusterAutoscalerName,
-                                                       addOnsDone};
-    return std::any_of(roots.begin(), roots.end(), [&](std::string_view root) {
-        return name.starts_with(root) && (name.size() == root.size() || name[root.size()] == '-');
-    });
+bool isAddOn(std::string_view kind, std::string_view ns, std::string_view name) {
+    using Id = std::array<std::string, 3>;
+    static const std::vector<Id> all = [] {
+        std::vector<Id> ids{{"Deployment", std::string(names::systemNamespace),
+                             std::string(clusterAutoscalerName)}};
+        for (const Json& object : addOns())
+            ids.push_back({object["kind"].get<std::string>(),
+                           object["metadata"]["namespace"].get<std::string>(),
+                           object["metadata"]["name"].get<std::string>()});
+        return ids;
+    }();
+    return std::ranges::any_of(
+        all, [&](const Id& id) { return id[2] == name && id[1] == ns && id[0] == kind; });
+}
+
+bool isSystemObject(const Object& object) {
+    const ObjectMeta& meta = object.meta;
+    if (object.kind == Kind::Endpoints) return isAddOn("Service", meta.ns, meta.name);
+    if (object.kind == Kind::EndpointSlice)
+        return isAddOn("Service", meta.ns, meta.labels.value("kubernetes.io/service-name"));
+    if (meta.ns != names::systemNamespace)
+        return object.kind != Kind::Pod && isAddOn(info(object.kind).name, meta.ns, meta.name);
+    if (object.kind == Kind::Lease)
+        return meta.labels.contains("apiserver.kubernetes.io/identity") ||
+               meta.name == names::schedulerLease || meta.name == names::controllerManagerLease;
+    // The installer labels the static pods that it writes.
+    if (meta.annotations.contains(mirrorAnnotation)) return meta.labels.contains("tier");
+    const OwnerReference* owner = meta.controller();
+    if (!owner) return isAddOn(info(object.kind).name, meta.ns, meta.name);
+    if (const auto* pod = objectCast<Pod>(&object); pod && owner->kind == "ReplicaSet")
+        return isAddOn("Deployment", meta.ns, workloadName(*pod));
+    return isAddOn(owner->kind, meta.ns, owner->name);
 }
 
 } // namespace maqueta::api

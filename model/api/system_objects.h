@@ -3,6 +3,7 @@
 // ask for it.
 #pragma once
 
+#include "api/object.h"
 #include "base/json.h"
 
 #include <array>
@@ -42,7 +43,10 @@ struct SystemImage {
 };
 std::vector<SystemImage> systemImages();
 
-// Whether an object, by its namespace and name, is one of these or belongs to one of them.
-bool isSystemObject(std::string_view ns, std::string_view name);
+// Whether the cluster creates exactly this object when it is set up.
+bool isAddOn(std::string_view kind, std::string_view ns, std::string_view name);
+// Whether the object is an add-on, or was made for one or by a component of the control plane. A
+// user's Deployment "etcd-backup" is not, although its name looks like it.
+bool isSystemObject(const Object& object);
 
 } // namespace maqueta::api

@@ -3,6 +3,7 @@
 #include "api/kinds/event.h"
 #include "api/kinds/resource_quota.h"
 #include "api/patching/patch.h"
+#include "api/system_objects.h"
 #include "api/view/cluster_view.h"
 #include "api/view/manifests.h"
 #include "api/walk.h"
@@ -189,7 +190,8 @@ struct GraphMaker::Memory {
         if (entry == objects.entries.end() || further.entries.contains(id) ||
             isWrittenByPerson(*entry->second.object))
             return true;
-        return id.kind != "Namespace" && scope.shows(id.ns, id.name);
+        return id.kind != "Namespace" &&
+               scope.shows(id.ns, api::isSystemObject(*entry->second.object));
     }
 
     // Returns whether the graph has changed.

@@ -1,5 +1,7 @@
 // Interventions: each checks first, and only then changes the world.
+#include "api/kinds/pod.h"
 #include "api/validation/name_rules.h"
+#include "api/view/cluster_view.h"
 #include "base/recover.h"
 #include "cluster/world.h"
 #include "machines/processes/imported_spec.h"
@@ -292,6 +294,18 @@ bool canBeAsked(const World& w, const Intervention& act) {
                                [&](network::ProcessId id) { return w.process(id).running; });
 }
 
+// The workload whose program the act is aimed at, if it is aimed at one.
+std::string workloadOf(const World& w, const Intervention& act) {
+    const auto of = [&](const auto& aimed) {
+        const api::ClusterView view = w.storeRoot();
+        const auto* pod = view.get<api::Pod>(aimed.ns, aimed.pod);
+        return pod ? view.workloadOf(*pod).name : aimed.workload;
+    };
+    if (const auto* usage = std::get_if<SetUsage>(&act)) return of(*usage);
+    const auto* program = std::get_if<Misbehave>(&act);
+    return program ? of(*program) : std::string();
+}
+
 } // namespace
 
 Status World::carryOut(const Intervention& act, std::uint64_t number, Observer& observer) {
@@ -302,6 +316,14 @@ Status World::carryOut(const Intervention& act, std::uint64_t number, Observer& 
     b.fields.emplace_back(field::act, number);
     b.fields.emplace_back(field::isRequest, isRequest(act));
     b.fields.emplace_back(field::effect, static_cast<int>(effectOf(act)));
+    if (const std::string session = sessionOf(act); !session.empty())
+        b.fields.emplace_back(field::session, session);
+    if (const std::string workload = workloadOf(*this, act); !workload.empty())
+        b.fields.emplace_back(field::workload, workload);
+    std::int64_t lost = 0;
+    for (const VisitorGroup& group : traffic()->groups)
+        if (group.wish.perSecond > 0) lost += group.all.timedOut + group.all.refused;
+    if (lost > 0) b.fields.emplace_back(field::lost, lost);
     // A refused act must leave no mark, not even a beat: it is tried on a copy first, which costs a
     // few counts. A request that is in order needs no trial, and there the copy would hold all
     // requests that wait.

@@ -68,11 +68,15 @@ bool beatFields(SavedIo row, cluster::Beat& b, const SavedState& state) {
     for (std::size_t i = 0; i < texts.size(); i += 2)
         b.fields.push_back(cluster::BeatField::ofText({texts[i], texts[i + 1]}));
     int column = 8;
-    for (cluster::RecordSeq& cause : b.because) {
-        std::uint64_t back = cause == 0 ? 0 : b.seq - cause;
+    for (cluster::RecordSeq* cause : {&b.because.front(), &b.because.back()}) {
+        std::uint64_t back = *cause == 0 ? 0 : b.seq - *cause;
         row.field(column++, back);
-        if (back != 0 && back < b.seq) cause = b.seq - back;
+        if (back != 0 && back < b.seq) *cause = b.seq - back;
     }
+    // Older files do not say which action a beat follows from.
+    std::uint64_t back = b.seq - b.action;
+    if (row.has(column)) row.field(column, back);
+    b.action = b.kind == cluster::BeatKind::Acted ? b.seq : b.seq - std::min(back, b.seq);
     return true;
 }
 

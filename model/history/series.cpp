@@ -44,7 +44,7 @@ void Series::sample(const cluster::World& world) {
     now_.at = world.now();
     const store::Root root = world.storeRoot();
     api::forEachObject(root.table, api::Kind::Pod, {}, [this](const api::Object& object) {
-        if (api::isSystemObject(object.meta.ns, object.meta.name)) return;
+        if (api::isSystemObject(object)) return;
         const auto& pod = api::objectAs<api::Pod>(&object);
         if (pod.status.phase == api::PodPhase::Succeeded ||
             pod.status.phase == api::PodPhase::Failed)

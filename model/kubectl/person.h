@@ -54,6 +54,7 @@ public:
     void onConnectionLost(api::ConnectionEnd how, PersonOutbox& out);
     void onTimer(std::uint64_t token, PersonOutbox& out);
     bool busy() const { return !queue_.empty(); }
+    std::uint64_t act() const { return busy() ? front().act : 0; }
     const api::Client& client() const { return client_; }
 
     sim::Time lastAsked() const { return lastAsked_; }

@@ -150,16 +150,11 @@ private:
     }
 
     bool settled(const cluster::Picture& picture) const {
-        return !world_.personBusy() &&
-               std::all_of(picture.deployments.begin(), picture.deployments.end(),
-                           [](const auto& d) { return d.available == d.replicas; }) &&
-               std::all_of(picture.workloads.begin(), picture.workloads.end(),
-                           [](const auto& w) {
-                               return w.ready >= w.wanted ||
-                                      api::info(w.kind).workload.pods == api::Pods::ToCompletion;
-                           }) &&
-               std::all_of(picture.pods.begin(), picture.pods.end(),
-                           [](const auto& p) { return p.look == cluster::PodLook::Ready; });
+        return !world_.personBusy() && std::ranges::all_of(picture.workloads, [](const auto& w) {
+            return !w.lasts() || w.available == w.wanted;
+        }) && std::all_of(picture.pods.begin(), picture.pods.end(), [](const auto& p) {
+            return p.look == cluster::PodLook::Ready;
+        });
     }
 
     Status act(cluster::Intervention what) {

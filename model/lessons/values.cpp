@@ -106,9 +106,9 @@ std::string Values::ofNow(std::string_view name) const {
     if (what == "waiting")
         return pods([](const PodPicture& p) { return p.look == PodLook::Waiting; });
     if (what == "running") return pods([](const PodPicture& p) { return p.running; });
-    for (const cluster::DeploymentPicture& d : now_.deployments) {
-        if (d.name != deployment) continue;
-        if (what == "replicas") return std::to_string(d.replicas);
+    for (const cluster::WorkloadPicture& d : now_.workloads) {
+        if (d.name != deployment || !d.isDeployment()) continue;
+        if (what == "replicas") return std::to_string(d.wanted);
         if (what == "ready") return std::to_string(d.ready);
         if (what == "available") return std::to_string(d.available);
         if (what == "updated") return std::to_string(d.updated);

@@ -122,6 +122,11 @@ bool Machines::leading(const Process& p) const {
     return p.kind == ProcessKind::ControllerManager && controllerManagerOf(p).leading();
 }
 
+std::int64_t Machines::actUnderWay(const Process& p) const {
+    if (p.kind != ProcessKind::Client) return 0;
+    return static_cast<std::int64_t>(supervisor_.persons[p.index]->act());
+}
+
 const api::Client* Machines::clientOf(const Process& p) const {
     switch (p.kind) {
     case ProcessKind::Scheduler: return &supervisor_.schedulers[p.index]->client();

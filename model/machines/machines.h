@@ -138,6 +138,8 @@ public:
     bool leading(const Process& p) const;
     // The client of a scheduler, a controller manager or the person; nullptr of others.
     const api::Client* clientOf(const Process& p) const;
+    // The number of the act that a terminal is working on; 0 of other processes.
+    std::int64_t actUnderWay(const Process& p) const;
     const node::Kubelet& kubelet(const Process& p) const;
     // They hold the files of claims and of the machines' own folders.
     const shell::Volumes& volumes() const { return sandboxes_.volumes; }

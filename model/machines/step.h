@@ -83,7 +83,7 @@ public:
     sim::EventQueue& queue() { return w_.run_.queue; }
     sim::Fingerprint& fingerprint() { return w_.run_.fingerprint; }
     sim::Rng& rng() { return w_.run_.rng; }
-    const BecauseMemory& because() const { return w_.run_.because; }
+    BecauseMemory& because() { return w_.run_.because; }
 
     const Machines& machines() const { return w_; }
     Observer& observer() { return observer_; }

@@ -49,7 +49,7 @@ bool isProvisioned(const api::Object& object) {
 
 // What a new cluster has, unless somebody applied one of the same name.
 bool isTheClustersOwn(const api::Object& object) {
-    const bool brought = api::isSystemObject(object.meta.ns, object.meta.name) ||
+    const bool brought = api::isSystemObject(object) ||
                          (object.kind == Kind::StorageClass && object.meta.name == "standard");
     return brought && !object.meta.annotations.contains(api::lastAppliedAnnotation);
 }

@@ -1,6 +1,5 @@
 #include "picture/picture.h"
 
-#include "api/system_objects.h"
 #include "base/strings.h"
 #include "picture/indices.h"
 
@@ -8,9 +7,8 @@
 
 namespace maqueta::cluster {
 
-bool PictureScope::shows(std::string_view in, std::string_view name) const {
-    if (!ns.empty()) return in == ns;
-    return system || !api::isSystemObject(in, name);
+bool PictureScope::shows(std::string_view in, bool ofSystem) const {
+    return ns.empty() ? system || !ofSystem : in == ns;
 }
 
 std::int32_t Picture::machineIndex(std::string_view name) const {
@@ -51,6 +49,12 @@ std::int32_t Picture::podIndex(std::string_view ns, std::string_view name) const
 const ProcessPicture* Picture::processOn(const MachinePicture* machine, ProcessKind kind) const {
     for (const ProcessPicture& p : processes)
         if (p.kind == kind && &machines[p.machine] == machine) return &p;
+    return nullptr;
+}
+
+const WorkloadPicture* Picture::workload(const WorkloadKey& key) const {
+    for (const WorkloadPicture& w : workloads)
+        if (w.name == key[2] && w.key() == key) return &w;
     return nullptr;
 }
 

@@ -91,6 +91,8 @@ struct SnapshotPicture {
     std::string machine;
     sim::Time taken;
     std::string file; // that it was loaded from; empty = it was saved here
+    // The user's workloads as it has them. Null stands for none.
+    std::shared_ptr<const std::vector<WorkloadPicture>> workloads = {};
 };
 
 // Pods as a status bar counts them: each that the API has not ended stands in one of them.
@@ -106,7 +108,7 @@ struct PictureScope {
     bool system = false;   // also what the cluster runs for itself (api/system_objects.h)
     std::string ns = {};   // only this namespace, with all that is in it; empty = all
     bool allKinds = false; // The application also has accounts, roles and custom resources.
-    bool shows(std::string_view in, std::string_view name) const;
+    bool shows(std::string_view in, bool ofSystem) const;
     friend bool operator==(const PictureScope&, const PictureScope&) = default;
 };
 
@@ -132,8 +134,7 @@ struct Picture {
     std::vector<ProcessPicture> processes;
     // In the store's order of namespace and name; behind them those that the API has no record of.
     SharedList<PodPicture> pods;
-    std::vector<DeploymentPicture> deployments;
-    std::vector<WorkloadPicture> workloads; // all others that make pods, by kind and name
+    std::vector<WorkloadPicture> workloads; // Deployments first, then by kind; then by name
     std::vector<AutoscalerPicture> autoscalers;
     std::vector<QuotaPicture> quotas;
     std::vector<ServicePicture> services; // by namespace and name
@@ -177,6 +178,7 @@ struct Picture {
         return index < 0 ? nullptr : &pods[static_cast<std::size_t>(index)];
     }
     const ProcessPicture* processOn(const MachinePicture* machine, ProcessKind kind) const;
+    const WorkloadPicture* workload(const WorkloadKey& key) const;
     const RolloutPicture* rolloutOf(const WorkloadKey& workload) const;
 
     // Why a pod is not Running yet, and why a node is not Ready: by what is, and where that tells

@@ -47,16 +47,6 @@ public:
         faults();
         picture_.queue = queueOf(w_);
         picture_.drains = drainsOf(w_);
-        for (std::size_t i = 0; i < w_.shelf().size(); ++i) {
-            const ShelfSnapshot& s = w_.shelf()[i];
-            picture_.snapshots.push_back({.number = s.number,
-                                          .revision = s.content.revision,
-                                          .keys = static_cast<std::int64_t>(s.content.keys),
-                                          .bytes = static_cast<std::int64_t>(s.content.bytes),
-                                          .machine = s.machine,
-                                          .taken = s.taken,
-                                          .file = s.file});
-        }
         return std::move(picture_);
     }
 
@@ -260,7 +250,33 @@ Picture PictureMaker::make(const World& world, const PictureScope& scope) {
     const auto before = std::exchange(traffic_, traffic::known(root.table, traffic_));
     if (pods_.followOwners(root.table) || before.get() != traffic_.get())
         signs_ = signsOf(traffic_->rules, root);
-    return Painter(world, root, machines_).paint(pods_, traffic_, signs_, scope);
+    Picture picture = Painter(world, root, machines_).paint(pods_, traffic_, signs_, scope);
+    paintSnapshots(world, picture);
+    return picture;
+}
+
+void PictureMaker::paintSnapshots(const World& world, Picture& picture) {
+    snapshots_.resize(world.shelf().size());
+    for (std::size_t i = 0; i < snapshots_.size(); ++i) {
+        const ShelfSnapshot& s = world.shelf()[i];
+        auto& [table, known] = snapshots_[i];
+        if (!known.workloads || !table.shares(s.content.root.table)) {
+            Picture inside;
+            paintWorkloads(s.content.root, inside);
+            table = s.content.root.table;
+            known.workloads =
+                std::make_shared<const std::vector<WorkloadPicture>>(std::move(inside.workloads));
+        }
+        known = {.number = s.number,
+                 .revision = s.content.revision,
+                 .keys = static_cast<std::int64_t>(s.content.keys),
+                 .bytes = static_cast<std::int64_t>(s.content.bytes),
+                 .machine = s.machine,
+                 .taken = s.taken,
+                 .file = s.file,
+                 .workloads = known.workloads};
+        picture.snapshots.push_back(known);
+    }
 }
 
 Picture pictureOf(const World& world, const PictureScope& scope) {

@@ -19,12 +19,14 @@ public:
 
 private:
     Picture make(const World& world, const PictureScope& scope);
+    void paintSnapshots(const World& world, Picture& picture);
 
     PictureScope scope_;
     MachinePictures machines_;
     PodPictures pods_;
-    base::Ref<const traffic::Known> traffic_; // Of the last picture.
-    Signs signs_;                             // Derived from `traffic_`.
+    base::Ref<const traffic::Known> traffic_;                         // Of the last picture.
+    Signs signs_;                                                     // Derived from `traffic_`.
+    std::vector<std::pair<store::Table, SnapshotPicture>> snapshots_; // Of the last picture.
 };
 
 } // namespace maqueta::cluster

@@ -77,6 +77,7 @@ struct PodPicture {
     std::string phase;        // as the API says it: Pending, Running, Succeeded, Failed
     bool running = false;     // in truth: one of its containers runs on its machine
     bool onlyRunning = false; // its containers run, but the API has no such pod any more
+    bool system = false;      // The cluster runs it for itself.
     std::string reason;       // ImagePullBackOff, Unschedulable, ...
     std::string message;
     // What keeps the pod waiting, such as a claim without a volume.

@@ -102,10 +102,8 @@ SearchResult searchWith(const Picture& picture, Judge judge, bool byLabel, std::
         if (grade && workloads.takes(*grade) && known.insert({kind, ns, name}).second)
             workloads.add(*grade, {std::string(kind), ns, name});
     };
-    for (const DeploymentPicture& d : picture.deployments)
-        offer("Deployment", d.ns, d.name, judge("Deployment", d.ns, d.name, nullptr));
     for (const WorkloadPicture& w : picture.workloads)
-        offer(w.kind, w.ns, w.name, judge(w.kind, w.ns, w.name, nullptr));
+        offer(w.kindName(), w.ns, w.name, judge(w.kindName(), w.ns, w.name, nullptr));
     for (const PodPicture& pod : picture.pods) {
         const Grade grade = judge("Pod", pod.ns, pod.name, &pod.labels);
         if (!grade) continue;

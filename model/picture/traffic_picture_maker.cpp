@@ -3,6 +3,7 @@
 #include "api/kinds/network/gateway_objects.h"
 #include "api/kinds/pod.h"
 #include "api/names.h"
+#include "api/system_objects.h"
 #include "api/walk.h"
 #include "base/strings.h"
 #include "picture/workload_picture_maker.h"
@@ -80,9 +81,10 @@ void paintTraffic(const Signs& signs, const traffic::Rules& rules, const Traffic
             if (const std::int32_t at = picture.machineIndex(each.node); each.ready && at >= 0)
                 picture.machines[static_cast<std::size_t>(at)].dns = true;
     for (const ServicePicture& service : signs.services)
-        if (picture.scope.shows(service.ns, service.name)) picture.services.push_back(service);
+        if (picture.scope.shows(service.ns, api::isAddOn("Service", service.ns, service.name)))
+            picture.services.push_back(service);
     for (const RouterPicture& router : signs.routers)
-        if (picture.scope.shows(router.ns, router.name)) picture.routers.push_back(router);
+        if (picture.scope.shows(router.ns, false)) picture.routers.push_back(router);
     for (MachinePicture& machine : picture.machines) {
         machine.services = static_cast<std::int32_t>(picture.services.size());
         const auto stale =
@@ -90,7 +92,8 @@ void paintTraffic(const Signs& signs, const traffic::Rules& rules, const Traffic
         if (stale == traffic.stale.end()) continue;
         machine.services = 0;
         stale->second.known->rules.forEachService([&](const traffic::Service& each) {
-            machine.services += picture.scope.shows(each.ns, each.name);
+            machine.services +=
+                picture.scope.shows(each.ns, api::isAddOn("Service", each.ns, each.name));
         });
     }
     for (const RequestLeg& leg : traffic.request)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "api/kind.h"
+#include "picture/pod_picture.h"
 #include "sim/time.h"
 
 #include <cstdint>
@@ -12,17 +13,18 @@
 
 namespace maqueta::cluster {
 
-// How a workload is drawn follows from the row of its kind (api/kind.cpp).
-inline bool hasOrdinals(std::string_view kind) {
+// How a workload is drawn follows from the row of its kind (api/kind.cpp). The kind is an api::Kind
+// or, for the owner of a pod, its name.
+bool hasOrdinals(const auto& kind) {
     return api::info(kind).workload.pods == api::Pods::Ordinals;
 }
-inline bool runsOnEachNode(std::string_view kind) {
+bool runsOnEachNode(const auto& kind) {
     return api::info(kind).workload.pods == api::Pods::OnePerNode;
 }
-inline bool runsOnSchedule(std::string_view kind) {
+bool runsOnSchedule(const auto& kind) {
     return api::info(kind).workload.makes == api::Kind::Job;
 }
-inline bool runsOnce(std::string_view kind) {
+bool runsOnce(const auto& kind) {
     return api::info(kind).workload.pods == api::Pods::ToCompletion && !runsOnSchedule(kind);
 }
 
@@ -45,23 +47,6 @@ struct ReplicaSetPicture {
     friend bool operator==(const ReplicaSetPicture&, const ReplicaSetPicture&) = default;
 };
 
-struct DeploymentPicture {
-    std::string ns;
-    std::string name;
-    std::string image;
-    std::int32_t replicas = 0;
-    std::int32_t updated = 0;
-    std::int32_t ready = 0;
-    std::int32_t available = 0;
-    // What a rolling update keeps to: pods at most, and available ones at least.
-    std::int32_t most = 0;
-    std::int32_t least = 0;
-    std::vector<ReplicaSetPicture> replicaSets = {}; // The newest revision comes first.
-    bool paused = false;
-    Complaint complaint = {};
-    friend bool operator==(const DeploymentPicture&, const DeploymentPicture&) = default;
-};
-
 // A ResourceQuota, reduced to its most used resource.
 struct QuotaPicture {
     std::string ns;
@@ -74,12 +59,21 @@ struct QuotaPicture {
 };
 
 struct WorkloadPicture {
-    std::string ns;
-    std::string name;
-    std::string kind; // "StatefulSet", "DaemonSet", "Job", "CronJob", "ReplicaSet", ...
-    std::string image;
+    api::Kind kind = api::Kind::Deployment;
+    std::string ns = {};
+    std::string name = {};
+    std::string image = {};
+    bool system = false;     // The cluster runs it for itself.
     std::int32_t wanted = 0; // pods; of a Job successful ones
     std::int32_t ready = 0;
+    std::int32_t available = 0; // Only a Deployment counts fewer than are ready.
+    std::int32_t updated = 0;
+    Complaint complaint = {};
+    // Of a Deployment. A rolling update keeps to pods at most, and available ones at least.
+    std::int32_t most = 0;
+    std::int32_t least = 0;
+    std::vector<ReplicaSetPicture> replicaSets = {}; // The newest revision comes first.
+    bool paused = false;
     // Of a Job; of a CronJob its Jobs, not their pods.
     std::int32_t running = 0;
     std::int32_t succeeded = 0;
@@ -87,13 +81,17 @@ struct WorkloadPicture {
     bool ended = false; // of a Job: complete, or failed for good
     bool suspended = false;
     // Of a CronJob.
-    std::string schedule;
-    std::optional<sim::Time> last;
-    std::optional<sim::Time> next;
-    Complaint complaint = {};
+    std::string schedule = {};
+    std::optional<sim::Time> last = {};
+    std::optional<sim::Time> next = {};
 
+    bool isDeployment() const { return kind == api::Kind::Deployment; }
+    std::string kindName() const { return std::string(api::info(kind).name); }
+    WorkloadKey key() const { return {api::info(kind).name, ns, name}; }
+    // Whether its pods are meant to run until somebody stops them.
+    bool lasts() const { return !runsOnce(kind) && !runsOnSchedule(kind); }
     // What counts towards `wanted`.
-    std::int32_t achieved() const { return runsOnce(kind) ? succeeded : ready; }
+    std::int32_t achieved() const { return runsOnce(kind) ? succeeded : available; }
     friend bool operator==(const WorkloadPicture&, const WorkloadPicture&) = default;
 };
 

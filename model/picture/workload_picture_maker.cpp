@@ -8,6 +8,7 @@
 #include "api/kinds/workloads/batch.h"
 #include "api/names.h"
 #include "api/schedule.h"
+#include "api/system_objects.h"
 #include "api/view/workloads.h"
 #include "base/strings.h"
 
@@ -79,7 +80,9 @@ public:
 
     void paint() {
         std::vector<Kind> kinds = api::workloadKinds();
-        std::ranges::sort(kinds, {}, [](Kind kind) { return api::info(kind).name; });
+        std::ranges::sort(kinds, {}, [](Kind kind) {
+            return std::pair(kind != Kind::Deployment, api::info(kind).name);
+        });
         noteOwners(Kind::ControllerRevision);
         for (const Kind kind : kinds) noteOwners(kind);
         for (const Kind kind : kinds)
@@ -100,7 +103,7 @@ private:
     std::vector<const api::Object*> shown(Kind kind) const {
         std::vector<const api::Object*> all = view_.all(kind);
         std::erase_if(all, [&](const api::Object* object) {
-            return !picture_.scope.shows(object->meta.ns, object->meta.name);
+            return !picture_.scope.shows(object->meta.ns, api::isSystemObject(*object));
         });
         return all;
     }
@@ -117,18 +120,12 @@ private:
                                    });
     }
 
-    void deployment(const api::Deployment& d) {
+    void deployment(const api::Deployment& d, WorkloadPicture& out) {
         const api::Deployment::Slack slack = d.slack();
-        DeploymentPicture out{.ns = d.meta.ns.str(),
-                              .name = d.meta.name.str(),
-                              .image = imageOf(d),
-                              .replicas = d.replicas,
-                              .updated = d.status.updatedReplicas,
-                              .ready = d.status.readyReplicas,
-                              .available = d.status.availableReplicas,
-                              .most = d.replicas + slack.above,
-                              .least = d.replicas - slack.missing,
-                              .paused = d.paused};
+        out.available = d.status.availableReplicas;
+        out.most = d.replicas + slack.above;
+        out.least = d.replicas - slack.missing;
+        out.paused = d.paused;
         const api::Conditions& conditions = d.status.conditions;
         out.complaint = complaintIn(conditions, "ReplicaFailure", api::ConditionStatus::True);
         if (out.complaint.reason.empty())
@@ -158,24 +155,29 @@ private:
                 rollout.numbers[set.hash] = set.revision;
             picture_.rollouts.push_back(std::move(rollout));
         }
-        picture_.deployments.push_back(std::move(out));
     }
 
     void workload(const api::Object& object) {
-        if (const auto* d = api::objectCast<api::Deployment>(&object)) return deployment(*d);
-        if (object.meta.controller()) return; // its owner tells of it
-        WorkloadPicture out;
-        out.ns = object.meta.ns.str();
-        out.name = object.meta.name.str();
-        out.kind = api::info(object.kind).name;
-        out.image = imageOf(object);
+        const auto* d = api::objectCast<api::Deployment>(&object);
+        if (!d && object.meta.controller()) return; // its owner tells of it
         const api::PodCounts counts = api::countsOf(object);
-        out.wanted = toInt32(counts.wanted);
-        out.ready = toInt32(counts.ready);
-        out.complaint = complaintOf(object, counts);
-        if (runsOnce(out.kind)) job(object, out);
-        if (runsOnSchedule(out.kind)) cronJob(object, out);
-        if (api::info(object.kind).workload.rollsOut) rollout(object, out, counts);
+        WorkloadPicture out{.kind = object.kind,
+                            .ns = object.meta.ns.str(),
+                            .name = object.meta.name.str(),
+                            .image = imageOf(object),
+                            .system = api::isSystemObject(object),
+                            .wanted = toInt32(counts.wanted),
+                            .ready = toInt32(counts.ready),
+                            .available = toInt32(counts.ready),
+                            .updated = toInt32(counts.updated)};
+        if (d) {
+            deployment(*d, out);
+        } else {
+            out.complaint = complaintOf(object, counts);
+            if (runsOnce(out.kind)) job(object, out);
+            if (runsOnSchedule(out.kind)) cronJob(object, out);
+            if (api::info(object.kind).workload.rollsOut) rollout(object, out, counts);
+        }
         picture_.workloads.push_back(std::move(out));
     }
 
@@ -183,7 +185,7 @@ private:
     void rollout(const api::Object& set, const WorkloadPicture& of, const api::PodCounts& counts) {
         const std::vector<const api::Object*>& revisions = owned_[set.meta.uid.view()];
         if (revisions.size() < 2) return;
-        RolloutPicture out{of.ns, of.kind, of.name, {}};
+        RolloutPicture out{of.ns, of.kindName(), of.name, {}};
         const bool byName = set.kind == Kind::StatefulSet; // Its pods carry the revision's name.
         std::int64_t newest = -1;
         for (const api::Object* revision : revisions) {

@@ -41,6 +41,10 @@ using Ages = std::vector<std::optional<std::int64_t>>;
     X(image, std::string, "image")                                                                 \
     X(ip, std::string, "ip")                                                                       \
     X(writer, std::string, "writer")                                                               \
+    X(via, std::string, "via")                                                                     \
+    X(store, std::string, "store")                                                                 \
+    X(target, std::string, "target")                                                               \
+    X(session, std::string, "session")                                                             \
     X(lease, std::string, "lease")                                                                 \
     X(before, std::string, "before")                                                               \
     X(fault, std::string, "fault")                                                                 \
@@ -149,6 +153,7 @@ using Ages = std::vector<std::optional<std::int64_t>>;
     X(bound, bool, "bound")                                                                        \
     /* A request that somebody follows. */                                                         \
     X(question, std::int64_t, "question")                                                          \
+    X(leg, std::int64_t, "leg")                                                                    \
     X(service, std::string, "service")                                                             \
     X(policy, std::string, "policy")                                                               \
     X(address, std::string, "address")                                                             \

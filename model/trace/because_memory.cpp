@@ -1,32 +1,62 @@
 #include "trace/because_memory.h"
 
+#include "base/strings.h"
 #include "trace/beat_object.h"
+
+#include <algorithm>
 
 namespace maqueta::cluster {
 namespace {
 
-bool silences(BeatKind kind) {
-    return kind == BeatKind::PowerLost || kind == BeatKind::CablePulled ||
-           kind == BeatKind::ProcessCrashed || kind == BeatKind::MachineRemoved;
+// Keys of what concerns no single object. An object's key begins with a capital.
+namespace topic {
+constexpr std::string_view acted = "acted", election = "election", load = "load",
+                           process = "process", removal = "removal", request = "request",
+                           repair = "repair", restore = "restore", room = "room",
+                           waiting = "waiting", writes = "writes";
+} // namespace topic
+
+// After this long, what waited for a repair or a new leader has happened, retries included.
+constexpr sim::Duration aftermath = sim::minutes(2);
+
+std::string keyOf(std::string_view first, char between, std::string_view second) {
+    return std::string(first) + between + std::string(second);
 }
 
-// What a silent machine leads to.
-bool followsSilence(BeatKind kind) {
-    switch (kind) {
-    case BeatKind::NodeNotReady:
-    case BeatKind::BackendDown:
-    case BeatKind::ElectionStarted:
-    case BeatKind::LeaderStoodDown:
-    case BeatKind::LeaseTaken: return true;
-    default: return false;
-    }
+bool is(const Beat& beat, std::initializer_list<BeatKind> kinds) {
+    return std::ranges::find(kinds, beat.kind) != kinds.end();
+}
+
+// A line typed into a shell has no beat, so what it brings about counts as the action.
+bool beginsByItself(const Beat& beat) {
+    using enum BeatKind;
+    if (beat.kind == RequestStep)
+        return beat.get(field::question) == 1 && beat.get(field::leg) == 0;
+    return is(beat, {Acted, Maintenance, SnapshotSaved});
+}
+
+// Whether the controller of the object's owner did it.
+bool comesFromOwner(const Beat& beat) {
+    using enum BeatKind;
+    return is(beat, {PodCreated, PodDeleted, ReplicasChanged, ObjectCreated, ObjectDeleted});
 }
 
 } // namespace
 
-RecordSeq BecauseMemory::last(std::string_view subject) const {
-    const RecordSeq* seq = last_.find(subject);
-    return seq ? *seq : 0;
+BecauseMemory::Link BecauseMemory::newest(std::initializer_list<Link> links) {
+    return *std::ranges::max_element(links, {}, &Link::seq);
+}
+
+BecauseMemory::Link BecauseMemory::last(std::string_view key) const {
+    const Link* link = last_.find(key);
+    return link ? *link : Link{};
+}
+
+BecauseMemory::Link BecauseMemory::doneTo(std::string_view machine,
+                                          std::string_view process) const {
+    const Link* whole = machines_.find(machine);
+    const Link* part = machines_.find(keyOf(machine, '/', process));
+    return newest({whole ? *whole : Link{}, part ? *part : Link{}});
 }
 
 base::Text BecauseMemory::holder(std::string_view lease) const {
@@ -34,50 +64,178 @@ base::Text BecauseMemory::holder(std::string_view lease) const {
     return machine ? *machine : base::Text();
 }
 
-std::array<RecordSeq, 2> BecauseMemory::why(const Beat& beat) const {
-    std::array<RecordSeq, 2> out{};
-    std::size_t count = 0;
-    const auto add = [&](RecordSeq seq) {
-        if (seq == 0 || count == 2 || (count == 1 && out[0] == seq)) return;
-        out[count++] = seq;
+BecauseMemory::Link BecauseMemory::controlPlaneCause(const Beat& beat) const {
+    using enum BeatKind;
+    const auto lately = [&](const Link& link) {
+        return beat.at - link.at < aftermath ? link : Link{};
     };
-    const auto silence = [&](std::string_view machine) {
-        const RecordSeq* seq = silenced_.find(machine);
-        if (seq) add(*seq);
-    };
-    if (followsSilence(beat.kind)) {
-        if (beat.kind == BeatKind::NodeNotReady) silence(beat.get(field::name));
-        if (beat.kind == BeatKind::BackendDown) silence(beat.get(field::machine));
-        if (beat.kind == BeatKind::ElectionStarted) silence(leader_);
-        if (beat.kind == BeatKind::LeaseTaken)
-            if (const base::Text* holder = holders_.find(beat.get(field::lease))) silence(*holder);
+    const std::string_view machine = beat.get(field::machine);
+    const Link repair = lately(newest({last(topic::repair), last(topic::restore)}));
+    switch (beat.kind) {
+    case BackendDown: return doneTo(machine, "kube-apiserver");
+    case ElectionStarted: return newest({doneTo(leader_, "etcd"), doneTo(machine, "etcd"), repair});
+    case VoteGranted:
+    case LeaderElected: return newest({last(topic::election), repair});
+    case LeaseTaken:
+        return newest(
+            {doneTo(holder(beat.part), beat.part), last(keyOf("Lease", ' ', beat.part)), repair});
+    case LeaderStoodDown:
+    case LeaseLost:
+    case ProcessExited: return newest({doneTo(machine, beat.part), lately(last(topic::writes))});
+    case ProcessCrashed:
+    case ProcessStarted:
+    case MemberRejoined:
+    case SnapshotInstalled: return newest({doneTo(machine, beat.part), repair});
+    case WritesStopped:
+    case WritesResumed: return newest({last(topic::process), repair});
+    case MembershipChanged: return doneTo(beat.get(field::member), "etcd");
+    case MachineRemoved: return beat.get(field::writer).empty() ? doneTo(machine, {}) : Link{};
+    case MachineAdded: return last(topic::waiting); // The cluster autoscaler has added it.
+    case RestoreStep:
+    case RestoreDone: return last(topic::restore);
+    case NodeRegistered:
+    case NodeReady: return newest({doneTo(objectName(beat), "kubelet"), repair});
+    case NodeNotReady: {
+        const Link own = doneTo(objectName(beat), "kubelet");
+        const bool off = own.kind == PowerLost || own.kind == CablePulled;
+        return off ? own : newest({own, doneTo(balancer_, {})});
     }
-    // What happens to the pods of a node that is not Ready happens because of that.
-    const bool ofItsNode = beat.kind == BeatKind::PodDeleted ||
-                           beat.kind == BeatKind::PodNotReady || beat.kind == BeatKind::PodEvicted;
-    if (ofItsNode)
-        if (const RecordSeq* trouble = troubled_.find(beat.get(field::node))) add(*trouble);
-    if (!beat.object.empty()) add(last(beat.object));
-    add(last(beat.get(field::owner)));
-    return out;
+    case RequestStep: return last(topic::request);
+    default: return {};
+    }
+}
+
+BecauseMemory::Link BecauseMemory::podCause(const Beat& beat) const {
+    using enum BeatKind;
+    const std::string_view node = beat.get(field::node);
+    if (beat.kind == PodPreempted)
+        return last("Pod " +
+                    keyOf(beat.get(field::preemptorNamespace), '/', beat.get(field::preemptor)));
+    if (beat.part == "pod-garbage-collector") return doneTo(node, "kubelet");
+    if (beat.part == "taint-eviction-controller" || beat.part == "node-controller") {
+        const Link* trouble = troubled_.find(node);
+        return trouble ? *trouble : last(keyOf("Node", ' ', node));
+    }
+    // Other causes count only if they came since the last news of the pod, or of its owner.
+    const Link known =
+        newest({last(beat.object), comesFromOwner(beat) ? last(beat.get(field::owner)) : Link{}});
+    Link news = last(topic::restore);
+    if (beat.part == "scheduler") {
+        if (known.kind == PodUnschedulable) news = newest({news, last(topic::room)});
+        news = newest({news, last("Lease kube-scheduler")});
+    } else if (beat.part == "kubelet" && !is(beat, {PodReady, PodNotReady})) {
+        const std::string_view ns = base::cut(base::cut(beat.object, ' ').second, '/').first;
+        news = newest({news, doneTo(node, "kubelet"), last("program " + beat.object),
+                       last("program " + keyOf(ns, '/', beat.get(field::workload)))});
+    } else if (comesFromOwner(beat)) {
+        news = newest({news, last("Lease kube-controller-manager")});
+    }
+    return news.seq > known.seq && beat.at - news.at < aftermath ? news : Link{};
+}
+
+BecauseMemory::Link BecauseMemory::outsideCause(const Beat& beat) const {
+    if (const Link acted = last(topic::acted); beat.cause == acted.seq && beat.at == acted.at)
+        return acted;
+    if (const auto act = beat.get(field::act)) {
+        const Link* request = requests_.find(*act);
+        return request ? *request : Link{};
+    }
+    if (beat.part == "generic-garbage-collector" || beat.part == "namespace-controller")
+        return last(topic::removal);
+    if (beat.part == "horizontal-pod-autoscaler") return last(topic::load);
+    return objectKind(beat) == "Pod" ? podCause(beat) : controlPlaneCause(beat);
+}
+
+void BecauseMemory::link(Beat& beat) {
+    const Link outside = beat.kind == BeatKind::Acted ? Link{} : outsideCause(beat);
+    const Link own = last(beat.object), owner = last(beat.get(field::owner));
+    std::size_t count = 0;
+    for (const RecordSeq seq : {outside.seq, own.seq, owner.seq})
+        if (seq != 0 && count < beat.because.size() && seq != beat.because[0])
+            beat.because.at(count++) = seq;
+    if (beginsByItself(beat) && (outside.seq == 0 || beat.kind == BeatKind::RequestStep))
+        beat.action = beat.seq;
+    else if (outside.seq != 0)
+        beat.action = outside.action;
+    else
+        beat.action = (own.seq == 0 || comesFromOwner(beat) ? newest({own, owner}) : own).action;
+    remember(beat);
+}
+
+void BecauseMemory::changedBy(std::int64_t act, std::string_view object) {
+    if (const Link* request = requests_.find(act)) last_.set(object, *request);
+}
+
+void BecauseMemory::rememberMachines(const Beat& beat, const Link& link) {
+    using enum BeatKind;
+    const std::string_view machine = beat.get(field::machine);
+    // A machine that is off or unplugged stays silent for that reason, whatever else befalls it.
+    const auto disturb = [&](std::string_view name) {
+        const BeatKind before = doneTo(name, {}).kind;
+        if (before != PowerLost && before != CablePulled) machines_.set(name, link);
+    };
+    const bool starts = beat.kind == Acted && effectOf(beat) == ActEffect::Repairs;
+    if (is(beat, {PowerLost, PowerBack, CablePulled, CablePlugged, MachineAdded, MachineLeaving,
+                  MachineRemoved})) {
+        machines_.set(machine, link);
+        if (beat.get(field::role) == text(Role::LoadBalancer)) balancer_ = machine;
+    } else if (beat.kind == ProcessCrashed || (starts && !machine.empty())) {
+        machines_.set(keyOf(machine, '/', beat.get(field::process)), link);
+    } else if (is(beat, {FaultInjected, FaultHealed, Maintenance})) {
+        disturb(machine);
+    } else if (beat.kind == NetworkCut) {
+        for (const auto key : {field::sideA, field::sideB})
+            for (const std::string_view name : beat.get(key)) disturb(name);
+    } else if (beat.kind == NetworkHealed) {
+        const auto all = machines_;
+        for (const auto& [name, before] : all)
+            if (before.kind == NetworkCut || before.kind == CablePulled) machines_.set(name, link);
+    }
+    if (starts || is(beat, {PowerBack, CablePlugged, NetworkHealed, FaultHealed, WritesResumed}))
+        last_.set(topic::repair, link);
 }
 
 void BecauseMemory::remember(const Beat& beat) {
-    if (silences(beat.kind)) silenced_.set(beat.get(field::machine), beat.seq);
-    if (beat.kind == BeatKind::LeaderElected) leader_ = beat.get(field::machine);
-    if (beat.kind == BeatKind::LeaseTaken)
-        holders_.set(beat.get(field::lease), base::Text(beat.get(field::machine)));
-    if (beat.kind == BeatKind::NodeNotReady) troubled_.set(beat.get(field::name), beat.seq);
-    if (beat.kind == BeatKind::NodeReady) troubled_.erase(beat.get(field::name));
-    if (beat.object.empty()) return;
-    if (beat.kind == BeatKind::PodEnded || beat.kind == BeatKind::ObjectDeleted)
+    using enum BeatKind;
+    const Link link{beat.seq, beat.action, beat.at, beat.kind};
+    const auto note = [&](std::string_view key, bool holds) {
+        if (holds) last_.set(key, link);
+    };
+    if (beat.kind == Acted) {
+        using enum ActEffect;
+        const ActEffect effect = effectOf(beat);
+        note(topic::acted, true);
+        note(topic::load,
+             effect == LoadChanges || effect == VisitorsCome || effect == VisitorsLeave);
+        if (effect == LoadChanges || effect == ProgramHangs || effect == ProgramChanges)
+            note("program " + valueOf("object", beat), true);
+        if (beat.get(field::isRequest)) requests_.set(beat.get(field::act).value_or(0), link);
+    }
+    rememberMachines(beat, link);
+    note(topic::election, is(beat, {ElectionStarted, LeaderStoodDown}));
+    note(topic::restore, is(beat, {RestoreStarted, RestoreDone}));
+    note(topic::writes, is(beat, {WritesStopped, WritesResumed}));
+    note(topic::process, is(beat, {ProcessCrashed, ProcessExited, ProcessStarted}));
+    note(topic::request, beat.kind == RequestStep);
+    if (is(beat, {LeaseTaken, LeaseLost})) note(keyOf("Lease", ' ', beat.part), true);
+    if (beat.kind == LeaderElected) leader_ = beat.get(field::machine);
+    if (beat.kind == LeaseTaken) holders_.set(beat.part, base::Text(beat.get(field::machine)));
+    // What is inside of a namespace is deleted before the namespace itself has a beat.
+    note(topic::removal, beat.kind == ObjectDeleted || beat.get(field::verb) == "deleted");
+    if (beat.object.empty() || beat.kind == RequestAnswered) return;
+
+    note(topic::room, is(beat, {NodeReady, NodeTainted, NodeChanged, PodEnded}));
+    note(topic::waiting, beat.kind == PodUnschedulable);
+    note(topic::load, beat.kind == ObjectCreated && objectKind(beat) == "HorizontalPodAutoscaler");
+    if (beat.kind == NodeNotReady) troubled_.set(beat.get(field::name), link);
+    if (beat.kind == NodeReady) troubled_.erase(beat.get(field::name));
+    if (is(beat, {PodEnded, ObjectDeleted}))
         last_.erase(beat.object);
     else
-        last_.set(beat.object, beat.seq);
+        last_.set(beat.object, link);
     // A pod that is going is what its owner will answer to.
-    const bool lost = beat.kind == BeatKind::PodDeleted || beat.kind == BeatKind::PodEnded;
-    if (const std::string_view owner = beat.get(field::owner); lost && !owner.empty())
-        last_.set(owner, beat.seq);
+    const std::string_view owner = beat.get(field::owner);
+    note(owner, !owner.empty() && is(beat, {PodDeleted, PodEnded}));
 }
 
 } // namespace maqueta::cluster

@@ -1,5 +1,6 @@
-// Remembers which beat last concerned what, and so fills in a beat's `because`: the observer that
-// sees everything. Parts never read it; it never alters a run. Owned by the world, copied with it.
+// Remembers which beat last concerned what, and so fills in a beat's `because` and `action`: the
+// observer that sees everything. Parts never read it; it never alters a run. Owned by the world,
+// copied with it.
 #pragma once
 
 #include "sim/persistent_map.h"
@@ -11,22 +12,41 @@ namespace maqueta::cluster {
 
 class BecauseMemory {
 public:
-    // The one or two earlier beats that decided this one: the last about the same object, its owner
-    // or its node, or what silenced the part that was awaited.
-    std::array<RecordSeq, 2> why(const Beat& beat) const;
-    void remember(const Beat& beat);
+    // Gives the beat the one or two earlier beats that decided it: what reached it from elsewhere,
+    // and the last about the same object or its owner. Then remembers it.
+    void link(Beat& beat);
+    // A request of that act has changed the object in a way that makes no beat.
+    void changedBy(std::int64_t act, std::string_view object);
     // The machine of a Lease's last holder; empty when nobody held it yet.
     base::Text holder(std::string_view lease) const;
-    // The newest beat about an object, 0 when there was none.
-    RecordSeq last(std::string_view subject) const;
+    // Whether any beat was about the object.
+    bool knows(std::string_view object) const { return last(object).seq != 0; }
 
 private:
-    sim::PersistentMap<base::Text, RecordSeq> last_; // by object, "ReplicaSet default/web-5d"
-    sim::PersistentMap<base::Text, RecordSeq>
-        silenced_; // by machine: its last loss of power, cable, process
-    sim::PersistentMap<base::Text, RecordSeq>
-        troubled_;      // by node: what made it NotReady, until it is Ready
-    base::Text leader_; // machine of etcd's last leader
+    struct Link {
+        RecordSeq seq = 0; // 0 = none
+        RecordSeq action = 0;
+        sim::Time at;
+        BeatKind kind = BeatKind::Acted;
+    };
+    static Link newest(std::initializer_list<Link> links);
+
+    Link last(std::string_view key) const;
+    Link doneTo(std::string_view machine, std::string_view process) const;
+    Link outsideCause(const Beat& beat) const;
+    Link controlPlaneCause(const Beat& beat) const;
+    Link podCause(const Beat& beat) const;
+    void rememberMachines(const Beat& beat, const Link& link);
+    void remember(const Beat& beat);
+
+    // By object, "ReplicaSet default/web-5d", or by one of the topics in because_memory.cpp.
+    sim::PersistentMap<base::Text, Link> last_;
+    // What was last done to "machine" or to "machine/process".
+    sim::PersistentMap<base::Text, Link> machines_;
+    sim::PersistentMap<base::Text, Link> troubled_;      // by node: its NotReady, until it is Ready
+    sim::PersistentMap<std::int64_t, Link> requests_;    // by the number of the act
+    base::Text leader_;                                  // machine of etcd's last leader
+    base::Text balancer_;                                // its machine, once that was disturbed
     sim::PersistentMap<base::Text, base::Text> holders_; // Lease name -> machine of its last holder
 };
 

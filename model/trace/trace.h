@@ -62,7 +62,9 @@ struct Transit {
 //
 // Fields are texts. Every beat has `part`, `text` and, when it is about an object, `object`
 // ("Pod default/web-1"). A beat of a process also has `machine`. A beat about a written object also
-// has `name`, `owner` and `writer` (the machine of the component that asked for the change).
+// has `name`, `owner`, `writer` (the machine of the component that asked for the change), and `act`
+// if a person asked. The beats that stories tell of a client of the API have `via`, the machine of
+// its API server. `store` is the machine of that server's etcd member, where that is another one.
 //
 // A real controller's writes to Leases and Events, and kubectl's changes of a Lease, make neither
 // Acted nor RequestAnswered, because a leader writes every few seconds. Only a refusal other than a
@@ -71,11 +73,13 @@ struct Transit {
 #define MAQUETA_BEAT_KINDS(X)                                                                      \
     /* Acts. RequestAnswered ends a request and has the reason of the answer. */                   \
     X(Acted)             /* act (number in the journal), request (yes, no), the fields of the      \
-                            action's sentence, effect (an ActEffect) */                            \
+                            action's sentence, effect (an ActEffect), session, lost (visits that   \
+                            have failed so far) */                                                 \
     X(RequestAnswered)   /* act, ok, verb, code, reason, message. If unserved: why (no-quorum,     \
                             no-leader, no-server, no-space, balancer, cable), answering, voters,   \
                             needed. If accepted: members, quorum, warnings (one a line), stored    \
-                            (nothing acts on the object), lacks (what is not simulated) */         \
+                            (nothing acts on the object), lacks (what is not simulated), target    \
+                            (the object) */                                                        \
     X(RequestRepeated)   /* request ("get leases kube-system/kube-scheduler"), seconds (until the  \
                             retry), number, most, why (reset, or the code), message */             \
     /* Machines, the network and processes. */                                                     \
@@ -141,7 +145,8 @@ struct Transit {
     X(RolloutComplete)   /* replicaSet, image */                                                   \
     X(RolloutFailed)     /* replicaSet, image, reason, seconds */                                  \
     /* Pods. */                                                                                    \
-    X(PodCreated)        /* workload, node, image */                                               \
+    X(PodCreated)        /* workload, node, image. Of a ReplicaSet: count (of its other pods),     \
+                            replicas */                                                            \
     X(NodesFiltered)     /* nodes, count, reason, plugin; one beat for each reason */              \
     X(NodesScored)       /* scores (best first), node, points, others, feasible */                 \
     X(PodDecided)        /* node, points, feasible, nodes */                                       \
@@ -183,7 +188,7 @@ struct Transit {
                             service, address, node (whose rules decide), workload (the receiver),  \
                             count (candidate pods), policy, seconds, why (unknown, no-dns,         \
                             dns-forbidden, dns-lost, dropped, lost, no-host, late, refused,        \
-                            inner) */                                                              \
+                            inner), leg (0 for the first request, more for those that it makes) */ \
     X(Maintenance)       /* machine: what a manifest, systemctl or etcdctl has brought about */
 // clang-format on
 
@@ -199,6 +204,8 @@ struct Beat {
     RecordSeq seq = 0;
     RecordSeq cause = 0;
     std::array<RecordSeq, 2> because{};
+    // The beat of the person's action that led to this one, or 0. An action has its own number.
+    RecordSeq action = 0;
     sim::Time at;
     BeatKind kind = BeatKind::Acted;
     network::ProcessId process; // the part that did it, if any

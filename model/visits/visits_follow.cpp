@@ -2,6 +2,8 @@
 // written down as the visit finds its way, each with the moment at which it is given; a beat tells
 // it then. For all other visits these functions do nothing.
 #include "api/codec/codec.h"
+#include "api/kinds/network/networking.h"
+#include "api/kinds/node.h"
 #include "api/kinds/pod.h"
 #include "api/view/cluster_view.h"
 #include "traffic/http/router_outline.h"
@@ -124,6 +126,7 @@ void Visits::tell(std::uint64_t answer, std::uint16_t life) {
     b.setSentence(given.says);
     b.fields.emplace_back(field::question, question + 1);
     b.fields.emplace_back(field::ok, given.good);
+    b.fields.emplace_back(field::leg, answer / questionCount);
     beat(std::move(b));
 }
 
@@ -268,6 +271,15 @@ void Visits::tellWhich(const Visit& visit, const traffic::Route& way, const traf
                     {MAQUETA_TEXT("Interventions", "the API server at {address}"),
                      {{"address", leg->toAddress}}},
                     at);
+    if (!chosen->pod)
+        for (const api::Node* node : api::ClusterView(seen().objects).all<api::Node>())
+            if (api::Cidr pods;
+                read(base::Json(node->podCidr.str()), pods) && pods.contains(chosen->address))
+                return plan(visit, Question::Which, true,
+                            {MAQUETA_TEXT("Interventions",
+                                          "none: {address} is for pods of {to}, but none has it"),
+                             {{"address", leg->toAddress}, {"to", node->meta.name.str()}}},
+                            at);
     if (!chosen->pod)
         return plan(visit, Question::Which, true,
                     {MAQUETA_TEXT("Interventions", "none: {address} is outside of the cluster"),

@@ -32,7 +32,7 @@ class PictureTest : public QObject {
             node.labels = {{"example.com/zone", node.spec.zone}};
         }
         for (const char* name : {"my-web", "web"}) {
-            picture.deployments.push_back({.ns = "shop", .name = name, .image = {}});
+            picture.workloads.push_back({.ns = "shop", .name = name, .image = {}});
             for (const std::int32_t machine : {0, 1}) {
                 cluster::PodPicture pod;
                 pod.ns = "shop";

@@ -310,10 +310,10 @@ private Q_SLOTS:
     void aCardSaysWhatIsWrongAndKeepsItsBox() {
         const auto graph = application::graphOf(Manifests{deployment("a", "web")});
         cluster::Picture now;
-        cluster::DeploymentPicture& web = now.deployments.emplace_back();
+        cluster::WorkloadPicture& web = now.workloads.emplace_back();
         web.ns = "a";
         web.name = "web";
-        web.replicas = 2;
+        web.wanted = 2;
         const diagram::Board well = diagram::boardOf(&now, {}, graph);
         QVERIFY(!find(well, Form::Card, "web")->broken);
 

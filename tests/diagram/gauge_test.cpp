@@ -15,15 +15,15 @@ struct Stand {
     cluster::Picture picture;
 
     Stand() {
-        picture.deployments.push_back({.ns = "default",
-                                       .name = "web",
-                                       .image = "web:v2",
-                                       .replicas = 4,
-                                       .available = 4,
-                                       .most = 5,
-                                       .least = 3});
+        picture.workloads.push_back({.ns = "default",
+                                     .name = "web",
+                                     .image = "web:v2",
+                                     .wanted = 4,
+                                     .available = 4,
+                                     .most = 5,
+                                     .least = 3});
     }
-    cluster::DeploymentPicture& web() { return picture.deployments[0]; }
+    cluster::WorkloadPicture& web() { return picture.workloads[0]; }
     void pods(int count, const char* image, PodLook look, bool running = true) {
         for (int i = 0; i < count; ++i) {
             cluster::PodPicture pod;

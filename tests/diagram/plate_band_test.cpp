@@ -15,11 +15,11 @@ class PlateBandTest : public QObject {
         std::mt19937 chance(static_cast<unsigned>(workloads));
         cluster::Picture picture;
         for (int i = 0; i < workloads; ++i)
-            picture.deployments.push_back(
+            picture.workloads.push_back(
                 {.ns = "team-" + std::to_string(chance() % namespaces),
                  .name = std::string(1 + chance() % longestName, 'a') + std::to_string(i),
                  .image = "web:v1",
-                 .replicas = 2,
+                 .wanted = 2,
                  .available = 2});
         return picture;
     }
@@ -64,7 +64,7 @@ private Q_SLOTS:
 
     void oneLongNameWidensOnlyItsOwnPlate() {
         cluster::Picture picture = pictureOf(9, 1, 6);
-        picture.deployments[4].name = std::string(63, 'e');
+        picture.workloads[4].name = std::string(63, 'e');
         const diagram::Layout layout = layoutIn(picture, 640);
         const auto& plates = platesIn(layout);
         QCOMPARE(int(plates.size()), 9);
@@ -80,6 +80,7 @@ private Q_SLOTS:
         for (const std::string name : {"control-plane-1", "control-plane-2"}) {
             cluster::PodPicture pod;
             pod.ns = "kube-system";
+            pod.system = true;
             pod.name = pod.workload = "etcd-" + name;
             pod.machine = static_cast<std::int32_t>(picture.machines.size());
             picture.pods.push_back(pod);
@@ -93,9 +94,9 @@ private Q_SLOTS:
 
     void whereNotAllFitProblemsComeFirstAndTheRowsAreFull() {
         cluster::Picture picture = pictureOf(300, 1, 6);
-        picture.deployments.back().complaint = {"FailedCreate", "exceeded quota: "};
+        picture.workloads.back().complaint = {"FailedCreate", "exceeded quota: "};
         const diagram::Layout layout = layoutIn(picture, 280);
-        QCOMPARE(platesIn(layout).front().name, picture.deployments.back().name);
+        QCOMPARE(platesIn(layout).front().name, picture.workloads.back().name);
         QCOMPARE(int(layout.more.size()), 1);
         const diagram::Box& note = layout.more.front().box;
         QVERIFY(note.right() + note.w > layout.highway.right());

@@ -93,7 +93,7 @@ private Q_SLOTS:
         document::Document again = readBack(document::toJson(document::kept(document, history)));
         QVERIFY(!document::replay(again, {})->diverged);
         history.switchTo(0, story.world().now() + sim::minutes(1));
-        QCOMPARE(cluster::pictureOf(history.world()).deployments.front().available, 5);
+        QCOMPARE(cluster::pictureOf(history.world()).workloads.front().available, 5);
     }
 
     // Clients write between two events of one moment, and several of them at once.

@@ -134,7 +134,7 @@ private Q_SLOTS:
         // It can be acted on as ever.
         QVERIFY(later.act(cluster::ScaleObject{.name = "web", .replicas = 7}).ok());
         later.advance(later.now() + sim::minutes(2));
-        QCOMPARE(cluster::pictureOf(later.world()).deployments.front().available, 7);
+        QCOMPARE(cluster::pictureOf(later.world()).workloads.front().available, 7);
     }
 
     void thePastIsToldAndCannotBeUndone() {
@@ -242,7 +242,7 @@ private Q_SLOTS:
         QCOMPARE(later.now(), before);
         QCOMPARE(podsOf(cluster::pictureOf(later.world())).size(), std::size_t{2});
         later.advance(end + sim::minutes(2));
-        QCOMPARE(cluster::pictureOf(later.world()).deployments.front().available, 5);
+        QCOMPARE(cluster::pictureOf(later.world()).workloads.front().available, 5);
         QCOMPARE(later.journal().branches().size(), std::size_t{2});
         QCOMPARE(later.journal().branches()[1].name, "main (end)");
         later.switchTo(1, end);

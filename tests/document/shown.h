@@ -42,8 +42,8 @@ inline base::Json shown(const history::History& history) {
                       {"members", 0},
                       {"branches", base::Json::array()}};
     const cluster::Picture picture = cluster::pictureOf(history.world());
-    for (const auto& d : picture.deployments)
-        out["deployments"][d.ns + "/" + d.name] = {d.replicas, d.available};
+    for (const auto& d : picture.workloads)
+        if (d.isDeployment()) out["deployments"][d.ns + "/" + d.name] = {d.wanted, d.available};
     for (const auto& m : picture.machines)
         if (m.exists &&
             (m.spec.role == cluster::Role::ControlPlane || m.spec.role == cluster::Role::Worker))
@@ -63,11 +63,10 @@ inline base::Json shownLike(const base::Json& expected, const history::History& 
     all["visitors"] = base::Json::array();
     const cluster::Picture picture = cluster::pictureOf(history.world());
     for (const auto& w : picture.workloads) {
-        const std::string name = w.kind + "/" + w.ns + "/" + w.name;
+        const std::string name = w.kindName() + "/" + w.ns + "/" + w.name;
         if (!expected["workloads"].contains(name)) continue;
-        all["workloads"][name] =
-            w.kind == "CronJob" ? base::Json(w.schedule)
-                                : base::Json{w.wanted, w.kind == "Job" ? w.succeeded : w.ready};
+        all["workloads"][name] = w.kind == api::Kind::CronJob ? base::Json(w.schedule)
+                                                              : base::Json{w.wanted, w.achieved()};
     }
     for (const auto& visitors : picture.visitors) all["visitors"].push_back(visitors.name);
     std::set<std::string> objects;

@@ -121,7 +121,7 @@ private Q_SLOTS:
         player.actions().edit(fresh("Deployment", "hello"));
         QVERIFY(player.playing());
         play(player, 10'000, 100);
-        QCOMPARE(player.moment()->frame.picture->deployments.front().available, 2);
+        QCOMPARE(player.moment()->frame.picture->workloads.front().available, 2);
         player.setBuilding(false);
         QVERIFY(player.moment()->pacing == diagram::Pacing::Story && player.moment()->rate == 2);
     }

@@ -73,7 +73,7 @@ private Q_SLOTS:
         QVERIFY(player.actions().act(more, player.displayed()).ok);
         playUntil(player, player.history().now() + sim::seconds(20));
         const auto moment = player.moment();
-        QCOMPARE(moment->frame.picture->deployments[0].available, 8);
+        QCOMPARE(moment->frame.picture->workloads[0].available, 8);
         const QString said = moment->frame.caption.bold + moment->frame.caption.rest;
         QVERIFY2(!said.contains(" of 8") || said.contains("8 of 8"), qPrintable(said));
     }

@@ -141,8 +141,7 @@ private Q_SLOTS:
             ++number;
         }
         std::set<std::string> present;
-        for (const auto& d : story.picture().deployments)
-            present.insert("deployment.apps/" + d.name);
+        for (const auto& d : story.picture().workloads) present.insert("deployment.apps/" + d.name);
         const auto promised = acknowledged(story);
         QCOMPARE(promised.size(), 6U);
         for (const std::string& name : promised)

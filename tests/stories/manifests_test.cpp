@@ -50,10 +50,10 @@ private Q_SLOTS:
         story.act(cluster::ApplyObjects{.objects = std::move(objects), .title = "Online shop"});
         story.run(sim::minutes(5));
         const cluster::Picture picture = story.picture();
-        QCOMPARE(picture.deployments.size(), names.size());
-        for (const auto& d : picture.deployments) {
+        QCOMPARE(picture.workloads.size(), names.size());
+        for (const auto& d : picture.workloads) {
             QVERIFY2(names.contains(d.name), d.name.c_str());
-            QVERIFY2(d.replicas > 0 && d.available == d.replicas, d.name.c_str());
+            QVERIFY2(d.wanted > 0 && d.available == d.wanted, d.name.c_str());
         }
         for (const auto& b : story.beats())
             if (b.at > asked && b.kind == cluster::BeatKind::RequestAnswered)

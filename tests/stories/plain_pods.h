@@ -25,9 +25,9 @@ struct PlainPods {
 inline cluster::PodLook plainLook(const api::Pod& pod, const cluster::MachinePicture* node) {
     using cluster::PodLook;
     const api::PodPhase phase = pod.status.phase;
+    if (pod.meta.terminating()) return PodLook::Terminating;
     if (pod.finished())
         return phase == api::PodPhase::Succeeded ? PodLook::Succeeded : PodLook::Failed;
-    if (pod.meta.terminating()) return PodLook::Terminating;
     if (pod.nodeName.empty()) return PodLook::Waiting;
     if (!node || !node->ready) return PodLook::Unknown;
     if (phase != api::PodPhase::Pending) return pod.ready() ? PodLook::Ready : PodLook::Running;
@@ -73,6 +73,7 @@ inline PlainPods plainPods(const cluster::World& world,
         p.name = pod.meta.name.str();
         p.uid = pod.meta.uid.str();
         p.workload = api::workloadName(pod).str();
+        p.system = api::isSystemObject(pod);
         for (const api::OwnerReference* owner = pod.meta.controller(); owner;) {
             p.workloadKind = owner->kind.str();
             p.workload = owner->name.str();
@@ -108,7 +109,7 @@ inline PlainPods plainPods(const cluster::World& world,
             out.loads[std::size_t(p.machine)][1] += p.memory;
         }
         known[p.uid] = true;
-        if (!api::isSystemObject(p.ns, p.name)) out.pods.push_back(p);
+        if (!p.system) out.pods.push_back(p);
     });
     for (std::size_t i = 0; i < machines.size(); ++i) {
         if (!machines[i].on) continue;
@@ -137,8 +138,8 @@ inline PlainPods plainPods(const cluster::World& world,
 // claims, tolerations and troubles have tests of their own.
 inline std::string told(const cluster::PodPicture& pod) {
     const auto& [ns, name, uid, workload, workloadKind, revision, image, ip, machine, look, phase,
-                 running, onlyRunning, reason, message, obstacle, restarts, cpuMilli, memory,
-                 devices, created, calls, policies, containers, claims, labels, tolerations,
+                 running, onlyRunning, system, reason, message, obstacle, restarts, cpuMilli,
+                 memory, devices, created, calls, policies, containers, claims, labels, tolerations,
                  trouble] = pod;
     std::string out = ns + "/" + name + " asks " + calls;
     for (const std::string& policy : policies) out += " | " + policy;
@@ -148,7 +149,8 @@ inline std::string told(const cluster::PodPicture& pod) {
         out += " | " + *text;
     for (const std::int64_t number :
          {std::int64_t(machine), std::int64_t(look), std::int64_t(running),
-          std::int64_t(onlyRunning), std::int64_t(restarts), cpuMilli, memory, devices, created.ns})
+          std::int64_t(onlyRunning), std::int64_t(system), std::int64_t(restarts), cpuMilli, memory,
+          devices, created.ns})
         out += " | " + std::to_string(number);
     return out;
 }

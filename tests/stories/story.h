@@ -105,7 +105,7 @@ public:
             .title = "budget"});
     }
     int available(const std::string& name) const {
-        for (const auto& d : picture().deployments)
+        for (const auto& d : picture().workloads)
             if (d.name == name) return d.available;
         return -1;
     }

@@ -59,7 +59,7 @@ void applyAll(Story& story, std::vector<Json> objects) {
 
 cluster::WorkloadPicture find(const Story& story, const std::string& kind) {
     for (const cluster::WorkloadPicture& each : story.picture().workloads)
-        if (each.kind == kind) return each;
+        if (each.kindName() == kind) return each;
     return {};
 }
 
@@ -94,6 +94,24 @@ std::size_t ready(const Story& story, const std::string& workload) {
 class WorkloadKindsStory : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void aUsersWorkloadIsShownThoughItsNameIsLikeTheSystems() {
+        Story story;
+        story.boot();
+        base::Json backup = Story::deployment("etcd-backup", 1, "50m", "32Mi");
+        backup["metadata"]["namespace"] = "kube-system";
+        story.act(cluster::ApplyObjects{.objects = {backup}, .title = "backup"});
+        QVERIFY(story.runUntilAvailable("etcd-backup", 1));
+        const cluster::Picture picture = story.picture();
+        QCOMPARE(picture.workloads.size(), 1U);
+        QCOMPARE(picture.pods.size(), 1U);
+        for (const cluster::Beat& beat : story.beats())
+            QVERIFY2(!beat.object.starts_with("Pod ") ||
+                         beat.object.ends_with(picture.pods[0].name),
+                     beat.object.c_str());
+        QVERIFY(std::ranges::count(story.beats(), cluster::BeatKind::ContainerStarted,
+                                   &cluster::Beat::kind) == 1);
+    }
+
     void aDatabaseStartsInOrderAndKeepsItsPlaces() {
         Story story;
         story.boot();

@@ -272,17 +272,17 @@ std::string ClusterChecker::unrest(const cluster::World& world) {
             picture.machines[static_cast<std::size_t>(pod.machine)].exists)
             return pod.name + " does not end";
     }
-    for (const auto& d : picture.deployments) {
-        if (d.available == d.replicas) continue;
+    for (const auto& d : picture.workloads) {
+        if (!d.isDeployment() || d.available == d.wanted) continue;
         std::string why;
-        if (d.available + waitsForRoom(world, d.name, why) >= d.replicas && why.empty()) continue;
+        if (d.available + waitsForRoom(world, d.name, why) >= d.wanted && why.empty()) continue;
         return "Deployment " + d.name + " has " + std::to_string(d.available) + " of " +
-               std::to_string(d.replicas) + " pods available" + (why.empty() ? "" : ": " + why);
+               std::to_string(d.wanted) + " pods available" + (why.empty() ? "" : ": " + why);
     }
     for (const auto& w : picture.workloads) {
-        const std::string called = w.kind + " " + w.name;
-        if (w.kind == "Job" && !w.ended) return called + " has not ended";
-        const bool lasts = w.kind == "StatefulSet" || w.kind == "DaemonSet";
+        const std::string called = w.kindName() + " " + w.name;
+        if (w.kind == api::Kind::Job && !w.ended) return called + " has not ended";
+        const bool lasts = w.kind == api::Kind::StatefulSet || w.kind == api::Kind::DaemonSet;
         if (lasts && w.ready != w.wanted)
             return called + " has " + std::to_string(w.ready) + " of " + std::to_string(w.wanted) +
                    " pods ready";

@@ -64,8 +64,9 @@ std::vector<Probe> probesOf(const cluster::World& world) {
                           service.name,
                           mayAsk(walls, {}, service.name),
                           rules});
-        for (const cluster::DeploymentPicture& d : picture.deployments)
-            if (d.available > 0 && d.name != service.name) // one may always ask itself
+        for (const cluster::WorkloadPicture& d : picture.workloads)
+            if (d.isDeployment() && d.available > 0 &&
+                d.name != service.name) // one may always ask itself
                 probes.push_back({{.pod = {}, .workload = d.name, .to = service.address + ":80"},
                                   service.name,
                                   mayAsk(walls, d.name, service.name),

@@ -60,7 +60,7 @@ private Q_SLOTS:
     void whatIsNoLetterReachesNoFile() {
         const std::string odd = "a\x07z\x1b\x7f\xc2\x85\xef\xbf\xbe\xe9";
         auto picture = std::make_shared<cluster::Picture>(*frame_.picture);
-        for (cluster::DeploymentPicture& deployment : picture->deployments) {
+        for (cluster::WorkloadPicture& deployment : picture->workloads) {
             deployment.image = std::string(odd).append(":").append(odd);
             deployment.name = odd;
         }

@@ -73,7 +73,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(text().contains("Namespace lab"), waitMs);
         button("Apply")->click();
         QTRY_VERIFY_WITH_TIMEOUT(!box() && applied().join(' ').contains("own.yaml"), waitMs);
-        QVERIFY(stage_.now().frame.picture->deployments.empty());
+        QVERIFY(stage_.now().frame.picture->workloads.empty());
     }
 
     void aCleanFileIsAppliedAtOnce() {

@@ -182,8 +182,8 @@ private Q_SLOTS:
     }
 
     void ctrlShiftUTakesARolloutBack() {
-        const auto web = [this]() -> const cluster::DeploymentPicture* {
-            for (const auto& d : now().frame.picture->deployments)
+        const auto web = [this]() -> const cluster::WorkloadPicture* {
+            for (const auto& d : now().frame.picture->workloads)
                 if (d.name == "web") return &d;
             return nullptr;
         };

@@ -358,7 +358,7 @@ private Q_SLOTS:
         window.show();
         QTRY_VERIFY_WITH_TIMEOUT(
             window.canvas()->parts().contains(objectPart("ConfigMap", "default", "one")), waitMs);
-        QVERIFY(window.session().latest()->frame.picture->deployments.empty());
+        QVERIFY(window.session().latest()->frame.picture->workloads.empty());
     }
 };
 

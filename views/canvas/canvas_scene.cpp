@@ -21,7 +21,7 @@ namespace {
 
 std::pair<std::string_view, std::string_view> nameOf(const cluster::Picture& picture,
                                                      const diagram::Gauge& gauge) {
-    const cluster::DeploymentPicture& d = picture.deployments[gauge.deployment];
+    const cluster::WorkloadPicture& d = picture.workloads[gauge.deployment];
     return {d.ns, d.name};
 }
 

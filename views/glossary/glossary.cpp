@@ -103,16 +103,13 @@ QVector<Part> partsCalled(const QString& called, const cluster::Picture& picture
                           .process = p.kind});
     for (const cluster::PodPicture& pod : picture.pods)
         if (isCalled(pod, word)) parts.append(objectPart("Pod", pod.ns, pod.name));
-    const auto add = [&](const char* kind, const auto& all) {
-        if (word == kind)
-            for (const auto& each : all) parts.append(objectPart(kind, each.ns, each.name));
-    };
-    add("Deployment", picture.deployments);
-    add("Service", picture.services);
+    if (word == "Service")
+        for (const cluster::ServicePicture& service : picture.services)
+            parts.append(objectPart("Service", service.ns, service.name));
     for (const cluster::RouterPicture& router : picture.routers)
         if (router.kind == word) parts.append(objectPart(router.kind, router.ns, router.name));
     for (const cluster::WorkloadPicture& w : picture.workloads)
-        if (w.kind == word) parts.append(objectPart(w.kind, w.ns, w.name));
+        if (w.kindName() == word) parts.append(objectPart(w.kindName(), w.ns, w.name));
     if (word == "Clients")
         for (const cluster::VisitorsPicture& v : picture.visitors)
             parts.append(visitorsPart(v.name));

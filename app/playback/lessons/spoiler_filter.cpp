@@ -34,7 +34,6 @@ void keepSymptoms(cluster::Picture& picture) {
         for (auto& one : all)
             if (one.complaint.reason.starts_with("Failed")) one.complaint.message.clear();
     };
-    silence(picture.deployments);
     silence(picture.workloads);
     silence(picture.autoscalers);
     // A stopped process shows on its chip, and its menu starts it. Other faults keep their badges,

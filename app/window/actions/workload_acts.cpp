@@ -28,13 +28,8 @@ struct Present {
 Present presentOf(const cluster::Picture* now, const Part& part) {
     if (!now) return {};
     const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
-    if (part.object.is(api::Kind::Deployment))
-        for (const auto& d : now->deployments)
-            if (d.ns == ns && d.name == name) return {d.replicas, QString::fromStdString(d.image)};
-    for (const auto& w : now->workloads)
-        if (w.ns == ns && w.name == name && w.kind == part.object.kind.toStdString())
-            return {w.wanted, QString::fromStdString(w.image)};
-    return {};
+    const cluster::WorkloadPicture* w = now->workload({part.object.kind.toStdString(), ns, name});
+    return w ? Present{w->wanted, QString::fromStdString(w->image)} : Present{};
 }
 
 } // namespace
@@ -136,9 +131,8 @@ void WorkloadActs::undoRollout(const Part& part) {
     std::string name = part.object.name.toStdString();
     if (part.kind == Part::Kind::Pod)
         if (const cluster::PodPicture* pod = now->pod(ns, name)) name = pod->workload;
-    for (const auto& d : now->deployments)
-        if (part && d.ns == ns && d.name == name)
-            return act(cluster::UndoRollout{.ns = ns, .name = name});
+    if (part && now->workload({"Deployment", ns, name}))
+        return act(cluster::UndoRollout{.ns = ns, .name = name});
     refuse(tr("Whose rollout? Select a pod of the Deployment first."));
 }
 

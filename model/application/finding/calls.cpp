@@ -158,7 +158,7 @@ public:
         if (!id) return;
         if (const Entry* service = findings_.find(*id))
             call(caller, mention, *service);
-        else if (mention.address.sure && !api::isSystemObject(id->ns, id->name) &&
+        else if (mention.address.sure && !api::isAddOn(id->kind, id->ns, id->name) &&
                  !namesItself(caller, mention))
             addMissingService(caller, mention, *id);
     }

@@ -130,13 +130,8 @@ void Survey::readStates() {
     const auto keep = [&](const ObjectId& id, cluster::Trouble trouble) {
         if (!trouble.empty() && options_.troubles) troubles_[id] = std::move(trouble);
     };
-    for (const cluster::DeploymentPicture& d : now.deployments) {
-        const ObjectId id{"Deployment", d.ns, d.name};
-        keep(id, cluster::troubleOfWorkload(now, d, podsOf(id)));
-        tallies_[id] = {d.ready, d.replicas};
-    }
     for (const cluster::WorkloadPicture& w : now.workloads) {
-        const ObjectId id{w.kind, w.ns, w.name};
+        const ObjectId id{w.kindName(), w.ns, w.name};
         keep(id, cluster::troubleOfWorkload(now, w, podsOf(id)));
         if (!cluster::runsOnSchedule(w.kind)) tallies_[id] = {w.achieved(), w.wanted};
     }

@@ -51,8 +51,8 @@ bool podsStand(const Picture& before, const Picture& now) {
 }
 
 bool sameWorkloads(const Picture& before, const Picture& now) {
-    return before.deployments == now.deployments && before.workloads == now.workloads &&
-           before.quotas == now.quotas && before.rollouts == now.rollouts &&
+    return before.workloads == now.workloads && before.quotas == now.quotas &&
+           before.rollouts == now.rollouts &&
            std::ranges::equal(before.autoscalers, now.autoscalers,
                               [](const auto& a, const auto& b) {
                                   return a.ns == b.ns && a.target == b.target &&
@@ -66,9 +66,8 @@ bool sameWorkloads(const Picture& before, const Picture& now) {
 }
 
 bool sameOnBoard(const Picture& before, const Picture& now) {
-    return podsStand(before, now) && before.deployments == now.deployments &&
-           before.workloads == now.workloads && before.autoscalers == now.autoscalers &&
-           allStand(before.machines, now.machines) &&
+    return podsStand(before, now) && before.workloads == now.workloads &&
+           before.autoscalers == now.autoscalers && allStand(before.machines, now.machines) &&
            std::ranges::equal(before.visitors, now.visitors, [](const auto& a, const auto& b) {
                return a.name == b.name && a.to == b.to && a.perSecond == b.perSecond &&
                       a.answeredOfThousand == b.answeredOfThousand;
@@ -86,9 +85,7 @@ LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& 
         !allStand(before.faults, now.faults))
         return LayoutReuse::None;
     if (layout.fleetAlone()) {
-        if (before.deployments.size() + before.workloads.size() !=
-            now.deployments.size() + now.workloads.size())
-            return LayoutReuse::None;
+        if (before.workloads.size() != now.workloads.size()) return LayoutReuse::None;
         return before.pods.shares(now.pods) ? LayoutReuse::All : LayoutReuse::AllButPods;
     }
     if (podsStand(before, now) && sameWorkloads(before, now)) return LayoutReuse::All;

@@ -10,9 +10,9 @@
 namespace maqueta::diagram {
 namespace {
 
-using cluster::DeploymentPicture;
 using cluster::PodLook;
 using cluster::PodPicture;
+using cluster::WorkloadPicture;
 
 // An ordinary end takes its grace; this one would go on for ever.
 bool runsUnheard(const cluster::Picture& picture, const cluster::PodRow& pod) {
@@ -25,7 +25,8 @@ bool runsUnheard(const cluster::Picture& picture, const cluster::PodRow& pod) {
 std::vector<Gauge> measured(const cluster::Picture& picture) {
     std::vector<Gauge> all;
     std::map<std::pair<std::string_view, std::string_view>, std::uint32_t> byName;
-    for (const DeploymentPicture& d : picture.deployments) {
+    for (const WorkloadPicture& d : picture.workloads) {
+        if (!d.isDeployment()) break; // They come first.
         const auto index = static_cast<std::uint32_t>(all.size());
         byName.emplace(std::pair(std::string_view(d.ns), std::string_view(d.name)), index);
         all.push_back({.deployment = index});
@@ -37,7 +38,7 @@ std::vector<Gauge> measured(const cluster::Picture& picture) {
         if (at == byName.end()) continue;
         Gauge& out = all[at->second];
         const bool newer =
-            first.image == picture.deployments[out.deployment].image && !picture.isOld(first);
+            first.image == picture.workloads[out.deployment].image && !picture.isOld(first);
         for (std::uint32_t i = run.first; i < run.end; ++i) {
             const cluster::PodRow& pod = table->rows()[i];
             out.running += pod.running ? 1 : 0;
@@ -55,11 +56,11 @@ std::vector<Gauge> measured(const cluster::Picture& picture) {
 std::optional<Gauge> gaugeOf(const cluster::Picture& picture) {
     std::optional<Gauge> counts, kept;
     for (Gauge& gauge : measured(picture)) {
-        const DeploymentPicture& d = picture.deployments[gauge.deployment];
-        if (gauge.older > 0 && d.replicas > 0) return gauge;
-        if (d.available != d.replicas) continue;
-        const bool more = gauge.unheard > 0 && gauge.running > d.replicas;
-        if (!more && (d.replicaSets.size() < 2 || d.replicas == 0)) continue;
+        const WorkloadPicture& d = picture.workloads[gauge.deployment];
+        if (gauge.older > 0 && d.wanted > 0) return gauge;
+        if (d.available != d.wanted) continue;
+        const bool more = gauge.unheard > 0 && gauge.running > d.wanted;
+        if (!more && (d.replicaSets.size() < 2 || d.wanted == 0)) continue;
         gauge.kind = more ? Gauge::Kind::Counts : Gauge::Kind::Kept;
         std::optional<Gauge>& place = more ? counts : kept;
         if (!place) place = gauge;

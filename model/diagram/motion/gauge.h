@@ -16,7 +16,7 @@ struct Gauge {
         Kept     // at rest, with an empty ReplicaSet as the way back
     };
     Kind kind = Kind::Rollout;
-    std::uint32_t deployment = 0; // index into Picture::deployments
+    std::uint32_t deployment = 0; // index into Picture::workloads
     // Pods that are not ending, of older templates and of the newest one; and which are Ready.
     std::int32_t older = 0;
     std::int32_t olderReady = 0;

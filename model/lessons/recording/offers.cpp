@@ -94,7 +94,7 @@ private:
             if (const PodPicture* pod = picture->pod(thing.ns, thing.name);
                 pod && thing.kind == "Pod")
                 return workloadOfPod(*pod);
-            for (const cluster::DeploymentPicture& deployment : picture->deployments)
+            for (const cluster::WorkloadPicture& deployment : picture->workloads)
                 for (const cluster::ReplicaSetPicture& set : deployment.replicaSets)
                     if (thing.kind == "ReplicaSet" && deployment.ns == thing.ns &&
                         set.name == thing.name)

@@ -261,9 +261,7 @@ private:
             if (told->beat && cluster::valueOf("object", *told->beat) == name)
                 return told == told_.rbegin() ? "{object}" : '{' + told->id + ".object}";
         const cluster::RecordSeq now = told_.back().record.seq;
-        if (pod.created > now || (pod.deleted != 0 && pod.deleted <= now) ||
-            !cluster::PictureScope().shows(pod.ns, pod.workload))
-            return {};
+        if (pod.created > now || (pod.deleted != 0 && pod.deleted <= now)) return {};
         if (!pod.reference.empty()) return "{pod." + pod.reference + '}';
         // The numbers lie behind those that acts have given.
         return "{pod." + pod.ns + '/' + pod.workload + (pod.node.empty() ? "" : "@") + pod.node +

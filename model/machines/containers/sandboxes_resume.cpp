@@ -93,6 +93,7 @@ shell::DialResult emptySuccess(const shell::Dial& dial) {
 struct Repetition {
     std::vector<shell::Effect> effects;
     bool assumedAnswers = false;
+    bool assumedWithoutProbe = false; // No probe of a port confirms that such a container serves.
 };
 
 // Runs the commands from `lead` ago up to the present, or until one ends or connects. With a `pod`,
@@ -110,6 +111,9 @@ Repetition repeatCommands(shell::Sandbox& sandbox, const api::Pod* pod, const sh
                 !sandbox.openPorts().empty())
                 return false;
             sandbox.answer(dialed->ticket, emptySuccess(dialed->dial));
+            for (const api::Container& container : pod->spec->containers)
+                if (container.name == dialed->container && !probesAPort(container))
+                    out.assumedWithoutProbe = true;
             return out.assumedAnswers = true;
         });
         if (findEffect<Dialed>(out.effects) || findEffect<Exited>(out.effects)) break;
@@ -127,8 +131,8 @@ std::vector<shell::Effect> repeatUpToServing(shell::Sandbox& sandbox, const shel
     const shell::Sandbox launched = sandbox;
     Repetition past = repeatCommands(sandbox, pod, host, lead);
     if (!past.assumedAnswers) return std::move(past.effects);
-    if (!sandbox.openPorts().empty() && (std::ranges::any_of(pod->spec->containers, probesAPort) ||
-                                         !hasFilesBeyond(sandbox, saved)))
+    if (!sandbox.openPorts().empty() &&
+        (!past.assumedWithoutProbe || !hasFilesBeyond(sandbox, saved)))
         return std::move(past.effects);
     sandbox = launched;
     return repeatCommands(sandbox, nullptr, host, lead).effects;

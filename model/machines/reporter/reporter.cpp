@@ -1,7 +1,9 @@
 // Beats as such, and those that the notes of etcd and of the person become.
 #include "api/codec/codec.h"
+#include "api/names.h"
 #include "api/system_objects.h"
 #include "api/treatment.h"
+#include "api/view/cluster_view.h"
 #include "base/strings.h"
 #include "machines/parts.h"
 
@@ -59,14 +61,15 @@ Fields quorumFields(const Machines& w) {
 namespace {
 
 // Of what the cluster runs for itself nobody is told: its pods start with every cluster, and would
-// stand between people and their own.
-bool isOfSystem(const Beat& b) {
-    const std::size_t kind = b.object.find(' ');
-    const std::size_t slash = b.object.find('/');
+// stand between people and their own. A write is judged where its object is at hand.
+bool isOfSystem(const Beat& b, const Machines& w, const BecauseMemory& told) {
+    const auto [kind, place] = base::cut(b.object, ' ');
+    const auto [ns, name] = base::cut(place, '/');
     const bool asked = b.part == "kubectl" || b.kind == BeatKind::RequestStep;
-    if (kind == std::string::npos || slash == std::string::npos || asked) return false;
-    const std::string_view object = b.object;
-    return api::isSystemObject(object.substr(kind + 1, slash - kind - 1), object.substr(slash + 1));
+    if (ns != api::names::systemNamespace || asked || b.field(field::name.name)) return false;
+    const api::ClusterView view = w.storeRoot();
+    const api::Object* object = view.get(api::info(kind).kind, ns, name);
+    return object ? api::isSystemObject(*object) : !told.knows(b.object);
 }
 
 // Real controllers renew Leases and write Events as the cluster's own parts do, and nobody is told
@@ -92,18 +95,17 @@ bool isBookkeeping(const KubectlRequestEnd& end) {
 } // namespace
 
 RecordSeq Step::beat(Beat b) {
-    if (w_.resuming() || isOfSystem(b) || isBookkeeping(b)) return cause_;
+    if (w_.resuming() || isOfSystem(b, w_, because()) || isBookkeeping(b)) return cause_;
     b.seq = queue().takeSeq();
     b.at = now();
     b.cause = cause_;
-    if (b.because[0] == 0) b.because = w_.run_.because.why(b);
+    because().link(b);
     fingerprint().add(b.seq);
     fingerprint().add(static_cast<std::uint64_t>(b.at.ns));
     fingerprint().add(static_cast<std::uint64_t>(b.kind) << 32 | b.process.value);
     fingerprint().add(b.part);
     fingerprint().add(b.object);
     fingerprint().add(b.text);
-    w_.run_.because.remember(b);
     observer_.onBeat(b);
     if (b.process.valid()) ComponentLog(*this, b.process).onBeat(b);
     return b.seq;
@@ -117,6 +119,21 @@ Beat Reporter::partBeat(network::ProcessId self, BeatKind kind, std::string part
     b.process = self;
     b.machine = w_.process(self).machine;
     return b;
+}
+
+void Reporter::addWay(Beat& b, network::ProcessId process) const {
+    const auto serverOf = [&](network::ProcessId client) {
+        const network::End server = w_.connectionOf(w_.process(client)).server;
+        return server.valid() ? server.process() : network::ProcessId{};
+    };
+    if (w_.process(process).kind != ProcessKind::ApiServer) {
+        process = serverOf(process);
+        if (!process.valid()) return;
+        b.fields.emplace_back(field::via, w_.hostOf(process).spec.name);
+    }
+    if (w_.etcdRole() != Role::Etcd) return;
+    if (const network::ProcessId member = serverOf(process); member.valid())
+        b.fields.emplace_back(field::store, w_.hostOf(member).spec.name);
 }
 
 void Reporter::maintenance(network::MachineId machine, base::Sentence what) {
@@ -272,6 +289,8 @@ void Reporter::note(network::ProcessId self, const KubectlRequestEnd& end) {
         const Fields quorum = quorumFields(w_);
         b.fields.insert(b.fields.end(), quorum.begin(), quorum.end());
     }
+    if (end.object) b.fields.emplace_back(field::target, objectText(*end.object.object));
+    addWay(b, self);
     std::string warnings;
     for (const base::Text& warning : end.warnings) {
         b.text += "; warning: " + warning;

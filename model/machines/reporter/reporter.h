@@ -41,6 +41,8 @@ public:
     Beat machineBeat(network::MachineId id, BeatKind kind, std::string what) const;
 
 private:
+    // Adds the fields `via` and `store` for a client of the API, or `store` for an API server.
+    void addWay(Beat& beat, network::ProcessId process) const;
     void decided(network::ProcessId self, const scheduler::Decided& d);
     std::string imageOf(const base::Text& ns, const base::Text& replicaSet) const;
     std::optional<std::int64_t> deadlineOf(const base::Text& ns,

@@ -99,10 +99,13 @@ void Reporter::watchWrites() {
     own_.writes = now;
     if (comesUp) return;
     std::int64_t running = 0;
+    const api::ClusterView view = w_.storeRoot();
     for (std::uint32_t i = 0; i < w_.machineCount(); ++i)
-        for (const auto& record : w_.runtime({i}).pods())
-            running += w_.machine({i}).on && !api::isSystemObject(record->ns, record->name) &&
+        for (const auto& record : w_.runtime({i}).pods()) {
+            const api::Object* pod = view.get(api::Kind::Pod, record->ns, record->name);
+            running += w_.machine({i}).on && !(pod && api::isSystemObject(*pod)) &&
                        record->anyRunning(w_.localTime(network::MachineId{i}));
+        }
     beat(plainBeat(takes ? BeatKind::WritesResumed : BeatKind::WritesStopped, "control plane", {},
                    takes ? "takes changes again" : "takes no changes",
                    {{field::answering, together},

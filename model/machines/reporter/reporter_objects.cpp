@@ -7,9 +7,11 @@
 #include "api/kinds/lease.h"
 #include "api/kinds/node.h"
 #include "api/kinds/pod.h"
+#include "api/kinds/replica_set.h"
 #include "api/kinds/workloads/apps.h"
 #include "api/kinds/workloads/batch.h"
 #include "api/names.h"
+#include "api/system_objects.h"
 #include "base/strings.h"
 
 #include <algorithm>
@@ -75,13 +77,24 @@ Change nodeChange(const api::Node* before, const api::Node& now) {
     return {};
 }
 
+// What a ReplicaSet counted when it made this pod. Counting for each pod of a large one is slow.
+Fields countsBeside(const api::ClusterView& view, const api::Pod& pod) {
+    constexpr std::int32_t mostCounted = 100;
+    const auto* set = api::objectCast<api::ReplicaSet>(view.controllerOf(pod));
+    if (!set || set->replicas > mostCounted) return {};
+    const auto others = std::ranges::count_if(
+        view.all<api::Pod>(pod.meta.ns, pod.meta.generateName), [&](const api::Pod* other) {
+            const api::OwnerReference* owner = other->meta.controller();
+            return owner && owner->uid == set->meta.uid && other->meta.uid != pod.meta.uid &&
+                   !other->meta.terminating() && !other->finished();
+        });
+    return {{field::count, others}, {field::replicas, set->replicas}};
+}
+
 Change podChange(const Machines& world, const api::Pod* before, const api::Pod& now) {
     Change c;
     if (!before) {
-        c = {BeatKind::PodCreated,
-             "is created",
-             {{field::workload, api::ClusterView(world.storeRoot()).workloadOf(now).name}},
-             true};
+        c = {BeatKind::PodCreated, "is created", countsBeside(world.storeRoot(), now), true};
     } else if (!before->meta.terminating() && now.meta.terminating()) {
         const std::int64_t grace = now.meta.deletionGraceSeconds.value_or(0);
         c = {BeatKind::PodDeleted, "is to be deleted", {{field::grace, grace}}, true};
@@ -95,6 +108,9 @@ Change podChange(const Machines& world, const api::Pod* before, const api::Pod& 
     } else {
         return c;
     }
+    if (c.kind != BeatKind::PodReady && c.kind != BeatKind::PodNotReady)
+        c.fields.emplace_back(field::workload,
+                              api::ClusterView(world.storeRoot()).workloadOf(now).name);
     c.fields.emplace_back(field::node, now.nodeName.str());
     c.fields.emplace_back(field::image, firstImage(*now.spec));
     return c;
@@ -180,6 +196,7 @@ Change deletion(const api::Object& object) {
     if (const auto* pod = api::objectCast<api::Pod>(&object)) {
         c.kind = BeatKind::PodEnded;
         c.fields.emplace_back(field::node, pod->nodeName.str());
+        c.fields.emplace_back(field::workload, api::workloadName(*pod).str());
     }
     return c;
 }
@@ -216,13 +233,22 @@ void Reporter::note(network::ProcessId self, const api::Note& note) {
         const api::Object& now = *written->now.object;
         step_.fingerprint().add(now.digest());
         Change c = changeOf(w_, *written);
-        if (!c.worthABeat) return;
+        const std::int64_t act =
+            written->client.valid() ? w_.actUnderWay(w_.process(written->client)) : 0;
+        if (!c.worthABeat && act != 0) step_.because().changedBy(act, objectText(now));
+        if (!c.worthABeat || (written->userAgent != "kubectl" && api::isSystemObject(now))) return;
         Beat b = partBeat(self, c.kind, written->userAgent.str(), objectText(now),
                           std::move(c.text), std::move(c.fields));
         b.fields.emplace_back(field::name, now.meta.name.str());
         if (written->client.valid()) // where the part is that asked for it
             b.fields.emplace_back(field::writer,
                                   w_.machine(w_.process(written->client).machine).spec.name);
+        if (act != 0) b.fields.emplace_back(field::act, act);
+        addWay(b, self);
+        if (const network::MachineId machine =
+                now.kind == api::Kind::Node ? w_.findMachine(now.meta.name) : network::MachineId{};
+            machine.valid())
+            b.fields.emplace_back(field::role, text(w_.machine(machine).spec.role));
         if (c.kind == BeatKind::NodeNotReady) {
             if (const auto silence = sinceRenewal(now.meta.name))
                 b.fields.emplace_back(field::silence, silence->wholeSeconds());
@@ -287,6 +313,7 @@ void Reporter::leaseBeat(network::ProcessId self, const api::LeaseTaken& taken) 
         b.fields.emplace_back(field::silent, silentNodes());
         b.fields.emplace_back(field::patience, w_.timeouts().nodeGrace.wholeSeconds());
     }
+    addWay(b, self);
     beat(std::move(b));
 }
 

@@ -6,6 +6,7 @@
 #include "api/kinds/replica_set.h"
 #include "api/view/cluster_view.h"
 #include "base/overloaded.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -206,6 +207,15 @@ void Reporter::note(network::ProcessId self, const node::Note& note) {
             partBeat(self, kind, "kubelet", objectText("Pod", pod.ns, pod.name), std::move(what));
         b.fields.emplace_back(field::node, here);
         b.fields.insert(b.fields.end(), fields.begin(), fields.end());
+        using enum BeatKind;
+        if (base::isAmong(kind, std::array{ContainerStarted, ContainerEnded, ProbeFailed,
+                                           PodStopping, OrphanEnded, PodEvicted})) {
+            std::string_view workload = pod.name;
+            for (const auto& record : w_.runtime(b.machine).pods())
+                if (record->name == pod.name && record->ns == pod.ns) workload = record->workload;
+            b.fields.emplace_back(field::workload, workload);
+            addWay(b, self);
+        }
         beat(std::move(b));
     };
     std::visit(

@@ -5,6 +5,7 @@
 #include "api/kinds/volumes.h"
 #include "api/kinds/workloads/pod_annotations.h"
 #include "api/names.h"
+#include "api/system_objects.h"
 #include "base/strings.h"
 #include "cluster/world.h"
 #include "node/pod/needs.h"
@@ -20,9 +21,10 @@ namespace maqueta::cluster {
 namespace {
 
 PodLook lookOf(const api::Pod& pod, bool nodeReady) {
+    // A pod that was told to stop ends with a phase, which says nothing of its work.
+    if (pod.meta.terminating()) return PodLook::Terminating;
     if (pod.status.phase == api::PodPhase::Succeeded) return PodLook::Succeeded;
     if (pod.status.phase == api::PodPhase::Failed) return PodLook::Failed;
-    if (pod.meta.terminating()) return PodLook::Terminating;
     if (pod.nodeName.empty()) return PodLook::Waiting;
     if (!nodeReady) return PodLook::Unknown;
     if (pod.status.phase == api::PodPhase::Pending)
@@ -172,6 +174,7 @@ PodPicture pictureOf(const api::Pod& pod, const api::ObjectId& workload, std::in
     out.uid = pod.meta.uid.str();
     out.workload = workload.name;
     out.workloadKind = workload.kind;
+    out.system = api::isSystemObject(pod);
     out.revision = revisionOf(pod);
     if (!pod.spec->containers.empty()) out.image = pod.spec->containers.front().image.str();
     out.ip = pod.status.podIp.str();
@@ -405,7 +408,7 @@ void PodPictures::readPods(const World& world, const store::Root& root,
             labels_ = neighbour.picture->labels;
         }
         readPod(world, root, names, workloads, same, pod);
-        if (!known) pod.shown = scope_.shows(pod.picture->ns, pod.picture->name);
+        if (!known) pod.shown = scope_.shows(pod.picture->ns, pod.picture->system);
         valid_.narrow(world.now(), {pod.valid.since, pod.valid.until});
         waitsForOthers_ = waitsForOthers_ || pod.waitsForOthers;
         if (pod.machine < 0) continue;
@@ -425,7 +428,7 @@ void PodPictures::readPods(const World& world, const store::Root& root,
 void PodPictures::list(Picture& picture) {
     const bool whole = picture.scope == PictureScope{.system = true};
     if (!whole && std::exchange(scope_, picture.scope) != picture.scope) {
-        for (Pod& pod : pods_) pod.shown = scope_.shows(pod.picture->ns, pod.picture->name);
+        for (Pod& pod : pods_) pod.shown = scope_.shows(pod.picture->ns, pod.picture->system);
         scoped_.stale = true;
     }
     Listing& listing = whole ? whole_ : scoped_;

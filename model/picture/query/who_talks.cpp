@@ -79,7 +79,7 @@ WhoTalks whoTalks(const World& world) {
     std::map<std::pair<std::string, std::string>, const api::Pod*> first;
     WorkloadFinder workloads(root);
     for (const api::Pod* pod : api::ClusterView(root).all<api::Pod>())
-        if (!pod->finished() && !api::isSystemObject(pod->meta.ns, pod->meta.name))
+        if (!pod->finished() && !api::isSystemObject(*pod))
             first.try_emplace({pod->meta.ns.str(), workloads.of(*pod).name}, pod);
     WhoTalks out;
     std::vector<const api::Pod*> pods = {nullptr};

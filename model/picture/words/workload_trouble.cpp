@@ -102,32 +102,22 @@ Trouble troubleAmong(const Picture& picture, PodIndices pods, bool withEnded) {
     return {};
 }
 
-Trouble troubleOfWorkload(const Picture& picture, const DeploymentPicture& of, PodIndices pods) {
-    if (Trouble trouble = troubleIn(of.complaint, troubleAmong(picture, pods)); !trouble.empty())
-        return trouble;
-    if (of.paused)
-        return {"DeploymentPaused", {MAQUETA_TEXT("Reasons", "changes wait until it is resumed")}};
-    return troubleOfAutoscaler(picture.autoscalerOf("Deployment", of.ns, of.name));
-}
-
 Trouble troubleOfWorkload(const Picture& picture, const WorkloadPicture& of, PodIndices pods) {
     // A Job that waits before it tries again has nothing but its failed pod to tell why.
     const bool waits = runsOnce(of.kind) && !of.ended && of.running == 0;
     if (Trouble trouble = troubleIn(of.complaint, troubleAmong(picture, pods, waits));
         !trouble.empty())
         return trouble;
-    return troubleOfAutoscaler(picture.autoscalerOf(of.kind, of.ns, of.name));
+    if (of.paused)
+        return {"DeploymentPaused", {MAQUETA_TEXT("Reasons", "changes wait until it is resumed")}};
+    return troubleOfAutoscaler(picture.autoscalerOf(of.kindName(), of.ns, of.name));
 }
 
 Trouble troubleOfWorkload(const Picture& picture, std::string_view kind, std::string_view ns,
                           std::string_view name) {
     const std::vector<std::uint32_t> pods = podsOfWorkload(picture, kind, ns, name);
-    for (const DeploymentPicture& d : picture.deployments)
-        if (d.ns == ns && d.name == name && api::info(kind).kind == api::Kind::Deployment)
-            return troubleOfWorkload(picture, d, pods);
-    for (const WorkloadPicture& w : picture.workloads)
-        if (w.kind == kind && w.ns == ns && w.name == name)
-            return troubleOfWorkload(picture, w, pods);
+    if (const WorkloadPicture* known = picture.workload({kind, ns, name}))
+        return troubleOfWorkload(picture, *known, pods);
     return troubleAmong(picture, pods, true);
 }
 

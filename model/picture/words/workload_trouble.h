@@ -13,7 +13,6 @@ using PodIndices = std::span<const std::uint32_t>; // Into Picture::pods.
 // Scans all pods. Use another overload when the workload's pods are known.
 Trouble troubleOfWorkload(const Picture& picture, std::string_view kind, std::string_view ns,
                           std::string_view name);
-Trouble troubleOfWorkload(const Picture& picture, const DeploymentPicture& of, PodIndices pods);
 Trouble troubleOfWorkload(const Picture& picture, const WorkloadPicture& of, PodIndices pods);
 // Returns the trouble of the first pod that has one. A pod that has ended for good counts only
 // `withEnded`, because a controller has replaced it.

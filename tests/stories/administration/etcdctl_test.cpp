@@ -42,7 +42,7 @@ private Q_SLOTS:
         cluster::World continued(story.world().save(), {}, 1);
         cluster::BlindObserver nobody;
         continued.runUntil(continued.now() + sim::seconds(30), nobody);
-        QCOMPARE(cluster::pictureOf(continued).deployments.size(), 2U);
+        QCOMPARE(cluster::pictureOf(continued).workloads.size(), 2U);
         story.type(plane(1), "sed -i s,/new,/etcd, $M/etcd.yaml");
         QCOMPARE(story.available("web"), -1);
         QVERIFY(story.allReady());

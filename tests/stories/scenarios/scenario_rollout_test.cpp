@@ -50,7 +50,7 @@ class RolloutScenario : public QObject {
     static bool rolledOut(Story& story, const std::string& image) {
         return story.runUntil(
             [&] {
-                for (const auto& d : story.picture().deployments)
+                for (const auto& d : story.picture().workloads)
                     if (d.name == "web")
                         return d.image == image && d.updated == 4 && d.available == 4;
                 return false;

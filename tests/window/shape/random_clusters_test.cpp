@@ -24,7 +24,7 @@ class RandomClustersTest : public tests::WordChecks {
     void openCluster(const tests::RandomCluster& made) {
         app::Session& session = stage_.session();
         session.openNew(made.topology);
-        QTRY_VERIFY_WITH_TIMEOUT(stage_.picture().deployments.empty(), waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.picture().workloads.empty(), waitMs);
         session.pause();
         stage_.goTo(sim::Time{} + sim::seconds(30));
         if (!made.objects.empty()) session.act(cluster::ApplyObjects{made.objects, "random"});
@@ -94,8 +94,7 @@ class RandomClustersTest : public tests::WordChecks {
         };
         const cluster::Picture& picture = stage_.picture();
         if (subject == Subject::Workloads || subject == Subject::Application) {
-            for (const auto& d : picture.deployments) need("Deployment", d, d.ready, d.replicas);
-            for (const auto& w : picture.workloads) need(w.kind, w, w.ready, w.wanted);
+            for (const auto& w : picture.workloads) need(w.kindName(), w, w.ready, w.wanted);
         }
         if (subject != Subject::Traffic) return missing;
         for (const auto& s : picture.services) {
@@ -158,8 +157,7 @@ private Q_SLOTS:
         const tests::RandomCluster made(chance, workers, workloads);
         stage_.open({.language = language, .textSize = textSize});
         openCluster(made);
-        QCOMPARE(int(stage_.picture().deployments.size() + stage_.picture().workloads.size()),
-                 workloads);
+        QCOMPARE(int(stage_.picture().workloads.size()), workloads);
         wrong_.clear();
         wordsSeen_ = 0;
         const int first = chance.bounded(int(Panel::Count));

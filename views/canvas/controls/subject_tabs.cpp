@@ -41,14 +41,9 @@ Line controlPlaneLine(const cluster::Picture& now) {
 
 // Among many workloads the name of one would hide the others.
 Line manyWorkloadsLine(const cluster::Picture& now) {
-    const auto all = std::ssize(now.deployments) + std::ssize(now.workloads);
-    const auto ready =
-        std::ranges::count_if(now.deployments,
-                              [](const auto& d) { return d.available >= d.replicas; }) +
-        std::ranges::count_if(now.workloads, [](const auto& w) {
-            return cluster::runsOnce(w.kind) || cluster::runsOnSchedule(w.kind) ||
-                   w.ready >= w.wanted;
-        });
+    const auto all = std::ssize(now.workloads);
+    const auto ready = std::ranges::count_if(
+        now.workloads, [](const auto& w) { return !w.lasts() || w.available >= w.wanted; });
     if (ready == all) return {CanvasText::tr("%1 ready").arg(all)};
     return {CanvasText::tr("%1 of %2 ready").arg(ready).arg(all),
             true,
@@ -57,17 +52,12 @@ Line manyWorkloadsLine(const cluster::Picture& now) {
 
 // The first that lacks something; else how many there are.
 Line workloadsLine(const cluster::Picture& now) {
-    if (now.deployments.size() + now.workloads.size() > diagram::mostPlatesAboveFleet)
-        return manyWorkloadsLine(now);
+    if (now.workloads.size() > diagram::mostPlatesAboveFleet) return manyWorkloadsLine(now);
     const auto lacks = [&](const std::string& name, int has, int wanted) {
         const Line counted = manyWorkloadsLine(now); // A name that is cut tells less.
         return Line{CanvasText::tr("%1: %2 of %3").arg(toQString(name)).arg(has).arg(wanted), true,
-                    counted.news && now.deployments.size() + now.workloads.size() > 1
-                        ? counted.brief
-                        : QStringList()};
+                    counted.news && now.workloads.size() > 1 ? counted.brief : QStringList()};
     };
-    for (const cluster::DeploymentPicture& d : now.deployments)
-        if (d.available < d.replicas) return lacks(d.name, d.available, d.replicas);
     for (const cluster::WorkloadPicture& w : now.workloads) {
         const int has = w.achieved();
         if (!cluster::runsOnSchedule(w.kind) && has < w.wanted) return lacks(w.name, has, w.wanted);
@@ -75,7 +65,7 @@ Line workloadsLine(const cluster::Picture& now) {
     // Pods that none of these keeps have plates, too.
     const std::vector<diagram::WorkloadPlate> plates = diagram::platesOf(now);
     const std::size_t all = plates.size();
-    for (std::size_t i = now.deployments.size() + now.workloads.size(); i < all; ++i) {
+    for (std::size_t i = now.workloads.size(); i < all; ++i) {
         const std::vector<std::uint32_t>& pods = plates[i].pods;
         const auto well = std::ranges::count_if(pods, [&](std::uint32_t pod) {
             const cluster::PodLook look = now.pods[pod].look;

@@ -18,12 +18,12 @@ constexpr int mostSlots = 12; // above that the track is one bar
 
 } // namespace
 
-const cluster::DeploymentPicture& GaugeItem::deployment() const {
-    return canvas().picture().deployments[gauge_.deployment];
+const cluster::WorkloadPicture& GaugeItem::deployment() const {
+    return canvas().picture().workloads[gauge_.deployment];
 }
 
 QString GaugeItem::spoken() const {
-    const cluster::DeploymentPicture& d = deployment();
+    const cluster::WorkloadPicture& d = deployment();
     if (gauge_.kind == diagram::Gauge::Kind::Counts)
         return CanvasText::tr("%1: the cluster counts %2, really running %3")
             .arg(toQString(d.name))
@@ -86,7 +86,7 @@ double GaugeItem::drawKept(Drawing& d, double right) {
 // bottom and the new one all. The thick line is the floor, and the track ends at the ceiling.
 void GaugeItem::drawTrack(Drawing& d, const QRectF& track) {
     const Look& look = d.look();
-    const cluster::DeploymentPicture& deployment = this->deployment();
+    const cluster::WorkloadPicture& deployment = this->deployment();
     const int slots = std::max(1, deployment.most);
     const QColor hue = workloadHue(canvas().hueOf(deployment.ns, deployment.name), look.theme);
     const double step = track.width() / slots;
@@ -130,7 +130,7 @@ void GaugeItem::drawRollout(Drawing& d) {
     if (gauge_.kind == diagram::Gauge::Kind::Kept)
         line.right = drawKept(d, line.right);
     else
-        line.putRight({readyText(deployment().available, deployment().replicas)}, bold);
+        line.putRight({readyText(deployment().available, deployment().wanted)}, bold);
     const double spared = leastTrack + line.takes(versions(), plain);
     line.putCut(toQString(deployment().name), bold, std::clamp(line.room() - 3 * em, 0.0, spared));
     line.put({versions()}, plain);
@@ -168,7 +168,7 @@ void GaugeItem::drawProgress(Drawing& d, const diagram::Ring& wait) {
 void GaugeItem::drawCounts(Drawing& d) {
     const Look& look = d.look();
     const QRectF b = box();
-    const cluster::DeploymentPicture& deployment = this->deployment();
+    const cluster::WorkloadPicture& deployment = this->deployment();
     const Words bold{
         .px = 12, .weight = semiBold, .ink = look(Tone::Ink), .widest = b.width() - 20};
     Words soft = bold;
@@ -201,7 +201,7 @@ void GaugeItem::drawCounts(Drawing& d) {
 }
 
 void GaugeItem::draw(Drawing& d) {
-    if (gauge_.deployment >= canvas().picture().deployments.size()) return;
+    if (gauge_.deployment >= canvas().picture().workloads.size()) return;
     const bool counts = gauge_.kind == diagram::Gauge::Kind::Counts;
     d.box(box(), corner(), d(Tone::Panel), d(counts ? Tone::Partitioned : Tone::Border),
           d.look().stroke(counts ? 1.8 : 1));

@@ -21,7 +21,7 @@ protected:
     double corner() const override { return 10; }
 
 private:
-    const cluster::DeploymentPicture& deployment() const;
+    const cluster::WorkloadPicture& deployment() const;
     void drawRollout(Drawing& d);
     void drawProgress(Drawing& d, const diagram::Ring& wait);
     void drawTrack(Drawing& d, const QRectF& track);

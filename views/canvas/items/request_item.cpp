@@ -61,7 +61,7 @@ void drawProxy(Drawing& d, const CanvasScene& scene, std::uint32_t machine, cons
     Words asked{.px = 12, .ink = look(Tone::InkSoft), .mono = true};
     Words gets{.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .mono = true};
     const QString address = toQString(leg->address);
-    if (!decided) {
+    if (!decided || leg->toAddress == leg->address) { // Nothing is rewritten between pods.
         if (d.fits(address, asked, room)) d.text({x, base}, address, asked);
         return;
     }

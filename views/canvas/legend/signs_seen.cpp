@@ -102,7 +102,9 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
         for (const std::string& taint : diagram::ownTaintsOf(picture.machines[card.machine]))
             if (taint != controlPlaneTaint) seen.insert("Taint");
     if (layout.as<diagram::WorkloadsLayout>()) {
-        if (!paper && !picture.deployments.empty()) seen.insert("Handle");
+        if (!paper &&
+            std::ranges::any_of(picture.workloads, &cluster::WorkloadPicture::isDeployment))
+            seen.insert("Handle");
         if (!picture.autoscalers.empty()) seen.insert("Dial");
         for (const cluster::QuotaPicture& quota : picture.quotas)
             seen.insert(quota.share >= 1 ? "FullQuota" : "Quota");

@@ -41,7 +41,7 @@ void syncCard(SceneSync& sync, const diagram::ControlPlaneCard& card) {
 } // namespace
 
 QString gaugeKey(const CanvasScene& scene) {
-    const auto& d = scene.picture().deployments[scene.gauge()->deployment];
+    const auto& d = scene.picture().workloads[scene.gauge()->deployment];
     return QStringLiteral("gauge:%1/%2").arg(toQString(d.ns), toQString(d.name));
 }
 
@@ -55,7 +55,7 @@ void syncControlPlane(SceneSync& sync, const diagram::ControlPlaneLayout& plane)
         sync.machine<PillItem>(static_cast<std::uint32_t>(plane.loadBalancerMachine),
                                plane.loadBalancer);
     if (scene.gauge()) {
-        const auto& d = scene.picture().deployments[scene.gauge()->deployment];
+        const auto& d = scene.picture().workloads[scene.gauge()->deployment];
         auto* item = sync.keep<GaugeItem>(gaugeKey(scene), objectPart("Deployment", d.ns, d.name));
         item->setGauge(*scene.gauge());
         item->place(plane.gauge);

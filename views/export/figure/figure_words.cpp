@@ -59,10 +59,8 @@ QString readyPodsText(const cluster::Picture& picture, const application::Graph*
         ready += pod.look == cluster::PodLook::Ready;
         ++wanted;
     }
-    for (const cluster::DeploymentPicture& d : picture.deployments)
-        counts[{.kind = "Deployment", .ns = d.ns, .name = d.name}].second = d.replicas;
     for (const cluster::WorkloadPicture& w : picture.workloads)
-        counts[{.kind = w.kind, .ns = w.ns, .name = w.name}].second = w.wanted;
+        counts[{.kind = w.kindName(), .ns = w.ns, .name = w.name}].second = w.wanted;
     int ready = 0, wanted = 0;
     for (const auto& [id, count] : counts) {
         if (cluster::runsOnce(id.kind) || cluster::runsOnSchedule(id.kind) ||
@@ -142,10 +140,8 @@ QStringList podTroubles(const Frame& frame) {
         if (cluster::isFailure(trouble) && (!board || graph.find(id)) && told.insert(id).second)
             lines << troubleOf(id.name, trouble.plain);
     };
-    for (const cluster::DeploymentPicture& d : frame.picture->deployments)
-        tell({"Deployment", d.ns, d.name}, troubleOfWorkload(*frame.picture, d, {}));
     for (const cluster::WorkloadPicture& w : frame.picture->workloads)
-        tell({w.kind, w.ns, w.name}, troubleOfWorkload(*frame.picture, w, {}));
+        tell({w.kindName(), w.ns, w.name}, troubleOfWorkload(*frame.picture, w, {}));
     return lines;
 }
 

@@ -1,6 +1,5 @@
 #include "diagram/layout/subjects/plate.h"
 
-#include "api/system_objects.h"
 #include "base/strings.h"
 #include "diagram/layout/layout.h"
 #include "diagram/layout/word_width.h"
@@ -38,18 +37,12 @@ double emsOf(std::string_view text, bool bold = false) {
 // Each control plane runs a static pod such as "etcd-control-plane-1". They share the plate "etcd".
 std::string_view plateNameOf(const cluster::Picture& picture, const cluster::PodPicture& pod) {
     const std::string_view name = pod.workload;
-    if (pod.machine < 0 || pod.workloadKind != "Pod" || !api::isSystemObject(pod.ns, name))
-        return name;
+    if (pod.machine < 0 || pod.workloadKind != "Pod" || !pod.system) return name;
     const std::string node = "-" + picture.machineAt(pod.machine)->spec.name;
     return name.ends_with(node) ? name.substr(0, name.size() - node.size()) : name;
 }
 
 } // namespace
-
-const cluster::DeploymentPicture* WorkloadPlate::deployment(const cluster::Picture& picture) const {
-    return deploymentIndex < 0 ? nullptr
-                               : &picture.deployments[static_cast<std::size_t>(deploymentIndex)];
-}
 
 const cluster::WorkloadPicture* WorkloadPlate::workload(const cluster::Picture& picture) const {
     return workloadIndex < 0 ? nullptr
@@ -57,7 +50,6 @@ const cluster::WorkloadPicture* WorkloadPlate::workload(const cluster::Picture& 
 }
 
 cluster::Trouble WorkloadPlate::trouble(const cluster::Picture& picture) const {
-    if (const auto* d = deployment(picture)) return cluster::troubleOfWorkload(picture, *d, pods);
     if (const auto* w = workload(picture)) return cluster::troubleOfWorkload(picture, *w, pods);
     return cluster::troubleAmong(picture, pods, true);
 }
@@ -66,21 +58,11 @@ std::vector<WorkloadPlate> platesOf(const cluster::Picture& picture) {
     std::vector<WorkloadPlate> out;
     std::map<cluster::WorkloadKey, std::size_t> known;
     std::int32_t index = 0;
-    for (const cluster::DeploymentPicture& d : picture.deployments) {
-        known[{"Deployment", d.ns, d.name}] = out.size();
-        out.push_back({.ns = d.ns,
-                       .name = d.name,
-                       .kind = "Deployment",
-                       .deploymentIndex = index++,
-                       .ready = d.available,
-                       .wanted = d.replicas});
-    }
-    index = 0;
     for (const cluster::WorkloadPicture& w : picture.workloads) {
-        known[{w.kind, w.ns, w.name}] = out.size();
+        known[w.key()] = out.size();
         out.push_back({.ns = w.ns,
                        .name = w.name,
-                       .kind = w.kind,
+                       .kind = w.kindName(),
                        .workloadIndex = index++,
                        .ready = w.achieved(),
                        .wanted = w.wanted});
@@ -135,8 +117,8 @@ PlateSizer::PlateSizer(const cluster::Picture& picture, const LayoutOptions& opt
     const std::vector<VersionCount> versions = versionsOn(picture, plate_);
     for (const VersionCount& version : versions)
         versions_ += emsOf(std::to_string(version.revision) + std::to_string(version.pods)) + 3;
-    const cluster::DeploymentPicture* d = plate_.deployment(picture);
-    if (!d) return;
+    const cluster::WorkloadPicture* d = plate_.workload(picture);
+    if (!d || !d->isDeployment()) return;
     hasHandle_ = !options.onPaper && options.pageWidth == 0;
     opened_ = options.opened.contains(plate_.key());
     if (!opened_ && versions.empty()) return;

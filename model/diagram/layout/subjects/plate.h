@@ -21,7 +21,7 @@ inline constexpr std::size_t mostPlatesAboveFleet = 24;
 struct LayoutOptions;
 
 struct ReplicaSetRow {
-    std::size_t set = 0; // Index into DeploymentPicture::replicaSets.
+    std::size_t set = 0; // Index into WorkloadPicture::replicaSets.
     Box box;
 };
 
@@ -31,7 +31,6 @@ struct WorkloadPlate {
     // Any kind may own pods, a custom one too. A pod that nobody owns has the kind "Pod".
     std::string kind;
     // Index into Picture::deployments or Picture::workloads. Both are -1 if it has only pods.
-    std::int32_t deploymentIndex = -1;
     std::int32_t workloadIndex = -1;
     std::vector<std::uint32_t> pods = {}; // Indices into Picture::pods.
     // Numbers of pods; for a Job, of successes.
@@ -48,7 +47,6 @@ struct WorkloadPlate {
     Box olderBox = {}; // The note that counts the ReplicaSets without a row.
 
     std::string key() const { return ns + "/" + name; } // As in LayoutOptions::opened.
-    const cluster::DeploymentPicture* deployment(const cluster::Picture& picture) const;
     const cluster::WorkloadPicture* workload(const cluster::Picture& picture) const;
     cluster::Trouble trouble(const cluster::Picture& picture) const;
 };

@@ -192,7 +192,7 @@ private:
 // A few of hundreds of plates would tell little, and take the room of the zones. In a what-if
 // plates and pods that wait would move the tiles.
 bool standsAlone(const FrameBuilder& frame) {
-    const std::size_t workloads = frame.picture.deployments.size() + frame.picture.workloads.size();
+    const std::size_t workloads = frame.picture.workloads.size();
     return frame.manyWorkers() && !frame.onPage() &&
            (frame.options.whatIf || workloads > mostPlatesAboveFleet);
 }

@@ -231,14 +231,14 @@ private:
         head.put({says_.count}, bold_);
         head.putRight(says_.kinds, soft_);
         // The rows count ready pods, and one that is ready may not be available yet.
-        if (plate_.deployment(now_)->ready != plate_.ready)
+        if (plate_.workload(now_)->ready != plate_.ready)
             head.put({CanvasText::tr("available")}, soft_);
         if (const QRectF room = toQt(plate_.troubleBox); troubled() && !room.isEmpty()) {
             PlateLine line = lineAt(room.top() + 0.4 * plate_em::line * em_);
             putWord(line);
             putPlain(line, room.left(), room.bottom());
         }
-        const auto& sets = plate_.deployment(now_)->replicaSets;
+        const auto& sets = plate_.workload(now_)->replicaSets;
         SetColumns columns;
         for (const diagram::ReplicaSetRow& row : plate_.rows) {
             const cluster::ReplicaSetPicture& set = sets[row.set];
@@ -333,7 +333,7 @@ QString PlateItem::spoken() const {
             .arg(says.kinds.last(), toQString(plate().name), says.count, says.details.first())};
     if (!says.word.isEmpty()) all << says.word + ": " + says.plain;
     for (const diagram::ReplicaSetRow& row : plate().rows)
-        all << spokenSet(plate().deployment(now)->replicaSets[row.set]);
+        all << spokenSet(plate().workload(now)->replicaSets[row.set]);
     return all.join(". ");
 }
 

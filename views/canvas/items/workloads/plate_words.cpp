@@ -66,10 +66,8 @@ PlateWords wordsOf(const cluster::Picture& now, const diagram::WorkloadPlate& pl
     else if (cluster::runsOnEachNode(plate.kind))
         says.details = {plate.wanted > 0 ? CanvasText::tr("one per node")
                                          : CanvasText::tr("no node suits it")};
-    else if (plate.wanted == 0 && (w || plate.deployment(now)))
+    else if (plate.wanted == 0 && w)
         says.details = {CanvasText::tr("scaled to 0")};
-    else if (const cluster::DeploymentPicture* d = plate.deployment(now))
-        says.details = imageWays(d->image);
     else
         says.details = imageWays(w ? w->image : now.pods[plate.pods.front()].image);
     // "0 of 0" would contradict the pods that are still there.
