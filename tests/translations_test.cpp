@@ -161,7 +161,7 @@ private Q_SLOTS:
     void textsOfEveryPlaceAreFound_data() {
         QTest::addColumn<QString>("context");
         for (const char* context :
-             {"Acts", "Beats", "CanvasText", "Captions", "DropText", "EventModel", "Inspection",
+             {"Acts", "Beats", "CanvasText", "Story", "DropText", "EventModel", "Inspection",
               "Inspector", "Interventions", "MainWindow", "Messages", "Palette", "Player",
               "Refusals", "Transport", "Warnings"})
             QTest::newRow(context) << QString::fromLatin1(context);

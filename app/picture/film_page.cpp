@@ -11,16 +11,20 @@ namespace {
 // A page has no room for more, and each frame holds a whole cluster until it is drawn.
 constexpr std::size_t mostPagePictures = 300;
 
-// Returns the movie time of each step.
+// Returns the movie time of each step, and of each conclusion: that stands until the next action.
 std::vector<double> stepTimes(Player& player, double begin, double end) {
     player.scrub(end);
     const auto moment = player.moment();
     const diagram::MovieMap& film = *moment->frame.film;
-    std::vector<double> times{begin};
-    for (const auto& [seq, text] : *moment->captions)
-        if (const auto at = film.movieOf(seq); at && *at > begin && *at <= end)
-            times.push_back(std::min(stillAfter(film, *at), end));
-    times.push_back(end);
+    std::vector<double> times{begin, end};
+    const auto add = [&](cluster::RecordSeq seq, double before) {
+        if (const auto at = film.movieOf(seq); at && *at - before > begin && *at <= end)
+            times.push_back(*at - before);
+    };
+    for (const auto& [seq, text] : *moment->captions) add(seq, 0);
+    for (const cluster::Beat& beat : *moment->beats)
+        if (beat.action == beat.seq) add(beat.seq, 0.001);
+    std::ranges::sort(times);
     return times;
 }
 
@@ -45,7 +49,10 @@ views::WebPage filmPage(Player& player, const FilmOptions& film, cluster::Subjec
         views::Frame frame = player.moment()->frame;
         const QString clock = views::clockLabel(player.displayed().at);
         views::Caption said = frame.caption;
-        if (i + 1 == stops.size())
+        const bool repeats = !page.steps.empty() && page.steps.back().bold == said.bold &&
+                             page.steps.back().rest == said.rest;
+        if (repeats && i + 1 < stops.size()) continue;
+        if (repeats)
             said = {ExportText::tr("The animation ends at %1.").arg(clock), {}};
         else if (said.bold.isEmpty())
             said.bold = ExportText::tr("The animation begins at %1.").arg(clock);

@@ -60,6 +60,9 @@ struct Comparison {
 
 struct Moment {
     views::Frame frame;
+    // The frame's story as far as it was ever shown, and its conclusion at this moment.
+    std::shared_ptr<const story::Story> story;
+    views::Caption conclusion;
     views::LessonState lesson; // none: free play
     // It is null except after the student's turn (views/lessons/exercise/exercise_state.h).
     std::shared_ptr<const views::ExerciseState> exercise;

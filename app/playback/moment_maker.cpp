@@ -1,19 +1,12 @@
 #include "app/playback/moment_maker.h"
 
-#include "app/playback/present_caption.h"
-#include "views/canvas/words.h"
-#include "views/style/trace_words.h"
-#include "views/timeline/marks.h"
-
 #include <algorithm>
 
 namespace maqueta::app {
 namespace {
 
-constexpr double trailMs = 3000;                          // of messages behind the picture
-constexpr sim::Duration drainToldAfter = sim::seconds(4); // The last sentence is read by then.
-constexpr double idleAfterMs = 8000;                      // of one caption
-constexpr double shortCaptionsFrom = 2;                   // times speed
+constexpr double trailMs = 3000;        // of messages behind the picture
+constexpr double shortCaptionsFrom = 2; // times speed
 
 bool isAboutScheduling(const diagram::Director::Told* told) {
     using enum cluster::BeatKind;
@@ -21,49 +14,37 @@ bool isAboutScheduling(const diagram::Director::Told* told) {
                     told->beat.kind == PodDecided || told->beat.kind == PodScheduled);
 }
 
-bool tellsOfTrouble(const cluster::Beat& beat) {
-    return beat.kind == cluster::BeatKind::PodUnschedulable ||
-           views::markStyle(beat.kind).tone == views::Tone::Failed;
-}
-
 } // namespace
 
-views::Caption MomentMaker::caption(const cluster::Picture& picture) const {
+Narrator::Says MomentMaker::says() const {
+    if (!run_.spoilerFilter_) return Narrator::Says::All;
+    return run_.hidesCauses() ? Narrator::Says::NoCauses : Narrator::Says::NoReasons;
+}
+
+void MomentMaker::tell(Moment& moment) {
+    views::Frame& frame = moment.frame;
+    const diagram::Director::Told* told = playhead_.told();
+    const diagram::Director& director = lookahead_.director();
     if (editor_.document().origin && !playhead_.explored_ && history_.journal().pathLength() == 0)
-        return {.bold = tr("This is a copy of your cluster."),
-                .rest = tr("Ask what happens if a part is lost.")};
-    if (!editor_.touched() && !playhead_.explored_)
-        return {.bold = tr("This cluster is running."),
-                .rest = tr("Add a worker, drag in a Deployment, or switch a machine off."),
-                .welcomes = true};
-    const diagram::Director::Told* last = playhead_.told();
-    const views::Caption said = captionOf(last);
-    if (last && picture.now - last->beat.at >= drainToldAfter && (!lesson_ || lesson_->over()))
-        if (const auto waits = drainCaption(picture)) return *waits;
-    const bool old =
-        last && last->rule &&
-        (lookahead_.director().isOld(*last, movie_) || isOvertaken(picture, last->beat));
-    if (run_.spoilerFilter_ && !lesson_) {
-        const bool stands = last && !old && !(run_.hidesCauses() && tellsOfTrouble(last->beat));
-        return stands ? said : symptomCaption(picture);
-    }
-    if (!last || !last->rule || (lesson_ && !lesson_->over())) return said;
-    std::optional<views::Caption> instead = stuckCaption(picture, last->beat);
-    const bool idle = old || (!instead && movie_ > last->movie + idleAfterMs);
-    if (old) instead = presentCaption(picture);
-    views::Caption out =
-        instead ? views::Caption{.bold = instead->bold, .rest = instead->rest, .beat = said.beat}
-                : said;
-    out.idle = idle;
-    return out;
+        frame.caption = {.bold = tr("This is a copy of your cluster."),
+                         .rest = tr("Ask what happens if a part is lost.")};
+    else if (!editor_.touched() && !playhead_.explored_)
+        frame.caption = {.bold = tr("This cluster is running."),
+                         .rest = tr("Add a worker, drag in a Deployment, or switch a machine off."),
+                         .welcomes = true};
+    else if (lesson_ && (!lesson_->over() || !director.storyAt(movie_)))
+        frame.caption = captionOf(told);
+    else
+        narrator_.tell(moment, director, says());
+    if (lesson_) frame.focus = lesson_->focus(told, movie_);
+    const bool schedules = isAboutScheduling(told) && (frame.step || told->cue >= 0);
+    frame.verdicts = schedules || (lesson_ && !lesson_->over() && frame.focus.isEmpty());
+    if (schedules) frame.toldPod = told->beat.object;
 }
 
 views::Caption MomentMaker::captionOf(const diagram::Director::Told* told) const {
-    if (!lesson_ || (lesson_->over() && told && told->rule)) {
-        views::Caption said = told ? views::captionText(*told) : views::Caption{};
-        if (run_.spoilerFilter_ && told && told->rule->advises) said.rest.clear();
-        return said;
-    }
+    if (told && told->story) return Narrator::captionOf(*told->story, says());
+    if (!lesson_) return {};
     views::Caption said = lesson_->caption(told);
     // A bold half that is no whole sentence needs the other one.
     const bool fast =
@@ -106,10 +87,6 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     frame.film = std::make_shared<const diagram::MovieMap>(playhead_.film());
     frame.cast = lookahead_.director().cast();
     frame.movieMs = movie_;
-    frame.caption = caption(*frame.picture);
-    if (lesson_) frame.focus = lesson_->focus(playhead_.told(), movie_);
-    frame.verdicts = frame.focus.isEmpty() || isAboutScheduling(playhead_.told());
-    if (isAboutScheduling(playhead_.told())) frame.toldPod = playhead_.told()->beat.object;
     frame.asks = lesson_ && lesson_->asks();
     if (frame.asks) frame.transits = nullptr; // nothing moves while people think
     frame.layout = editor_.layout();
@@ -124,6 +101,7 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     out->rests = playhead_.rests();
     out->pacing = playhead_.pacing_;
     out->rate = playhead_.rate_;
+    tell(*out);
     if (history_.journal().begin()) {
         out->runBegins = history_.begin();
         out->beginReason = history_.journal().begin()->reason;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/playback/lessons/lesson_run.h"
+#include "app/playback/narrator.h"
 #include "app/playback/shared_lists.h"
 #include "application/graph_maker.h"
 #include "picture/picture_maker.h"
@@ -23,11 +24,14 @@ public:
     // Pictures do without the request that is followed, until time goes back to before it.
     void closeRequest();
     void showRequests() { closedRequest_ = sim::Time::never(); }
-    void languageChanged() { lists_.forgetWords(), editor_.edits().forgetWords(); }
+    void languageChanged() {
+        lists_.forgetWords(), narrator_.forgetWords(), editor_.edits().forgetWords();
+    }
 
 private:
     sim::Time trailBegin() const;
-    views::Caption caption(const cluster::Picture& picture) const;
+    void tell(Moment& moment);
+    Narrator::Says says() const;
     views::Caption captionOf(const diagram::Director::Told* told) const;
 
     Playhead& playhead_;
@@ -42,6 +46,7 @@ private:
     cluster::PictureMaker pictures_;
     application::GraphMaker graphs_;
     SharedLists lists_;
+    Narrator narrator_;
     std::uint64_t listsOfReshoot_ = 0;
 };
 

@@ -13,6 +13,7 @@ constexpr double filmAheadMs = 4000;
 // A request travels for this long at most while a command waits, at this many times its pace.
 constexpr double hurriedLagMs = 1800;
 constexpr double hurriedRate = 6;
+constexpr sim::Duration untilConclusion = sim::seconds(10); // Pods are Ready by then.
 constexpr sim::Duration lessonAhead = sim::minutes(20); // longer than any wait that one tells of
 
 } // namespace
@@ -68,6 +69,9 @@ bool Playhead::moveOn(double wallMs) {
     if (pacing_ == diagram::Pacing::Clock && movie_ < shown())
         next = film().movieAt(film().simulatedAt(movie_) +
                               sim::nanoseconds(std::llround(wallMs * rate_ * 1e6)));
+    if (watched_ && playing_ && pacing_ == diagram::Pacing::Story && !inLesson())
+        next = std::max(
+            next, film().movieAt(history_.now() + sim::nanoseconds(std::llround(wallMs * 1e6))));
     next = std::min(next, film().end());
     const auto question = lesson_ ? lesson_->nextQuestion(film(), movie_) : std::nullopt;
     if (question && next >= *question) {
@@ -141,10 +145,7 @@ bool Playhead::timePasses() const {
     const bool story = pacing_ == diagram::Pacing::Story;
     const diagram::Director::Told* said = told();
     // A film that is made anew does not wait for the end of a sentence.
-    if (story && said && said->rule &&
-        movie_ < said->movie +
-                     diagram::MovieMap::readingMs(diagram::captionLength(*said->rule, said->beat)))
-        return false;
+    if (story && said && said->story && movie_ < said->readUntil()) return false;
     return film().simulatedAt(movie_ + soonMs * (story ? rate_ : 1)) - history_.now() >= oneWrite;
 }
 
@@ -215,19 +216,32 @@ void Playhead::stepForward() {
     explored_ = true;
     lookahead_.runAhead(history_, movie_ + filmAheadMs);
     auto next = nextStop();
+    // A story's next step may come at the end of a wait.
+    const sim::Duration wait = lookahead_.director().waits().inForce(history_.now());
     const sim::Time farthest =
-        history_.now() + (inLesson() ? lessonAhead : Lookahead::farthestAhead);
+        history_.now() + (inLesson() ? lessonAhead : wait + Lookahead::farthestAhead);
     while (!next && lookahead_.reached() < farthest) {
         lookahead_.runTo(history_, lookahead_.reached() + Lookahead::slice);
         next = nextStop();
     }
+    // After the last step comes the conclusion, and then each beat.
+    if (const diagram::Director::Told* last = told();
+        !next && last && last->story && movie_ < last->readUntil())
+        next = std::min(film().end(), std::max(last->readUntil(),
+                                               film().movieAt(last->beat.at + untilConclusion)));
+    if (!next && !inLesson()) next = film().nextBeat(movie_);
     pauseAt_ = next.value_or(film().end());
 }
 
 void Playhead::stepBack() {
     pause();
     const std::optional<double> beat = film().previousBeat(movie_);
-    if (!lesson_ || lesson_->over()) return void(scrub(beat.value_or(0)));
+    if (!lesson_ || lesson_->over()) {
+        const diagram::Director::Told* step = told();
+        if (step && step->story && movie_ < step->readUntil())
+            step = lookahead_.director().toldAt(std::nextafter(step->movie, 0.0));
+        return void(scrub(step && step->movie < movie_ ? step->movie : beat.value_or(0)));
+    }
     // From within a beat to the one before it, at last to where the stage is ready. What went on
     // after the last one is gone through beat by beat, as forwards.
     const diagram::Director::Told* before = nullptr;
@@ -249,23 +263,27 @@ double Playhead::settled(const diagram::Director::Told& told) const {
     return std::max(end, told.movie);
 }
 
-// A lesson is told in beats of its own.
 std::optional<double> Playhead::nextStop() const {
-    if (!inLesson()) return film().nextBeat(movie_);
+    if (!inLesson()) {
+        const diagram::Director::Told* next = lookahead_.director().toldAfter(movie_);
+        return next ? std::optional(next->movie) : std::nullopt;
+    }
     for (const diagram::Director::Told& one : lookahead_.director().told())
         if (one.cue > 0 && one.movie > movie_) return settled(one);
     return std::nullopt;
 }
 
-// To the sentence about it, when one is said at once: what comes before tells of a hand alone.
+// To the first step of its story, when that comes at once. A request takes some milliseconds.
 void Playhead::runOneBeatWhenPaused() {
     if (playing_) return;
-    stepForward();
-    for (const diagram::Director::Told& one : lookahead_.director().told())
-        if (one.movie > movie_ && one.beat.at == history_.now()) {
-            pauseAt_ = one.movie;
-            return;
-        }
+    pause();
+    explored_ = true;
+    lookahead_.runAhead(history_, movie_ + filmAheadMs);
+    const diagram::Director::Told* next = lookahead_.director().toldAfter(movie_);
+    if (next && next->beat.at - history_.now() < Lookahead::slice)
+        pauseAt_ = next->movie;
+    else
+        pauseAt_ = std::max(movie_, film().movieAt(history_.now()));
 }
 
 void Playhead::stepEvent() {

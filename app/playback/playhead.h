@@ -56,6 +56,8 @@ public:
     // While a client waits for the cluster's answer, time passes as on its own clock, whatever the
     // pace of the film is, and also while the film stands still.
     void setAwaited(bool awaited) { awaited_ = awaited; }
+    // While a client watches for one object to change, the film is never slower than the clock.
+    void setWatched(bool watched) { watched_ = watched; }
     // While a command of a shell waits, the film runs by itself and is soon as fast as the clock.
     // That ends as soon as the person moves time or chooses a speed.
     void setHurried(bool hurried);
@@ -89,16 +91,17 @@ private:
     void reshoot(double movie);
     void reshootAfterShown();
     double movieOfBegin() const { return film().movieAt(history_.begin()); }
-    const diagram::Director::Told* told() const { return lookahead_.director().captionAt(movie_); }
+    const diagram::Director::Told* told() const { return lookahead_.director().toldAt(movie_); }
     bool inLesson() const { return lesson_ && lesson_->goesOn(told()); }
     double settled(const diagram::Director::Told& told) const; // in movie time
-    std::optional<double> nextStop() const; // of a step by beats, as far as the film is known
+    std::optional<double> nextStop() const; // of a step, as far as the film is known
     bool rests() const { return !playing_ && !pauseAt_ && !run_ && !hurried_; }
     void workOnRun();
     std::optional<double> movieOfTurn() const; // Known once an exercise's playback nears the turn.
 
     bool playing_ = false;
     bool awaited_ = false; // by a client
+    bool watched_ = false;
     bool waitsForEdit_ = false;
     bool filmLags_ = false;         // The lookahead has work left.
     std::optional<double> hurried_; // How many more milliseconds playback may lag behind the clock.

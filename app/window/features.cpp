@@ -26,7 +26,6 @@ namespace maqueta::app {
 void addFeatures(Workspace& workspace) {
     new Appearance(workspace);
     new TimeControls(workspace);
-    new WhatHappened(workspace);
     new ContainerCommands(workspace);
     auto* objects = new ObjectActs(workspace);
     new EditorConnections(workspace, *objects);
@@ -44,6 +43,7 @@ void addFeatures(Workspace& workspace) {
     new WhatIfConnections(workspace);
     new Search(workspace);
     new FirstSteps(workspace);
+    new WhatHappened(workspace);
     new Help(workspace);
 }
 

@@ -2141,969 +2141,6 @@
     </message>
 </context>
 <context>
-    <name>Captions</name>
-    <message>
-        <source>Now the controllers see it.</source>
-        <translation>Ahora lo ven los controladores.</translation>
-    </message>
-    <message>
-        <source>{message}</source>
-        <translation>{message}</translation>
-    </message>
-    <message>
-        <source>{machine} joins the control plane.</source>
-        <translation>{machine} se une al control plane.</translation>
-    </message>
-    <message>
-        <source>Its kubelet will register it as a Node.</source>
-        <translation>Su kubelet la registrará como Node.</translation>
-    </message>
-    <message>
-        <source>{machine} has no power. The cluster still says Ready:</source>
-        <translation>{machine} no tiene corriente. El clúster aún dice Ready:</translation>
-    </message>
-    <message>
-        <source>{machine} has no power.</source>
-        <translation>{machine} no tiene corriente.</translation>
-    </message>
-    <message>
-        <source>Power is back on {machine}:</source>
-        <translation>Vuelve la corriente a {machine}:</translation>
-    </message>
-    <message>
-        <source>{machine} is connected again</source>
-        <translation>{machine} vuelve a tener red</translation>
-    </message>
-    <message>
-        <source>{process} crashes on {machine}.</source>
-        <translation>{process} se cae en {machine}.</translation>
-    </message>
-    <message>
-        <source>What it had in memory is gone.</source>
-        <translation>Lo que tenía en memoria se pierde.</translation>
-    </message>
-    <message>
-        <source>its API server does not answer.</source>
-        <translation>su API server no responde.</translation>
-    </message>
-    <message>
-        <source>The pods keep running.</source>
-        <translation>Los pods siguen en marcha.</translation>
-    </message>
-    <message>
-        <source>Then every etcd member stops.</source>
-        <translation>Luego se paran todos los miembros de etcd.</translation>
-    </message>
-    <message>
-        <source>and elect a leader.</source>
-        <translation>y eligen líder.</translation>
-    </message>
-    <message>
-        <source>{text}.</source>
-        <translation>{text}.</translation>
-    </message>
-    <message>
-        <source>it could not renew its Lease.</source>
-        <translation>no pudo renovar su Lease.</translation>
-    </message>
-    <message>
-        <source>{name} joins the cluster</source>
-        <translation>{name} se une al clúster</translation>
-    </message>
-    <message>
-        <source>as a Node.</source>
-        <translation>como Node.</translation>
-    </message>
-    <message>
-        <source>{name} is Ready:</source>
-        <translation>{name} está Ready:</translation>
-    </message>
-    <message>
-        <source>{name} is NotReady:</source>
-        <translation>{name} está NotReady:</translation>
-    </message>
-    <message>
-        <source>{reason}.</source>
-        <translation>{reason}.</translation>
-    </message>
-    <message>
-        <source>the node might come back.</source>
-        <translation>el nodo podría volver.</translation>
-    </message>
-    <message>
-        <source>It never talks to the worker.</source>
-        <translation>Nunca habla con el worker.</translation>
-    </message>
-    <message>
-        <source>{image}.</source>
-        <translation>{image}.</translation>
-    </message>
-    <message>
-        <source>on {node}.</source>
-        <translation>en {node}.</translation>
-    </message>
-    <message>
-        <source>the kubelet waits before it tries again.</source>
-        <translation>el kubelet espera antes de reintentar.</translation>
-    </message>
-    <message>
-        <source>{object} is Ready:</source>
-        <translation>{object} está Ready:</translation>
-    </message>
-    <message>
-        <source>{object} is gone.</source>
-        <translation>{object} ha desaparecido.</translation>
-    </message>
-    <message>
-        <source>its API server is ready.</source>
-        <translation>su API server está listo.</translation>
-    </message>
-    <message>
-        <source>The cluster goes on without you.</source>
-        <translation>El clúster sigue sin ti.</translation>
-    </message>
-    <message>
-        <source>{member} joins etcd as a learner:</source>
-        <translation>{member} entra en etcd como aprendiz:</translation>
-    </message>
-    <message>
-        <source>Nothing runs there.</source>
-        <translation>Ahí no se ejecuta nada.</translation>
-    </message>
-    <message>
-        <source>{lacks}.</source>
-        <translation>{lacks}.</translation>
-    </message>
-    <message>
-        <source>{object} is accepted:</source>
-        <translation>{object} queda aceptado:</translation>
-    </message>
-    <message>
-        <source>Nothing can be changed now.</source>
-        <translation>Ahora no se puede cambiar nada.</translation>
-    </message>
-    <message>
-        <source>The pod keeps running.</source>
-        <translation>El pod sigue en marcha.</translation>
-    </message>
-    <message>
-        <source>The {pods} pods keep running.</source>
-        <translation>Los {pods} pods siguen en marcha.</translation>
-    </message>
-    <message>
-        <source>Changes are possible again:</source>
-        <translation>Ya se pueden hacer cambios:</translation>
-    </message>
-    <message>
-        <source>A visitor of {name} gets no answer.</source>
-        <translation>Un visitante de {name} no recibe respuesta.</translation>
-    </message>
-    <message>
-        <source>A visitor of {name} is refused:</source>
-        <translation>Un visitante de {name} es rechazado:</translation>
-    </message>
-    <message>
-        <source>Where is {name}? Its name leads to {address}.</source>
-        <translation>¿Dónde está {name}? Su nombre lleva a {address}.</translation>
-    </message>
-    <message>
-        <source>Where is {name}? {text}.</source>
-        <translation>¿Dónde está {name}? {text}.</translation>
-    </message>
-    <message>
-        <source>{from} cannot find {name}: {text}.</source>
-        <translation>{from} no encuentra {name}: {text}.</translation>
-    </message>
-    <message>
-        <source>Without an address nothing is sent.</source>
-        <translation>Sin dirección no se envía nada.</translation>
-    </message>
-    <message>
-        <source>A Service is a rule on every worker, not a machine.</source>
-        <translation>Un Service es una regla en cada worker, no una máquina.</translation>
-    </message>
-    <message>
-        <source>{workload} answers after {seconds}.</source>
-        <translation>{workload} responde tras {seconds}.</translation>
-    </message>
-    <message>
-        <source>{service} still counts that pod as ready.</source>
-        <translation>{service} aún cuenta ese pod como listo.</translation>
-    </message>
-    <message>
-        <source>Pods that run keep running.</source>
-        <translation>Los pods en marcha siguen en marcha.</translation>
-    </message>
-    <message>
-        <source>You ask the cluster: {text}.</source>
-        <translation>Pides al clúster: {text}.</translation>
-    </message>
-    <message>
-        <source>Every request goes to the API server.</source>
-        <translation>Toda petición va al API server.</translation>
-    </message>
-    <message>
-        <source>Visitors come to {where}.</source>
-        <translation>Llegan visitantes a {where}.</translation>
-    </message>
-    <message>
-        <source>They send {count} {count|request|requests} a second to its pods.</source>
-        <translation>Envían {count} {count|petición|peticiones} por segundo a sus pods.</translation>
-    </message>
-    <message>
-        <source>The visitors of {name} leave.</source>
-        <translation>Los visitantes de {name} se van.</translation>
-    </message>
-    <message>
-        <source>They send no more requests.</source>
-        <translation>Ya no envían más peticiones.</translation>
-    </message>
-    <message>
-        <source>You change the load: {object} now uses {cpu}m of CPU.</source>
-        <translation>Cambias la carga: {object} usa ahora {cpu}m de CPU.</translation>
-    </message>
-    <message>
-        <source>1000m is one whole CPU.</source>
-        <translation>1000m es una CPU entera.</translation>
-    </message>
-    <message>
-        <source>The program in {object} stops answering.</source>
-        <translation>El programa de {object} deja de responder.</translation>
-    </message>
-    <message>
-        <source>Only a health check (probe) can tell Kubernetes.</source>
-        <translation>Kubernetes solo puede notarlo con una sonda (probe).</translation>
-    </message>
-    <message>
-        <source>You did this: {text}.</source>
-        <translation>Has hecho esto: {text}.</translation>
-    </message>
-    <message>
-        <source>{object} is stored, but this model does nothing with it:</source>
-        <translation>{object} queda guardado, pero este modelo no lo usa:</translation>
-    </message>
-    <message>
-        <source>The change is accepted: most members of etcd have saved it.</source>
-        <translation>El cambio se acepta: la mayoría de etcd lo ha guardado.</translation>
-    </message>
-    <message>
-        <source>The request is refused: etcd&apos;s database is full.</source>
-        <translation>La petición se rechaza: la base de datos de etcd está llena.</translation>
-    </message>
-    <message>
-        <source>You can still read, but not write.</source>
-        <translation>Aún puedes leer, pero no escribir.</translation>
-    </message>
-    <message>
-        <source>The request is refused: etcd has no majority (quorum).</source>
-        <translation>La petición se rechaza: etcd no tiene mayoría (quórum).</translation>
-    </message>
-    <message>
-        <source>It needs {needed} {needed|member|members} and has {answering}.</source>
-        <translation>Necesita {needed} {needed|miembro|miembros} y tiene {answering}.</translation>
-    </message>
-    <message>
-        <source>The request is refused: etcd has no leader right now.</source>
-        <translation>La petición se rechaza: etcd no tiene líder ahora mismo.</translation>
-    </message>
-    <message>
-        <source>Try again after the election.</source>
-        <translation>Repítela tras la elección.</translation>
-    </message>
-    <message>
-        <source>The request is refused: no API server is ready.</source>
-        <translation>La petición se rechaza: ningún API server está listo.</translation>
-    </message>
-    <message>
-        <source>Nobody answers: kubectl cannot reach the load balancer.</source>
-        <translation>Nadie responde: kubectl no llega al balanceador.</translation>
-    </message>
-    <message>
-        <source>Nobody answers: your own network cable is unplugged.</source>
-        <translation>Nadie responde: tu propio cable de red está desconectado.</translation>
-    </message>
-    <message>
-        <source>The request is refused ({reason}):</source>
-        <translation>La petición se rechaza ({reason}):</translation>
-    </message>
-    <message>
-        <source>kubectl tries again in {seconds} s (retry {number} of {most}):</source>
-        <translation>kubectl lo reintenta en {seconds} s (intento {number} de {most}):</translation>
-    </message>
-    <message>
-        <source>The drain of {node} has to wait:</source>
-        <translation>El vaciado (drain) de {node} tiene que esperar:</translation>
-    </message>
-    <message>
-        <source>the PodDisruptionBudget {budget} does not let {object} go yet.</source>
-        <translation>el PodDisruptionBudget {budget} aún no deja salir a {object}.</translation>
-    </message>
-    <message>
-        <source>etcd needs {needed} working {needed|member|members} and has {answering}.</source>
-        <translation>etcd necesita {needed} {needed|miembro|miembros} en marcha y tiene {answering}.</translation>
-    </message>
-    <message>
-        <source>etcd has a majority (quorum), with {answering} of {voters}.</source>
-        <translation>etcd tiene mayoría (quórum), con {answering} de {voters}.</translation>
-    </message>
-    <message>
-        <source>{machine} will be a member of etcd.</source>
-        <translation>{machine} será miembro de etcd.</translation>
-    </message>
-    <message>
-        <source>First it copies the data from the others.</source>
-        <translation>Primero copia los datos de los demás.</translation>
-    </message>
-    <message>
-        <source>Its API server uses the etcd that is already there.</source>
-        <translation>Su API server usa el etcd que ya existe.</translation>
-    </message>
-    <message>
-        <source>Its etcd member first copies the data from the others.</source>
-        <translation>Su miembro de etcd copia primero los datos de los demás.</translation>
-    </message>
-    <message>
-        <source>Some pods fit on no node and stay Pending,</source>
-        <translation>Hay pods que no caben en ningún nodo y siguen Pending,</translation>
-    </message>
-    <message>
-        <source>so the cluster autoscaler adds {machine}.</source>
-        <translation>así que el autoescalador del clúster añade {machine}.</translation>
-    </message>
-    <message>
-        <source>The new machine {machine} starts up.</source>
-        <translation>La máquina nueva {machine} arranca.</translation>
-    </message>
-    <message>
-        <source>Before {machine} is removed, it has to leave etcd.</source>
-        <translation>Antes de quitar {machine}, tiene que salir de etcd.</translation>
-    </message>
-    <message>
-        <source>The other members must agree.</source>
-        <translation>Los demás miembros deben aprobarlo.</translation>
-    </message>
-    <message>
-        <source>{machine} has not been needed for a while,</source>
-        <translation>Hace un rato que {machine} no hace falta,</translation>
-    </message>
-    <message>
-        <source>so the cluster autoscaler removes it.</source>
-        <translation>así que el autoescalador del clúster lo quita.</translation>
-    </message>
-    <message>
-        <source>{machine} is removed from the cluster,</source>
-        <translation>{machine} se quita del clúster,</translation>
-    </message>
-    <message>
-        <source>together with its disk.</source>
-        <translation>junto con su disco.</translation>
-    </message>
-    <message>
-        <source>{machine} has no power, so etcd loses a member.</source>
-        <translation>{machine} no tiene corriente y etcd pierde un miembro.</translation>
-    </message>
-    <message>
-        <source>etcd works while most members do.</source>
-        <translation>etcd funciona mientras quede la mayoría.</translation>
-    </message>
-    <message>
-        <source>The pods on the workers keep running.</source>
-        <translation>Los pods de los workers siguen en marcha.</translation>
-    </message>
-    <message>
-        <source>it has not noticed yet.</source>
-        <translation>todavía no se ha dado cuenta.</translation>
-    </message>
-    <message>
-        <source>its programs start again.</source>
-        <translation>sus programas arrancan de nuevo.</translation>
-    </message>
-    <message>
-        <source>{machine} is cut off from the network.</source>
-        <translation>{machine} se queda sin red.</translation>
-    </message>
-    <message>
-        <source>It keeps running, but nobody hears from it.</source>
-        <translation>Sigue en marcha, pero nadie recibe sus mensajes.</translation>
-    </message>
-    <message>
-        <source>and catches up on what it missed.</source>
-        <translation>y se pone al día.</translation>
-    </message>
-    <message>
-        <source>The network is cut in two (a partition).</source>
-        <translation>La red se corta en dos (una partición).</translation>
-    </message>
-    <message>
-        <source>The machines work, but messages cannot cross the cut.</source>
-        <translation>Las máquinas funcionan, pero los mensajes no cruzan el corte.</translation>
-    </message>
-    <message>
-        <source>The cut in the network is repaired:</source>
-        <translation>El corte de la red está reparado:</translation>
-    </message>
-    <message>
-        <source>messages get through again.</source>
-        <translation>los mensajes vuelven a pasar.</translation>
-    </message>
-    <message>
-        <source>You cause a fault: {text}.</source>
-        <translation>Provocas un fallo: {text}.</translation>
-    </message>
-    <message>
-        <source>etcd on {machine} shuts itself down,</source>
-        <translation>etcd se detiene por sí mismo en {machine},</translation>
-    </message>
-    <message>
-        <source>because its data is gone.</source>
-        <translation>porque ha perdido sus datos.</translation>
-    </message>
-    <message>
-        <source>{part} on {machine} shuts itself down,</source>
-        <translation>{part} se detiene por sí mismo en {machine},</translation>
-    </message>
-    <message>
-        <source>because it lost its Lease, the right to act.</source>
-        <translation>porque perdió su Lease, el derecho a actuar.</translation>
-    </message>
-    <message>
-        <source>The load balancer stops using {machine}:</source>
-        <translation>El balanceador deja de usar {machine}:</translation>
-    </message>
-    <message>
-        <source>The load balancer sends requests to {machine} again.</source>
-        <translation>El balanceador vuelve a enviar peticiones a {machine}.</translation>
-    </message>
-    <message>
-        <source>The load balancer sends requests to {machine}:</source>
-        <translation>El balanceador envía peticiones a {machine}:</translation>
-    </message>
-    <message>
-        <source>{machine} hears nothing from etcd&apos;s leader,</source>
-        <translation>{machine} no sabe nada del líder de etcd,</translation>
-    </message>
-    <message>
-        <source>so it asks the others for their votes.</source>
-        <translation>así que pide el voto a los demás.</translation>
-    </message>
-    <message>
-        <source>{machine} wins the election with {votes} {votes|vote|votes}.</source>
-        <translation>{machine} gana la elección con {votes} {votes|voto|votos}.</translation>
-    </message>
-    <message>
-        <source>It wears the crown as etcd&apos;s leader (term {term}).</source>
-        <translation>Lleva la corona de líder de etcd (mandato {term}).</translation>
-    </message>
-    <message>
-        <source>{machine} hands the lead of etcd to {to}.</source>
-        <translation>{machine} cede el liderazgo de etcd a {to}.</translation>
-    </message>
-    <message>
-        <source>{machine} steps down as etcd&apos;s leader,</source>
-        <translation>{machine} deja de ser el líder de etcd,</translation>
-    </message>
-    <message>
-        <source>because it cannot reach a majority.</source>
-        <translation>porque no llega a la mayoría.</translation>
-    </message>
-    <message>
-        <source>it copies the data and cannot vote yet.</source>
-        <translation>copia los datos y aún no puede votar.</translation>
-    </message>
-    <message>
-        <source>{member} has all the data and may vote now.</source>
-        <translation>{member} ya tiene todos los datos y puede votar.</translation>
-    </message>
-    <message>
-        <source>A change needs {quorum} of {voters} {voters|vote|votes}.</source>
-        <translation>Un cambio necesita {quorum} de {voters} {voters|voto|votos}.</translation>
-    </message>
-    <message>
-        <source>{member} leaves etcd.</source>
-        <translation>{member} sale de etcd.</translation>
-    </message>
-    <message>
-        <source>{machine} has missed too many changes,</source>
-        <translation>{machine} se ha perdido demasiados cambios,</translation>
-    </message>
-    <message>
-        <source>so it gets a full copy (snapshot) from the leader.</source>
-        <translation>así que recibe del líder una copia completa (snapshot).</translation>
-    </message>
-    <message>
-        <source>A snapshot saves all {keys} records of etcd in one file.</source>
-        <translation>Un snapshot guarda los {keys} registros de etcd en un archivo.</translation>
-    </message>
-    <message>
-        <source>The cluster keeps running.</source>
-        <translation>El clúster sigue en marcha.</translation>
-    </message>
-    <message>
-        <source>A snapshot of etcd is loaded from a file.</source>
-        <translation>Se carga un snapshot de etcd desde un archivo.</translation>
-    </message>
-    <message>
-        <source>The restore begins: etcd will go back to the snapshot.</source>
-        <translation>Empieza la restauración: etcd volverá al snapshot.</translation>
-    </message>
-    <message>
-        <source>First every API server stops.</source>
-        <translation>Primero se paran todos los API server.</translation>
-    </message>
-    <message>
-        <source>kubectl gets no answer, but the pods keep running.</source>
-        <translation>kubectl no recibe respuesta, pero los pods siguen en marcha.</translation>
-    </message>
-    <message>
-        <source>The containers on the workers keep running.</source>
-        <translation>Los contenedores de los workers siguen en marcha.</translation>
-    </message>
-    <message>
-        <source>Every etcd member gets the same snapshot.</source>
-        <translation>Cada miembro de etcd recibe el mismo snapshot.</translation>
-    </message>
-    <message>
-        <source>The data is old, but it gets new revision numbers.</source>
-        <translation>Los datos son antiguos, pero con números de revisión nuevos.</translation>
-    </message>
-    <message>
-        <source>Together they form a new etcd with the old data.</source>
-        <translation>Juntos forman un etcd nuevo con los datos antiguos.</translation>
-    </message>
-    <message>
-        <source>The etcd members start again</source>
-        <translation>Los miembros de etcd arrancan de nuevo</translation>
-    </message>
-    <message>
-        <source>The API servers start again,</source>
-        <translation>Los API server arrancan de nuevo,</translation>
-    </message>
-    <message>
-        <source>and everybody reads the restored records.</source>
-        <translation>y todos leen los registros restaurados.</translation>
-    </message>
-    <message>
-        <source>The cluster&apos;s records are restored.</source>
-        <translation>Los registros del clúster están restaurados.</translation>
-    </message>
-    <message>
-        <source>Files in volumes are not: they need their own backup.</source>
-        <translation>Los archivos de los volúmenes no: necesitan su propia copia.</translation>
-    </message>
-    <message>
-        <source>The Controller Manager on {machine} takes over.</source>
-        <translation>El Controller Manager de {machine} toma el relevo.</translation>
-    </message>
-    <message>
-        <source>It gives {silent} another {patience} s to report.</source>
-        <translation>Da a {silent} otros {patience} s para responder.</translation>
-    </message>
-    <message>
-        <source>{lease} on {machine} takes the Lease:</source>
-        <translation>{lease} toma el Lease en {machine}:</translation>
-    </message>
-    <message>
-        <source>from now on it does the work.</source>
-        <translation>desde ahora hace el trabajo.</translation>
-    </message>
-    <message>
-        <source>{lease} on {machine} stops working:</source>
-        <translation>{lease} deja de trabajar en {machine}:</translation>
-    </message>
-    <message>
-        <source>the Scheduler may now put pods on it.</source>
-        <translation>el Scheduler ya puede asignarle pods.</translation>
-    </message>
-    <message>
-        <source>After {silence} s of silence, {name} is marked NotReady.</source>
-        <translation>Tras {silence} s de silencio, {name} pasa a NotReady.</translation>
-    </message>
-    <message>
-        <source>A new Controller Manager had restarted the wait.</source>
-        <translation>Un Controller Manager nuevo reinició la espera.</translation>
-    </message>
-    <message>
-        <source>After {patience} s of silence, {name} is marked NotReady.</source>
-        <translation>Tras {patience} s de silencio, {name} pasa a NotReady.</translation>
-    </message>
-    <message>
-        <source>It gets no new pods and no traffic.</source>
-        <translation>Ya no recibe pods nuevos ni tráfico.</translation>
-    </message>
-    <message>
-        <source>{name} is cordoned:</source>
-        <translation>{name} queda acordonado (cordon):</translation>
-    </message>
-    <message>
-        <source>it gets no new pods, but those on it keep running.</source>
-        <translation>no recibe pods nuevos, pero los que tiene siguen en marcha.</translation>
-    </message>
-    <message>
-        <source>{name} is uncordoned:</source>
-        <translation>{name} deja de estar acordonado (uncordon):</translation>
-    </message>
-    <message>
-        <source>it can get new pods again.</source>
-        <translation>puede volver a recibir pods.</translation>
-    </message>
-    <message>
-        <source>{name} gets the taint {added}.</source>
-        <translation>{name} recibe el taint {added}.</translation>
-    </message>
-    <message>
-        <source>It keeps away new pods that do not tolerate it.</source>
-        <translation>Aleja a los pods nuevos que no lo toleran.</translation>
-    </message>
-    <message>
-        <source>The pods of {node} are not replaced for another {seconds} s:</source>
-        <translation>Los pods de {node} no se reemplazan hasta dentro de {seconds} s:</translation>
-    </message>
-    <message>
-        <source>{object} is too busy.</source>
-        <translation>{object} tiene demasiado trabajo.</translation>
-    </message>
-    <message>
-        <source>The autoscaler (HPA) raises it from {from} to {to} {to|pod|pods}.</source>
-        <translation>El autoescalador (HPA) lo sube de {from} a {to} {to|pod|pods}.</translation>
-    </message>
-    <message>
-        <source>{object} has had little to do for a while.</source>
-        <translation>{object} lleva un rato con poco trabajo.</translation>
-    </message>
-    <message>
-        <source>The autoscaler (HPA) lowers it to {to} {to|pod|pods}.</source>
-        <translation>El autoescalador (HPA) lo baja a {to} {to|pod|pods}.</translation>
-    </message>
-    <message>
-        <source>The ReplicaSet {object} should now have {to} {to|pod|pods}.</source>
-        <translation>El ReplicaSet {object} debe tener ahora {to} {to|pod|pods}.</translation>
-    </message>
-    <message>
-        <source>It creates or deletes pods to match.</source>
-        <translation>Crea o borra pods hasta lograrlo.</translation>
-    </message>
-    <message>
-        <source>{object} has {available} of {replicas} {replicas|pod|pods} available.</source>
-        <translation>{object} tiene {available} de {replicas} {replicas|pod disponible|pods disponibles}.</translation>
-    </message>
-    <message>
-        <source>The rollout of {object} is complete:</source>
-        <translation>El rollout de {object} ha terminado:</translation>
-    </message>
-    <message>
-        <source>all its pods are up to date and available.</source>
-        <translation>todos sus pods están al día y disponibles.</translation>
-    </message>
-    <message>
-        <source>The rollout of {object} is stuck.</source>
-        <translation>El rollout de {object} está atascado.</translation>
-    </message>
-    <message>
-        <source>Kubernetes only reports it. Click it to see the cause.</source>
-        <translation>Kubernetes solo avisa. Haz clic en él para ver la causa.</translation>
-    </message>
-    <message>
-        <source>The new pod {object} already has its node:</source>
-        <translation>El pod nuevo {object} ya tiene su nodo:</translation>
-    </message>
-    <message>
-        <source>it will run on {node}.</source>
-        <translation>se ejecutará en {node}.</translation>
-    </message>
-    <message>
-        <source>The new pod {object} is Pending:</source>
-        <translation>El pod nuevo {object} está Pending:</translation>
-    </message>
-    <message>
-        <source>it has no node yet.</source>
-        <translation>aún no tiene nodo.</translation>
-    </message>
-    <message>
-        <source>The Scheduler chooses {node}.</source>
-        <translation>El Scheduler elige {node}.</translation>
-    </message>
-    <message>
-        <source>It is the only node that fits.</source>
-        <translation>Es el único nodo que sirve.</translation>
-    </message>
-    <message>
-        <source>Of the {feasible} nodes that fit, it has the most points: {points}.</source>
-        <translation>De los {feasible} nodos que sirven, es el que más puntos tiene: {points}.</translation>
-    </message>
-    <message>
-        <source>The Scheduler writes &quot;{node}&quot; into the pod&apos;s record.</source>
-        <translation>El Scheduler anota «{node}» en el registro del pod.</translation>
-    </message>
-    <message>
-        <source>{object} stays Pending, because no node fits:</source>
-        <translation>{object} sigue Pending, porque ningún nodo sirve:</translation>
-    </message>
-    <message>
-        <source>The kubelet of {node} watches the API server</source>
-        <translation>El kubelet de {node} vigila el API server</translation>
-    </message>
-    <message>
-        <source>and learns that it has a new pod to run.</source>
-        <translation>y se entera de que tiene un pod nuevo.</translation>
-    </message>
-    <message>
-        <source>The kubelet of {node} refuses to run the pod:</source>
-        <translation>El kubelet de {node} se niega a ejecutar el pod:</translation>
-    </message>
-    <message>
-        <source>{node} downloads (pulls) the image</source>
-        <translation>{node} descarga (pull) la imagen</translation>
-    </message>
-    <message>
-        <source>The image {image} cannot be downloaded.</source>
-        <translation>La imagen {image} no se puede descargar.</translation>
-    </message>
-    <message>
-        <source>The kubelet tries again, and waits longer each time.</source>
-        <translation>El kubelet lo reintenta, y cada vez espera más.</translation>
-    </message>
-    <message>
-        <source>A container of {object} starts</source>
-        <translation>Un contenedor de {object} arranca</translation>
-    </message>
-    <message>
-        <source>A container of {object} has stopped</source>
-        <translation>Un contenedor de {object} se ha parado</translation>
-    </message>
-    <message>
-        <source>with exit code {code} ({reason}).</source>
-        <translation>con el código de salida {code} ({reason}).</translation>
-    </message>
-    <message>
-        <source>{object} keeps failing ({reason}):</source>
-        <translation>{object} falla una y otra vez ({reason}):</translation>
-    </message>
-    <message>
-        <source>The Job {object} is complete.</source>
-        <translation>El Job {object} ha terminado.</translation>
-    </message>
-    <message>
-        <source>Click one of its pods and open Logs to read what it did.</source>
-        <translation>Haz clic en uno de sus pods y abre Logs para leer qué hizo.</translation>
-    </message>
-    <message>
-        <source>The Job {object} has failed and will not try again:</source>
-        <translation>El Job {object} ha fallado y no lo intentará más:</translation>
-    </message>
-    <message>
-        <source>Visitors give up after 5 s.</source>
-        <translation>Los visitantes se rinden a los 5 s.</translation>
-    </message>
-    <message>
-        <source>no pod accepts the request.</source>
-        <translation>ningún pod acepta la petición.</translation>
-    </message>
-    <message>
-        <source>All visitors of {name} get an answer again.</source>
-        <translation>Todos los visitantes de {name} vuelven a recibir respuesta.</translation>
-    </message>
-    <message>
-        <source>{count} {count|visit|visits} failed in the meantime.</source>
-        <translation>Entretanto {count|falló|fallaron} {count} {count|visita|visitas}.</translation>
-    </message>
-    <message>
-        <source>Visitors from outside come in at this address.</source>
-        <translation>Los visitantes de fuera entran por esta dirección.</translation>
-    </message>
-    <message>
-        <source>This address belongs to the Service, not to a pod.</source>
-        <translation>Esa dirección es del Service, no de un pod.</translation>
-    </message>
-    <message>
-        <source>{node} sends the request to the only pod.</source>
-        <translation>{node} envía la petición al único pod.</translation>
-    </message>
-    <message>
-        <source>{node} picks one of {count} ready pods (endpoints).</source>
-        <translation>{node} elige uno de {count} pods listos (endpoints).</translation>
-    </message>
-    <message>
-        <source>{service} has no pod (endpoint) for this request,</source>
-        <translation>{service} no tiene ningún pod (endpoint) para la petición,</translation>
-    </message>
-    <message>
-        <source>so {node} refuses it at once.</source>
-        <translation>así que {node} la rechaza al momento.</translation>
-    </message>
-    <message>
-        <source>The NetworkPolicy {policy} lets the request pass.</source>
-        <translation>La NetworkPolicy {policy} deja pasar la petición.</translation>
-    </message>
-    <message>
-        <source>It blocks whatever no rule allows.</source>
-        <translation>Bloquea lo que ninguna regla permite.</translation>
-    </message>
-    <message>
-        <source>The request is allowed:</source>
-        <translation>La petición está permitida:</translation>
-    </message>
-    <message>
-        <source>no NetworkPolicy protects {workload}.</source>
-        <translation>ninguna NetworkPolicy protege a {workload}.</translation>
-    </message>
-    <message>
-        <source>The NetworkPolicy {policy} blocks the request.</source>
-        <translation>La NetworkPolicy {policy} bloquea la petición.</translation>
-    </message>
-    <message>
-        <source>The sender is not told, and keeps waiting.</source>
-        <translation>Nadie avisa al remitente, que sigue esperando.</translation>
-    </message>
-    <message>
-        <source>Every request goes through these four steps.</source>
-        <translation>Cada petición pasa por estos cuatro pasos.</translation>
-    </message>
-    <message>
-        <source>What comes back? {text}.</source>
-        <translation>¿Qué vuelve? {text}.</translation>
-    </message>
-    <message>
-        <source>The request fails. What comes back?</source>
-        <translation>La petición falla. ¿Qué vuelve?</translation>
-    </message>
-    <message>
-        <source>{object} fails its readiness check (probe),</source>
-        <translation>{object} no pasa su sonda de disponibilidad (readiness),</translation>
-    </message>
-    <message>
-        <source>so it gets no requests until it passes again.</source>
-        <translation>así que no recibe peticiones hasta que la pase.</translation>
-    </message>
-    <message>
-        <source>{object} fails a health check (probe),</source>
-        <translation>{object} no pasa una comprobación de salud (sonda),</translation>
-    </message>
-    <message>
-        <source>so the kubelet restarts its container.</source>
-        <translation>así que el kubelet reinicia su contenedor.</translation>
-    </message>
-    <message>
-        <source>Services may now send it requests.</source>
-        <translation>los Services ya pueden enviarle peticiones.</translation>
-    </message>
-    <message>
-        <source>{object} is no longer Ready:</source>
-        <translation>{object} ya no está Ready:</translation>
-    </message>
-    <message>
-        <source>Services stop sending it requests.</source>
-        <translation>los Services dejan de enviarle peticiones.</translation>
-    </message>
-    <message>
-        <source>{object} is asked to stop (SIGTERM).</source>
-        <translation>Se pide a {object} que pare (SIGTERM).</translation>
-    </message>
-    <message>
-        <source>It gets some time to finish its work (grace period).</source>
-        <translation>Tiene un tiempo para acabar (periodo de gracia).</translation>
-    </message>
-    <message>
-        <source>{object} has to leave {node}:</source>
-        <translation>{object} tiene que dejar {node}:</translation>
-    </message>
-    <message>
-        <source>it is evicted.</source>
-        <translation>se le desaloja (eviction).</translation>
-    </message>
-    <message>
-        <source>{object} is removed (preempted)</source>
-        <translation>{object} es expulsado (preemption)</translation>
-    </message>
-    <message>
-        <source>to make room for a pod of higher priority.</source>
-        <translation>para dejar sitio a un pod de más prioridad.</translation>
-    </message>
-    <message>
-        <source>{object} is being deleted (Terminating).</source>
-        <translation>{object} se está borrando (Terminating).</translation>
-    </message>
-    <message>
-        <source>Its kubelet must confirm that it has stopped.</source>
-        <translation>Su kubelet debe confirmar que ha parado.</translation>
-    </message>
-    <message>
-        <source>The API server no longer knows {object},</source>
-        <translation>El API server ya no conoce {object},</translation>
-    </message>
-    <message>
-        <source>so the kubelet stops it.</source>
-        <translation>así que el kubelet lo para.</translation>
-    </message>
-    <message>
-        <source>No Service has this address.</source>
-        <translation>Ningún Service tiene esta dirección.</translation>
-    </message>
-    <message>
-        <source>The request goes to {address}.</source>
-        <translation>La petición va a {address}.</translation>
-    </message>
-    <message>
-        <source>No pod has this address.</source>
-        <translation>Ningún pod tiene esta dirección.</translation>
-    </message>
-    <message>
-        <source>The request goes straight to a pod of {workload}.</source>
-        <translation>La petición va directa a un pod de {workload}.</translation>
-    </message>
-    <message>
-        <source>No Service picks one for it.</source>
-        <translation>Ningún Service lo elige por ella.</translation>
-    </message>
-    <message>
-        <source>no NetworkPolicy holds it back.</source>
-        <translation>ninguna NetworkPolicy la retiene.</translation>
-    </message>
-    <message>
-        <source>{address} answers after {seconds}.</source>
-        <translation>{address} responde tras {seconds}.</translation>
-    </message>
-    <message>
-        <source>{object} is accepted, but the API server warns:</source>
-        <translation>Se acepta {object}, pero el API server avisa:</translation>
-    </message>
-    <message>
-        <source>{warnings}</source>
-        <translation>{warnings}</translation>
-    </message>
-    <message>
-        <source>{name} leads to the Gateway {gateway}.</source>
-        <translation>{name} lleva al Gateway {gateway}.</translation>
-    </message>
-    <message>
-        <source>There {text}.</source>
-        <translation>Allí {text}.</translation>
-    </message>
-    <message>
-        <source>The request for {name} reaches no pod:</source>
-        <translation>La petición para {name} no llega a ningún pod:</translation>
-    </message>
-    <message>
-        <source>You repair the fault.</source>
-        <translation>Reparas el fallo.</translation>
-    </message>
-    <message>
-        <source>It is kept until you restore it.</source>
-        <translation>Se guarda hasta que lo restaures.</translation>
-    </message>
-    <message>
-        <source>Click its × to repair it.</source>
-        <translation>Pulsa su × para repararlo.</translation>
-    </message>
-    <message>
-        <source>{part} on {machine} cannot start.</source>
-        <translation>{part} en {machine} no puede arrancar.</translation>
-    </message>
-    <message>
-        <source>Its log or its pod says why.</source>
-        <translation>Su log o su pod dice por qué.</translation>
-    </message>
-</context>
-<context>
     <name>ChartFigures</name>
     <message>
         <source>now</source>
@@ -8525,6 +7562,10 @@
         <source>etcd has several members. Unless all start from the same data, they form separate clusters</source>
         <translation>etcd tiene varios miembros. Si no arrancan todos con los mismos datos, forman clústeres separados</translation>
     </message>
+    <message>
+        <source>none: {address} is for pods of {to}, but none has it</source>
+        <translation>ninguno: {address} es para pods de {to}, pero ninguno la tiene</translation>
+    </message>
 </context>
 <context>
     <name>Kubectl</name>
@@ -9082,6 +8123,33 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>how busy?</source>
         <translation>¿cuánta carga?</translation>
+    </message>
+</context>
+<context>
+    <name>Narrator</name>
+    <message>
+        <source>The cluster runs.</source>
+        <translation>El clúster está en marcha.</translation>
+    </message>
+    <message>
+        <source>Pods that are ready: %1 of %2.</source>
+        <translation>Pods listos: %1 de %2.</translation>
+    </message>
+    <message>
+        <source>Visitors keep coming, %1 a second.</source>
+        <translation>Siguen llegando visitantes, %1 por segundo.</translation>
+    </message>
+    <message>
+        <source>All of them get an answer.</source>
+        <translation>Todos reciben respuesta.</translation>
+    </message>
+    <message>
+        <source>None of them gets an answer.</source>
+        <translation>Ninguno recibe respuesta.</translation>
+    </message>
+    <message>
+        <source>Some of them get no answer.</source>
+        <translation>Algunos no reciben respuesta.</translation>
     </message>
 </context>
 <context>
@@ -9979,85 +9047,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>move %1 workloads</source>
         <translation>mover %1 cargas</translation>
-    </message>
-</context>
-<context>
-    <name>PresentText</name>
-    <message>
-        <source>%1 has a problem (%2):</source>
-        <translation>%1 tiene un problema (%2):</translation>
-    </message>
-    <message>
-        <source>%1 gets no more pods: the quota of its namespace is used up.</source>
-        <translation>%1 no recibe más pods: la cuota de su namespace está agotada.</translation>
-    </message>
-    <message>
-        <source>Raise the ResourceQuota, or ask for less.</source>
-        <translation>Sube la ResourceQuota o pide menos.</translation>
-    </message>
-    <message>
-        <source>The update of %1 is stuck.</source>
-        <translation>La actualización de %1 está atascada.</translation>
-    </message>
-    <message>
-        <source>%1 stays Pending:</source>
-        <translation>%1 sigue Pending:</translation>
-    </message>
-    <message>
-        <source>This is still broken:</source>
-        <translation>Esto sigue averiado:</translation>
-    </message>
-    <message>
-        <source>Visitors keep coming, %1 a second.</source>
-        <translation>Siguen llegando visitantes, %1 por segundo.</translation>
-    </message>
-    <message>
-        <source>All of them get an answer.</source>
-        <translation>Todos reciben respuesta.</translation>
-    </message>
-    <message>
-        <source>Some of them get no answer.</source>
-        <translation>Algunos no reciben respuesta.</translation>
-    </message>
-    <message>
-        <source>The cluster is calm.</source>
-        <translation>El clúster está en calma.</translation>
-    </message>
-    <message>
-        <source>None of your pods is running.</source>
-        <translation>No hay ningún pod tuyo en marcha.</translation>
-    </message>
-    <message>
-        <source>One pod is running.</source>
-        <translation>Hay un pod en marcha.</translation>
-    </message>
-    <message>
-        <source>%1 pods are running.</source>
-        <translation>Hay %1 pods en marcha.</translation>
-    </message>
-    <message>
-        <source>The cluster runs.</source>
-        <translation>El clúster funciona.</translation>
-    </message>
-    <message>
-        <source>Pods that are ready: %1 of %2.</source>
-        <translation>Pods listos: %1 de %2.</translation>
-    </message>
-    <message>
-        <source>None of them gets an answer.</source>
-        <translation>Ninguno recibe respuesta.</translation>
-    </message>
-    <message>
-        <source>The drain of %1 waits:</source>
-        <translation>El drain de %1 espera:</translation>
-    </message>
-    <message>
-        <source>the budget %1 lets no more pods go.</source>
-        <translation>el presupuesto %1 no deja ir a más pods.</translation>
-    </message>
-    <message>
-        <source>Fix the cause, or go back with kubectl rollout undo.</source>
-        <translation>Arregla la causa o vuelve atrás con kubectl rollout undo.</translation>
     </message>
 </context>
 <context>
@@ -14656,130 +13645,1678 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
 </context>
 <context>
-    <name>StoryText</name>
+    <name>Story</name>
     <message>
-        <source>%1 min %2 s</source>
-        <translation>%1 min %2 s</translation>
+        <source>A write that has timed out may still be stored later.</source>
+        <translation>Una escritura que agota su plazo aún puede guardarse más tarde.</translation>
     </message>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
+        <source>Refused: {cause}.</source>
+        <translation>Rechazado: {cause}.</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
+        <source>Nothing has changed.</source>
+        <translation>No ha cambiado nada.</translation>
     </message>
     <message>
-        <source>The restore is under way.</source>
-        <translation>La restauración está en curso.</translation>
+        <source>etcd has no majority (quorum)</source>
+        <translation>etcd no tiene mayoría (quórum)</translation>
     </message>
     <message>
-        <source>The control plane is down: the cluster takes no changes.</source>
-        <translation>El control plane está caído: el clúster no acepta cambios.</translation>
+        <source>etcd had no leader</source>
+        <translation>etcd no tenía líder</translation>
     </message>
     <message>
-        <source>It is not over yet: the control plane is recovering.</source>
-        <translation>Aún no ha terminado: el control plane se está recuperando.</translation>
+        <source>etcd&apos;s database is full</source>
+        <translation>la base de datos de etcd está llena</translation>
     </message>
     <message>
-        <source>No Scheduler is active, so new pods wait.</source>
-        <translation>Ningún Scheduler está activo, así que los pods nuevos esperan.</translation>
+        <source>no API server is ready</source>
+        <translation>ningún servidor de API está listo</translation>
     </message>
     <message>
-        <source>No Controller Manager is active, so nothing is replaced.</source>
-        <translation>Ningún Controller Manager está activo, así que nada se reemplaza.</translation>
+        <source>kubectl cannot reach the load balancer</source>
+        <translation>kubectl no llega al balanceador</translation>
     </message>
     <message>
-        <source>Visitors lost about %1 requests.</source>
-        <translation>Los visitantes perdieron unas %1 peticiones.</translation>
+        <source>your own network cable is out</source>
+        <translation>tu propio cable de red está desenchufado</translation>
     </message>
     <message>
-        <source>Visitors lost a few requests.</source>
-        <translation>Los visitantes perdieron unas pocas peticiones.</translation>
+        <source>A part of your request has failed.</source>
+        <translation>Una parte de tu petición ha fallado.</translation>
+    </message>
+    <message>
+        <source>Your request has failed.</source>
+        <translation>Tu petición ha fallado.</translation>
+    </message>
+    <message>
+        <source>The API server warns: {warning}</source>
+        <translation>El servidor de API avisa: {warning}</translation>
+    </message>
+    <message>
+        <source>A limit of this model: {lacks}.</source>
+        <translation>Un límite de este modelo: {lacks}.</translation>
+    </message>
+    <message>
+        <source>The deletion of {object} is accepted.</source>
+        <translation>Se acepta el borrado de {object}.</translation>
+    </message>
+    <message>
+        <source>{object} was already as you ask.</source>
+        <translation>{object} ya estaba como pides.</translation>
+    </message>
+    <message>
+        <source>{object} is stored in etcd.</source>
+        <translation>{object} está guardado en etcd.</translation>
+    </message>
+    <message>
+        <source>{name} is still terminating.</source>
+        <translation>{name} sigue terminando.</translation>
+    </message>
+    <message>
+        <source>{node} is out of reach, and cannot confirm that its pod has stopped.</source>
+        <translation>{node} está fuera de alcance y no puede confirmar que su pod se ha parado.</translation>
+    </message>
+    <message>
+        <source>{name} does not run.</source>
+        <translation>{name} no funciona.</translation>
+    </message>
+    <message>
+        <source>The obstacle: {why}.</source>
+        <translation>El obstáculo: {why}.</translation>
+    </message>
+    <message>
+        <source>{name} runs.</source>
+        <translation>{name} funciona.</translation>
+    </message>
+    <message>
+        <source>{name} has done its work.</source>
+        <translation>{name} ha hecho su trabajo.</translation>
+    </message>
+    <message>
+        <source>It has no owner such as a Deployment, so nothing would replace it.</source>
+        <translation>No tiene dueño, como un Deployment, así que nada lo sustituiría.</translation>
+    </message>
+    <message>
+        <source>Not over yet: {name} still has {n} {n|pod|pods}.</source>
+        <translation>Aún no ha terminado: {name} todavía tiene {n} {n|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>{name} is gone.</source>
+        <translation>{name} ya no existe.</translation>
+    </message>
+    <message>
+        <source>Its pods lost their owner, so they were deleted too.</source>
+        <translation>Sus pods perdieron a su dueño, así que también se borraron.</translation>
+    </message>
+    <message>
+        <source>No desired state asks for it, so nothing replaces it.</source>
+        <translation>Ningún estado deseado lo pide, así que nada lo sustituye.</translation>
+    </message>
+    <message>
+        <source>{name} does not get its work done.</source>
+        <translation>{name} no logra hacer su trabajo.</translation>
+    </message>
+    <message>
+        <source>{name} is suspended.</source>
+        <translation>{name} está suspendido.</translation>
+    </message>
+    <message>
+        <source>The CronJob {name} keeps its schedule.</source>
+        <translation>El CronJob {name} sigue su horario.</translation>
+    </message>
+    <message>
+        <source>It creates a Job at each time that fits “{schedule}”.</source>
+        <translation>Crea un Job en cada momento que encaja con «{schedule}».</translation>
+    </message>
+    <message>
+        <source>Not over yet: the Job {name} is at work.</source>
+        <translation>Aún no ha terminado: el Job {name} está trabajando.</translation>
+    </message>
+    <message>
+        <source>The Job {name} is complete.</source>
+        <translation>El Job {name} está completo.</translation>
+    </message>
+    <message>
+        <source>Its pods are kept, so that you can read their logs.</source>
+        <translation>Sus pods se conservan para que puedas leer sus logs.</translation>
+    </message>
+    <message>
+        <source>{name} runs {n} of {all} {all|pod|pods}.</source>
+        <translation>{name} ejecuta {n} de {all} {all|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>{name} is updated: {n} {n|pod runs|pods run} {image}.</source>
+        <translation>{name} está actualizado: {n} {n|pod ejecuta|pods ejecutan} {image}.</translation>
+    </message>
+    <message>
+        <source>At least {least} {least|was|were} available all the time.</source>
+        <translation>Siempre hubo al menos {least} {least|disponible|disponibles}.</translation>
+    </message>
+    <message>
+        <source>New pods have replaced the old ones.</source>
+        <translation>Los pods nuevos han sustituido a los antiguos.</translation>
+    </message>
+    <message>
+        <source>Its controller has replaced the pod, because the desired state has not changed.</source>
+        <translation>Su controlador ha sustituido el pod, porque el estado deseado no ha cambiado.</translation>
+    </message>
+    <message>
+        <source>The kubelet has restarted the container. The pod is the same one.</source>
+        <translation>El kubelet ha reiniciado el contenedor. El pod es el mismo.</translation>
+    </message>
+    <message>
+        <source>Kubernetes has not noticed: {name} counts {n} of {all} as Ready.</source>
+        <translation>Kubernetes no lo ha notado: {name} cuenta {n} de {all} como Ready.</translation>
+    </message>
+    <message>
+        <source>It learns of a program that hangs only when a probe fails.</source>
+        <translation>Solo se entera de que un programa se cuelga cuando falla una sonda.</translation>
+    </message>
+    <message>
+        <source>Its rollout is paused, so a new template waits.</source>
+        <translation>Su rollout está en pausa, así que una plantilla nueva espera.</translation>
+    </message>
+    <message>
+        <source>What runs is the desired state. The controllers keep it so.</source>
+        <translation>Lo que se ejecuta es el estado deseado. Los controladores lo mantienen así.</translation>
+    </message>
+    <message>
+        <source>Not over yet: {name} still runs {old} old {old|pod|pods}.</source>
+        <translation>Aún no ha terminado: {name} todavía ejecuta {old} {old|pod antiguo|pods antiguos}.</translation>
+    </message>
+    <message>
+        <source>The update of {name} is stuck: {old} old {old|pod still serves|pods still serve}.</source>
+        <translation>La actualización de {name} está atascada: {old} {old|pod antiguo sigue|pods antiguos siguen} sirviendo.</translation>
+    </message>
+    <message>
+        <source>Or undo the rollout.</source>
+        <translation>O deshaz el rollout.</translation>
+    </message>
+    <message>
+        <source>You asked for {all} {name} pods: {n} {n|runs|run}, and {rest} {rest|does|do} not.</source>
+        <translation>Pediste {all} pods de {name}: {n} {n|funciona|funcionan} y {rest} no.</translation>
+    </message>
+    <message>
+        <source>All {n} workloads are as you asked.</source>
+        <translation>Las {n} cargas están como pediste.</translation>
+    </message>
+    <message>
+        <source>Not over yet: {node} is being drained.</source>
+        <translation>Aún no ha terminado: {node} se está drenando.</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod stays|pods stay} on {node}.</source>
+        <translation>{n} {n|pod se queda|pods se quedan} en {node}.</translation>
+    </message>
+    <message>
+        <source>The PodDisruptionBudget {budget} allows no loss. Run more pods, or loosen the budget.</source>
+        <translation>El PodDisruptionBudget {budget} no permite bajas. Ejecuta más pods o relaja el presupuesto.</translation>
+    </message>
+    <message>
+        <source>{node} is cordoned.</source>
+        <translation>{node} está acordonado.</translation>
+    </message>
+    <message>
+        <source>It gets no new pods. Those that are on it keep running.</source>
+        <translation>No recibe pods nuevos. Los que ya tiene siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>{node} is drained: {n} {n|pod was|pods were} evicted.</source>
+        <translation>{node} está drenado: {n} {n|pod desalojado|pods desalojados}.</translation>
+    </message>
+    <message>
+        <source>All visitors of {name} get an answer.</source>
+        <translation>Todos los visitantes de {name} reciben respuesta.</translation>
+    </message>
+    <message>
+        <source>No visitor of {name} gets an answer.</source>
+        <translation>Ningún visitante de {name} recibe respuesta.</translation>
+    </message>
+    <message>
+        <source>Some visitors of {name} get no answer.</source>
+        <translation>Algunos visitantes de {name} no reciben respuesta.</translation>
+    </message>
+    <message>
+        <source>{n} come each second.</source>
+        <translation>Llegan {n} cada segundo.</translation>
+    </message>
+    <message>
+        <source>Follow one of them in the Traffic view to see where it fails.</source>
+        <translation>Sigue a uno en la vista Tráfico para ver dónde falla.</translation>
+    </message>
+    <message>
+        <source>It has no autoscaler, so its load does not change that number.</source>
+        <translation>No tiene autoescalador, así que su carga no cambia ese número.</translation>
+    </message>
+    <message>
+        <source>Its autoscaler has no measurement.</source>
+        <translation>Su autoescalador no tiene mediciones.</translation>
+    </message>
+    <message>
+        <source>Its autoscaler last measured {use}, aims at {aim}, and keeps between {least} and {most} pods.</source>
+        <translation>Su autoescalador midió {use}, busca {aim} y se mantiene entre {least} y {most} pods.</translation>
+    </message>
+    <message>
+        <source>The request fails.</source>
+        <translation>La petición falla.</translation>
+    </message>
+    <message>
+        <source>What comes back is {text}.</source>
+        <translation>Lo que vuelve es {text}.</translation>
+    </message>
+    <message>
+        <source>{name} answers after {span}.</source>
+        <translation>{name} responde tras {span}.</translation>
+    </message>
+    <message>
+        <source>Every request goes through these steps.</source>
+        <translation>Toda petición pasa por estos pasos.</translation>
     </message>
     <message>
         <source>Visitors lost nothing.</source>
         <translation>Los visitantes no perdieron nada.</translation>
     </message>
     <message>
-        <source>It took %1.</source>
-        <translation>Tardó %1.</translation>
+        <source>{n} {n|visit|visits} failed.</source>
+        <translation>{n|Falló|Fallaron} {n} {n|visita|visitas}.</translation>
     </message>
     <message>
-        <source>Losing %1 would stop %2, which runs only there.</source>
-        <translation>Perder %1 pararía %2, que solo se ejecuta allí.</translation>
+        <source>You ask the cluster: {act}.</source>
+        <translation>Pides al clúster: {act}.</translation>
     </message>
     <message>
-        <source>Losing one more member would stop etcd.</source>
-        <translation>Perder un miembro más pararía etcd.</translation>
+        <source>kubectl waits for the answer.</source>
+        <translation>kubectl espera la respuesta.</translation>
     </message>
     <message>
-        <source>Losing the last API server would stop all changes.</source>
-        <translation>Perder el último API server pararía todos los cambios.</translation>
+        <source>{n} {n|pod runs|pods run}.</source>
+        <translation>{n} {n|pod funciona|pods funcionan}.</translation>
     </message>
     <message>
-        <source>etcd and every workload would survive one more lost machine.</source>
-        <translation>etcd y todas las cargas sobrevivirían a la pérdida de otra máquina.</translation>
+        <source>This is still broken: {fault}.</source>
+        <translation>Esto sigue roto: {fault}.</translation>
+    </message>
+    <message>
+        <source>Some visitors get no answer.</source>
+        <translation>Algunos visitantes no reciben respuesta.</translation>
+    </message>
+    <message>
+        <source>The cluster is calm.</source>
+        <translation>El clúster está tranquilo.</translation>
+    </message>
+    <message>
+        <source>All visitors get an answer.</source>
+        <translation>Todos los visitantes reciben respuesta.</translation>
     </message>
     <message>
         <source>No pod stopped.</source>
         <translation>Ningún pod se paró.</translation>
     </message>
     <message>
-        <source>One pod stopped or was not ready.</source>
-        <translation>Un pod se paró o no estuvo listo.</translation>
+        <source>etcd&apos;s leader changed {n} times.</source>
+        <translation>El líder de etcd cambió {n} veces.</translation>
     </message>
     <message>
-        <source>%1 pods stopped or were not ready.</source>
-        <translation>%1 pods se pararon o no estuvieron listos.</translation>
+        <source>etcd had a new leader after {span}.</source>
+        <translation>etcd tuvo nuevo líder tras {span}.</translation>
     </message>
     <message>
-        <source>It is not over yet: %1 is silent.</source>
-        <translation>Aún no ha terminado: %1 no da señales.</translation>
+        <source>etcd elected a new leader.</source>
+        <translation>etcd eligió un nuevo líder.</translation>
     </message>
     <message>
-        <source>The control plane works, but one pod is missing.</source>
-        <translation>El control plane funciona, pero falta un pod.</translation>
+        <source>A Scheduler took over after {span}.</source>
+        <translation>Un Scheduler tomó el relevo tras {span}.</translation>
     </message>
     <message>
-        <source>The control plane works, but %1 pods are missing.</source>
-        <translation>El control plane funciona, pero faltan %1 pods.</translation>
+        <source>A Controller Manager took over after {span}.</source>
+        <translation>Un Controller Manager tomó el relevo tras {span}.</translation>
     </message>
     <message>
-        <source>The control plane works, but some visitors get no answer.</source>
-        <translation>El control plane funciona, pero algunos visitantes no reciben respuesta.</translation>
+        <source>One more lost member would stop etcd.</source>
+        <translation>Perder otro miembro pararía etcd.</translation>
     </message>
     <message>
-        <source>The cluster is back at its snapshot.</source>
-        <translation>El clúster ha vuelto a su snapshot.</translation>
+        <source>{n} of {all} members go on.</source>
+        <translation>Siguen {n} de {all} miembros.</translation>
     </message>
     <message>
-        <source>The cluster survived.</source>
-        <translation>El clúster sobrevivió.</translation>
+        <source>Pods never move: these are new ones, made from the desired state.</source>
+        <translation>Los pods nunca se mueven: estos son nuevos, hechos a partir del estado deseado.</translation>
     </message>
     <message>
-        <source>Everything works again.</source>
-        <translation>Todo vuelve a funcionar.</translation>
+        <source>The old containers run on, unheard: {name} runs {n} times, and the cluster counts {all}.</source>
+        <translation>Los contenedores antiguos siguen, aislados: {name} se ejecuta {n} veces y el clúster cuenta {all}.</translation>
     </message>
     <message>
-        <source>Nothing has been done yet.</source>
-        <translation>Aún no se ha hecho nada.</translation>
+        <source>{n} {n|pod was|pods were} replaced after {span}.</source>
+        <translation>{n} {n|pod se sustituyó|pods se sustituyeron} tras {span}.</translation>
     </message>
     <message>
-        <source>This action broke nothing.</source>
-        <translation>Esta acción no rompió nada.</translation>
+        <source>The load balancer is on neither side, so both reach it.</source>
+        <translation>El balanceador no está en ningún lado, y ambos lo alcanzan.</translation>
     </message>
     <message>
-        <source>There were no visitors.</source>
-        <translation>No había visitantes.</translation>
+        <source>The side with {n} of {all} etcd members goes on.</source>
+        <translation>Sigue el lado con {n} de {all} miembros de etcd.</translation>
     </message>
     <message>
-        <source>The deleted pods are gone, and nothing replaces them.</source>
-        <translation>Los pods borrados ya no están, y nada los sustituye.</translation>
+        <source>{name} runs only {n} of {all} pods.</source>
+        <translation>{name} solo ejecuta {n} de {all} pods.</translation>
     </message>
     <message>
-        <source>It is not over yet: the cluster is reacting.</source>
-        <translation>Aún no ha terminado: el clúster está reaccionando.</translation>
+        <source>Not over yet: the {process} on {machine} waits for its restart.</source>
+        <translation>Aún no ha terminado: el {process} de {machine} espera su reinicio.</translation>
+    </message>
+    <message>
+        <source>Not over yet: the member of {machine} is leaving etcd.</source>
+        <translation>Aún no ha terminado: el miembro de {machine} está saliendo de etcd.</translation>
+    </message>
+    <message>
+        <source>The cluster works without you.</source>
+        <translation>El clúster funciona sin ti.</translation>
+    </message>
+    <message>
+        <source>It needs kubectl only to hear of changes to the desired state.</source>
+        <translation>Solo necesita kubectl para enterarse de los cambios del estado deseado.</translation>
+    </message>
+    <message>
+        <source>The cluster works without {machine}.</source>
+        <translation>El clúster funciona sin {machine}.</translation>
+    </message>
+    <message>
+        <source>The {process} on {machine} runs again.</source>
+        <translation>El {process} de {machine} vuelve a funcionar.</translation>
+    </message>
+    <message>
+        <source>The cluster works without the {process} on {machine}.</source>
+        <translation>El clúster funciona sin el {process} de {machine}.</translation>
+    </message>
+    <message>
+        <source>The cluster works in spite of the fault on {machine}.</source>
+        <translation>El clúster funciona pese al fallo de {machine}.</translation>
+    </message>
+    <message>
+        <source>The pods of {machine} were not replaced.</source>
+        <translation>Los pods de {machine} no se han sustituido.</translation>
+    </message>
+    <message>
+        <source>Only a pod that is evicted, and has an owner such as a Deployment, gets a replacement.</source>
+        <translation>Solo se sustituye un pod desalojado que tenga dueño, como un Deployment.</translation>
+    </message>
+    <message>
+        <source>Not over yet: {machine} is not Ready yet.</source>
+        <translation>Aún no ha terminado: {machine} todavía no está Ready.</translation>
+    </message>
+    <message>
+        <source>Its kubelet has to report to the API server first.</source>
+        <translation>Antes su kubelet tiene que informar al servidor de API.</translation>
+    </message>
+    <message>
+        <source>{machine} is back.</source>
+        <translation>{machine} ha vuelto.</translation>
+    </message>
+    <message>
+        <source>That is repaired.</source>
+        <translation>Eso está reparado.</translation>
+    </message>
+    <message>
+        <source>{machine} is back, and empty.</source>
+        <translation>{machine} ha vuelto, y está vacío.</translation>
+    </message>
+    <message>
+        <source>Pods never move. Only new pods will come here.</source>
+        <translation>Los pods nunca se mueven. Aquí solo vendrán pods nuevos.</translation>
+    </message>
+    <message>
+        <source>{machine} is back, with {n} {n|pod|pods}.</source>
+        <translation>{machine} ha vuelto, con {n} {n|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>Its kubelet runs what the records give to its node.</source>
+        <translation>Su kubelet ejecuta lo que los registros asignan a su nodo.</translation>
+    </message>
+    <message>
+        <source>Everything works.</source>
+        <translation>Todo funciona.</translation>
+    </message>
+    <message>
+        <source>etcd has {n} of {all} {all|member|members}.</source>
+        <translation>etcd tiene {n} de {all} {all|miembro|miembros}.</translation>
+    </message>
+    <message>
+        <source>{machine} cannot join.</source>
+        <translation>{machine} no puede unirse.</translation>
+    </message>
+    <message>
+        <source>Not over yet: {machine} is joining.</source>
+        <translation>Aún no ha terminado: {machine} se está uniendo.</translation>
+    </message>
+    <message>
+        <source>{machine} has joined.</source>
+        <translation>{machine} se ha unido.</translation>
+    </message>
+    <message>
+        <source>etcd has {all} {all|member|members}, needs {n}, and can lose {spare}.</source>
+        <translation>etcd tiene {all} {all|miembro|miembros}, necesita {n} y puede perder {spare}.</translation>
+    </message>
+    <message>
+        <source>{machine} has taken {n} {n|pod|pods}.</source>
+        <translation>{machine} ha acogido {n} {n|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>The Scheduler gave it pods that had no node. Those that ran did not move.</source>
+        <translation>El Scheduler le dio pods que no tenían nodo. Los que ya funcionaban no se movieron.</translation>
+    </message>
+    <message>
+        <source>{machine} is Ready, and empty.</source>
+        <translation>{machine} está Ready, y vacío.</translation>
+    </message>
+    <message>
+        <source>Snapshot {n} holds etcd&apos;s records, and no containers.</source>
+        <translation>La Instantánea {n} guarda los registros de etcd, y ningún contenedor.</translation>
+    </message>
+    <message>
+        <source>Now change something, such as deleting a Deployment. Then restore the snapshot.</source>
+        <translation>Ahora cambia algo, por ejemplo borra un Deployment. Después restaura la instantánea.</translation>
+    </message>
+    <message>
+        <source>Not over yet: a container of {name} runs without a record.</source>
+        <translation>Aún no ha terminado: un contenedor de {name} sigue sin registro.</translation>
+    </message>
+    <message>
+        <source>Its kubelet stops it once it has read the restored records.</source>
+        <translation>Su kubelet lo para en cuanto lee los registros restaurados.</translation>
+    </message>
+    <message>
+        <source>The records are back.</source>
+        <translation>Los registros han vuelto.</translation>
+    </message>
+    <message>
+        <source>The cluster is back at Snapshot {n}.</source>
+        <translation>El clúster ha vuelto a la Instantánea {n}.</translation>
+    </message>
+    <message>
+        <source>{name} runs {n} of {all}.</source>
+        <translation>{name} ejecuta {n} de {all}.</translation>
+    </message>
+    <message>
+        <source>{name} was not in the snapshot, and is gone.</source>
+        <translation>{name} no estaba en la instantánea, y ha desaparecido.</translation>
+    </message>
+    <message>
+        <source>Only records came back. Files in volumes were not restored.</source>
+        <translation>Solo han vuelto registros. Los archivos de los volúmenes no se restauran.</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod keeps|pods keep} running.</source>
+        <translation>{n} {n|pod sigue|pods siguen} en marcha.</translation>
+    </message>
+    <message>
+        <source>Not over yet: no {process} is at work.</source>
+        <translation>Aún no ha terminado: ningún {process} trabaja.</translation>
+    </message>
+    <message>
+        <source>Its Lease runs out {n} s after the last renewal. Only then may another one take it.</source>
+        <translation>Su Lease caduca {n} s después de la última renovación. Solo entonces puede tomarlo otro.</translation>
+    </message>
+    <message>
+        <source>No Scheduler works: new pods wait.</source>
+        <translation>Ningún Scheduler trabaja: los pods nuevos esperan.</translation>
+    </message>
+    <message>
+        <source>No Controller Manager works: no pod is created or replaced.</source>
+        <translation>Ningún Controller Manager trabaja: no se crea ni se sustituye ningún pod.</translation>
+    </message>
+    <message>
+        <source>Bring one back.</source>
+        <translation>Recupera uno.</translation>
+    </message>
+    <message>
+        <source>Check the image&apos;s name.</source>
+        <translation>Revisa el nombre de la imagen.</translation>
+    </message>
+    <message>
+        <source>Raise the ResourceQuota, or ask for less.</source>
+        <translation>Sube la ResourceQuota o pide menos.</translation>
+    </message>
+    <message>
+        <source>The pod&apos;s logs may say why.</source>
+        <translation>Los logs del pod quizá digan por qué.</translation>
+    </message>
+    <message>
+        <source>Let the pod request less.</source>
+        <translation>Haz que el pod solicite menos.</translation>
+    </message>
+    <message>
+        <source>Add a worker, or ask for fewer pods.</source>
+        <translation>Añade un worker o pide menos pods.</translation>
+    </message>
+    <message>
+        <source>Not over yet: the restore is under way.</source>
+        <translation>Aún no ha terminado: la restauración está en curso.</translation>
+    </message>
+    <message>
+        <source>etcd and the API servers stop, and then start again with the old records.</source>
+        <translation>etcd y los servidores de API se paran, y luego arrancan con los registros antiguos.</translation>
+    </message>
+    <message>
+        <source>No member of etcd works: nothing can change.</source>
+        <translation>Ningún miembro de etcd funciona: nada puede cambiar.</translation>
+    </message>
+    <message>
+        <source>{n} of {all} etcd members {n|is|are} no majority: nothing can change.</source>
+        <translation>{n} de {all} miembros de etcd no {n|es|son} mayoría: nada puede cambiar.</translation>
+    </message>
+    <message>
+        <source>etcd is full and refuses writes.</source>
+        <translation>etcd está lleno y rechaza las escrituras.</translation>
+    </message>
+    <message>
+        <source>You can still read. Repair the fault to write again.</source>
+        <translation>Aún puedes leer. Repara el fallo para volver a escribir.</translation>
+    </message>
+    <message>
+        <source>No API server works: nothing can change.</source>
+        <translation>Ningún servidor de API funciona: nada puede cambiar.</translation>
+    </message>
+    <message>
+        <source>Only an API server may read and write etcd.</source>
+        <translation>Solo un servidor de API puede leer y escribir en etcd.</translation>
+    </message>
+    <message>
+        <source>No working API server can be reached through the load balancer.</source>
+        <translation>Por el balanceador no se llega a ningún servidor de API que funcione.</translation>
+    </message>
+    <message>
+        <source>kubectl and every kubelet depend on that way.</source>
+        <translation>kubectl y todos los kubelets dependen de ese camino.</translation>
+    </message>
+    <message>
+        <source>Not over yet: etcd has no leader.</source>
+        <translation>Aún no ha terminado: etcd no tiene líder.</translation>
+    </message>
+    <message>
+        <source>Its members wait for their election timeout. Until they vote, no record can change.</source>
+        <translation>Sus miembros esperan su plazo de elección. Hasta que voten, ningún registro puede cambiar.</translation>
+    </message>
+    <message>
+        <source>Every workload is down: no worker is left.</source>
+        <translation>Todas las cargas están caídas: no queda ningún worker.</translation>
+    </message>
+    <message>
+        <source>etcd still has the desired state. Switch a worker on, or add one.</source>
+        <translation>etcd conserva el estado deseado. Enciende un worker o añade uno.</translation>
+    </message>
+    <message>
+        <source>Not over yet: {node} is silent, but still counts as Ready.</source>
+        <translation>Aún no ha terminado: {node} calla, pero aún cuenta como Ready.</translation>
+    </message>
+    <message>
+        <source>The Controller Manager waits until it has missed the heartbeats for {n} s.</source>
+        <translation>El Controller Manager espera hasta llevar {n} s sin recibir sus latidos.</translation>
+    </message>
+    <message>
+        <source>Not over yet: pods of a machine that is gone still have records.</source>
+        <translation>Aún no ha terminado: quedan registros de pods de una máquina que ya no está.</translation>
+    </message>
+    <message>
+        <source>The Controller Manager deletes them after a wait. Only then are they replaced.</source>
+        <translation>El Controller Manager los borra tras una espera. Solo entonces se sustituyen.</translation>
+    </message>
+    <message>
+        <source>Not over yet: the pods of {node} wait to be evicted.</source>
+        <translation>Aún no ha terminado: los pods de {node} esperan su desalojo.</translation>
+    </message>
+    <message>
+        <source>They tolerate a node that is NotReady for {span}, in case it comes back.</source>
+        <translation>Toleran un nodo NotReady durante {span}, por si vuelve.</translation>
+    </message>
+    <message>
+        <source>A StatefulSet replaces {pod} only when {node} confirms its end. Bring it back, or delete its Node.</source>
+        <translation>Un StatefulSet solo sustituye {pod} cuando {node} confirma su fin. Recupéralo o borra su Node.</translation>
+    </message>
+    <message>
+        <source>Its rollout is paused. Resume it.</source>
+        <translation>Su rollout está en pausa. Reanúdalo.</translation>
+    </message>
+    <message>
+        <source>Not over yet: {name} runs {n} of {all} pods.</source>
+        <translation>Aún no ha terminado: {name} ejecuta {n} de {all} pods.</translation>
+    </message>
+    <message>
+        <source>The cluster is still reconciling it with the desired state.</source>
+        <translation>El clúster aún lo está reconciliando con el estado deseado.</translation>
+    </message>
+    <message>
+        <source>You deploy {name}</source>
+        <translation>Despliegas {name}</translation>
+    </message>
+    <message>
+        <source>[You] ask for {replicas} {name} {replicas|pod|pods}.</source>
+        <translation>[Tú] pides {replicas} {replicas|pod|pods} de {name}.</translation>
+    </message>
+    <message>
+        <source>The API server stores this desired state in etcd. Nothing new runs yet.</source>
+        <translation>El servidor de API guarda este estado deseado en etcd. Aún no se ejecuta nada nuevo.</translation>
+    </message>
+    <message>
+        <source>You ask for {to} {name} {to|pod|pods}</source>
+        <translation>Pides {to} {to|pod|pods} de {name}</translation>
+    </message>
+    <message>
+        <source>[You] ask for {to} {name} {to|pod|pods}.</source>
+        <translation>[Tú] pides {to} {to|pod|pods} de {name}.</translation>
+    </message>
+    <message>
+        <source>{to}, not {from}</source>
+        <translation>{to}, no {from}</translation>
+    </message>
+    <message>
+        <source>The API server stores this desired state in etcd. No container has stopped yet.</source>
+        <translation>El servidor de API guarda este estado deseado en etcd. Aún no se ha parado ningún contenedor.</translation>
+    </message>
+    <message>
+        <source>You change the image</source>
+        <translation>Cambias la imagen</translation>
+    </message>
+    <message>
+        <source>[You] ask that {name} run {image}.</source>
+        <translation>[Tú] pides que {name} ejecute {image}.</translation>
+    </message>
+    <message>
+        <source>The API server stores this desired state in etcd. The pods still run the old image.</source>
+        <translation>El servidor de API guarda este estado deseado en etcd. Los pods siguen con la imagen anterior.</translation>
+    </message>
+    <message>
+        <source>another image</source>
+        <translation>otra imagen</translation>
+    </message>
+    <message>
+        <source>You delete {name}</source>
+        <translation>Borras {name}</translation>
+    </message>
+    <message>
+        <source>[You] delete the {kind} {name}.</source>
+        <translation>[Tú] borras {name} ({kind}).</translation>
+    </message>
+    <message>
+        <source>Only its record leaves etcd. Its pods are still there.</source>
+        <translation>Solo su registro sale de etcd. Sus pods siguen ahí.</translation>
+    </message>
+    <message>
+        <source>delete {name}</source>
+        <translation>borra {name}</translation>
+    </message>
+    <message>
+        <source>You create a pod</source>
+        <translation>Creas un pod</translation>
+    </message>
+    <message>
+        <source>[You] create the pod {name}.</source>
+        <translation>[Tú] creas el pod {name}.</translation>
+    </message>
+    <message>
+        <source>a new pod</source>
+        <translation>un pod nuevo</translation>
+    </message>
+    <message>
+        <source>new pod {name}</source>
+        <translation>pod nuevo {name}</translation>
+    </message>
+    <message>
+        <source>You delete a pod</source>
+        <translation>Borras un pod</translation>
+    </message>
+    <message>
+        <source>[You] delete a pod of {workload}.</source>
+        <translation>[Tú] borras un pod de {workload}.</translation>
+    </message>
+    <message>
+        <source>Its record is marked Terminating, and its kubelet then stops the container.</source>
+        <translation>Su registro se marca como Terminating, y después su kubelet para el contenedor.</translation>
+    </message>
+    <message>
+        <source>delete it</source>
+        <translation>bórralo</translation>
+    </message>
+    <message>
+        <source>{workload} pod: Terminating</source>
+        <translation>pod de {workload}: Terminating</translation>
+    </message>
+    <message>
+        <source>Its record leaves etcd at once, without waiting for a kubelet.</source>
+        <translation>Su registro sale de etcd en el acto, sin esperar a ningún kubelet.</translation>
+    </message>
+    <message>
+        <source>You cordon {name}</source>
+        <translation>Acordonas {name}</translation>
+    </message>
+    <message>
+        <source>[You] cordon {name}.</source>
+        <translation>[Tú] acordonas {name} (cordon).</translation>
+    </message>
+    <message>
+        <source>Its record now tells the Scheduler to put no new pod there.</source>
+        <translation>Su registro dice ahora al Scheduler que no ponga allí pods nuevos.</translation>
+    </message>
+    <message>
+        <source>no new pods</source>
+        <translation>sin pods nuevos</translation>
+    </message>
+    <message>
+        <source>You send a request</source>
+        <translation>Envías una petición</translation>
+    </message>
+    <message>
+        <source>[You] ask the cluster: {act}.</source>
+        <translation>[Tú] pides al clúster: {act}.</translation>
+    </message>
+    <message>
+        <source>The API server checks the request and keeps the result in etcd, as desired state.</source>
+        <translation>El servidor de API comprueba la petición y guarda el resultado en etcd, como estado deseado.</translation>
+    </message>
+    <message>
+        <source>your request</source>
+        <translation>tu petición</translation>
+    </message>
+    <message>
+        <source>Visitors come</source>
+        <translation>Llegan visitantes</translation>
+    </message>
+    <message>
+        <source>[You] send visitors to {where}.</source>
+        <translation>[Tú] envías visitantes a {where}.</translation>
+    </message>
+    <message>
+        <source>They send {count} {count|request|requests} a second. Only Ready pods get them.</source>
+        <translation>Envían {count} {count|petición|peticiones} por segundo. Solo las reciben los pods Ready.</translation>
+    </message>
+    <message>
+        <source>You change the load</source>
+        <translation>Cambias la carga</translation>
+    </message>
+    <message>
+        <source>[You] set the load of {workload} to {cpu}m of CPU.</source>
+        <translation>[Tú] pones la carga de {workload} en {cpu}m de CPU.</translation>
+    </message>
+    <message>
+        <source>1000m is one whole CPU.</source>
+        <translation>1000m es una CPU entera.</translation>
+    </message>
+    <message>
+        <source>A program hangs</source>
+        <translation>Un programa se cuelga</translation>
+    </message>
+    <message>
+        <source>[You] make a program of {workload} stop answering.</source>
+        <translation>[Tú] haces que un programa de {workload} deje de responder.</translation>
+    </message>
+    <message>
+        <source>Its container still runs. Only a health check (probe) can tell Kubernetes.</source>
+        <translation>Su contenedor sigue en marcha. Solo una sonda (probe) puede avisar a Kubernetes.</translation>
+    </message>
+    <message>
+        <source>A program crashes</source>
+        <translation>Un programa se cae</translation>
+    </message>
+    <message>
+        <source>[You] crash a program of {workload}.</source>
+        <translation>[Tú] tumbas un programa de {workload}.</translation>
+    </message>
+    <message>
+        <source>Its container ends with it. The pod&apos;s record is not touched.</source>
+        <translation>Su contenedor termina con él. El registro del pod no se toca.</translation>
+    </message>
+    <message>
+        <source>You: {text}</source>
+        <translation>Tú: {text}</translation>
+    </message>
+    <message>
+        <source>[You] did this: {text}.</source>
+        <translation>[Tú] has hecho esto: {text}.</translation>
+    </message>
+    <message>
+        <source>Work on {machine}</source>
+        <translation>Trabajo en {machine}</translation>
+    </message>
+    <message>
+        <source>[You] work on {machine}.</source>
+        <translation>[Tú] trabajas en {machine}.</translation>
+    </message>
+    <message>
+        <source>The result: {text}.</source>
+        <translation>El resultado: {text}.</translation>
+    </message>
+    <message>
+        <source>{machine} loses power</source>
+        <translation>{machine} se apaga</translation>
+    </message>
+    <message>
+        <source>[You] cut the power of {machine}.</source>
+        <translation>[Tú] cortas la corriente de {machine}.</translation>
+    </message>
+    <message>
+        <source>Its containers stop at once. Nobody tells the control plane, so its record still says Ready.</source>
+        <translation>Sus contenedores se paran en el acto. Nadie avisa al control plane: su registro aún dice Ready.</translation>
+    </message>
+    <message>
+        <source>Every program on it stops at once. The other machines notice only its silence.</source>
+        <translation>Todos sus programas se paran en el acto. Las demás máquinas solo notan su silencio.</translation>
+    </message>
+    <message>
+        <source>{machine} is cut off</source>
+        <translation>{machine} queda aislada</translation>
+    </message>
+    <message>
+        <source>[You] pull the cable of {machine}.</source>
+        <translation>[Tú] desenchufas el cable de {machine}.</translation>
+    </message>
+    <message>
+        <source>All its programs keep running, but nobody hears from them.</source>
+        <translation>Todos sus programas siguen en marcha, pero nadie sabe de ellos.</translation>
+    </message>
+    <message>
+        <source>The network is split</source>
+        <translation>La red se divide</translation>
+    </message>
+    <message>
+        <source>[You] split the network (a partition).</source>
+        <translation>[Tú] divides la red (una partición).</translation>
+    </message>
+    <message>
+        <source>Every machine works, but messages are lost at the cut.</source>
+        <translation>Todas las máquinas funcionan, pero los mensajes se pierden en el corte.</translation>
+    </message>
+    <message>
+        <source>A fault on {machine}</source>
+        <translation>Un fallo en {machine}</translation>
+    </message>
+    <message>
+        <source>[You] cause a fault: {text}.</source>
+        <translation>[Tú] provocas un fallo: {text}.</translation>
+    </message>
+    <message>
+        <source>It lasts until you click its ×.</source>
+        <translation>Dura hasta que pulses su ×.</translation>
+    </message>
+    <message>
+        <source>A process crashes</source>
+        <translation>Un proceso se cae</translation>
+    </message>
+    <message>
+        <source>[You] crash the {process} on {machine}.</source>
+        <translation>[Tú] tumbas el {process} de {machine}.</translation>
+    </message>
+    <message>
+        <source>What it had in memory is gone. Its machine keeps running.</source>
+        <translation>Lo que tenía en memoria se pierde. Su máquina sigue en marcha.</translation>
+    </message>
+    <message>
+        <source>{machine} has power</source>
+        <translation>{machine} se enciende</translation>
+    </message>
+    <message>
+        <source>[You] switch {machine} on.</source>
+        <translation>[Tú] enciendes {machine}.</translation>
+    </message>
+    <message>
+        <source>Its programs start again, with what is on its disk.</source>
+        <translation>Sus programas arrancan de nuevo, con lo que hay en su disco.</translation>
+    </message>
+    <message>
+        <source>{machine} is connected</source>
+        <translation>{machine} se conecta</translation>
+    </message>
+    <message>
+        <source>[You] plug {machine} in again.</source>
+        <translation>[Tú] vuelves a enchufar {machine}.</translation>
+    </message>
+    <message>
+        <source>Its programs can now catch up on what they missed.</source>
+        <translation>Sus programas ya pueden ponerse al día de lo que se perdieron.</translation>
+    </message>
+    <message>
+        <source>The network is repaired</source>
+        <translation>La red se repara</translation>
+    </message>
+    <message>
+        <source>[You] repair the network.</source>
+        <translation>[Tú] reparas la red.</translation>
+    </message>
+    <message>
+        <source>Messages get through again where they were lost.</source>
+        <translation>Los mensajes vuelven a pasar por donde se perdían.</translation>
+    </message>
+    <message>
+        <source>A fault is repaired</source>
+        <translation>Se repara un fallo</translation>
+    </message>
+    <message>
+        <source>[You] repair the fault on {machine}.</source>
+        <translation>[Tú] reparas el fallo de {machine}.</translation>
+    </message>
+    <message>
+        <source>The autoscaler adds a worker</source>
+        <translation>El autoescalador añade un worker</translation>
+    </message>
+    <message>
+        <source>The cluster autoscaler adds [{machine}].</source>
+        <translation>El autoescalador del clúster añade [{machine}].</translation>
+    </message>
+    <message>
+        <source>It has seen pods that fit on no node.</source>
+        <translation>Ha visto pods que no caben en ningún nodo.</translation>
+    </message>
+    <message>
+        <source>You add {machine}</source>
+        <translation>Añades {machine}</translation>
+    </message>
+    <message>
+        <source>[You] add the machine {machine}.</source>
+        <translation>[Tú] añades la máquina {machine}.</translation>
+    </message>
+    <message>
+        <source>The cluster knows nothing of it until its kubelet registers it as a Node.</source>
+        <translation>El clúster no sabe de ella hasta que su kubelet la registra como Node.</translation>
+    </message>
+    <message>
+        <source>Its programs start, and join those that are already there.</source>
+        <translation>Sus programas arrancan y se unen a los que ya hay.</translation>
+    </message>
+    <message>
+        <source>You remove {machine}</source>
+        <translation>Quitas {machine}</translation>
+    </message>
+    <message>
+        <source>[You] remove {machine}.</source>
+        <translation>[Tú] quitas {machine}.</translation>
+    </message>
+    <message>
+        <source>First its member has to leave etcd, and the other members must agree.</source>
+        <translation>Antes su miembro debe salir de etcd, y los demás miembros deben aceptarlo.</translation>
+    </message>
+    <message>
+        <source>It goes with its disk, and with all that ran on it.</source>
+        <translation>Se va con su disco y con todo lo que se ejecutaba en ella.</translation>
+    </message>
+    <message>
+        <source>A snapshot copies the records</source>
+        <translation>Una instantánea copia los registros</translation>
+    </message>
+    <message>
+        <source>[etcd] copies its records into Snapshot {number}.</source>
+        <translation>[etcd] copia sus registros en la Instantánea {number}.</translation>
+    </message>
+    <message>
+        <source>A snapshot holds the desired state. It holds no containers, and no files from volumes.</source>
+        <translation>Una instantánea guarda el estado deseado. No guarda contenedores ni archivos de volúmenes.</translation>
+    </message>
+    <message>
+        <source>a copy of every record</source>
+        <translation>una copia de cada registro</translation>
+    </message>
+    <message>
+        <source>You load a snapshot</source>
+        <translation>Cargas una instantánea</translation>
+    </message>
+    <message>
+        <source>[You] load Snapshot {number} from a file.</source>
+        <translation>[Tú] cargas la Instantánea {number} de un archivo.</translation>
+    </message>
+    <message>
+        <source>It changes nothing until you restore it.</source>
+        <translation>No cambia nada hasta que la restaures.</translation>
+    </message>
+    <message>
+        <source>You begin the restore</source>
+        <translation>Empiezas la restauración</translation>
+    </message>
+    <message>
+        <source>[You] restore Snapshot {number}.</source>
+        <translation>[Tú] restauras la Instantánea {number}.</translation>
+    </message>
+    <message>
+        <source>First the API servers and etcd stop. The containers on the workers keep running.</source>
+        <translation>Primero se paran los servidores de API y etcd. Los contenedores de los workers siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>The old records go back</source>
+        <translation>Vuelven los registros antiguos</translation>
+    </message>
+    <message>
+        <source>[Snapshot {number}] replaces the records. No container has changed.</source>
+        <translation>La [Instantánea {number}] sustituye los registros. Ningún contenedor cambia.</translation>
+    </message>
+    <message>
+        <source>A pod that comes back is only a record (an outline). A newer container runs on without one.</source>
+        <translation>Un pod que vuelve es solo un registro (un contorno). Un contenedor más nuevo sigue sin registro.</translation>
+    </message>
+    <message>
+        <source>the same copy for every member</source>
+        <translation>la misma copia para cada miembro</translation>
+    </message>
+    <message>
+        <source>A member hears no leader</source>
+        <translation>Un miembro no oye al líder</translation>
+    </message>
+    <message>
+        <source>[etcd] on {machine} hears nothing from a leader.</source>
+        <translation>[etcd] en {machine} no oye a ningún líder.</translation>
+    </message>
+    <message>
+        <source>Each member waits a random time, and then asks for votes. Its wait has ended.</source>
+        <translation>Cada miembro espera un tiempo al azar y luego pide votos. Su espera ha terminado.</translation>
+    </message>
+    <message>
+        <source>no heartbeat</source>
+        <translation>sin latido</translation>
+    </message>
+    <message>
+        <source>A new leader is elected</source>
+        <translation>Se elige un nuevo líder</translation>
+    </message>
+    <message>
+        <source>[etcd] on {machine} elects itself.</source>
+        <translation>[etcd] en {machine} se elige a sí mismo.</translation>
+    </message>
+    <message>
+        <source>It is the only member, so its own vote is a majority. Records can change again.</source>
+        <translation>Es el único miembro, así que su voto es mayoría. Los registros pueden volver a cambiar.</translation>
+    </message>
+    <message>
+        <source>[etcd] on {machine} wins the election with {votes} votes.</source>
+        <translation>[etcd] en {machine} gana la elección con {votes} votos.</translation>
+    </message>
+    <message>
+        <source>With its own vote that is a majority (quorum). Records can change only while there is a leader.</source>
+        <translation>Con su propio voto, es mayoría (quórum). Los registros solo pueden cambiar mientras hay líder.</translation>
+    </message>
+    <message>
+        <source>gives its vote</source>
+        <translation>da su voto</translation>
+    </message>
+    <message>
+        <source>The leader steps down</source>
+        <translation>El líder renuncia</translation>
+    </message>
+    <message>
+        <source>[etcd] on {machine} steps down as leader.</source>
+        <translation>[etcd] en {machine} deja de ser líder.</translation>
+    </message>
+    <message>
+        <source>It hears from no majority, so it could not get any change confirmed.</source>
+        <translation>No oye a una mayoría, así que no lograría confirmar ningún cambio.</translation>
+    </message>
+    <message>
+        <source>A member catches up</source>
+        <translation>Un miembro se pone al día</translation>
+    </message>
+    <message>
+        <source>[etcd] on {machine} follows the leader on {leader}.</source>
+        <translation>[etcd] en {machine} sigue al líder de {leader}.</translation>
+    </message>
+    <message>
+        <source>It copies the changes that it missed. A member that returns does not take the lead back.</source>
+        <translation>Copia los cambios que se perdió. Un miembro que vuelve no recupera el liderazgo.</translation>
+    </message>
+    <message>
+        <source>what it missed</source>
+        <translation>lo que se perdió</translation>
+    </message>
+    <message>
+        <source>A learner joins etcd</source>
+        <translation>Un aprendiz entra en etcd</translation>
+    </message>
+    <message>
+        <source>[etcd]&apos;s leader takes {member} in as a learner.</source>
+        <translation>El líder de [etcd] admite a {member} como aprendiz.</translation>
+    </message>
+    <message>
+        <source>A learner copies all records first, and has no vote yet.</source>
+        <translation>Un aprendiz copia primero todos los registros, y aún no vota.</translation>
+    </message>
+    <message>
+        <source>The new member may vote</source>
+        <translation>El nuevo miembro ya vota</translation>
+    </message>
+    <message>
+        <source>[etcd]&apos;s leader gives {member} a vote.</source>
+        <translation>El líder de [etcd] da voto a {member}.</translation>
+    </message>
+    <message>
+        <source>A change now needs {quorum} of {voters} {voters|vote|votes}.</source>
+        <translation>Un cambio necesita ahora {quorum} de {voters} {voters|voto|votos}.</translation>
+    </message>
+    <message>
+        <source>A member leaves etcd</source>
+        <translation>Un miembro sale de etcd</translation>
+    </message>
+    <message>
+        <source>[etcd]&apos;s leader lets {member} go.</source>
+        <translation>El líder de [etcd] deja marchar a {member}.</translation>
+    </message>
+    <message>
+        <source>A Scheduler takes the Lease</source>
+        <translation>Un Scheduler toma el Lease</translation>
+    </message>
+    <message>
+        <source>The [{process}] on {machine} takes the Lease and starts to work.</source>
+        <translation>El [{process}] de {machine} toma el Lease y empieza a trabajar.</translation>
+    </message>
+    <message>
+        <source>A Lease is a record that says who may work. Its last holder had stopped renewing it.</source>
+        <translation>Un Lease es un registro que dice quién puede trabajar. Su último titular dejó de renovarlo.</translation>
+    </message>
+    <message>
+        <source>writes its own name</source>
+        <translation>escribe su nombre</translation>
+    </message>
+    <message>
+        <source>{process}&apos;s Lease: {machine}</source>
+        <translation>Lease del {process}: {machine}</translation>
+    </message>
+    <message>
+        <source>The controllers&apos; Lease is taken</source>
+        <translation>Se toma el Lease de los controladores</translation>
+    </message>
+    <message>
+        <source>Only the holder of this Lease reconciles, so that no pod is replaced twice.</source>
+        <translation>Solo reconcilia el titular de este Lease, para que ningún pod se sustituya dos veces.</translation>
+    </message>
+    <message>
+        <source>A Lease cannot be renewed</source>
+        <translation>Un Lease no se puede renovar</translation>
+    </message>
+    <message>
+        <source>The [{process}] on {machine} stops working.</source>
+        <translation>El [{process}] de {machine} deja de trabajar.</translation>
+    </message>
+    <message>
+        <source>It could not renew its Lease in etcd. Without the Lease it may not act.</source>
+        <translation>No pudo renovar su Lease en etcd. Sin el Lease no puede actuar.</translation>
+    </message>
+    <message>
+        <source>The process starts again</source>
+        <translation>El proceso arranca de nuevo</translation>
+    </message>
+    <message>
+        <source>The [{process}] on {machine} starts again.</source>
+        <translation>El [{process}] de {machine} arranca de nuevo.</translation>
+    </message>
+    <message>
+        <source>Its machine restarts a process that has ended. It remembers only what is on a disk.</source>
+        <translation>Su máquina reinicia un proceso que ha terminado. Solo recuerda lo que está en un disco.</translation>
+    </message>
+    <message>
+        <source>{name} is marked NotReady</source>
+        <translation>{name} pasa a NotReady</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] marks {name} as NotReady.</source>
+        <translation>El [Controller Manager] marca {name} como NotReady.</translation>
+    </message>
+    <message>
+        <source>Its last heartbeat was {silence} s ago. Its pods are not replaced yet, because it might come back.</source>
+        <translation>Su último latido fue hace {silence} s. Sus pods aún no se sustituyen, porque podría volver.</translation>
+    </message>
+    <message>
+        <source>writes “NotReady”</source>
+        <translation>escribe «NotReady»</translation>
+    </message>
+    <message>
+        <source>{name} is Ready</source>
+        <translation>{name} está Ready</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {name} reports that its node is Ready.</source>
+        <translation>El [kubelet] de {name} informa de que su nodo está Ready.</translation>
+    </message>
+    <message>
+        <source>The Scheduler puts pods only on nodes that are Ready.</source>
+        <translation>El Scheduler solo pone pods en nodos que están Ready.</translation>
+    </message>
+    <message>
+        <source>writes “Ready”</source>
+        <translation>escribe «Ready»</translation>
+    </message>
+    <message>
+        <source>The autoscaler asks for {to}</source>
+        <translation>El autoescalador pide {to}</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager]&apos;s autoscaler asks for {to} {name} {to|pod|pods}.</source>
+        <translation>El autoescalador del [Controller Manager] pide {to} {to|pod|pods} de {name}.</translation>
+    </message>
+    <message>
+        <source>It compares the measured load with its target, and changes only the desired state.</source>
+        <translation>Compara la carga medida con su objetivo, y solo cambia el estado deseado.</translation>
+    </message>
+    <message>
+        <source>A budget holds a pod</source>
+        <translation>Un presupuesto retiene un pod</translation>
+    </message>
+    <message>
+        <source>[You] may not evict the next pod of {node} yet.</source>
+        <translation>[Tú] aún no puedes desalojar el siguiente pod de {node}.</translation>
+    </message>
+    <message>
+        <source>The PodDisruptionBudget {budget} allows no further loss now. The drain tries again.</source>
+        <translation>El PodDisruptionBudget {budget} no permite ahora más bajas. El drenado lo reintenta.</translation>
+    </message>
+    <message>
+        <source>You evict a pod</source>
+        <translation>Desalojas un pod</translation>
+    </message>
+    <message>
+        <source>[You] evict a pod of {workload} from {node}.</source>
+        <translation>[Tú] desalojas de {node} un pod de {workload}.</translation>
+    </message>
+    <message>
+        <source>To evict is to delete: a pod never moves. We follow this one.</source>
+        <translation>Desalojar es borrar: un pod nunca se mueve. Seguimos a este.</translation>
+    </message>
+    <message>
+        <source>evict it</source>
+        <translation>desalójalo</translation>
+    </message>
+    <message>
+        <source>A pod is evicted</source>
+        <translation>Se desaloja un pod</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] evicts a pod of {workload} from {node}.</source>
+        <translation>El [Controller Manager] desaloja de {node} un pod de {workload}.</translation>
+    </message>
+    <message>
+        <source>The node has a taint that the pod tolerates no longer. To evict is to delete: pods never move.</source>
+        <translation>El nodo tiene un taint que el pod ya no tolera. Desalojar es borrar: los pods nunca se mueven.</translation>
+    </message>
+    <message>
+        <source>marks its record</source>
+        <translation>marca su registro</translation>
+    </message>
+    <message>
+        <source>A lost pod is deleted</source>
+        <translation>Se borra un pod perdido</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] deletes the record of a {workload} pod.</source>
+        <translation>El [Controller Manager] borra el registro de un pod de {workload}.</translation>
+    </message>
+    <message>
+        <source>Its node {node} no longer exists.</source>
+        <translation>Su nodo {node} ya no existe.</translation>
+    </message>
+    <message>
+        <source>deletes a record</source>
+        <translation>borra un registro</translation>
+    </message>
+    <message>
+        <source>An old pod is deleted</source>
+        <translation>Se borra un pod antiguo</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] deletes an older pod of {workload}.</source>
+        <translation>El [Controller Manager] borra un pod anterior de {workload}.</translation>
+    </message>
+    <message>
+        <source>A pod is not changed in place. New pods replace the old ones.</source>
+        <translation>Un pod no se cambia sobre la marcha. Los pods nuevos sustituyen a los antiguos.</translation>
+    </message>
+    <message>
+        <source>A pod is deleted</source>
+        <translation>Se borra un pod</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] deletes a pod of {workload}.</source>
+        <translation>El [Controller Manager] borra un pod de {workload}.</translation>
+    </message>
+    <message>
+        <source>It reconciles: the desired state has no place for this pod any more.</source>
+        <translation>Reconcilia: el estado deseado ya no tiene sitio para este pod.</translation>
+    </message>
+    <message>
+        <source>The kubelet stops the pod</source>
+        <translation>El kubelet para el pod</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} stops a container of {workload}.</source>
+        <translation>El [kubelet] de {node} para un contenedor de {workload}.</translation>
+    </message>
+    <message>
+        <source>The pod&apos;s record says that it must go. The program gets a signal (SIGTERM) and time to finish.</source>
+        <translation>El registro del pod dice que debe irse. El programa recibe una señal (SIGTERM) y tiempo para acabar.</translation>
+    </message>
+    <message>
+        <source>stop this pod</source>
+        <translation>para este pod</translation>
+    </message>
+    <message>
+        <source>A kubelet stops {workload}</source>
+        <translation>Un kubelet para {workload}</translation>
+    </message>
+    <message>
+        <source>A kubelet reconciles its node: it stops what has no record.</source>
+        <translation>Un kubelet reconcilia su nodo: para lo que no tiene registro.</translation>
+    </message>
+    <message>
+        <source>no record of it</source>
+        <translation>no tiene registro</translation>
+    </message>
+    <message>
+        <source>A new pod gets a record</source>
+        <translation>Un pod nuevo recibe un registro</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] creates a {workload} pod of the new version.</source>
+        <translation>El [Controller Manager] crea un pod de {workload} de la nueva versión.</translation>
+    </message>
+    <message>
+        <source>It writes only a record. We follow this pod.</source>
+        <translation>Solo escribe un registro. Seguimos a este pod.</translation>
+    </message>
+    <message>
+        <source>creates a record</source>
+        <translation>crea un registro</translation>
+    </message>
+    <message>
+        <source>new {workload} pod: no node yet</source>
+        <translation>pod nuevo de {workload}: aún sin nodo</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] counts {count} of {replicas} {workload} pods and creates one.</source>
+        <translation>El [Controller Manager] cuenta {count} de {replicas} pods de {workload} y crea uno.</translation>
+    </message>
+    <message>
+        <source>Its ReplicaSet controller reconciles them with the desired state. It writes only a record.</source>
+        <translation>Su controlador de ReplicaSets los reconcilia con el estado deseado. Solo escribe un registro.</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] creates a pod of {workload}.</source>
+        <translation>El [Controller Manager] crea un pod de {workload}.</translation>
+    </message>
+    <message>
+        <source>It reconciles: the desired state asks for a pod that is not there. It writes only a record.</source>
+        <translation>Reconcilia: el estado deseado pide un pod que no existe. Solo escribe un registro.</translation>
+    </message>
+    <message>
+        <source>No node fits</source>
+        <translation>Ningún nodo sirve</translation>
+    </message>
+    <message>
+        <source>The [Scheduler] finds no node for the pod.</source>
+        <translation>El [Scheduler] no encuentra nodo para el pod.</translation>
+    </message>
+    <message>
+        <source>The pod stays a record (Pending). The Scheduler tries again when the cluster changes.</source>
+        <translation>El pod se queda en registro (Pending). El Scheduler lo reintenta cuando cambia el clúster.</translation>
+    </message>
+    <message>
+        <source>The Scheduler picks {node}</source>
+        <translation>El Scheduler elige {node}</translation>
+    </message>
+    <message>
+        <source>The [Scheduler] picks {node} for the {workload} pod.</source>
+        <translation>El [Scheduler] elige {node} para el pod de {workload}.</translation>
+    </message>
+    <message>
+        <source>It is the only node that fits. The Scheduler writes it into the record, and never talks to the node.</source>
+        <translation>Es el único nodo que sirve. El Scheduler lo escribe en el registro, y nunca habla con el nodo.</translation>
+    </message>
+    <message>
+        <source>writes “{node}”</source>
+        <translation>escribe «{node}»</translation>
+    </message>
+    <message>
+        <source>{workload} pod: on {node}</source>
+        <translation>pod de {workload}: en {node}</translation>
+    </message>
+    <message>
+        <source>No node that fits has more points. It writes the winner into the record, and never talks to the node.</source>
+        <translation>Ningún nodo que sirve tiene más puntos. Escribe el ganador en el registro, y nunca habla con él.</translation>
+    </message>
+    <message>
+        <source>A kubelet starts {workload}</source>
+        <translation>Un kubelet arranca {workload}</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} starts a container of {workload}.</source>
+        <translation>El [kubelet] de {node} arranca un contenedor de {workload}.</translation>
+    </message>
+    <message>
+        <source>A kubelet reconciles its node: it starts what has a record. The container is a new one.</source>
+        <translation>Un kubelet reconcilia su nodo: arranca lo que tiene registro. El contenedor es nuevo.</translation>
+    </message>
+    <message>
+        <source>a pod for you</source>
+        <translation>un pod para ti</translation>
+    </message>
+    <message>
+        <source>The kubelet starts the pod</source>
+        <translation>El kubelet arranca el pod</translation>
+    </message>
+    <message>
+        <source>It watches the API server for records that name its node. Only now does the pod run.</source>
+        <translation>Vigila el servidor de API en busca de registros con su nodo. Solo ahora se ejecuta el pod.</translation>
+    </message>
+    <message>
+        <source>The kubelet restarts it</source>
+        <translation>El kubelet lo reinicia</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} restarts a container of {workload}.</source>
+        <translation>El [kubelet] de {node} reinicia un contenedor de {workload}.</translation>
+    </message>
+    <message>
+        <source>It is the same pod on the same node. No controller and no Scheduler is needed for that.</source>
+        <translation>Es el mismo pod en el mismo nodo. Para eso no hacen falta controladores ni Scheduler.</translation>
+    </message>
+    <message>
+        <source>The image does not come</source>
+        <translation>La imagen no llega</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} cannot download (pull) {image}.</source>
+        <translation>El [kubelet] de {node} no puede descargar {image}.</translation>
+    </message>
+    <message>
+        <source>Without its image no container starts. The kubelet tries again, and waits longer each time.</source>
+        <translation>Sin su imagen no arranca ningún contenedor. El kubelet lo reintenta, y cada vez espera más.</translation>
+    </message>
+    <message>
+        <source>The kubelet refuses the pod</source>
+        <translation>El kubelet rechaza el pod</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} refuses the pod ({reason}).</source>
+        <translation>El [kubelet] de {node} rechaza el pod ({reason}).</translation>
+    </message>
+    <message>
+        <source>A kubelet checks for itself whether a pod fits its node.</source>
+        <translation>Un kubelet comprueba por sí mismo si un pod cabe en su nodo.</translation>
+    </message>
+    <message>
+        <source>A container ends</source>
+        <translation>Un contenedor termina</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} sees a container of {workload} end.</source>
+        <translation>El [kubelet] de {node} ve terminar un contenedor de {workload}.</translation>
+    </message>
+    <message>
+        <source>Its exit code is {code} ({reason}). The pod&apos;s record stays.</source>
+        <translation>Su código de salida es {code} ({reason}). El registro del pod se queda.</translation>
+    </message>
+    <message>
+        <source>A health check fails</source>
+        <translation>Falla una sonda</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} gets no good answer from {workload}.</source>
+        <translation>El [kubelet] de {node} no recibe buena respuesta de {workload}.</translation>
+    </message>
+    <message>
+        <source>The readiness probe fails, so the pod gets no requests until it passes again.</source>
+        <translation>La sonda de readiness falla, y el pod no recibe peticiones hasta que vuelva a superarla.</translation>
+    </message>
+    <message>
+        <source>The {probe} probe has failed too often, so the kubelet ends the container.</source>
+        <translation>La sonda {probe} ha fallado demasiadas veces, y el kubelet termina el contenedor.</translation>
+    </message>
+    <message>
+        <source>A call behind it fails</source>
+        <translation>Falla una llamada interna</translation>
+    </message>
+    <message>
+        <source>[{from}] calls {name} in turn, and that fails.</source>
+        <translation>[{from}] llama a su vez a {name}, y eso falla.</translation>
+    </message>
+    <message>
+        <source>The cause: {text}.</source>
+        <translation>La causa: {text}.</translation>
+    </message>
+    <message>
+        <source>Where is {name}?</source>
+        <translation>¿Dónde está {name}?</translation>
+    </message>
+    <message>
+        <source>The name [{name}] leads to {address}.</source>
+        <translation>El nombre [{name}] lleva a {address}.</translation>
+    </message>
+    <message>
+        <source>Visitors from outside come in at this address.</source>
+        <translation>Los visitantes de fuera entran por esta dirección.</translation>
+    </message>
+    <message>
+        <source>The request for [{name}] meets a router&apos;s rules.</source>
+        <translation>La petición a [{name}] pasa por las reglas de un router.</translation>
+    </message>
+    <message>
+        <source>[{from}] looks for {name}: {text}.</source>
+        <translation>[{from}] busca {name}: {text}.</translation>
+    </message>
+    <message>
+        <source>No Service has this address.</source>
+        <translation>Ningún Service tiene esta dirección.</translation>
+    </message>
+    <message>
+        <source>This address belongs to the Service, not to a pod.</source>
+        <translation>Esta dirección es del Service, no de un pod.</translation>
+    </message>
+    <message>
+        <source>Without an address nothing is sent.</source>
+        <translation>Sin dirección no se envía nada.</translation>
+    </message>
+    <message>
+        <source>Which pod gets it?</source>
+        <translation>¿Qué pod la recibe?</translation>
+    </message>
+    <message>
+        <source>The request goes to [{address}].</source>
+        <translation>La petición va a [{address}].</translation>
+    </message>
+    <message>
+        <source>No pod has this address.</source>
+        <translation>Ningún pod tiene esta dirección.</translation>
+    </message>
+    <message>
+        <source>The request goes straight to a pod of [{workload}].</source>
+        <translation>La petición va directa a un pod de [{workload}].</translation>
+    </message>
+    <message>
+        <source>No Service picks one for it.</source>
+        <translation>Ningún Service lo elige por ella.</translation>
+    </message>
+    <message>
+        <source>[{node}] picks a ready pod (endpoint) out of {count}.</source>
+        <translation>[{node}] elige un pod listo (endpoint) de entre {count}.</translation>
+    </message>
+    <message>
+        <source>A Service is a rule on every worker, not a machine.</source>
+        <translation>Un Service es una regla en cada worker, no una máquina.</translation>
+    </message>
+    <message>
+        <source>[{node}] has no pod (endpoint) for this request.</source>
+        <translation>[{node}] no tiene pod (endpoint) para esta petición.</translation>
+    </message>
+    <message>
+        <source>So it refuses the request at once.</source>
+        <translation>Así que rechaza la petición en el acto.</translation>
+    </message>
+    <message>
+        <source>Is that allowed?</source>
+        <translation>¿Está permitido?</translation>
+    </message>
+    <message>
+        <source>The NetworkPolicy [{policy}] lets the request pass.</source>
+        <translation>La NetworkPolicy [{policy}] deja pasar la petición.</translation>
+    </message>
+    <message>
+        <source>It blocks whatever no rule allows.</source>
+        <translation>Bloquea todo lo que ninguna regla permite.</translation>
+    </message>
+    <message>
+        <source>The request from [{node}] is allowed.</source>
+        <translation>La petición desde [{node}] está permitida.</translation>
+    </message>
+    <message>
+        <source>No NetworkPolicy holds it back.</source>
+        <translation>Ninguna NetworkPolicy la retiene.</translation>
+    </message>
+    <message>
+        <source>The NetworkPolicy [{policy}] blocks the request.</source>
+        <translation>La NetworkPolicy [{policy}] bloquea la petición.</translation>
+    </message>
+    <message>
+        <source>The sender is not told, and keeps waiting.</source>
+        <translation>Nadie avisa al remitente, que sigue esperando.</translation>
+    </message>
+    <message>
+        <source>The records change, and the containers follow. The snapshot stays as it was.</source>
+        <translation>Los registros cambian, y los contenedores los siguen. La instantánea queda como estaba.</translation>
+    </message>
+    <message>
+        <source>etcd member</source>
+        <translation>miembro de etcd</translation>
+    </message>
+    <message>
+        <source>API server</source>
+        <translation>servidor de API</translation>
+    </message>
+    <message>
+        <source>load balancer</source>
+        <translation>balanceador</translation>
+    </message>
+    <message>
+        <source>less than 1 s</source>
+        <translation>menos de 1 s</translation>
+    </message>
+    <message>
+        <source>No answer has reached kubectl.</source>
+        <translation>A kubectl no le ha llegado respuesta.</translation>
+    </message>
+    <message>
+        <source>{n} new {n|pod runs|pods run} elsewhere.</source>
+        <translation>{n} {n|pod nuevo funciona|pods nuevos funcionan} en otros nodos.</translation>
+    </message>
+    <message>
+        <source>The node stays cordoned until you uncordon it.</source>
+        <translation>El nodo sigue acordonado hasta un uncordon.</translation>
+    </message>
+    <message>
+        <source>The records are back, but {name} runs on without one.</source>
+        <translation>Los registros han vuelto, pero {name} sigue en marcha sin registro.</translation>
+    </message>
+    <message>
+        <source>The kubelet of {node} is out of reach, so it has not read them.</source>
+        <translation>El kubelet de {node} está fuera de alcance, así que no los ha leído.</translation>
+    </message>
+    <message>
+        <source>No pod is replaced until a majority of etcd is back.</source>
+        <translation>Ningún pod se sustituye hasta que vuelva una mayoría de etcd.</translation>
     </message>
 </context>
 <context>
@@ -18193,10 +18730,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>First steps</source>
         <translation>Primeros pasos</translation>
     </message>
-    <message>
-        <source>Now lose something: right-click a pod, and delete its Deployment.</source>
-        <translation>Ahora pierde algo: haz clic derecho en un pod y borra su Deployment.</translation>
-    </message>
 </context>
 <context>
     <name>maqueta::app::GlossaryBox</name>
@@ -20605,10 +21138,6 @@ GPL-3.0-or-later</translation>
         <source>step %1 of %2</source>
         <translation>paso %1 de %2</translation>
     </message>
-    <message>
-        <source>What happened</source>
-        <translation>Qué ha pasado</translation>
-    </message>
 </context>
 <context>
     <name>maqueta::views::CauseChain</name>
@@ -22844,7 +23373,7 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
-    <name>maqueta::views::WhatHappenedPanel</name>
+    <name>maqueta::views::WhatHappenedCard</name>
     <message>
         <source>What happened</source>
         <translation>Qué ha pasado</translation>

@@ -25,17 +25,17 @@ class CaptionsTest : public tests::PlayerStage {
 
 private Q_SLOTS:
     void withoutAMajorityTheEssentialSentenceStays() {
-        const QString essential = "Nothing can be changed now.";
+        const QString essential = "1 of 3 etcd members is no majority: nothing can change.";
         app::Player player = running();
         QVERIFY(player.actions().act(powerCut("control-plane-1"), player.displayed()).ok);
         QVERIFY(player.actions().act(powerCut("control-plane-2"), player.displayed()).ok);
         playUntil(player, at(200));
         QCOMPARE(player.moment()->frame.caption.bold, essential);
-        QCOMPARE(player.moment()->frame.caption.rest, "The 3 pods keep running.");
+        QVERIFY(player.moment()->frame.caption.rest.startsWith("3 pods keep running."));
         QVERIFY(player.actions().act(powerCut("worker-1"), player.displayed()).ok);
         playUntil(player, at(300));
         QCOMPARE(player.moment()->frame.caption.bold, essential);
-        QCOMPARE(player.moment()->frame.caption.rest, "Pods that run keep running.");
+        QVERIFY(!player.moment()->frame.caption.rest.startsWith("3 pods"));
         QVERIFY(player.actions().act(cluster::PowerOn{"control-plane-1"}, player.displayed()).ok);
         playUntil(player, at(400));
         QVERIFY(player.moment()->frame.caption.bold != essential);
@@ -47,8 +47,8 @@ private Q_SLOTS:
             .name = "people", .to = "service/default/web", .perSecond = 1};
         QVERIFY(player.actions().act(visitors, player.displayed()).ok);
         play(player, 1500, 50);
-        QCOMPARE(player.moment()->frame.caption.bold, "Visitors come to web.");
-        QCOMPARE(player.moment()->frame.caption.rest, "They send 1 request a second to its pods.");
+        QCOMPARE(player.moment()->frame.caption.bold, "You send visitors to web.");
+        QVERIFY(player.moment()->frame.caption.rest.startsWith("They send 1 request a second."));
     }
 
     void aDrainThatABudgetHoldsUpSaysSo() {
@@ -63,7 +63,8 @@ private Q_SLOTS:
         const std::string node = now.machines[std::size_t(now.pods[0].machine)].spec.name;
         QVERIFY(player.actions().act(cluster::Drain{node}, player.displayed()).ok);
         playUntil(player, player.history().now() + sim::seconds(18));
-        QCOMPARE(player.moment()->frame.caption.rest, "the budget all lets no more pods go.");
+        QVERIFY(player.moment()->frame.caption.rest.startsWith(
+            "The PodDisruptionBudget all allows no"));
     }
 
     void byTheClockNoSentenceKeepsACountThatIsOver() {
@@ -78,16 +79,15 @@ private Q_SLOTS:
         QVERIFY2(!said.contains(" of 8") || said.contains("8 of 8"), qPrintable(said));
     }
 
-    void anOldSentenceGivesWayToThePresent() {
+    void theConclusionStaysUntilTheNextAction() {
         app::Player player = running();
         const cluster::ScaleObject fewer{.name = "web", .replicas = 1};
         QVERIFY(player.actions().act(fewer, player.displayed()).ok);
         playUntil(player, at(200));
-        QCOMPARE(player.moment()->frame.caption.bold, "The cluster is calm.");
-        QCOMPARE(player.moment()->frame.caption.rest, "One pod is running.");
+        QCOMPARE(player.moment()->frame.caption.bold, "web runs 1 of 1 pod.");
     }
 
-    void aRolloutThatAQuotaHoldsUpSaysSoAndAdvisesNoUndo() {
+    void aRolloutThatAQuotaHoldsUpSaysSo() {
         app::Player player = running();
         const base::Json quota{{"apiVersion", "v1"},
                                {"kind", "ResourceQuota"},
@@ -102,8 +102,8 @@ private Q_SLOTS:
         for (const double seconds : {655.0, 2500.0}) { // The deadline passes after 600 s.
             playUntil(player, at(seconds));
             const views::Caption said = player.moment()->frame.caption;
-            QVERIFY2(said.bold.contains("quota") && !said.rest.contains("undo"),
-                     qPrintable(said.bold));
+            QVERIFY2(said.bold.contains("stuck") && said.rest.contains("Raise the ResourceQuota"),
+                     qPrintable(said.bold + said.rest));
         }
     }
 

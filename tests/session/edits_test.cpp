@@ -277,12 +277,12 @@ private Q_SLOTS:
         };
         QVERIFY(standsStill());
         const sim::Time acted = now(player);
-        QVERIFY2(player.moment()->frame.caption.bold.startsWith(QLatin1String("worker-1")),
+        QVERIFY2(player.moment()->frame.caption.bold.contains(QLatin1String("worker-1")),
                  qPrintable(player.moment()->frame.caption.bold));
         // At that very moment another one: nothing has happened in between.
         QVERIFY(player.actions().act(powerCut("worker-2"), player.displayed()).ok);
         QVERIFY(standsStill());
-        QVERIFY2(player.moment()->frame.caption.bold.startsWith(QLatin1String("worker-2")),
+        QVERIFY2(player.moment()->frame.caption.bold.contains(QLatin1String("worker-2")),
                  qPrintable(player.moment()->frame.caption.bold));
         QCOMPARE(now(player), acted);
         // What is asked of the API is told as it sets out.

@@ -191,7 +191,7 @@ private Q_SLOTS:
                              player.moment()->frame.caption.beat);
         };
         const auto alone = story(false);
-        QVERIFY(alone.first >= 3);
+        QVERIFY(alone.first >= 2);
         QCOMPARE(story(true), alone);
     }
 };

@@ -1,8 +1,9 @@
 // Whoever applies something that the model only keeps is told so: at the prompt, in events and
 // captions, by describe and by the inspector.
 #include "app/session/inspection.h"
-#include "diagram/text/captions.h"
 #include "session/prompt_stage.h"
+#include "story/conclusion.h"
+#include "story/teller.h"
 #include "test_program.h"
 
 #include <QTemporaryDir>
@@ -26,11 +27,11 @@ class RemarksTest : public QObject {
         story_.run(sim::seconds(3));
         return lines;
     }
-    const cluster::Beat& lastAnswer() const {
-        for (std::size_t i = story_.beats().size(); i-- > 0;)
-            if (story_.beats()[i].kind == cluster::BeatKind::RequestAnswered)
-                return story_.beats()[i];
-        qFatal("nothing was answered");
+    QString concluded() {
+        story_.run(sim::seconds(10));
+        story::Teller teller;
+        for (const cluster::Beat& beat : story_.beats()) teller.see(beat);
+        return story::conclusionOf(*teller.story(), story_.picture()).why.text().c_str();
     }
 
 private Q_SLOTS:
@@ -42,10 +43,7 @@ private Q_SLOTS:
                        "{policyName: safe, validationActions: [Deny]}"),
                  QStringList({"validatingadmissionpolicybinding.admissionregistration.k8s.io/safe "
                               "created; stored, nothing acts on it in this model"}));
-        const auto* rule = diagram::captionRule(lastAnswer());
-        QVERIFY(rule);
-        QCOMPARE(diagram::fillCaption(rule->rest, lastAnswer(), {}),
-                 std::string("no request is judged by it."));
+        QCOMPARE(concluded(), "A limit of this model: no request is judged by it.");
         QVERIFY(said("describe validatingadmissionpolicybinding safe").contains("no request"));
         QVERIFY(!story_.picture().keptKinds.empty());
     }
@@ -66,7 +64,7 @@ private Q_SLOTS:
                   "spec: {selector: {matchLabels: {a: b}}, template:"
                   " {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: nginx}]}}}"),
             QStringList({"deployment.apps/till created"}));
-        QCOMPARE(diagram::captionRule(lastAnswer())->rest, "Now the controllers see it.");
+        QVERIFY(!concluded().contains("limit"));
         QVERIFY(!said("describe deploy till").contains("Not simulated"));
     }
 

@@ -1,5 +1,5 @@
 // What "What happened" concludes from a run.
-#include "app/playback/story.h"
+#include "app/picture/film_page.h"
 #include "picture/picture.h"
 #include "session/player_stage.h"
 #include "test_program.h"
@@ -15,8 +15,27 @@ class ConclusionTest : public tests::PlayerStage {
     static QString concluded(app::Player& player, double seconds) {
         player.setSpeed(diagram::Pacing::Clock, 60);
         playUntil(player, at(seconds));
-        const views::Story story = app::storyOf(*player.moment());
-        return story.verdict + ' ' + story.findings.join(' ');
+        const views::Caption said = player.moment()->conclusion;
+        return said.bold + ' ' + said.rest;
+    }
+    // The first lines of the captions that somebody reads who lets the film play.
+    static QStringList watched(app::Player& player, double seconds) {
+        QStringList said;
+        player.play();
+        while (player.history().now() < at(seconds)) {
+            player.tick(100);
+            if (const auto moment = player.moment();
+                moment->frame.step && !said.contains(moment->frame.caption.bold))
+                said << moment->frame.caption.bold;
+        }
+        return said;
+    }
+    static QStringList listed(app::Player& player) {
+        QStringList said;
+        const auto moment = player.moment();
+        for (const auto& step : moment->story->steps)
+            said << views::captionText(*step).bold + QString::number(step->beat->at.ns);
+        return said;
     }
     static std::string leader(const app::Player& player) {
         const cluster::Picture now = cluster::pictureOf(player.history().world());
@@ -27,12 +46,20 @@ class ConclusionTest : public tests::PlayerStage {
     }
 
 private Q_SLOTS:
-    void anActionThatBreaksNothingHasNoConclusion() {
-        app::Player fresh(cluster(), {});
-        begins(concluded(fresh, 20), "Nothing has been done yet.");
+    void aScalingFollowsOnePodAndAnswersTheWish() {
         app::Player player = running();
-        act(player, scale(4));
-        begins(concluded(player, 70), "This action broke nothing.");
+        act(player, scale(5));
+        const QStringList said = watched(player, 50);
+        QCOMPARE(said.size(), 4);
+        QCOMPARE(said[0], "You ask for 5 web pods.");
+        QCOMPARE(said[1], "The Controller Manager counts 3 of 5 web pods and creates one.");
+        const QString node = said[2].section(' ', 3, 3);
+        QCOMPARE(said[3], "The kubelet of " + node + " starts a container of web.");
+        QCOMPARE(player.moment()->frame.caption.bold, "web runs 5 of 5 pods.");
+        act(player, scale(300));
+        const QString partly = concluded(player, 120);
+        begins(partly, "You asked for 300 web pods: ");
+        QVERIFY2(partly.endsWith("Add a worker, or ask for fewer pods."), qPrintable(partly));
     }
 
     void theClusterSurvivesOneLeaderAndNotTwo() {
@@ -40,28 +67,27 @@ private Q_SLOTS:
         const std::string first = leader(player);
         act(player, cluster::PowerOff{first});
         const QString said = concluded(player, 150);
-        begins(said, "The cluster survived. No pod stopped. There were no visitors. It took ");
-        QVERIFY2(said.endsWith("Losing one more member would stop etcd."), qPrintable(said));
-        QVERIFY(app::storyOf(*player.moment()).steps.size() >= 3);
+        begins(said, ("The cluster works without " + first + ". No pod stopped.").c_str());
+        QVERIFY2(said.endsWith("One more lost member would stop etcd."), qPrintable(said));
         act(player, cluster::PowerOff{leader(player)});
-        begins(concluded(player, 200),
-               "The control plane is down: the cluster takes no changes. No pod");
+        begins(concluded(player, 200), "1 of 3 etcd members is no majority");
+        act(player, scale(4));
+        begins(concluded(player, 300), "Refused: etcd has no majority");
         act(player, cluster::PowerOn{first});
-        begins(concluded(player, 300), "The cluster survived.");
+        QVERIFY(concluded(player, 400).contains("is back. This is still broken"));
     }
 
-    void aLostWorkerIsNotSurvivedBeforeItsPodsAreBack() {
+    void aLostWorkerIsNotOverBeforeItsPodsAreBack() {
         app::Player player = running();
         act(player, powerCut());
-        begins(concluded(player, 50), "It is not over yet: worker-1 is silent.");
-        begins(concluded(player, 150), "The control plane works, but ");
-        const QString said = concluded(player, 480);
-        begins(said, "The cluster survived.");
-        QVERIFY2(said.contains("stopped or w") && said.contains("It took 5 min") &&
-                     said.endsWith("Losing worker-2 would stop web, which runs only there."),
-                 qPrintable(said));
-        player.seek(at(60));
-        begins(app::storyOf(*player.moment()).verdict, "It is not over yet");
+        begins(concluded(player, 50), "Not over yet: worker-1 is silent");
+        begins(concluded(player, 150), "Not over yet: the pods of worker-1 wait to be evicted.");
+        QVERIFY(concluded(player, 480).contains("replaced after 6 min."));
+        QCOMPARE(player.moment()->story->steps.size(), 6U);
+        act(player, powerCut("worker-2"));
+        begins(concluded(player, 490), "Every workload is down: no worker is left.");
+        act(player, cluster::HealEverything{});
+        begins(concluded(player, 600), "Everything works.");
     }
 
     // Playback lingers on the milliseconds in which the API's objects disagree with each other.
@@ -74,40 +100,62 @@ private Q_SLOTS:
         for (const cluster::Beat& beat : *beats) {
             if (beat.at <= at(41)) continue;
             player.seek(beat.at);
-            const views::Story story = app::storyOf(*player.moment());
-            QVERIFY2(!story.verdict.contains("survived"), qPrintable(story.verdict));
-            QVERIFY(!story.findings.contains("No pod stopped."));
+            QCOMPARE(player.moment()->conclusion.outcome, story::Outcome::Open);
             looked += beat.kind == cluster::BeatKind::NodeNotReady;
         }
         QCOMPARE(looked, 1);
     }
 
-    void aDeletedPodIsNotGivenUpBeforeItsControllerHasSeenIt() {
+    void speedPausesAndRewindingChangeNoStep() {
+        app::Player slow = running(), restless = running();
+        for (app::Player* player : {&slow, &restless}) act(*player, powerCut());
+        watched(slow, 420);
+        for (const double seconds : {60.0, 95.0, 391.0, 420.0}) {
+            concluded(restless, seconds);
+            restless.seek(at(seconds - 15));
+            restless.setSpeed(diagram::Pacing::Story, 8);
+        }
+        concluded(restless, 420);
+        QCOMPARE(listed(restless), listed(slow));
+        QCOMPARE(restless.moment()->conclusion.bold, slow.moment()->conclusion.bold);
+    }
+
+    void aWebPageHasTheWindowsSentencesAtTheirTimes() {
         app::Player player = running();
-        const std::string pod = player.moment()->frame.picture->pods[0].name;
-        act(player, cluster::DeleteObject{"Pod", "default", pod, 0});
-        begins(concluded(player, 100), "The cluster survived.");
-        const auto beats = player.moment()->beats;
-        const auto deleted =
-            std::ranges::find(*beats, cluster::BeatKind::PodDeleted, &cluster::Beat::kind);
-        QVERIFY(deleted != beats->end());
-        player.seek(deleted->at);
-        begins(app::storyOf(*player.moment()).verdict, "It is not over yet");
+        const double begin = player.displayed().movie;
+        act(player, cluster::PowerOff{leader(player)});
+        const QStringList said = watched(player, 120);
+        const auto moment = player.moment();
+        player.scrub(begin);
+        const views::WebPage page = app::filmPage(player, {.seconds = 600}, {}, nullptr);
+        QCOMPARE(std::size_t(said.size()), moment->story->steps.size());
+        for (qsizetype i = 0; i < said.size(); ++i) {
+            const auto step = std::ranges::find_if(
+                page.steps, [&](const auto& each) { return each.bold == said[i]; });
+            QVERIFY(step != page.steps.end());
+            QCOMPARE(step->heading,
+                     views::clockLabel(moment->story->steps[std::size_t(i)]->beat->at));
+        }
+        QVERIFY(std::ranges::any_of(
+            page.steps, [&](const auto& each) { return each.bold == moment->conclusion.bold; }));
+    }
+
+    void aClientThatWatchesOneObjectIsNotHeldUpByReading() {
+        app::Player player = running();
+        act(player, scale(5));
+        player.setWatched(true);
+        play(player, 3000, 50);
+        QVERIFY(player.history().now() >= at(42.9));
     }
 
     void thePointsOnTheNodesAreThoseOfTheCaptionsPod() {
         app::Player player = running();
         act(player, scale(5));
         player.play();
-        for (int i = 0; i < 2000 && !player.moment()->frame.caption.bold.contains("chooses"); ++i)
+        for (int i = 0; i < 2000 && !player.moment()->frame.caption.bold.contains("picks"); ++i)
             player.tick(50);
         const auto moment = player.moment();
-        QVERIFY(moment->frame.caption.bold.startsWith("The Scheduler chooses"));
-        const auto told = std::ranges::find_if(*moment->beats, [](const cluster::Beat& beat) {
-            return beat.kind == cluster::BeatKind::PodDecided && beat.at >= at(40);
-        });
-        QVERIFY(told != moment->beats->end());
-        QCOMPARE(moment->frame.toldPod, told->object);
+        QCOMPARE(moment->frame.toldPod, "Pod default/" + moment->story->followed.name);
     }
 
     void visitorsLoseWhatGoesToADeadPod() {
@@ -116,54 +164,46 @@ private Q_SLOTS:
             "kind": "Service", "metadata": {"name": "web"},
             "spec": {"selector": {"app": "web"}, "ports": [{"port": 80}]}})")},
                                           .title = "web"});
+        concluded(player, 45);
         act(player,
             cluster::SetVisitors{.name = "web", .to = "service/default/web", .perSecond = 10});
-        concluded(player, 70);
+        begins(concluded(player, 70), "All visitors of web get an answer.");
+        const std::int64_t before = player.moment()->frame.picture->visitors[0].refused;
         act(player, cluster::PowerOff{leader(player)});
-        QVERIFY(concluded(player, 180).contains("Visitors lost nothing."));
+        QVERIFY(concluded(player, 180).endsWith("Visitors lost nothing."));
         act(player, powerCut());
-        const QString said = concluded(player, 300);
-        // One or two of three pods, for the 40 to 60 s until the node is NotReady.
-        const int lost = said.section("lost about ", 1).section(' ', 0, 0).toInt();
-        QVERIFY2(lost > 100 && lost < 450, qPrintable(said));
+        const QString said = concluded(player, 600);
+        const cluster::VisitorsPicture visitors = player.moment()->frame.picture->visitors[0];
+        const std::int64_t lost = visitors.refused + visitors.timedOut - before;
+        QVERIFY2(lost > 100 && said.endsWith(QString::number(lost) + " visits failed."),
+                 qPrintable(said));
     }
 
-    void aRepairIsJudgedFromItsFault() {
-        app::Player player = running();
-        act(player, powerCut());
-        concluded(player, 130);
-        act(player, cluster::PowerOn{"worker-1"});
-        const QString said = concluded(player, 200);
-        begins(said, "Everything works again.");
-        QVERIFY2(said.contains("stopped or w"), qPrintable(said));
-        QVERIFY2(said.section("It took ", 1).section(' ', 0, 0).toInt() > 80, qPrintable(said));
-    }
-
-    void soIsARepairAfterThePodsWereEvicted() {
+    void aWorkerThatReturnsLateIsEmpty() {
         app::Player player = running();
         act(player, powerCut());
         concluded(player, 500);
         act(player, cluster::PowerOn{"worker-1"});
-        const QString said = concluded(player, 600);
-        begins(said, "Everything works again.");
-        QVERIFY2(said.contains("It took 7 min"), qPrintable(said));
+        begins(concluded(player, 600), "worker-1 is back, and empty.");
     }
 
-    void aDeletionIsNothingToSurvive() {
-        app::Player player = running();
-        act(player, cluster::DeleteObject{"Deployment", "default", "web", {}});
-        begins(concluded(player, 100), "The deleted pods are gone, and nothing replaces them.");
-    }
-
-    void aRestoreEndsAtItsSnapshot() {
+    void aRestoreOpensWithItsSnapshotAndTheChangeSince() {
         app::Player player = running();
         act(player, cluster::SaveSnapshot{});
-        concluded(player, 50);
+        begins(concluded(player, 50), "Snapshot 1 holds etcd's records, and no containers.");
+        act(player, cluster::DeleteObject{"Deployment", "default", "web", {}});
+        begins(concluded(player, 100), "web is gone.");
         act(player, cluster::RestoreSnapshot{.snapshot = 1});
-        begins(app::storyOf(*player.moment()).verdict, "The restore is under way.");
-        begins(concluded(player, 140), "The cluster is back at its snapshot.");
+        begins(concluded(player, 200), "The cluster is back at Snapshot 1. web runs 3 of 3.");
+        const QStringList steps = listed(player);
+        QCOMPARE(steps.size(), 5);
+        begins(steps[0], "etcd copies its records into Snapshot 1.");
+        begins(steps[1], "You delete the Deployment web.");
+        begins(steps[3], "Snapshot 1 replaces the records. No container has changed.");
     }
 };
 
 MAQUETA_TEST(ConclusionTest)
 #include "story_test.moc"
+#include "views/canvas/words.h"
+#include "views/style/texts.h"

@@ -2,7 +2,7 @@
 // grade of the file, and nothing before the turn is given away.
 #include "app/course/lesson_file.h"
 #include "app/playback/lessons/open_lesson.h"
-#include "app/playback/present_caption.h"
+#include "app/playback/narrator.h"
 #include "app/session/reasons.h"
 #include "application/graph.h"
 #include "lessons/exercise/grade.h"
@@ -160,7 +160,7 @@ private Q_SLOTS:
         const auto player = atTurn(lesson_);
         scale(*player, 0);
         wait(*player, 60);
-        QCOMPARE(app::symptomCaption(*player->moment()->frame.picture).rest,
+        QCOMPARE(app::Narrator::symptomsOf(*player->moment()->frame.picture).rest,
                  "None of them gets an answer.");
     }
 

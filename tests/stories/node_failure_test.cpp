@@ -1,6 +1,6 @@
 // A worker loses power, and comes back.
-#include "diagram/text/captions.h"
 #include "stories/story.h"
+#include "story/plots.h"
 #include "test_program.h"
 
 #include <map>
@@ -184,11 +184,10 @@ private Q_SLOTS:
                 std::find_if(story.beats().rbegin(), story.beats().rend(),
                              [](const cluster::Beat& b) { return b.kind == BeatKind::PowerLost; });
             return cut == story.beats().rend() ? std::string()
-                                               : std::string(diagram::captionRule(*cut)->bold);
+                                               : std::string(maqueta::story::plotFor(*cut)->why);
         };
-        QCOMPARE(said(sim::milliseconds(200)), std::string("{machine} has no power."));
-        QCOMPARE(said(sim::minutes(2)),
-                 std::string("{machine} has no power. The cluster still says Ready:"));
+        QVERIFY(said(sim::milliseconds(200)).ends_with("notice only its silence."));
+        QVERIFY(said(sim::minutes(2)).ends_with("its record still says Ready."));
     }
 };
 

@@ -1,7 +1,8 @@
 // Lists say a beat by a template, in any language. The trace keeps its own words, because they are
 // part of a run's fingerprint; the template has to tell the same facts.
-#include "diagram/text/captions.h"
 #include "diagram/text/sentences.h"
+#include "story/conclusion.h"
+#include "story/teller.h"
 #include "trace/beat_object.h"
 
 #include "stories/story.h"
@@ -98,25 +99,27 @@ private Q_SLOTS:
     void noSentenceHasAGapOrAPluralBehindOne() {
         const QRegularExpression wrong(
             "  |\\{[a-z]+[}|]|\\(\\)|(?<![0-9.-])1 (pods|votes|nodes|members)");
+        story::Teller teller;
         for (const cluster::Beat& beat : story_.beats()) {
             std::vector<std::string> all{said(beat)};
-            if (const diagram::CaptionRule* rule = diagram::captionRule(beat))
-                for (const char* half : {rule->bold, rule->rest})
-                    all.push_back(diagram::fillCaption(half, beat, all.front()));
+            if (teller.see(beat) == story::Teller::News::Step) {
+                const story::Step& step = *teller.story()->steps.back();
+                for (const auto* words : {&step.title, &step.says, &step.why, &step.label})
+                    all.push_back(words->text());
+            }
             for (const std::string& one : all)
                 QVERIFY2(!wrong.match(one.c_str()).hasMatch(), one.c_str());
         }
     }
 
     void everyActGetsACaptionAtOnce() {
-        const auto& beats = story_.beats();
-        for (const cluster::Beat& act : beats) {
-            const auto tells = [&](const cluster::Beat& beat) {
-                return beat.seq >= act.seq && beat.at <= act.at + sim::seconds(1) &&
-                       diagram::captionRule(beat);
-            };
-            if (act.kind == cluster::BeatKind::Acted)
-                QVERIFY2(std::ranges::any_of(beats, tells), act.text.c_str());
+        const cluster::Picture now = story_.picture();
+        story::Teller teller;
+        for (const cluster::Beat& beat : story_.beats()) {
+            if (const auto last = teller.story(); last && beat.kind == cluster::BeatKind::Acted)
+                QVERIFY2(!last->steps.empty() || !story::conclusionOf(*last, now).says.empty(),
+                         last->action->text.c_str());
+            teller.see(beat);
         }
     }
 

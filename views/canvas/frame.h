@@ -6,6 +6,7 @@
 #include "diagram/motion/cast.h"
 #include "diagram/motion/film.h"
 #include "picture/picture.h"
+#include "story/story.h"
 #include "trace/trace.h"
 #include "views/canvas/part.h"
 
@@ -17,14 +18,17 @@
 
 namespace maqueta::views {
 
-// What the strip below the canvas says; the bold half is the essence.
+// What the strip below the canvas says: the essence, and below it the reason.
 struct Caption {
     QString bold;
     QString rest;
-    int beat = 0;          // "beat 4 of 9"; 0 = not numbered
-    int of = 0;            // 0 = not known yet
-    bool welcomes = false; // Nobody has done anything yet.
-    bool idle = false;     // The last step has been read, and none follows yet.
+    int beat = 0;                               // "beat 4 of 9"; 0 = not numbered
+    int of = 0;                                 // 0 = not known yet
+    bool welcomes = false;                      // Nobody has done anything yet.
+    qsizetype actorAt = 0, actorLength = 0;     // The name in `bold` that is marked.
+    std::optional<story::Outcome> outcome = {}; // It is a story's conclusion.
+
+    friend bool operator==(const Caption&, const Caption&) = default;
 };
 
 struct Frame {
@@ -40,6 +44,9 @@ struct Frame {
     std::shared_ptr<const diagram::WhatIfMarks> whatIf; // It is null outside a what-if.
     double movieMs = 0;
     Caption caption;
+    // The story of the last action, and its step while the caption tells that. Each may be null.
+    std::shared_ptr<const story::Story> story;
+    std::shared_ptr<const story::Step> step;
     QVector<Part> focus; // what to look at: everything else is dimmed; empty = everything counts
     std::shared_ptr<const diagram::LayoutOptions>
         layout;                 // positions that a person gave; may be none

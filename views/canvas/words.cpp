@@ -2,7 +2,6 @@
 
 #include "diagram/layout/word_width.h"
 #include "picture/pod_table.h"
-#include "trace/beat_object.h"
 #include "views/style/speaking.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -151,19 +150,6 @@ QString namesAndWhy(const cluster::Picture& picture, const List& list, const Nam
         lines << toQString(nameOf(one)) + ": " + sentenceText(why);
     }
     return lines.join('\n');
-}
-
-// A caption calls a process as its card does: "Scheduler", not "kube-scheduler".
-std::string withProcessNames(std::string pattern, const cluster::Beat& beat) {
-    using enum cluster::ProcessKind;
-    for (const std::string name : {"process", "part", "lease"}) {
-        const std::size_t at = pattern.find('{' + name + '}');
-        if (at == std::string::npos) continue;
-        for (const cluster::ProcessKind kind : {ApiServer, Scheduler, ControllerManager})
-            if (cluster::valueOf(name, beat) == cluster::text(kind))
-                pattern.replace(at, name.size() + 2, processName(kind).toStdString());
-    }
-    return pattern;
 }
 
 } // namespace
@@ -328,24 +314,18 @@ QString labelText(const char* label) {
     return QCoreApplication::translate("Messages", label);
 }
 
-Caption captionText(const diagram::Director::Told& told) {
-    const std::string says = beatText(told.beat).toStdString();
-    // What the model leaves out of an object is a sentence of its own.
-    cluster::Beat local;
-    const std::string* lacks = told.beat.field(cluster::field::lacks.name);
-    if (lacks) {
-        local = told.beat;
-        for (cluster::BeatField& one : local.fields)
-            if (one.name == cluster::field::lacks.name)
-                one.text = translatedPattern("Treatment", lacks->c_str());
-    }
-    const auto fill = [&](const char* pattern) {
-        return toQString(diagram::fillCaption(
-            withProcessNames(translatedPattern("Captions", pattern), told.beat),
-            lacks ? local : told.beat, says));
-    };
-    return {
-        .bold = fill(told.rule->bold), .rest = fill(told.rule->rest), .beat = told.number, .of = 0};
+Caption captionText(const story::Step& step) {
+    const story::Said said = story::saidOf(step.says, modelText);
+    return {.bold = toQString(said.text()),
+            .rest = sentenceText(step.why),
+            .actorAt = toQString(said.before).size(),
+            .actorLength = toQString(said.actor).size()};
+}
+
+Caption captionText(const story::Conclusion& conclusion) {
+    return {.bold = sentenceText(conclusion.says),
+            .rest = sentenceText(conclusion.why),
+            .outcome = conclusion.outcome};
 }
 
 } // namespace maqueta::views

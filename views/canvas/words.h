@@ -1,7 +1,6 @@
 // The canvas's own words: names of parts, states and times as people read them.
 #pragma once
 
-#include "diagram/motion/director.h"
 #include "diagram/motion/pose.h"
 #include "picture/picture.h"
 #include "views/canvas/frame.h"
@@ -54,7 +53,8 @@ QString missedText(int heartbeats);                       // that a kubelet did 
 QString labelText(const char* label);                     // a message's label, translated
 
 // The sentence of a beat in the person's language.
-Caption captionText(const diagram::Director::Told& told);
+Caption captionText(const story::Step& step);
+Caption captionText(const story::Conclusion& conclusion);
 
 // Returns "2 of 3". More than are wanted read "5 → 4", because "5 of 4" looks like a mistake.
 QString readyText(int ready, int wanted);

@@ -1,9 +1,9 @@
 #include "views/chrome/caption_strip.h"
 
 #include "views/canvas/canvas_access.h"
+#include "views/canvas/caption_painter.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
-#include "views/style/text_wrap.h"
 
 #include <QMouseEvent>
 #include <QPainter>
@@ -14,42 +14,6 @@ namespace {
 constexpr int margin = 22;
 constexpr int noticeMs = 6000;
 constexpr int refusalMs = 12000; // why something cannot be takes longer to read
-
-struct Sentence {
-    QString bold;
-    QString rest;
-    double px = 0;
-    double room = 0;
-    int lines = 1;
-
-    QList<TextPiece> pieces() const {
-        return wrapRuns({{bold, panelFont(px, semiBold)}, {rest, panelFont(px)}}, room, lines);
-    }
-    bool fits(const TextPiece& piece) const { return piece.x + piece.width <= room; }
-    bool fits() const {
-        const QList<TextPiece> all = pieces();
-        return all.isEmpty() || fits(all.last());
-    }
-};
-
-// Cuts what has no place.
-void drawSentence(QPainter& p, const Sentence& sentence, QPointF leftMiddle) {
-    const double step = panelPixels(sentence.px) * 1.3;
-    const double base = QFontMetricsF(panelFont(sentence.px, semiBold)).capHeight() / 2 -
-                        step * (sentence.lines - 1) / 2;
-    for (const TextPiece& piece : sentence.pieces()) {
-        const QPointF at = leftMiddle + QPointF(piece.x, base + step * piece.line);
-        p.setFont(piece.font);
-        if (!sentence.fits(piece)) {
-            // Qt returns nothing where the ellipsis itself has no room.
-            const QString cut =
-                QFontMetricsF(piece.font)
-                    .elidedText(piece.text, Qt::ElideRight, sentence.room - piece.x);
-            return p.drawText(at, cut.isEmpty() ? QStringLiteral("…") : cut);
-        }
-        p.drawText(at, piece.text);
-    }
-}
 
 } // namespace
 
@@ -132,14 +96,13 @@ void CaptionStrip::setField(QWidget* field) {
 
 int CaptionStrip::numberWidth() const {
     if (!keys_.isEmpty()) return QFontMetrics(panelFont(12)).size(0, keys_).width() + 2 * margin;
+    if (!field_ && keptFree_ == 0 && caption_.of == 0) return margin;
     return counterWidth() + (counts_ == Counts::Problems ? scaled(92) : 0);
 }
 
 void CaptionStrip::setCaption(const Caption& caption, Counts counts) {
     if (std::exchange(counts_, counts) != counts) placeButtons();
-    if (caption.bold == caption_.bold && caption.rest == caption_.rest &&
-        caption.beat == caption_.beat && caption.of == caption_.of)
-        return;
+    if (caption == caption_) return;
     // A presenter who goes on has read what to press.
     if (presenting_ && !refusal_ && caption.beat != caption_.beat) notice_.clear();
     caption_ = caption;
@@ -211,42 +174,24 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
         p.drawLine(c + QPointF(-5, 5), c + QPointF(5, -5));
         x += 24;
     }
-    p.setPen(panelColour(Tone::Ink));
-    Sentence sentence{.bold = !notice_.isEmpty() ? notice_
-                              : field_           ? QString()
-                                                 : shown().bold,
-                      .rest = notice_.isEmpty() && !field_ ? shown().rest : QString(),
-                      .px = presenting_ ? 21.0 : 18.0,
-                      .room = width() - x - numberWidth() - keptFree_ -
-                              (offer_->isHidden() ? 0 : offer_->width())};
-    const auto shrinkTo = [&sentence](double least) {
-        while (sentence.px > least && !sentence.fits())
-            sentence.px = std::max(least, sentence.px - 0.5);
-    };
-    // The letters shrink a little, and then take two lines.
-    shrinkTo(sentence.px * 0.8);
-    if (!sentence.fits()) {
-        sentence.lines = 2;
-        sentence.px = std::min(sentence.px, height() / panelScale() * 0.32);
-    }
-    // Enlarged letters go back as far as their size at 100 % before anything is cut.
-    shrinkTo(sentence.px / boxScale());
-    whole_ = sentence.fits();
-    drawSentence(p, sentence, {x, height() / 2.0});
+    Caption said = !notice_.isEmpty() ? Caption{notice_, {}} : field_ ? Caption{} : shown();
+    if (counts_ == Counts::Problems) said.beat = 0;
+    const Look look{.theme = panelTheme()};
+    Drawing d(p, look);
+    const double room =
+        width() - x - numberWidth() - keptFree_ - (offer_->isHidden() ? 0 : offer_->width());
+    whole_ = drawCaption(d, said, {x, 1, room, height() - 1.0});
     if (!keys_.isEmpty()) {
         p.setFont(panelFont(12));
         p.setPen(panelColour(Tone::InkSoft));
         p.drawText(rect().adjusted(0, 0, -margin, 0), Qt::AlignVCenter | Qt::AlignRight, keys_);
-    } else if (caption_.beat > 0 && offer_->isHidden()) {
-        const bool problems = counts_ == Counts::Problems, counted = problems || caption_.of > 0;
-        QFont font = panelFont(12);
-        font.setUnderline(!counted);
-        p.setFont(font);
+    } else if (caption_.beat > 0 && caption_.of > 0 && offer_->isHidden()) {
+        const bool problems = counts_ == Counts::Problems;
+        p.setFont(panelFont(12));
         p.setPen(panelColour(Tone::InkSoft));
         const QString words = problems ? tr("problem %1 of %2") : tr("step %1 of %2");
         p.drawText(rect().adjusted(0, 0, problems ? -84 : -margin, 0),
-                   Qt::AlignVCenter | Qt::AlignRight,
-                   counted ? words.arg(caption_.beat).arg(caption_.of) : tr("What happened"));
+                   Qt::AlignVCenter | Qt::AlignRight, words.arg(caption_.beat).arg(caption_.of));
     }
 }
 

@@ -29,14 +29,14 @@ public:
     void setField(QWidget* field);
     void setPresenting(bool presenting); // The caption grows more than the panels do.
     void notify(const QString& text, bool refusal);
-    // Its right end, with the step's number or the way to "What happened".
+    // Its right end, with the step's number.
     static int counterWidth() { return scaled(124); }
     // Somebody else needs so much of its right end.
     void keepFree(int width);
     QString text() const; // as it stands there, for whoever listens instead of looking
     bool shownWhole() const { return whole_; } // when it was drawn last
 
-    QSize sizeHint() const override { return {600, scaled(presenting_ ? 49 : 44)}; }
+    QSize sizeHint() const override { return {600, scaled(presenting_ ? 49 : 44) + 19}; }
 
 Q_SIGNALS:
     void problemWanted(int step);

@@ -61,12 +61,13 @@ QMenu::indicator { left: 6px; width: 12px; height: 12px; }
 QToolButton#opener { padding: 5px 6px; }
 QToolButton#opener:checked { background: @hover; color: @ink; }
 QToolButton#branch, QLabel#copy { border: 1px solid @line2; border-radius: 7px; padding: 3px 8px; }
-QFrame#firstSteps { background: @canvas; border: 1px solid @line; border-radius: 10px; }
+QFrame#firstSteps, QFrame#whatHappenedCard { background: @canvas; border: 1px solid @line; border-radius: 10px; }
 QToolButton#step { padding: 3px 1px; color: @ink; font-size: 12px; }
 QToolButton#step:checked { background: @road; font-weight: 600; }
 /* Qt wraps a row without its padding at the sides, and then cuts the last line. */
-QListView#story::item { padding: 5px 0; border-radius: 6px; }
-QListView#story::item:selected { background: @hover; color: @ink; }
+QListView#story { background: transparent; font-size: 12px; }
+QListView#story::item { padding: 2px 0; border-radius: 6px; }
+QListView#story::item:selected { background: @line; color: @ink; }
 QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
 QWidget#dock { background: @panel; border-top: 1px solid @line; }
 QTabBar::tab { background: transparent; border: 0; border-bottom: 2px solid transparent;

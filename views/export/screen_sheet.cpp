@@ -1,6 +1,7 @@
 #include "views/export/screen_sheet.h"
 
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/caption_painter.h"
 #include "views/canvas/words.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
@@ -11,32 +12,12 @@
 namespace maqueta::views {
 namespace {
 
-constexpr double stripHeight = 52;
+constexpr double stripHeight = 66;
 constexpr double largestPaperScale = 100; // a picture fills its page
 constexpr double narrowestStrip = 240;    // a sentence has no room in a narrower one
 constexpr double marginAround = 12;       // around what is selected
 constexpr int leastSide = 16;
 constexpr int mostSide = 16'384; // of a picture without a size of its own
-
-void drawCaption(Drawing& d, const Caption& caption, const QRectF& strip) {
-    const QPainterPath line = polyline({strip.topLeft(), strip.topRight()});
-    d.box(strip, 0, d(Tone::Panel));
-    d.stroke(line, d(Tone::Line), 1);
-    // Shrinks until both halves fit; below 12 px the second half is left out.
-    double px = 19;
-    const double room = strip.width() - 44;
-    const auto length = [&](double size) {
-        return d.width(caption.bold, {.px = size, .weight = semiBold, .ink = {}}) +
-               d.width(QStringLiteral(" ") + caption.rest, {.px = size, .ink = {}});
-    };
-    while (px > 12 && length(px) > room) px -= 1;
-    const double base = strip.center().y() + px * 0.36;
-    const double w = d.text({strip.x() + 22, base}, caption.bold,
-                            {.px = px, .weight = semiBold, .ink = d(Tone::Ink), .widest = room});
-    if (length(px) <= room)
-        d.text({strip.x() + 22 + w, base}, QStringLiteral(" ") + caption.rest,
-               {.px = px, .ink = d(Tone::Ink)});
-}
 
 class ScreenSheet final : public Sheet {
 public:
@@ -87,8 +68,10 @@ public:
         if (!hasStrip_) return true;
         const Look look{.theme = options_.theme};
         Drawing d(painter, look);
-        drawCaption(d, frame_.caption,
-                    {0, page_.bottom(), double(size_.width()), size_.height() - page_.bottom()});
+        const QRectF strip(0, page_.bottom(), size_.width(), size_.height() - page_.bottom());
+        d.box(strip, 0, d(Tone::Panel));
+        d.stroke(polyline({strip.topLeft(), strip.topRight()}), d(Tone::Line), 1);
+        drawCaption(d, frame_.caption, strip.adjusted(22, 0, -22, -3));
         return true;
     }
 

@@ -67,6 +67,10 @@ void FirstStepsCard::setDone(Steps done) {
     if (std::exchange(done_, done) != done) fill();
 }
 
+void FirstStepsCard::setCompact(bool compact) {
+    if (std::exchange(compact_, compact) != compact) fill();
+}
+
 FirstStepsCard::Step FirstStepsCard::next() const {
     std::size_t step = 0;
     while (step < StepCount && done_[step]) ++step;
@@ -93,6 +97,7 @@ void FirstStepsCard::fill() {
     close_->setAccessibleName(tr("Close"));
     close_->setToolTip(tr("Close. Help › First steps brings it back."));
     lesson_->setText(tr("Or watch a lesson"));
+    lesson_->setHidden(compact_);
     for (std::size_t i = 0; i < steps_.size(); ++i) {
         QToolButton* row = steps_.at(i);
         row->setText(texts[i].first);
@@ -101,6 +106,7 @@ void FirstStepsCard::fill() {
         row->setIcon(stepIcon(int(i) + 1, done_[i]));
         row->setIconSize(QSize(scaled(22), scaled(19)));
         row->setChecked(i == next());
+        row->setHidden(compact_ && i != next());
     }
 }
 

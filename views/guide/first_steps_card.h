@@ -23,6 +23,8 @@ public:
     explicit FirstStepsCard(QWidget* parent = nullptr);
 
     void setDone(Steps done);
+    // It shows only the next step, to leave room for another card.
+    void setCompact(bool compact);
     Step next() const; // The first that is not done, or StepCount.
 
 Q_SIGNALS:
@@ -42,6 +44,7 @@ private:
     std::array<QToolButton*, StepCount> steps_{};
     QToolButton* lesson_;
     Steps done_;
+    bool compact_ = false;
 };
 
 } // namespace maqueta::views

@@ -129,8 +129,9 @@ PaletteView::PaletteView(QWidget* parent)
     , more_(newButton("more", this))
     , unfold_(newButton("", this))
     , cards_(new QWidget(this)) {
-    newColumn(this, {8, 6, 8, 8}, 6, {{list_, 1}, filter_, more_, Stretch{}, cards_, unfold_});
-    newColumn(cards_, {}, usualSpacing);
+    newColumn(this, {8, 6, 8, 8}, 6,
+              {{list_, 1000}, filter_, more_, Stretch{}, {cards_, 1}, unfold_});
+    newColumn(cards_, {}, usualSpacing, {Stretch{}});
     filter_->setClearButtonEnabled(true);
     more_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     unfold_->setText(QStringLiteral("»"));
@@ -202,7 +203,8 @@ void PaletteView::setBuilding(bool building) {
 }
 
 void PaletteView::addCard(QWidget* card) {
-    cards_->layout()->addWidget(card);
+    static_cast<QBoxLayout*>(cards_->layout())
+        ->addWidget(card, card->sizePolicy().verticalStretch());
 }
 
 void PaletteView::outline(const QString& item) {

@@ -129,6 +129,7 @@ public:
             writer_.respond(number, failureResponse(api::internalError(*thrown)));
     }
 
+    bool watchesOneObject() const { return watches_.anyIsOfOneObject(); }
     std::size_t waiting() const {
         std::size_t count = writes_.size();
         for (const KubeletPage& page : streams_) count += page.streams->waiting();
@@ -340,6 +341,10 @@ void ApiHandler::movedOn() {
 void ApiHandler::jumped() {
     work_->jumped();
 }
+bool ApiHandler::watchesOneObject() const {
+    return work_->watchesOneObject();
+}
+
 std::size_t ApiHandler::waiting() const {
     return work_->waiting();
 }

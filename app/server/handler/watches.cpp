@@ -131,6 +131,14 @@ void Watches::send(RequestNumber number, std::string_view type, Json object) {
     writer_.piece(number, base::jsonText({{"type", type}, {"object", std::move(object)}}) + "\n");
 }
 
+bool Watches::anyIsOfOneObject() const {
+    return std::ranges::any_of(watches_, [](const auto& each) {
+        return std::ranges::any_of(each.second.options->fieldSelector, [](const auto& field) {
+            return field.equal && field.path == "metadata.name";
+        });
+    });
+}
+
 void Watches::endAll() {
     for (const auto& each : watches_) writer_.end(each.first);
     watches_.clear();

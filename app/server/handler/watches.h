@@ -26,6 +26,8 @@ public:
     void forget(RequestNumber number) { watches_.erase(number); }
     // Nobody answers any more: the connections break.
     void endAll();
+    // `kubectl run`, `wait`, `delete` and `rollout status` wait for one object, and may time out.
+    bool anyIsOfOneObject() const;
     bool empty() const { return watches_.empty(); }
 
 private:

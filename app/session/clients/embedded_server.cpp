@@ -57,6 +57,7 @@ void EmbeddedServer::pace(Player& player) {
     story_ = waits ? std::max(story_ - since, WallClock::duration{})
                    : std::min<WallClock::duration>(story_ + since / calmForStory, longestStory);
     player.setAwaited(waits && (story_ == WallClock::duration{} || !player.playing()));
+    player.setWatched(handler_->watchesOneObject());
 }
 
 ServedCluster::Time EmbeddedServer::time() const {

@@ -7,6 +7,7 @@
 #include "lessons/recording/anchors.h"
 #include "lessons/recording/conversion.h"
 #include "lessons/recording/translations.h"
+#include "story/plots.h"
 #include "views/canvas/words.h"
 #include "views/style/speaking.h"
 #include "views/style/trace_words.h"
@@ -66,10 +67,11 @@ lessons::Words inBothLanguages(const base::Sentence& sentence) {
 // Returns the bold half and the rest. Both are empty for a pin between beats.
 std::pair<lessons::Words, lessons::Words> firstSentenceOf(const cluster::Beat* beat) {
     if (!beat) return {};
-    const diagram::Director::Told told{.rule = diagram::captionRule(*beat), .beat = *beat};
-    if (!told.rule) return {inBothLanguages([&] { return views::beatSentence(*beat); }), {}};
-    return {inBothLanguages([&] { return views::captionText(told).bold; }),
-            inBothLanguages([&] { return views::captionText(told).rest; })};
+    const story::Plot* plot = story::plotFor(*beat);
+    if (!plot) return {inBothLanguages([&] { return views::beatSentence(*beat); }), {}};
+    const story::Step step = stepOf(*plot, std::make_shared<const cluster::Beat>(*beat), nullptr);
+    return {inBothLanguages([&] { return views::captionText(step).bold; }),
+            inBothLanguages([&] { return views::captionText(step).rest; })};
 }
 
 lessons::Thing thingAt(const views::Part& part) {

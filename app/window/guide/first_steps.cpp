@@ -74,17 +74,19 @@ void FirstSteps::setMoment(const Moment& moment) {
     if (!moment.changed) editsAtOpening_.reset(); // A file's first moment comes before opened().
     editsAtOpening_ = std::min(editsAtOpening_.value_or(SIZE_MAX), moment.edits.size());
     card_->setVisible(open_ && !moment.exercise && !moment.lesson.isExercise && !moment.recording);
+    const QAction* other = workspace_.registry->action("whatHappened");
+    card_->setCompact(moment.story && other->isChecked());
     const bool ownCluster = moment.lesson.id.isEmpty() && !moment.origin;
-    outline(card_->isVisible() && ownCluster ? card_->next() : Step::StepCount,
+    // A restore shows nothing until something has changed since the snapshot.
+    const bool unchanged = moment.story && moment.story->goal == story::Goal::Snapshot;
+    outline(card_->isVisible() && ownCluster && !unchanged && !moment.frame.step ? card_->next()
+                                                                                 : Step::StepCount,
             !now.snapshots.empty());
     if (card_->isHidden()) return;
     const auto* leader = now.machine(leader_);
     if (leader && !leader->on && moment.changed) tick(Step::Failover);
     if (now.etcdLeader >= 0)
         leader_ = now.machines[now.processes[std::size_t(now.etcdLeader)].machine].spec.name;
-    if (ownCluster && !done_[Step::Restore] && !now.snapshots.empty() &&
-        !std::exchange(hinted_, true))
-        notify(tr("Now lose something: right-click a pod, and delete its Deployment."));
     if (std::exchange(read_, moment.frame.beats) != moment.frame.beats) readBeats(moment);
 }
 

@@ -28,7 +28,6 @@ private:
     views::FirstStepsCard* card_;
     views::FirstStepsCard::Steps done_;
     bool open_;
-    bool hinted_ = false; // at what to do between the snapshot and the restore
     std::optional<std::size_t> editsAtOpening_;
     std::string leader_;               // The machine that led etcd last.
     std::shared_ptr<const void> read_; // The beats that were read last.

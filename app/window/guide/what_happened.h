@@ -1,8 +1,8 @@
-// Ends the story of a fault or a restore with its conclusion, in the caption and in a panel.
+// Keeps the card "What happened" on the story of the displayed moment.
 #pragma once
 
-#include "app/playback/story.h"
 #include "app/window/feature.h"
+#include "views/guide/what_happened_card.h"
 
 namespace maqueta::app {
 
@@ -13,16 +13,20 @@ public:
     explicit WhatHappened(Workspace& workspace);
 
     std::vector<Action> actions() override;
-    void prepare(const Moment& moment, Display& display) override;
-    void retranslate() override { known_ = {}; }
+    void setMoment(const Moment& moment) override;
+    void retranslate() override { story_ = nullptr; }
 
 private:
-    void toggle();
+    void setOpen(bool open);
+    void goTo(int row);
 
-    views::WhatHappenedPanel* panel_;
-    std::optional<Conclusion> conclusion_;
-    // Both were worked out for these beats and this second of the cluster.
-    std::pair<std::shared_ptr<const void>, std::int64_t> known_;
+    views::WhatHappenedCard* card_;
+    bool open_;
+    std::shared_ptr<const story::Story> story_; // The card has its steps.
+    QStringList titles_;
+    views::Caption conclusion_;
+    story::BeatRef concluded_; // The action that it is about.
+    bool visiting_ = false;    // The person has clicked on a step, and time stands still.
 };
 
 } // namespace maqueta::app

@@ -1,7 +1,5 @@
 #include "diagram/motion/director.h"
 
-#include "trace/beat_object.h"
-
 #include <algorithm>
 #include <limits>
 
@@ -11,19 +9,13 @@ namespace {
 constexpr std::size_t mostTransits = 4096;
 constexpr std::size_t mostTold = 2000;
 constexpr std::size_t mostHops = 6;
-constexpr sim::Duration tellAgainAfter = sim::seconds(45);
-constexpr sim::Duration oldAfter = sim::seconds(30);
-
-// A cluster that goes on from a saved state comes up without saying that writes have resumed.
-bool showsThatWritesWork(const cluster::Beat& beat) {
-    return beat.kind == cluster::BeatKind::WritesResumed ||
-           beat.kind == cluster::BeatKind::LeaseTaken;
-}
+constexpr std::size_t mostTellers = 20'000;
 
 } // namespace
 
 void Director::setScript(std::vector<Cue> cues) {
     script_ = std::move(cues);
+    told_.clear(); // Nobody watched the stage being set.
     scriptEnd_ = std::numeric_limits<cluster::RecordSeq>::max();
 }
 
@@ -36,6 +28,7 @@ const Director::Cue* Director::cueAt(cluster::RecordSeq seq) const {
 }
 
 void Director::watch(const cluster::Transit& transit, double shown) {
+    if (transit.seq >= scriptEnd_) return;
     // A message can be what a script speaks of: it appears in the film like a beat.
     if (const Cue* cue = cueAt(transit.seq)) {
         FilmBeat film{.seq = transit.seq, .at = transit.sent, .captionCharacters = cue->characters};
@@ -44,7 +37,7 @@ void Director::watch(const cluster::Transit& transit, double shown) {
         cluster::Beat beat;
         beat.seq = transit.seq;
         beat.at = transit.sent;
-        tell(beat, nullptr, cue);
+        tell(beat, cue);
     }
     transits_.push_back(transit);
     if (transits_.size() > mostTransits) transits_.pop_front();
@@ -67,21 +60,6 @@ std::vector<Hop> Director::hopsTo(const cluster::Beat& beat) const {
     return hops;
 }
 
-const CaptionRule* Director::worthTelling(const cluster::Beat& beat) {
-    if (beat.kind == cluster::BeatKind::Acted) {
-        lastTold_.clear();
-        number_ = 0;
-        stories_.push_back(beat.seq);
-    }
-    const CaptionRule* rule = captionRule(beat);
-    if (!rule) return nullptr;
-    const auto before = lastTold_.find(rule);
-    if (!rule->always && before != lastTold_.end() && beat.at - before->second < tellAgainAfter)
-        return nullptr;
-    lastTold_[rule] = beat.at;
-    return rule;
-}
-
 void Director::watch(const cluster::Beat& beat, double shown) {
     FilmBeat film{.seq = beat.seq, .at = beat.at};
     // A wait belongs to the gap before the beat, even when the beat ends it.
@@ -92,29 +70,33 @@ void Director::watch(const cluster::Beat& beat, double shown) {
         cast->see(beat);
         cast_ = std::move(cast);
     }
+    const story::Teller::News news = teller_.see(beat);
+    if (news != story::Teller::News::None) {
+        tellers_.emplace_back(beat.seq, std::make_shared<const story::Teller>(teller_));
+        if (tellers_.size() > mostTellers) tellers_.pop_front();
+    }
     const Cue* cue = cueAt(beat.seq);
-    const CaptionRule* rule = beat.seq < scriptEnd_ ? nullptr : worthTelling(beat);
-    if (rule) film.captionCharacters = captionLength(*rule, beat);
-    if (cue) film.captionCharacters = cue->characters;
-    // What a script does begins when people have read what was said before.
-    film.afterReading = beat.seq < scriptEnd_ && beat.kind == cluster::BeatKind::Acted;
-    film.hops = hopsTo(beat);
+    const bool scripted = beat.seq < scriptEnd_;
+    const bool step = !scripted && news == story::Teller::News::Step;
+    if (scripted) {
+        if (cue) film.captionCharacters = cue->characters;
+        // What a script does begins when people have read what was said before.
+        film.afterReading = beat.kind == cluster::BeatKind::Acted;
+        film.hops = hopsTo(beat);
+    } else {
+        if (step) film.captionCharacters = story::readingLength(*teller_.story()->steps.back());
+        film.afterReading = beat.at > film_.simulatedAt(film_.fixedEnd());
+        film.brisk = !step && beat.kind != cluster::BeatKind::RequestStep;
+    }
     film_.add(film, shown);
-    if (rule || cue) tell(beat, rule, cue);
+    if (step || cue) tell(beat, cue);
 }
 
-void Director::tell(const cluster::Beat& beat, const CaptionRule* rule, const Cue* cue) {
-    std::optional<std::size_t> sinceWritesStopped;
-    if (rule && beat.kind == cluster::BeatKind::WritesStopped)
-        sinceWritesStopped = 0;
-    else if (rule && !showsThatWritesWork(beat) && !told_.empty())
-        if (const auto before = told_.back().sinceWritesStopped) sinceWritesStopped = *before + 1;
+void Director::tell(const cluster::Beat& beat, const Cue* cue) {
     told_.push_back({.movie = film_.end(),
-                     .rule = rule,
                      .beat = beat,
-                     .number = rule ? ++number_ : 0,
                      .cue = cue ? static_cast<int>(cue - script_.data()) : -1,
-                     .sinceWritesStopped = sinceWritesStopped});
+                     .story = cue ? nullptr : teller_.story()});
     if (told_.size() > mostTold) told_.pop_front();
 }
 
@@ -133,15 +115,8 @@ void Director::cutAfter(double movie) {
         cast_ = std::move(cast);
     }
     transits_.clear();
-    // The story that runs there goes on: it repeats no sentence, and skips no number.
-    while (!stories_.empty() && stories_.back() > last) stories_.pop_back();
-    lastTold_.clear();
-    number_ = 0;
-    for (const Told& told : told_) {
-        if (!told.rule || (!stories_.empty() && told.beat.seq < stories_.back())) continue;
-        lastTold_[told.rule] = told.beat.at;
-        number_ = told.number;
-    }
+    while (!tellers_.empty() && tellers_.back().first > last) tellers_.pop_back();
+    teller_ = tellers_.empty() ? story::Teller() : *tellers_.back().second;
 }
 
 void Director::beginAt(sim::Time at, cluster::RecordSeq last) {
@@ -150,39 +125,32 @@ void Director::beginAt(sim::Time at, cluster::RecordSeq last) {
     film_ = std::move(film);
     beforeFilm_ = last;
     told_.clear();
-    stories_.clear();
+    tellers_.clear();
     script_.clear();
     scriptEnd_ = 0;
     cutAfter(0);
 }
 
-bool Director::isOld(const Told& told, double movie) const {
-    using enum cluster::BeatKind;
-    const cluster::BeatKind kind = told.rule->kind;
-    if (kind == WritesStopped || kind == EvictionBlocked || kind == VisitsFail) return false;
-    const sim::Time now = film_.simulatedAt(movie);
-    return now - told.beat.at > oldAfter && waits_.inForce(now).ns == 0 &&
-           movie > told.movie + 2 * MovieMap::readingMs(captionLength(*told.rule, told.beat));
+double Director::Told::readUntil() const {
+    return movie + MovieMap::readingMs(story::readingLength(*story->steps.back()));
 }
 
-const Director::Told* Director::captionAt(double movie) const {
-    const auto after = std::upper_bound(told_.begin(), told_.end(), movie,
-                                        [](double m, const Told& told) { return m < told.movie; });
-    if (after == told_.begin()) return nullptr;
-    const auto last = after - 1;
-    const auto back = static_cast<std::ptrdiff_t>(last->sinceWritesStopped.value_or(0));
-    if (back == 0 || back > last - told_.begin()) return &*last;
-    const double read =
-        last->movie + 2 * MovieMap::readingMs(captionLength(*last->rule, last->beat));
-    if (movie <= read) return &*last;
-    // A later act may have ended some of the pods that were counted.
-    static constexpr CaptionRule withoutCount{
-        cluster::BeatKind::WritesStopped, nullptr,
-        MAQUETA_TEXT("Captions", "Nothing can be changed now."),
-        MAQUETA_TEXT("Captions", "Pods that run keep running.")};
-    static const Told afterAnAct{.rule = &withoutCount, .beat = {}};
-    const Told& first = *(last - back);
-    return last->number - first.number == back ? &first : &afterAnAct;
+const Director::Told* Director::toldAt(double movie) const {
+    const auto after = std::ranges::upper_bound(told_, movie, {}, &Told::movie);
+    return after == told_.begin() ? nullptr : &*std::prev(after);
+}
+
+const Director::Told* Director::toldAfter(double movie) const {
+    const auto after = std::ranges::upper_bound(told_, movie, {}, &Told::movie);
+    return after == told_.end() ? nullptr : &*after;
+}
+
+std::shared_ptr<const story::Story> Director::storyAt(double movie) const {
+    const cluster::RecordSeq last = film_.beatAt(movie);
+    const auto after =
+        std::ranges::upper_bound(tellers_, last, {}, [](const auto& each) { return each.first; });
+    if (after == tellers_.begin() || last < scriptEnd_) return nullptr;
+    return std::prev(after)->second->story();
 }
 
 } // namespace maqueta::diagram

@@ -1,23 +1,17 @@
-// Makes the film out of the trace: which beats get a sentence, which messages led to a beat, which
-// named waits run; and keeps the movie map growing. Owned by whoever plays the film; a value.
+// Makes the film out of the trace: when each beat appears, which named waits run, and what the
+// story (story/teller.h) or a lesson's script says then. Owned by whoever plays the film; a value.
 //
-// A sentence is told once a story: a story begins with what a person does, and a kind of beat is
-// told again only after a long while. So ten pods that start together are one sentence, not ten.
-//
-// Every action has a caption. After 30 s of simulated time, a caption that was read gives way to
-// one about the present (app/playback/present_caption.h). During a named wait only beats with a
-// caption take time of their own, so retries do not make it longer.
+// The film holds at each step of a story until it has been read, and passes other beats quickly. A
+// script also gives time to every beat, and to the messages that led to it.
 #pragma once
 
 #include "diagram/motion/cast.h"
 #include "diagram/motion/film.h"
 #include "diagram/motion/waits.h"
-#include "diagram/text/captions.h"
+#include "story/teller.h"
 
 #include <deque>
-#include <map>
 #include <memory>
-#include <optional>
 
 namespace maqueta::diagram {
 
@@ -54,39 +48,37 @@ public:
     const std::shared_ptr<const Cast>& cast() const { return cast_; }
 
     struct Told {
-        double movie = 0;                  // when its beat appears
-        const CaptionRule* rule = nullptr; // null: the script says it
+        double movie = 0; // when its beat appears
         cluster::Beat beat;
-        int number = 0; // in its story, from 1
-        int cue = -1;   // of the script's cues
-        // While nothing can be changed: how many sentences ago that was said.
-        std::optional<std::size_t> sinceWritesStopped = {};
+        int cue = -1; // of the script's cues
+        // Without a cue, it is the last step of this story.
+        std::shared_ptr<const story::Story> story = {};
+
+        double readUntil() const; // Of a story's step, in movie time.
     };
-    // What the strip says then; null when nothing was told yet. While nothing can be changed,
-    // that sentence returns when people have read a later one.
-    const Told* captionAt(double movie) const;
-    // A sentence is old when people have read it and the cluster has run on for a while. One that
-    // tells of something that goes on, such as a named wait, does not age.
-    bool isOld(const Told& told, double movie) const;
+    // The last that was told by then, and the one after it. Each may be null.
+    const Told* toldAt(double movie) const;
+    const Told* toldAfter(double movie) const;
+    // As far as it has come by then. Null before the first action, and while a script speaks.
+    std::shared_ptr<const story::Story> storyAt(double movie) const;
     const std::deque<Told>& told() const { return told_; }
 
 private:
     std::vector<Hop> hopsTo(const cluster::Beat& beat) const;
-    const CaptionRule* worthTelling(const cluster::Beat& beat);
     const Cue* cueAt(cluster::RecordSeq seq) const;
-    void tell(const cluster::Beat& beat, const CaptionRule* rule, const Cue* cue);
+    void tell(const cluster::Beat& beat, const Cue* cue);
 
     MovieMap film_;
     Waits waits_;
     std::shared_ptr<const Cast> cast_ = std::make_shared<Cast>();
     std::deque<cluster::Transit> transits_; // the last ones
     std::deque<Told> told_;
-    std::map<const CaptionRule*, sim::Time> lastTold_; // looked up, never walked through
-    int number_ = 0;
-    std::vector<cluster::RecordSeq> stories_; // the beats that began one
+    story::Teller teller_;
+    // The teller after each beat that changed it, for going back.
+    std::deque<std::pair<cluster::RecordSeq, std::shared_ptr<const story::Teller>>> tellers_;
     std::vector<Cue> script_;
     cluster::RecordSeq beforeFilm_ = 0; // The last record before the film.
-    cluster::RecordSeq scriptEnd_ = 0;  // records from here on are told by the rules
+    cluster::RecordSeq scriptEnd_ = 0;  // records from here on are told by stories
 };
 
 } // namespace maqueta::diagram

@@ -13,6 +13,7 @@ constexpr double nsPerMs = 1e6;
 constexpr std::array storySpeeds = {0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 8.0, 16.0, 64.0, 250.0, 1000.0};
 constexpr std::array clockSpeeds = {0.01, 0.1, 1.0, 10.0, 60.0, 100.0, 1000.0};
 constexpr double quickHoldMs = 120; // of one beat among several at one instant
+constexpr double briskSlowdown = 8;
 constexpr sim::Duration retryGap = sim::seconds(1);
 constexpr std::size_t lateKnots = 512; // that every copy has for itself, up to twice as many
 
@@ -135,6 +136,7 @@ double MovieMap::storyGap(const FilmBeat& beat, double waiting) const {
     const Knot& last = knots_.back();
     const sim::Duration dt = beat.at - last.at;
     double gap = dt.ns > 0 ? gapMs(dt) : std::clamp(longestHoldMs - instantHeld_, 0.0, quickHoldMs);
+    if (beat.brisk) gap = std::min(gap, briskSlowdown * ms(dt));
     if (last.seq == 0 && knots_.size() == 1 && dt.ns == 0) gap = 0;
     // What is tried in vain meanwhile does not make the wait longer.
     if (waiting > 0) gap = std::max(quickHoldMs, waiting);

@@ -31,6 +31,7 @@ struct FilmBeat {
     sim::Time at;
     int captionCharacters = 0;  // 0 = it has no caption
     bool afterReading = false;  // waits for the caption before even without one of its own
+    bool brisk = false;         // No story tells it, so it takes no least time.
     sim::Duration wait = {};    // the named wait in force before it; zero = none
     std::vector<Hop> hops = {}; // the drawn messages that led to it, in their order
 };

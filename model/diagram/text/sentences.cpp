@@ -1,7 +1,7 @@
 #include "diagram/text/sentences.h"
 
 #include "base/sentence.h"
-#include "diagram/text/beat_condition.h"
+#include "trace/beat_condition.h"
 #include "trace/beat_object.h"
 
 namespace maqueta::diagram {
@@ -9,6 +9,7 @@ namespace {
 
 using cluster::Beat;
 using cluster::BeatKind;
+using cluster::When;
 namespace field = cluster::field;
 
 struct SentenceRule {

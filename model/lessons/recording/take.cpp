@@ -2,9 +2,9 @@
 
 #include "api/names.h"
 #include "cluster/defaults.h"
-#include "diagram/text/captions.h"
 #include "lessons/values.h"
 #include "picture/picture.h"
+#include "story/plots.h"
 #include "trace/beat_object.h"
 
 #include <algorithm>
@@ -141,7 +141,7 @@ void Follower::notePod(const cluster::Beat& beat) {
 
 void Follower::onBeat(const cluster::Beat& beat) {
     if (cluster::objectKind(beat) == "Pod") notePod(beat);
-    if (beat.kind == cluster::BeatKind::Acted || diagram::captionRule(beat))
+    if (beat.kind == cluster::BeatKind::Acted || story::plotFor(beat))
         take_.stops.push_back({beat.at, beat.seq});
     take_.beats.push_back(std::make_shared<const cluster::Beat>(beat));
 }

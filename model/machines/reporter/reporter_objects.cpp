@@ -191,19 +191,20 @@ Change replicasChange(const api::Object& before, const api::Object& now) {
             true};
 }
 
-Change deletion(const api::Object& object) {
+Change deletion(const Machines& world, const api::Object& object) {
     Change c{BeatKind::ObjectDeleted, "is gone", {}, !isQuiet(object)};
     if (const auto* pod = api::objectCast<api::Pod>(&object)) {
         c.kind = BeatKind::PodEnded;
         c.fields.emplace_back(field::node, pod->nodeName.str());
-        c.fields.emplace_back(field::workload, api::workloadName(*pod).str());
+        c.fields.emplace_back(field::workload,
+                              api::ClusterView(world.storeRoot()).workloadOf(*pod).name);
     }
     return c;
 }
 
 Change changeOf(const Machines& world, const api::ObjectWritten& written) {
     const api::Object& now = *written.now.object;
-    if (written.deleted) return deletion(now);
+    if (written.deleted) return deletion(world, now);
     if (const auto* node = api::objectCast<api::Node>(&now))
         return nodeChange(api::objectCast<api::Node>(written.before.object), *node);
     if (const auto* pod = api::objectCast<api::Pod>(&now))

@@ -3,7 +3,7 @@
 #include "test_program.h"
 #include "views/charts/chart.h"
 #include "views/charts/charts_page.h"
-#include "views/guide/what_happened_panel.h"
+#include "views/guide/what_happened_card.h"
 #include "views/style/fonts.h"
 #include "views/style/system_keys.h"
 #include "window/window_stage.h"
@@ -76,15 +76,16 @@ private Q_SLOTS:
         dock()->close();
     }
 
-    void onePanelAtTheRightCoversTheOthers() {
-        const QWidget *details = child<views::Inspector>(),
-                      *story = child<views::WhatHappenedPanel>();
-        choose("inspector");
+    void whatHappenedComesAndGoesWithoutMovingTheDiagram() {
+        const QWidget* story = child<views::WhatHappenedCard>();
+        const QRect before = child<views::CanvasView>()->geometry();
+        choose("takeSnapshot");
+        QTRY_VERIFY_WITH_TIMEOUT(story->isVisible(), waitMs);
+        QCOMPARE(child<views::CanvasView>()->geometry(), before);
         choose("whatHappened");
-        QVERIFY(story->isVisible() && !details->isVisible());
+        QVERIFY(!story->isVisible());
+        QCOMPARE(child<views::CanvasView>()->geometry(), before);
         choose("whatHappened");
-        QVERIFY(!story->isVisible() && details->isVisible());
-        choose("inspector");
     }
 
     void theDockYieldsHoweverFarItIsDragged() {

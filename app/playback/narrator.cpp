@@ -1,0 +1,99 @@
+#include "app/playback/narrator.h"
+
+#include "story/conclusion.h"
+#include "views/canvas/words.h"
+
+namespace maqueta::app {
+namespace {
+
+// A step stays when its successor is this near: nobody could read what came between.
+constexpr double nearMs = 2500;
+// Judging a large cluster in every frame would slow the film down.
+constexpr double judgeEveryMs = 250;
+// A fast clock leaves a step behind before it has been read.
+constexpr sim::Duration staleAfter = sim::seconds(30);
+
+bool isBeingTold(const Moment& moment, const diagram::Director& director) {
+    const views::Frame& frame = moment.frame;
+    const diagram::Director::Told* told = director.toldAt(frame.movieMs);
+    if (!frame.story || !told || !told->story || told->story->action != frame.story->action)
+        return false;
+    if (moment.pacing == diagram::Pacing::Clock && frame.picture->now - told->beat.at > staleAfter)
+        return false;
+    const diagram::Director::Told* next = director.toldAfter(frame.movieMs);
+    return frame.movieMs < told->readUntil() ||
+           (next && next->story && next->story->action == frame.story->action &&
+            next->movie < told->readUntil() + nearMs);
+}
+
+bool givesACauseAway(const story::Step& step) {
+    using enum story::Milestone;
+    return step.milestone == Unfit || step.milestone == Failed || step.milestone == Blocked ||
+           step.milestone == InnerFailure;
+}
+
+} // namespace
+
+views::Caption Narrator::captionOf(const story::Story& story, Says says) {
+    views::Caption caption = views::captionText(*story.steps.back());
+    caption.beat = static_cast<int>(story.steps.size());
+    if (says != Says::All) caption.rest.clear();
+    return caption;
+}
+
+views::Caption Narrator::symptomsOf(const cluster::Picture& picture) {
+    const cluster::PodCounts pods = picture.podCounts();
+    const std::size_t others = pods.starting + pods.waiting + pods.unready;
+    const cluster::VisitsPicture visits = picture.visits();
+    if (visits.perSecond == 0 || (others > 0 && visits.answeredOfThousand == 1000))
+        return {tr("The cluster runs."),
+                tr("Pods that are ready: %1 of %2.").arg(pods.running).arg(pods.running + others)};
+    return {tr("Visitors keep coming, %1 a second.").arg(visits.perSecond),
+            visits.answeredOfThousand == 1000 ? tr("All of them get an answer.")
+            : visits.answeredOfThousand == 0  ? tr("None of them gets an answer.")
+                                              : tr("Some of them get no answer.")};
+}
+
+const views::Caption& Narrator::conclude(const Moment& moment) {
+    const views::Frame& frame = moment.frame;
+    const auto sameStep = [&] {
+        if (!judged_ || !frame.story) return judged_ == frame.story;
+        return judged_->action == frame.story->action && judged_->answer == frame.story->answer &&
+               judged_->steps.size() == frame.story->steps.size();
+    };
+    if (!moment.rests && judgedAt_ && std::abs(frame.movieMs - *judgedAt_) < judgeEveryMs &&
+        sameStep())
+        return conclusion_;
+    judged_ = frame.story;
+    judgedAt_ = frame.movieMs;
+    return conclusion_ = views::captionText(judged_ ? story::conclusionOf(*judged_, *frame.picture)
+                                                    : story::stateOf(*frame.picture));
+}
+
+void Narrator::tell(Moment& moment, const diagram::Director& director, Says says) {
+    views::Frame& frame = moment.frame;
+    frame.story = director.storyAt(frame.movieMs);
+    const bool hasSteps = frame.story && !frame.story->steps.empty();
+    bool tells = hasSteps && isBeingTold(moment, director);
+    if (says == Says::All) {
+        moment.story = frame.story;
+        // Steps that were shown before going back stay in the list.
+        for (auto told = director.told().rbegin();
+             frame.story && told != director.told().rend() && told->movie > frame.movieMs; ++told)
+            if (told->movie <= moment.shown && told->story &&
+                told->story->action == frame.story->action &&
+                told->story->steps.size() > moment.story->steps.size())
+                moment.story = told->story;
+        frame.caption = moment.conclusion = conclude(moment);
+        tells = tells || (hasSteps && frame.caption.bold.isEmpty());
+        if (!frame.story) frame.caption.outcome.reset();
+    } else {
+        tells = tells && (says != Says::NoCauses || !givesACauseAway(*frame.story->steps.back()));
+        if (!tells) frame.caption = symptomsOf(*frame.picture);
+    }
+    if (!tells) return;
+    frame.step = frame.story->steps.back();
+    frame.caption = captionOf(*frame.story, says);
+}
+
+} // namespace maqueta::app

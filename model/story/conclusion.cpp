@@ -1,0 +1,429 @@
+#include "story/conclusion.h"
+
+#include "base/strings.h"
+#include "picture/pod_table.h"
+#include "picture/words/workload_trouble.h"
+#include "story/machine_conclusions.h"
+#include "story/obstacles.h"
+#include "story/words.h"
+#include "trace/beat_object.h"
+
+#include <algorithm>
+
+namespace maqueta::story {
+namespace {
+
+using base::Sentence;
+using cluster::Beat;
+using cluster::Picture;
+namespace field = cluster::field;
+
+// Until the controllers have reacted to a step, the picture may still look as if all were done.
+constexpr sim::Duration reaction = sim::seconds(1);
+
+base::SentenceFields countsOf(const Pods& pods) {
+    return {{"name", pods.workload->name},
+            number("n", pods.serving),
+            number("all", pods.workload->wanted)};
+}
+
+Conclusion refusalOf(const Story& story, const Beat& answer, const Picture& now) {
+    const std::string_view why = answer.get(field::why);
+    const Sentence late{
+        MAQUETA_TEXT("Story", "A write that has timed out may still be stored later.")};
+    const auto refused = [](Sentence cause, Sentence more = {}) {
+        return Conclusion{
+            Outcome::Failed,
+            {MAQUETA_TEXT("Story", "Refused: {cause}."), {}, {{"cause", std::move(cause)}}},
+            Sentence{MAQUETA_TEXT("Story", "Nothing has changed.")} + std::move(more)};
+    };
+    if (why == "no-quorum")
+        return refused({MAQUETA_TEXT("Story", "etcd has no majority (quorum)")}, late);
+    if (why == "no-leader") return refused({MAQUETA_TEXT("Story", "etcd had no leader")}, late);
+    if (why == "no-space") return refused({MAQUETA_TEXT("Story", "etcd's database is full")});
+    if (why == "no-server") return refused({MAQUETA_TEXT("Story", "no API server is ready")});
+    if (why == "balancer")
+        return refused({MAQUETA_TEXT("Story", "kubectl cannot reach the load balancer")});
+    if (why == "cable") return refused({MAQUETA_TEXT("Story", "your own network cable is out")});
+    if (answer.get(field::code) == 0 && story.steps.empty()) {
+        const Obstacle store = storeObstacle(now);
+        return {Outcome::Failed,
+                {MAQUETA_TEXT("Story", "No answer has reached kubectl.")},
+                store ? store->says : late};
+    }
+    const bool partly = !story.steps.empty();
+    return {partly ? Outcome::Partly : Outcome::Failed,
+            {partly ? MAQUETA_TEXT("Story", "A part of your request has failed.")
+                    : MAQUETA_TEXT("Story", "Your request has failed.")},
+            base::verbatim(std::string(answer.get(field::message)))};
+}
+
+// What the API server or the model has to say of an object that was accepted.
+Sentence remarkIn(const Beat* answer) {
+    if (!answer) return {};
+    if (const std::string_view warnings = answer->get(field::warnings); !warnings.empty())
+        return {MAQUETA_TEXT("Story", "The API server warns: {warning}"),
+                {{"warning", std::string(base::cut(warnings, '\n').first)}}};
+    const std::string* lacks = answer->field(field::lacks.name);
+    if (!lacks) return {};
+    return {MAQUETA_TEXT("Story", "A limit of this model: {lacks}."),
+            {},
+            {{"lacks", {lacks->c_str()}}}};
+}
+
+Conclusion afterRequest(const Story& story, const Picture& now) {
+    const Beat& answer = *story.answer;
+    const std::string_view verb = answer.get(field::verb), target = answer.get(field::target);
+    const Conclusion state = stateOf(now);
+    if (state.outcome == Outcome::Open && story.tally.created + story.tally.deleted > 0)
+        return state;
+    const std::string_view kind = target.substr(0, target.find(' '));
+    const std::string object = kind.empty() || kind == "Status"
+                                   ? answer.object
+                                   : std::string(kind) + ' ' + namedIn(target).name;
+    return {Outcome::Met,
+            {verb == "deleted"     ? MAQUETA_TEXT("Story", "The deletion of {object} is accepted.")
+             : verb == "unchanged" ? MAQUETA_TEXT("Story", "{object} was already as you ask.")
+                                   : MAQUETA_TEXT("Story", "{object} is stored in etcd."),
+             {{"object", object}}},
+            state.outcome == Outcome::Met ? state.why : state.says};
+}
+
+// A workload that has no record any more, or a pod that never had an owner.
+Conclusion withoutRecord(const Story& story, const Picture& now, const Named& name,
+                         const Pods& pods) {
+    const base::SentenceFields named{{"name", name.name}};
+    if (const auto* node = pods.ending ? now.machineAt(pods.ending->machine) : nullptr;
+        node && !node->ready)
+        return {
+            Outcome::Partly,
+            {MAQUETA_TEXT("Story", "{name} is still terminating."), named},
+            {MAQUETA_TEXT("Story",
+                          "{node} is out of reach, and cannot confirm that its pod has stopped."),
+             {{"node", node->spec.name}}}};
+    if (story.goal == Goal::Deploy && !pods.all.empty()) {
+        if (const cluster::Trouble trouble = troubleAmong(now, pods.all, true); !trouble.empty())
+            return {Outcome::Failed,
+                    {MAQUETA_TEXT("Story", "{name} does not run."), named},
+                    {MAQUETA_TEXT("Story", "The obstacle: {why}."), {}, {{"why", trouble.plain}}}};
+        if (!now.pods[pods.all.front()].isFine()) return {};
+        return {
+            Outcome::Met,
+            {pods.serving > 0 ? MAQUETA_TEXT("Story", "{name} runs.")
+                              : MAQUETA_TEXT("Story", "{name} has done its work."),
+             named},
+            {MAQUETA_TEXT("Story",
+                          "It has no owner such as a Deployment, so nothing would replace it.")}};
+    }
+    if (!pods.all.empty())
+        return {Outcome::Open,
+                {MAQUETA_TEXT("Story", "Not over yet: {name} still has {n} {n|pod|pods}."),
+                 {named.front(), number("n", pods.all.size())}}};
+    return {Outcome::Met,
+            {MAQUETA_TEXT("Story", "{name} is gone."), named},
+            {story.goal == Goal::Shrink
+                 ? MAQUETA_TEXT("Story", "Its pods lost their owner, so they were deleted too.")
+                 : MAQUETA_TEXT("Story", "No desired state asks for it, so nothing replaces it.")}};
+}
+
+Conclusion ofJob(const Picture& now, const Pods& pods) {
+    const cluster::WorkloadPicture& job = *pods.workload;
+    const base::SentenceFields named{{"name", job.name}, {"schedule", job.schedule}};
+    if (const cluster::Trouble trouble = troubleOfWorkload(now, job, pods.all); isFailure(trouble))
+        return {Outcome::Failed,
+                {MAQUETA_TEXT("Story", "{name} does not get its work done."), named},
+                {MAQUETA_TEXT("Story", "The obstacle: {why}."), {}, {{"why", trouble.plain}}}};
+    if (job.suspended)
+        return {Outcome::Met, {MAQUETA_TEXT("Story", "{name} is suspended."), named}};
+    if (cluster::runsOnSchedule(job.kind))
+        return {Outcome::Met,
+                {MAQUETA_TEXT("Story", "The CronJob {name} keeps its schedule."), named},
+                {MAQUETA_TEXT("Story", "It creates a Job at each time that fits “{schedule}”."),
+                 named}};
+    if (!job.ended)
+        return {Outcome::Open,
+                {MAQUETA_TEXT("Story", "Not over yet: the Job {name} is at work."), named}};
+    return {Outcome::Met,
+            {MAQUETA_TEXT("Story", "The Job {name} is complete."), named},
+            {MAQUETA_TEXT("Story", "Its pods are kept, so that you can read their logs.")}};
+}
+
+Conclusion whenWhole(const Story& story, const Pods& pods) {
+    const Tally& tally = story.tally;
+    base::SentenceFields fields = countsOf(pods);
+    const Sentence runs{MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."), fields};
+    if (story.goal == Goal::Update && tally.created > 0) {
+        fields.emplace_back("image", pods.workload->image);
+        fields.push_back(number("least", tally.leastAvailable.value_or(0)));
+        return {Outcome::Met,
+                {MAQUETA_TEXT("Story", "{name} is updated: {n} {n|pod runs|pods run} {image}."),
+                 fields},
+                {tally.leastAvailable > 0
+                     ? MAQUETA_TEXT("Story",
+                                    "At least {least} {least|was|were} available all the time.")
+                     : MAQUETA_TEXT("Story", "New pods have replaced the old ones."),
+                 fields}};
+    }
+    if (story.goal == Goal::Replace && tally.created > 0)
+        return {Outcome::Met,
+                runs,
+                {MAQUETA_TEXT("Story", "Its controller has replaced the pod, because the desired "
+                                       "state has not changed.")}};
+    if (story.goal == Goal::Program && tally.restarted > 0)
+        return {Outcome::Met,
+                runs,
+                {MAQUETA_TEXT(
+                    "Story", "The kubelet has restarted the container. The pod is the same one.")}};
+    if (effectOf(*story.action) == cluster::ActEffect::ProgramHangs)
+        return {
+            Outcome::Partly,
+            {MAQUETA_TEXT("Story",
+                          "Kubernetes has not noticed: {name} counts {n} of {all} as Ready."),
+             fields},
+            {MAQUETA_TEXT("Story", "It learns of a program that hangs only when a probe fails.")}};
+    if (pods.workload->paused)
+        return {Outcome::Met,
+                runs,
+                {MAQUETA_TEXT("Story", "Its rollout is paused, so a new template waits.")}};
+    return {Outcome::Met,
+            runs,
+            {MAQUETA_TEXT("Story", "What runs is the desired state. The controllers keep it so.")}};
+}
+
+Conclusion ofWorkload(const Story& story, const Picture& now, const Named& name) {
+    const Pods pods = podsOf(now, name);
+    if (!pods.workload) return withoutRecord(story, now, name, pods);
+    if (!pods.workload->lasts()) return ofJob(now, pods);
+    const bool updates = pods.old > 0 && !pods.workload->paused && story.goal == Goal::Update;
+    if (!pods.lacks() && !updates && pods.serving == pods.workload->wanted)
+        return whenWhole(story, pods);
+    Conclusion lack = lackOf(now, pods);
+    base::SentenceFields fields = countsOf(pods);
+    fields.push_back(number("old", pods.old));
+    fields.push_back(number("rest", pods.workload->wanted - pods.serving));
+    if (lack.outcome == Outcome::Open && updates)
+        lack.says = {
+            MAQUETA_TEXT("Story", "Not over yet: {name} still runs {old} old {old|pod|pods}."),
+            fields};
+    else if (updates)
+        lack = {Outcome::Failed,
+                {MAQUETA_TEXT("Story", "The update of {name} is stuck: {old} old {old|pod still "
+                                       "serves|pods still serve}."),
+                 fields},
+                lack.why + Sentence{MAQUETA_TEXT("Story", "Or undo the rollout.")}};
+    else if (lack.outcome != Outcome::Open)
+        lack.says = {story.goal == Goal::Deploy && pods.serving > 0
+                         ? MAQUETA_TEXT("Story", "You asked for {all} {name} pods: {n} "
+                                                 "{n|runs|run}, and {rest} {rest|does|do} not.")
+                         : MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
+                     fields};
+    return lack;
+}
+
+Conclusion afterWorkloads(const Story& story, const Picture& now, const std::vector<Named>& names) {
+    // What the picture leaves out cannot be judged.
+    const auto hidden = [&](const Named& name) {
+        return !now.scope.shows(name.ns, false) ||
+               (name.ns == "kube-system" && !now.scope.system && !podsOf(now, name).workload);
+    };
+    if (names.empty() || std::ranges::any_of(names, hidden))
+        return story.answer ? afterRequest(story, now) : stateOf(now);
+    const Obstacle plane = controlPlaneObstacle(now, story.action->at);
+    if (plane && story.goal == Goal::Update && story.tally.created == 0) return *plane;
+    std::optional<Conclusion> worst;
+    for (const Named& name : names) {
+        Conclusion one = ofWorkload(story, now, name);
+        if (one.outcome == Outcome::Open) return plane ? *plane : one;
+        if (!worst || one.outcome > worst->outcome) worst = std::move(one);
+    }
+    if (names.size() > 1 && worst->outcome == Outcome::Met)
+        return {Outcome::Met,
+                {MAQUETA_TEXT("Story", "All {n} workloads are as you asked."),
+                 {number("n", names.size())}},
+                stateOf(now).why};
+    return *worst;
+}
+
+Conclusion afterDrain(const Story& story, const Picture& now) {
+    const std::string node =
+        cluster::valueOf(story.effect->field("node") ? "node" : "name", *story.effect);
+    const base::SentenceFields fields{{"node", node}, number("n", story.tally.deleted)};
+    if (const auto* drain = base::findBy(now.drains, &cluster::DrainPicture::node, node)) {
+        const bool starts = story.tally.deleted > 0 && stateOf(now).outcome == Outcome::Open;
+        if (drain->blocked.empty() || drain->blocked.size() < drain->left || starts)
+            return {Outcome::Open,
+                    {MAQUETA_TEXT("Story", "Not over yet: {node} is being drained."), fields}};
+        return {Outcome::Partly,
+                {MAQUETA_TEXT("Story", "{n} {n|pod stays|pods stay} on {node}."),
+                 {fields.front(), number("n", drain->left)}},
+                {MAQUETA_TEXT("Story", "The PodDisruptionBudget {budget} allows no loss. Run more "
+                                       "pods, or loosen the budget."),
+                 {{"budget", drain->blocked.front().budget}}}};
+    }
+    if (story.tally.deleted == 0)
+        return {Outcome::Met,
+                {MAQUETA_TEXT("Story", "{node} is cordoned."), fields},
+                {MAQUETA_TEXT("Story", "It gets no new pods. Those that are on it keep running.")}};
+    if (Conclusion pods = afterWorkloads(story, now, story.workloads); pods.outcome != Outcome::Met)
+        return pods;
+    const Sentence replaced{MAQUETA_TEXT("Story", "{n} new {n|pod runs|pods run} elsewhere."),
+                            {number("n", story.tally.created)}};
+    return {
+        Outcome::Met,
+        {MAQUETA_TEXT("Story", "{node} is drained: {n} {n|pod was|pods were} evicted."), fields},
+        (story.tally.created > 0 ? replaced : Sentence{}) +
+            Sentence{MAQUETA_TEXT("Story", "The node stays cordoned until you uncordon it.")}};
+}
+
+Named aimOf(const Beat& action) {
+    return {namedIn(cluster::valueOf("object", action)).ns,
+            std::string(action.get(field::workload))};
+}
+
+Conclusion afterLoad(const Story& story, const Picture& now) {
+    if (effectOf(*story.action) != cluster::ActEffect::LoadChanges) {
+        const auto* group = base::findBy(now.visitors, &cluster::VisitorsPicture::name,
+                                         story.action->get(field::name));
+        if (!group) return stateOf(now);
+        if (!group->answeredOfThousand) return {};
+        const std::int64_t answered = *group->answeredOfThousand;
+        const Conclusion state = stateOf(now);
+        return {answered == 1000 ? Outcome::Met
+                : answered == 0  ? Outcome::Failed
+                                 : Outcome::Partly,
+                {answered == 1000 ? MAQUETA_TEXT("Story", "All visitors of {name} get an answer.")
+                 : answered == 0  ? MAQUETA_TEXT("Story", "No visitor of {name} gets an answer.")
+                                  : MAQUETA_TEXT("Story", "Some visitors of {name} get no answer."),
+                 {{"name", group->name}}},
+                answered == 1000 ? Sentence{MAQUETA_TEXT("Story", "{n} come each second."),
+                                            {number("n", group->perSecond)}}
+                : state.outcome == Outcome::Met
+                    ? Sentence{MAQUETA_TEXT(
+                          "Story", "Follow one of them in the Traffic view to see where it fails.")}
+                    : state.says};
+    }
+    const Named name = aimOf(*story.action);
+    Conclusion out = afterWorkloads(story, now, {name});
+    const cluster::WorkloadPicture* workload = podsOf(now, name).workload;
+    if (out.outcome != Outcome::Met || !workload) return out;
+    const auto* scaler = now.autoscalerOf(workload->kindName(), name.ns, name.name);
+    out.why =
+        !scaler ? Sentence{MAQUETA_TEXT(
+                      "Story", "It has no autoscaler, so its load does not change that number.")}
+        : scaler->use.empty()
+            ? Sentence{MAQUETA_TEXT("Story", "Its autoscaler has no measurement.")}
+            : Sentence{MAQUETA_TEXT("Story", "Its autoscaler last measured {use}, aims at {aim}, "
+                                             "and keeps between {least} and {most} pods."),
+                       {{"use", scaler->use},
+                        {"aim", scaler->aim},
+                        number("least", scaler->least),
+                        number("most", scaler->most)}};
+    return out;
+}
+
+Conclusion afterFollowing(const Story& story) {
+    if (!story.answer) return {};
+    const Beat& back = *story.answer;
+    if (!back.get(field::ok))
+        return {Outcome::Failed,
+                {MAQUETA_TEXT("Story", "The request fails.")},
+                {MAQUETA_TEXT("Story", "What comes back is {text}."),
+                 {},
+                 {{"text", sentenceIn(back)}}}};
+    const std::string_view who =
+        back.get(back.get(field::workload).empty() ? field::address : field::workload);
+    return {Outcome::Met,
+            {MAQUETA_TEXT("Story", "{name} answers after {span}."),
+             {{"name", std::string(who)}, {"span", std::string(back.get(field::took))}}},
+            {MAQUETA_TEXT("Story", "Every request goes through these steps.")}};
+}
+
+Conclusion ofGoal(const Story& story, const Picture& now) {
+    switch (story.goal) {
+    case Goal::Request: return story.answer ? afterRequest(story, now) : Conclusion{};
+    case Goal::Deploy:
+    case Goal::Update:
+    case Goal::Shrink:
+    case Goal::Replace: return afterWorkloads(story, now, story.workloads);
+    case Goal::Program: return afterWorkloads(story, now, {aimOf(*story.action)});
+    case Goal::Drain: return afterDrain(story, now);
+    case Goal::Grow: return afterNewMachine(story, now);
+    case Goal::Fault: return afterFault(story, now);
+    case Goal::Repair:
+    case Goal::Maintenance: return afterRepair(story, now);
+    case Goal::Snapshot: return afterSnapshot(story, now);
+    case Goal::Restore: return afterRestore(story, now);
+    case Goal::Load: return afterLoad(story, now);
+    case Goal::Follow: return afterFollowing(story);
+    case Goal::Other: break;
+    }
+    return stateOf(now);
+}
+
+Sentence visitorsSince(const Story& story, const Picture& now) {
+    if (now.visitors.empty() || story.action->kind != cluster::BeatKind::Acted) return {};
+    std::int64_t lost = -story.action->get(field::lost).value_or(0);
+    for (const cluster::VisitorsPicture& group : now.visitors)
+        lost += group.timedOut + group.refused;
+    if (lost <= 0) return {MAQUETA_TEXT("Story", "Visitors lost nothing.")};
+    return {MAQUETA_TEXT("Story", "{n} {n|visit|visits} failed."), {number("n", lost)}};
+}
+
+} // namespace
+
+Conclusion conclusionOf(const Story& story, const Picture& now) {
+    const bool asks = story.action->get(field::isRequest);
+    if (asks && story.answer && !story.answer->get(field::ok))
+        return refusalOf(story, *story.answer, now);
+    const sim::Time last = story.steps.empty() ? story.action->at : story.steps.back()->beat->at;
+    if (story.goal != Goal::Follow && now.now - last < reaction && !story.steps.empty()) return {};
+    if (asks && !story.answer && story.goal != Goal::Drain) {
+        const Obstacle store = storeObstacle(now);
+        return {Outcome::Open,
+                {MAQUETA_TEXT("Story", "You ask the cluster: {act}."),
+                 {},
+                 {{"act", sentenceIn(*story.action)}}},
+                Sentence{MAQUETA_TEXT("Story", "kubectl waits for the answer.")} +
+                    (store ? store->says : Sentence{})};
+    }
+    Conclusion out = ofGoal(story, now);
+    if (out.outcome == Outcome::Open) return out;
+    if (Sentence remark = asks ? remarkIn(story.answer.get()) : Sentence{};
+        !remark.empty() && out.outcome == Outcome::Met)
+        out.why = std::move(remark);
+    using enum Goal;
+    if (!base::isAmong(story.goal, std::array{Load, Follow, Snapshot, Grow, Request, Other}))
+        out.why = std::move(out.why) + visitorsSince(story, now);
+    return out;
+}
+
+Conclusion stateOf(const Picture& now) {
+    if (Obstacle store = storeObstacle(now)) return *store;
+    if (Obstacle worker = workerObstacle(now)) return *worker;
+    if (const auto name = firstLacking(now)) {
+        const Pods pods = podsOf(now, *name);
+        Conclusion lack = lackOf(now, pods);
+        if (lack.says.empty())
+            lack.says = {MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
+                         countsOf(pods)};
+        return lack;
+    }
+    const Sentence pods{MAQUETA_TEXT("Story", "{n} {n|pod runs|pods run}."),
+                        {number("n", servingPods(now))}};
+    if (!now.faults.empty())
+        return {Outcome::Partly,
+                {MAQUETA_TEXT("Story", "This is still broken: {fault}."),
+                 {},
+                 {{"fault", now.faults.front().says}}},
+                pods};
+    const cluster::VisitsPicture visits = now.visits();
+    if (visits.answeredOfThousand < 1000)
+        return {Outcome::Partly, {MAQUETA_TEXT("Story", "Some visitors get no answer.")}, pods};
+    return {Outcome::Met,
+            {MAQUETA_TEXT("Story", "The cluster is calm.")},
+            pods + (visits.perSecond > 0
+                        ? Sentence{MAQUETA_TEXT("Story", "All visitors get an answer.")}
+                        : Sentence{})};
+}
+
+} // namespace maqueta::story

@@ -1,0 +1,15 @@
+// Judges a story's goal on the picture of one moment: did the person get what they asked for, and
+// if not, what is in the way and what helps?
+#pragma once
+
+#include "picture/picture.h"
+#include "story/story.h"
+
+namespace maqueta::story {
+
+// `story` is as the teller had it at the picture's moment.
+Conclusion conclusionOf(const Story& story, const cluster::Picture& now);
+// How the cluster is, where there is no story.
+Conclusion stateOf(const cluster::Picture& now);
+
+} // namespace maqueta::story

@@ -1,0 +1,183 @@
+#include "story/goals.h"
+
+#include "story/plot_conditions.h"
+#include "story/plots.h"
+#include "story/words.h"
+
+#include <algorithm>
+
+namespace maqueta::story {
+namespace {
+
+using cluster::Beat;
+using cluster::BeatKind;
+namespace field = cluster::field;
+
+constexpr std::size_t mostWorkloads = 200;
+constexpr Goals ofWorkloads(Goal::Deploy, Goal::Update, Goal::Shrink, Goal::Replace);
+
+void addWorkload(Story& story, Named workload) {
+    if (story.workloads.size() < mostWorkloads && !base::isAmong(workload, story.workloads))
+        story.workloads.push_back(std::move(workload));
+}
+
+Named workloadOfPod(const Beat& beat) {
+    return {namedIn(beat.object).ns, std::string(beat.get(field::workload))};
+}
+
+std::optional<Goal> goalOfHand(const Beat& beat) {
+    using enum BeatKind;
+    switch (beat.kind) {
+    case PowerLost:
+    case CablePulled:
+    case NetworkCut:
+    case FaultInjected:
+    case ProcessCrashed:
+    case MachineLeaving:
+    case MachineRemoved: return Goal::Fault;
+    case PowerBack:
+    case CablePlugged:
+    case NetworkHealed:
+    case FaultHealed: return Goal::Repair;
+    case MachineAdded: return Goal::Grow;
+    case LeaderStoodDown:
+    case Maintenance: return Goal::Maintenance;
+    case SnapshotSaved:
+    case SnapshotLoaded: return Goal::Snapshot;
+    case RestoreStarted: return Goal::Restore;
+    case RequestStep: return Goal::Follow;
+    default: return {};
+    }
+}
+
+std::optional<Goal> goalOfWrite(const Story& story, const Beat& beat) {
+    using enum BeatKind;
+    if (beat.kind == NodeChanged)
+        return beat.get(field::cordoned) ? std::optional(Goal::Drain) : std::nullopt;
+    if (story.goal == Goal::Request && !story.action->get(field::node).empty()) return Goal::Drain;
+    if (beat.kind == PodCreated) return Goal::Deploy;
+    if (beat.kind == PodDeleted || beat.kind == PodEnded) return Goal::Replace;
+    if (!conditions::isWorkloadOfPerson(beat)) return {};
+    if (beat.kind == ObjectChanged) return Goal::Update;
+    return beat.kind == ObjectCreated || conditions::isMore(beat) ? Goal::Deploy : Goal::Shrink;
+}
+
+// A refusal stands until the same object is accepted after all.
+void noteAnswer(Story& story, const Beat& beat) {
+    const bool refused = story.answer && !story.answer->get(field::ok);
+    const bool remarks = story.answer && (story.answer->field(field::warnings.name) ||
+                                          story.answer->field(field::lacks.name));
+    if (refused ? story.answer->object == beat.object : !remarks || !beat.get(field::ok))
+        story.answer = std::make_shared<const Beat>(beat);
+    // Most changes of a template make no beat of their own.
+    const std::string_view target = beat.get(field::target), verb = beat.get(field::verb);
+    const std::string_view kind = target.substr(0, target.find(' '));
+    if (!beat.get(field::ok) || verb == "deleted" || kind == "Pod" || !api::info(kind).hasPods())
+        return;
+    addWorkload(story, namedIn(target));
+    if (story.goal == Goal::Request) story.goal = Goal::Update;
+}
+
+} // namespace
+
+Goal firstGoalOf(const Beat& action) {
+    using enum cluster::ActEffect;
+    if (action.kind != BeatKind::Acted) return Goal::Other;
+    if (action.get(field::isRequest)) return Goal::Request;
+    switch (effectOf(action)) {
+    case VisitorsCome:
+    case VisitorsLeave:
+    case LoadChanges: return Goal::Load;
+    case ProgramHangs:
+    case ProgramChanges: return Goal::Program;
+    case Repairs: return Goal::Repair;
+    default: return Goal::Other;
+    }
+}
+
+bool matters(const Beat& beat) {
+    using enum BeatKind;
+    return !base::isAmong(beat.kind,
+                          std::array{NodesFiltered, NodesScored, PodHeard, SandboxStarted,
+                                     ImagePulling, ImagePulled, EvictionPlanned, BackOff});
+}
+
+void aim(Story& story, const Beat& beat) {
+    const auto keep = [&] { story.effect = std::make_shared<const Beat>(beat); };
+    if (beat.kind == BeatKind::RequestAnswered) return noteAnswer(story, beat);
+    if (beat.kind == BeatKind::RequestStep && beat.get(field::leg) == 0 &&
+        beat.get(field::question) == 4)
+        story.answer = std::make_shared<const Beat>(beat);
+    if (beat.kind == BeatKind::Acted) return;
+    if (conditions::byPerson(beat)) {
+        const auto goal = goalOfWrite(story, beat);
+        // Of several objects, the first workload decides.
+        if (!story.effect || (goal && story.goal == Goal::Request)) keep();
+        if (goal && story.goal == Goal::Request) {
+            story.goal = *goal;
+            if (conditions::isWorkloadOfPerson(beat)) story.workload = cluster::objectName(beat);
+        }
+        if (goal && story.goal != Goal::Drain)
+            addWorkload(story, cluster::objectKind(beat) == "Pod" ? workloadOfPod(beat)
+                                                                  : namedIn(beat.object));
+    } else if (const auto goal = goalOfHand(beat); goal && story.goal == Goal::Other) {
+        story.goal = *goal;
+        keep();
+    } else if (goal == Goal::Repair && story.goal == Goal::Fault && beat.at == story.action->at) {
+        story.goal = Goal::Maintenance; // A machine is switched off and on for another size.
+    }
+}
+
+void count(Story& story, const Beat& beat) {
+    Tally& tally = story.tally;
+    const auto first = [&](std::optional<sim::Time>& time) { time = time.value_or(beat.at); };
+    switch (beat.kind) {
+    case BeatKind::PodCreated: ++tally.created; break;
+    case BeatKind::PodEnded:
+        if (!conditions::isCollected(beat) && !conditions::byPerson(beat)) break;
+        [[fallthrough]];
+    case BeatKind::PodDeleted:
+        ++tally.deleted;
+        if (!ofWorkloads.has(story.goal)) addWorkload(story, workloadOfPod(beat));
+        break;
+    case BeatKind::ContainerStarted: tally.restarted += beat.get(field::restarts) > 0; break;
+    case BeatKind::PodReady: tally.lastPodReady = beat.at; break;
+    case BeatKind::OrphanEnded:
+        if (tally.orphan.empty()) tally.orphan = workloadOfPod(beat);
+        break;
+    case BeatKind::RolloutProgress:
+        if (const auto available = beat.get(field::available))
+            tally.leastAvailable = std::min(*available, tally.leastAvailable.value_or(*available));
+        break;
+    case BeatKind::LeaderElected:
+        ++tally.elections;
+        first(tally.leader);
+        break;
+    case BeatKind::LeaseTaken:
+        first(beat.part == "kube-scheduler" ? tally.scheduler : tally.controllerManager);
+        break;
+    case BeatKind::ProcessStarted:
+        if (story.effect && story.effect->get(field::process) == beat.part)
+            first(tally.processBack);
+        break;
+    default: break;
+    }
+}
+
+bool supersedes(const Story& newer, const Story& older) {
+    if (newer.goal == Goal::Restore) return true;
+    if (ofWorkloads.has(newer.goal) && ofWorkloads.has(older.goal))
+        return std::ranges::any_of(newer.workloads, [&](const Named& workload) {
+            return base::isAmong(workload, older.workloads);
+        });
+    const Beat& now = newer.effect ? *newer.effect : *newer.action;
+    const Beat& before = older.effect ? *older.effect : *older.action;
+    if (newer.goal == Goal::Repair && older.goal == Goal::Fault)
+        return now.get(field::machine).empty() ||
+               now.get(field::machine) == before.get(field::machine);
+    if (newer.goal == Goal::Fault && older.goal == Goal::Repair) return true;
+    return newer.goal == older.goal && Goals(Goal::Fault, Goal::Grow).has(newer.goal) &&
+           now.kind == before.kind && now.get(field::role) == before.get(field::role);
+}
+
+} // namespace maqueta::story

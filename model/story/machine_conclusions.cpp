@@ -1,0 +1,326 @@
+#include "story/machine_conclusions.h"
+
+#include "base/strings.h"
+#include "picture/pod_table.h"
+#include "story/conclusion.h"
+#include "story/obstacles.h"
+#include "story/words.h"
+
+#include <algorithm>
+
+namespace maqueta::story {
+namespace {
+
+using base::Sentence;
+using cluster::BeatKind;
+using cluster::MachinePicture;
+using cluster::Picture;
+namespace field = cluster::field;
+
+const cluster::Beat& causeOf(const Story& story) {
+    return story.effect ? *story.effect : *story.action;
+}
+
+Sentence since(const Story& story, const char* pattern, std::optional<sim::Time> end) {
+    if (!end) return {};
+    return {pattern, {}, {{"span", spanOf(*end - story.action->at)}}};
+}
+
+// Without those that every node has.
+int podsOn(const Picture& now, const MachinePicture& machine) {
+    const auto table = cluster::podTableOf(now);
+    return static_cast<int>(std::ranges::count_if(
+        table->on(std::size_t(&machine - now.machines.data())), [&](std::uint32_t index) {
+            const cluster::PodPicture& pod = now.pods[index];
+            return !cluster::runsOnEachNode(pod.workloadKind) && pod.phase != "Succeeded" &&
+                   pod.phase != "Failed" && pod.look != cluster::PodLook::Terminating;
+        }));
+}
+
+Sentence howPodsAre(const Story& story, const Picture& now) {
+    const int pods = servingPods(now);
+    if (pods == 0) return {};
+    return {story.tally.podsDisturbed ? MAQUETA_TEXT("Story", "{n} {n|pod runs|pods run}.")
+                                      : MAQUETA_TEXT("Story", "No pod stopped."),
+            {number("n", pods)}};
+}
+
+// What the control plane went through, and how much more it can lose.
+Sentence costOf(const Story& story, const Picture& now) {
+    const Tally& tally = story.tally;
+    const bool lostLeader = causeOf(story).kind != BeatKind::FaultInjected;
+    Sentence cost =
+        tally.elections > 1 ? Sentence{MAQUETA_TEXT("Story", "etcd's leader changed {n} times."),
+                                       {number("n", tally.elections)}}
+        : lostLeader   ? since(story, MAQUETA_TEXT("Story", "etcd had a new leader after {span}."),
+                               tally.leader)
+        : tally.leader ? Sentence{MAQUETA_TEXT("Story", "etcd elected a new leader.")}
+                       : Sentence{};
+    cost =
+        cost +
+        (tally.scheduler
+             ? since(story, MAQUETA_TEXT("Story", "A Scheduler took over after {span}."),
+                     tally.scheduler)
+             : since(story, MAQUETA_TEXT("Story", "A Controller Manager took over after {span}."),
+                     tally.controllerManager));
+    if (const std::size_t side = largestSide(now); side < now.etcdMembers)
+        cost =
+            cost + (side == now.etcdQuorum
+                        ? Sentence{MAQUETA_TEXT("Story", "One more lost member would stop etcd.")}
+                        : Sentence{MAQUETA_TEXT("Story", "{n} of {all} members go on."),
+                                   {number("n", side), number("all", now.etcdMembers)}});
+    return cost;
+}
+
+Conclusion afterReplacement(const Story& story, const Picture& now) {
+    Sentence why{
+        MAQUETA_TEXT("Story", "Pods never move: these are new ones, made from the desired state.")};
+    for (const Named& each : story.workloads)
+        if (const Pods pods = podsOf(now, each); pods.workload && pods.running > pods.serving) {
+            why = {MAQUETA_TEXT("Story", "The old containers run on, unheard: {name} runs {n} "
+                                         "times, and the cluster counts {all}."),
+                   {{"name", each.name}, number("n", pods.running), number("all", pods.serving)}};
+            break;
+        }
+    return {Outcome::Met,
+            {MAQUETA_TEXT("Story", "{n} {n|pod was|pods were} replaced after {span}."),
+             {number("n", story.tally.created)},
+             {{"span", spanOf(story.tally.lastPodReady.value_or(now.now) - story.action->at)}}},
+            why};
+}
+
+Conclusion afterCut(const Story& story, const Picture& now) {
+    const cluster::Beat& cut = causeOf(story);
+    Sentence bridged;
+    for (const MachinePicture& m : now.machines)
+        if (m.spec.role == cluster::Role::LoadBalancer &&
+            !base::isAmong(m.spec.name, cut.get(field::sideA)) &&
+            !base::isAmong(m.spec.name, cut.get(field::sideB)))
+            bridged = {
+                MAQUETA_TEXT("Story", "The load balancer is on neither side, so both reach it.")};
+    return {Outcome::Met,
+            Sentence{MAQUETA_TEXT("Story", "The side with {n} of {all} etcd members goes on."),
+                     {number("n", largestSide(now)), number("all", now.etcdMembers)}} +
+                howPodsAre(story, now),
+            bridged.empty() ? costOf(story, now) : bridged};
+}
+
+// The first of these workloads that lacks pods.
+Obstacle lackAmong(const Picture& now, const std::vector<Named>& workloads) {
+    for (const Named& each : workloads) {
+        const Pods pods = podsOf(now, each);
+        if (!pods.lacks()) continue;
+        Conclusion lack = lackOf(now, pods);
+        if (lack.says.empty())
+            lack.says = {MAQUETA_TEXT("Story", "{name} runs only {n} of {all} pods."),
+                         {{"name", each.name},
+                          number("n", pods.serving),
+                          number("all", pods.workload->wanted)}};
+        return lack;
+    }
+    return {};
+}
+
+Obstacle anyLack(const Picture& now) {
+    const auto lacking = firstLacking(now);
+    return lacking ? lackAmong(now, {*lacking}) : Obstacle();
+}
+
+const cluster::SnapshotPicture* snapshotOf(const Story& story, const Picture& now) {
+    return base::findBy(now.snapshots, &cluster::SnapshotPicture::number,
+                        static_cast<std::uint32_t>(causeOf(story).get(field::number).value_or(0)));
+}
+
+} // namespace
+
+Conclusion afterFault(const Story& story, const Picture& now) {
+    const cluster::Beat& cause = causeOf(story);
+    const std::string machine(cause.get(field::machine));
+    const MachinePicture* hit = now.machine(machine);
+    const auto kind = processCalled(cause.get(field::process));
+    const cluster::ProcessPicture* crashed =
+        cause.kind == BeatKind::ProcessCrashed ? now.processOn(hit, kind) : nullptr;
+    const Sentence process = nameOf(kind);
+    if (crashed && !crashed->running && hit->on && !story.tally.processBack &&
+        !base::findBy(now.faults, &cluster::FaultPicture::process, crashed->id))
+        return {Outcome::Open,
+                {MAQUETA_TEXT("Story",
+                              "Not over yet: the {process} on {machine} waits for its restart."),
+                 {{"machine", machine}},
+                 {{"process", process}}}};
+    if (Obstacle plane = controlPlaneObstacle(now, story.action->at)) return *plane;
+    if (Obstacle worker = workerObstacle(now)) return *worker;
+    if (hit && hit->leaving)
+        return {Outcome::Open,
+                {MAQUETA_TEXT("Story", "Not over yet: the member of {machine} is leaving etcd."),
+                 {{"machine", machine}}}};
+    if (Obstacle lack = lackAmong(now, story.workloads)) return *lack;
+    if (story.tally.created > 0) return afterReplacement(story, now);
+    if (cause.kind == BeatKind::NetworkCut) return afterCut(story, now);
+    if (hit && hit->spec.role == cluster::Role::Client)
+        return {Outcome::Met,
+                {MAQUETA_TEXT("Story", "The cluster works without you.")},
+                {MAQUETA_TEXT("Story",
+                              "It needs kubectl only to hear of changes to the desired state.")}};
+    Sentence says{MAQUETA_TEXT("Story", "The cluster works without {machine}."),
+                  {{"machine", machine}}};
+    if (crashed)
+        says = {
+            crashed->running
+                ? MAQUETA_TEXT("Story", "The {process} on {machine} runs again.")
+                : MAQUETA_TEXT("Story", "The cluster works without the {process} on {machine}."),
+            {{"machine", machine}},
+            {{"process", process}}};
+    else if (cause.kind == BeatKind::FaultInjected)
+        says = {MAQUETA_TEXT("Story", "The cluster works in spite of the fault on {machine}."),
+                {{"machine", machine}}};
+    Conclusion out{Outcome::Met, says + howPodsAre(story, now), costOf(story, now)};
+    // A pod without an owner, or one that tolerates a lost node for ever, is not replaced.
+    if (hit && hit->spec.servesPods() && !hit->ready && story.tally.deleted + podsOn(now, *hit) > 0)
+        out = {Outcome::Partly,
+               {MAQUETA_TEXT("Story", "The pods of {machine} were not replaced."),
+                {{"machine", machine}}},
+               {MAQUETA_TEXT("Story", "Only a pod that is evicted, and has an owner such as a "
+                                      "Deployment, gets a replacement.")}};
+    return out;
+}
+
+Conclusion afterRepair(const Story& story, const Picture& now) {
+    const cluster::Beat& cause = causeOf(story);
+    if (Obstacle plane = controlPlaneObstacle(now, story.action->at)) return *plane;
+    const MachinePicture* back = now.machine(cause.get(field::machine));
+    for (const MachinePicture& m : now.machines)
+        if ((&m == back || now.faults.empty()) && m.exists && m.spec.isNode() && m.on &&
+            m.plugged && !m.ready)
+            return {Outcome::Open,
+                    {MAQUETA_TEXT("Story", "Not over yet: {machine} is not Ready yet."),
+                     {{"machine", m.spec.name}}},
+                    {MAQUETA_TEXT("Story", "Its kubelet has to report to the API server first.")}};
+    if (!now.faults.empty() && story.goal == Goal::Maintenance) return stateOf(now);
+    if (!now.faults.empty())
+        return {Outcome::Partly,
+                back && !cause.get(field::role).empty()
+                    ? Sentence{MAQUETA_TEXT("Story", "{machine} is back."),
+                               {{"machine", back->spec.name}}}
+                    : Sentence{MAQUETA_TEXT("Story", "That is repaired.")},
+                {MAQUETA_TEXT("Story", "This is still broken: {fault}."),
+                 {},
+                 {{"fault", now.faults.front().says}}}};
+    if (Obstacle lack = anyLack(now)) return *lack;
+    if (back && back->spec.role == cluster::Role::Worker && !cause.get(field::role).empty()) {
+        const int pods = podsOn(now, *back);
+        if (pods == 0)
+            return {Outcome::Met,
+                    {MAQUETA_TEXT("Story", "{machine} is back, and empty."),
+                     {{"machine", back->spec.name}}},
+                    {MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")}};
+        return {Outcome::Met,
+                {MAQUETA_TEXT("Story", "{machine} is back, with {n} {n|pod|pods}."),
+                 {{"machine", back->spec.name}, number("n", pods)}},
+                {MAQUETA_TEXT("Story", "Its kubelet runs what the records give to its node.")}};
+    }
+    return {Outcome::Met,
+            {MAQUETA_TEXT("Story", "Everything works.")},
+            Sentence{MAQUETA_TEXT("Story", "etcd has {n} of {all} {all|member|members}."),
+                     {number("n", largestSide(now)), number("all", now.etcdMembers)}} +
+                howPodsAre(story, now)};
+}
+
+Conclusion afterNewMachine(const Story& story, const Picture& now) {
+    const MachinePicture* added = now.machine(causeOf(story).get(field::machine));
+    if (!added || !added->on) return stateOf(now);
+    const base::SentenceFields named{{"machine", added->spec.name}};
+    const cluster::ProcessPicture* member = now.processOn(added, cluster::ProcessKind::Etcd);
+    if ((added->spec.isNode() && !added->ready) ||
+        (member && member->membership != cluster::Membership::Voter)) {
+        if (Obstacle plane = controlPlaneObstacle(now, story.action->at);
+            plane && plane->outcome != Outcome::Open)
+            return {Outcome::Failed,
+                    {MAQUETA_TEXT("Story", "{machine} cannot join."), named},
+                    plane->says};
+        return {Outcome::Open,
+                {MAQUETA_TEXT("Story", "Not over yet: {machine} is joining."), named}};
+    }
+    if (added->spec.role != cluster::Role::Worker)
+        return {
+            Outcome::Met,
+            {MAQUETA_TEXT("Story", "{machine} has joined."), named},
+            {MAQUETA_TEXT("Story",
+                          "etcd has {all} {all|member|members}, needs {n}, and can lose {spare}."),
+             {number("all", now.etcdMembers), number("n", now.etcdQuorum),
+              number("spare", now.etcdMembers - now.etcdQuorum)}}};
+    const Obstacle lack = anyLack(now);
+    if (lack && lack->outcome == Outcome::Open) return *lack;
+    if (const int pods = podsOn(now, *added); pods > 0)
+        return {Outcome::Met,
+                {MAQUETA_TEXT("Story", "{machine} has taken {n} {n|pod|pods}."),
+                 {named.front(), number("n", pods)}},
+                lack ? lack->says
+                     : Sentence{MAQUETA_TEXT("Story", "The Scheduler gave it pods that had no "
+                                                      "node. Those that ran did not move.")}};
+    return {
+        Outcome::Met,
+        {MAQUETA_TEXT("Story", "{machine} is Ready, and empty."), named},
+        lack ? lack->says + lack->why
+             : Sentence{MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")}};
+}
+
+Conclusion afterSnapshot(const Story& story, const Picture& now) {
+    const cluster::SnapshotPicture* snapshot = snapshotOf(story, now);
+    if (!snapshot) return stateOf(now);
+    return {
+        Outcome::Met,
+        {MAQUETA_TEXT("Story", "Snapshot {n} holds etcd's records, and no containers."),
+         {number("n", snapshot->number)}},
+        {MAQUETA_TEXT(
+            "Story",
+            "Now change something, such as deleting a Deployment. Then restore the snapshot.")}};
+}
+
+Conclusion afterRestore(const Story& story, const Picture& now) {
+    if (Obstacle plane = controlPlaneObstacle(now, story.action->at)) return *plane;
+    const auto table = cluster::podTableOf(now);
+    for (const std::uint32_t index : table->unwell()) {
+        const cluster::PodPicture& pod = now.pods[index];
+        if (!pod.onlyRunning) continue;
+        const MachinePicture& node = *now.machineAt(pod.machine);
+        const base::SentenceFields named{{"name", pod.workload}, {"node", node.spec.name}};
+        if (!node.ready && !workerObstacle(now))
+            return {
+                Outcome::Partly,
+                {MAQUETA_TEXT("Story", "The records are back, but {name} runs on without one."),
+                 named},
+                {MAQUETA_TEXT("Story",
+                              "The kubelet of {node} is out of reach, so it has not read them."),
+                 named}};
+        return {
+            Outcome::Open,
+            {MAQUETA_TEXT("Story", "Not over yet: a container of {name} runs without a record."),
+             named},
+            {MAQUETA_TEXT("Story", "Its kubelet stops it once it has read the restored records.")}};
+    }
+    if (Obstacle worker = workerObstacle(now)) return *worker;
+    if (Obstacle lack = anyLack(now)) {
+        if (lack->outcome != Outcome::Open)
+            lack->says = Sentence{MAQUETA_TEXT("Story", "The records are back.")} + lack->says;
+        return *lack;
+    }
+    Sentence says{MAQUETA_TEXT("Story", "The cluster is back at Snapshot {n}."),
+                  {number("n", causeOf(story).get(field::number).value_or(0))}};
+    if (const Pods pods = podsOf(now, {story.followed.ns, story.workload});
+        !story.followed.empty() && pods.workload && pods.workload->lasts())
+        says = says + Sentence{MAQUETA_TEXT("Story", "{name} runs {n} of {all}."),
+                               {{"name", story.workload},
+                                number("n", pods.serving),
+                                number("all", pods.workload->wanted)}};
+    const Named& orphan = story.tally.orphan;
+    Sentence why;
+    if (!orphan.empty() && !podsOf(now, orphan).workload)
+        why = {MAQUETA_TEXT("Story", "{name} was not in the snapshot, and is gone."),
+               {{"name", orphan.name}}};
+    return {Outcome::Met, says,
+            why + Sentence{MAQUETA_TEXT(
+                      "Story", "Only records came back. Files in volumes were not restored.")}};
+}
+
+} // namespace maqueta::story

@@ -1,0 +1,325 @@
+#include "story/obstacles.h"
+
+#include "base/strings.h"
+#include "picture/pod_table.h"
+#include "picture/quorum_picture.h"
+#include "picture/words/workload_trouble.h"
+#include "story/words.h"
+
+#include <algorithm>
+
+namespace maqueta::story {
+namespace {
+
+using base::Sentence;
+using cluster::MachinePicture;
+using cluster::Picture;
+using cluster::PodLook;
+using cluster::ProcessKind;
+using cluster::ProcessPicture;
+
+bool areCutApart(const Picture& now, std::uint32_t one, std::uint32_t other) {
+    return std::ranges::any_of(now.faults, [&](const cluster::FaultPicture& fault) {
+        return fault.isCut() &&
+               ((base::isAmong(one, fault.machines) && base::isAmong(other, fault.others)) ||
+                (base::isAmong(other, fault.machines) && base::isAmong(one, fault.others)));
+    });
+}
+
+bool isAlive(const ProcessPicture& process) {
+    return process.running && !process.paused;
+}
+
+bool reaches(const Picture& now, std::uint32_t from, const ProcessPicture& to) {
+    return isAlive(to) &&
+           (from == to.machine || (now.machines[from].plugged && now.machines[to.machine].plugged &&
+                                   !areCutApart(now, from, to.machine)));
+}
+
+std::size_t votersReachedFrom(const Picture& now, std::uint32_t machine) {
+    return static_cast<std::size_t>(std::ranges::count_if(now.processes, [&](const auto& other) {
+        return other.membership == cluster::Membership::Voter && reaches(now, machine, other);
+    }));
+}
+
+bool hasMajority(const Picture& now, const ProcessPicture& process) {
+    return isAlive(process) && votersReachedFrom(now, process.machine) >= now.etcdQuorum;
+}
+
+const ProcessPicture* balancerOf(const Picture& now) {
+    return base::findBy(now.processes, &ProcessPicture::kind, ProcessKind::LoadBalancer);
+}
+
+bool serves(const cluster::PodRow& pod) {
+    return pod.running && pod.look == PodLook::Ready;
+}
+
+Sentence podsRunOn(const Picture& now) {
+    const auto running =
+        std::ranges::count(cluster::podTableOf(now)->rows(), true, &cluster::PodRow::running);
+    if (running == 0) return {};
+    return {MAQUETA_TEXT("Story", "{n} {n|pod keeps|pods keep} running."), {number("n", running)}};
+}
+
+Obstacle vacancyOf(const Picture& now, ProcessKind kind, sim::Time since) {
+    bool standby = false;
+    for (const ProcessPicture& p : now.processes) {
+        if (p.kind != kind) continue;
+        const MachinePicture& machine = now.machines[p.machine];
+        const ProcessPicture* server = now.processOn(&machine, ProcessKind::ApiServer);
+        if (p.leads && p.believes && hasMajority(now, p) && server && isAlive(*server)) return {};
+        standby = standby ||
+                  (machine.on && !base::findBy(now.faults, &cluster::FaultPicture::process, p.id));
+    }
+    const bool schedules = kind == ProcessKind::Scheduler;
+    const sim::Duration lease =
+        schedules ? now.timeouts.schedulerLease : now.timeouts.controllerManagerLease;
+    if (standby && now.now - since < lease * 4)
+        return Conclusion{Outcome::Open,
+                          {MAQUETA_TEXT("Story", "Not over yet: no {process} is at work."),
+                           {},
+                           {{"process", nameOf(kind)}}},
+                          {MAQUETA_TEXT("Story", "Its Lease runs out {n} s after the last renewal. "
+                                                 "Only then may another one take it."),
+                           {number("n", lease.wholeSeconds())}}};
+    return Conclusion{
+        Outcome::Failed,
+        {schedules ? MAQUETA_TEXT("Story", "No Scheduler works: new pods wait.")
+                   : MAQUETA_TEXT("Story",
+                                  "No Controller Manager works: no pod is created or replaced.")},
+        podsRunOn(now) + Sentence{MAQUETA_TEXT("Story", "Bring one back.")}};
+}
+
+// Its heartbeats cannot arrive.
+bool isSilent(const Picture& now, std::uint32_t index, const ProcessPicture* kubelet) {
+    const MachinePicture& machine = now.machines[index];
+    if (!machine.on || !machine.plugged || !kubelet || kubelet->paused) return true;
+    const ProcessPicture* balancer = balancerOf(now);
+    if (balancer && areCutApart(now, index, balancer->machine)) return true;
+    return !kubelet->running &&
+           base::findBy(now.faults, &cluster::FaultPicture::process, kubelet->id);
+}
+
+// For how long it tolerates a node that is out of reach. Nothing: for ever.
+std::optional<std::int64_t> patienceOf(const cluster::PodPicture& pod) {
+    if (pod.tolerations)
+        for (const cluster::TolerationPicture& each : *pod.tolerations)
+            if (each.tolerates("node.kubernetes.io/unreachable:NoExecute")) return each.seconds;
+    return 0;
+}
+
+Sentence remedyFor(const Picture& now, const Pods& pods, const cluster::Trouble& trouble) {
+    if (base::contains(trouble.word, "Image"))
+        return {MAQUETA_TEXT("Story", "Check the image's name.")};
+    if (base::contains(pods.workload->complaint.message, "exceeded quota"))
+        return {MAQUETA_TEXT("Story", "Raise the ResourceQuota, or ask for less.")};
+    for (const std::uint32_t index : pods.all) {
+        const cluster::PodPicture& pod = now.pods[index];
+        if (pod.restarts > 0 && !pod.isFine())
+            return {MAQUETA_TEXT("Story", "The pod's logs may say why.")};
+        if (pod.look != PodLook::Waiting) continue;
+        const bool fitsAnEmptyNode = std::ranges::any_of(now.machines, [&](const auto& m) {
+            return m.allocatableCpuMilli >= pod.cpuMilli && m.allocatableMemory >= pod.memory;
+        });
+        if (!fitsAnEmptyNode) return {MAQUETA_TEXT("Story", "Let the pod request less.")};
+        if (base::contains(pod.message, "Insufficient") ||
+            base::contains(pod.message, "Too many pods"))
+            return {MAQUETA_TEXT("Story", "Add a worker, or ask for fewer pods.")};
+    }
+    return {};
+}
+
+} // namespace
+
+Pods podsOf(const Picture& now, const Named& workload) {
+    Pods out;
+    for (const cluster::WorkloadPicture& each : now.workloads)
+        if (!out.workload && each.name == workload.name && each.ns == workload.ns)
+            out.workload = &each;
+    const auto table = cluster::podTableOf(now);
+    for (const cluster::PodRun& run : table->runs()) {
+        const cluster::PodPicture& first = now.pods[run.first];
+        if (first.workload != workload.name || first.ns != workload.ns) continue;
+        const bool old = now.isOld(first);
+        for (std::uint32_t i = run.first; i < run.end; ++i) {
+            const cluster::PodRow& pod = table->rows()[i];
+            out.all.push_back(i);
+            out.serving += serves(pod);
+            out.old += serves(pod) && old;
+            out.running += pod.running;
+            if (pod.look == PodLook::Terminating) out.ending = &now.pods[i];
+        }
+    }
+    return out;
+}
+
+int servingPods(const Picture& now) {
+    return static_cast<int>(std::ranges::count_if(cluster::podTableOf(now)->rows(), serves));
+}
+
+std::optional<Named> firstLacking(const Picture& now) {
+    std::map<cluster::WorkloadKey, std::int64_t> serving;
+    const auto table = cluster::podTableOf(now);
+    for (const cluster::PodRun& run : table->runs())
+        serving[now.pods[run.first].workloadKey()] += std::count_if(
+            table->rows().begin() + run.first, table->rows().begin() + run.end, serves);
+    for (const cluster::WorkloadPicture& each : now.workloads)
+        if (each.lasts() && serving[each.key()] < each.wanted) return Named{each.ns, each.name};
+    return {};
+}
+
+std::size_t largestSide(const Picture& now) {
+    std::size_t most = 0;
+    for (const ProcessPicture& p : now.processes)
+        if (p.membership == cluster::Membership::Voter && isAlive(p))
+            most = std::max(most, votersReachedFrom(now, p.machine));
+    return most;
+}
+
+Obstacle storeObstacle(const Picture& now) {
+    const auto stopped = [&](Sentence says, const char* remedy) {
+        return Conclusion{Outcome::Failed, std::move(says), podsRunOn(now) + Sentence{remedy}};
+    };
+    if (now.restoring)
+        return Conclusion{
+            Outcome::Open,
+            {MAQUETA_TEXT("Story", "Not over yet: the restore is under way.")},
+            {MAQUETA_TEXT(
+                "Story",
+                "etcd and the API servers stop, and then start again with the old records.")}};
+    if (const std::size_t side = largestSide(now); side < now.etcdQuorum)
+        return stopped(
+            {side == 0
+                 ? MAQUETA_TEXT("Story", "No member of etcd works: nothing can change.")
+                 : MAQUETA_TEXT(
+                       "Story",
+                       "{n} of {all} etcd members {n|is|are} no majority: nothing can change."),
+             {number("n", side), number("all", now.etcdMembers)}},
+            MAQUETA_TEXT("Story", "No pod is replaced until a majority of etcd is back."));
+    if (std::ranges::any_of(now.faults, [](const cluster::FaultPicture& fault) {
+            return fault.kind == cluster::FaultKind::FullStore ||
+                   std::holds_alternative<cluster::DisarmAlarms>(fault.heal);
+        }))
+        return stopped(
+            {MAQUETA_TEXT("Story", "etcd is full and refuses writes.")},
+            MAQUETA_TEXT("Story", "You can still read. Repair the fault to write again."));
+    const ProcessPicture* balancer = balancerOf(now);
+    bool served = false, reached = false;
+    for (const ProcessPicture& p : now.processes) {
+        if (p.kind != ProcessKind::ApiServer || !hasMajority(now, p)) continue;
+        served = true;
+        reached =
+            reached || !balancer || (isAlive(*balancer) && reaches(now, balancer->machine, p));
+    }
+    if (!served)
+        return stopped({MAQUETA_TEXT("Story", "No API server works: nothing can change.")},
+                       MAQUETA_TEXT("Story", "Only an API server may read and write etcd."));
+    if (!reached)
+        return stopped(
+            {MAQUETA_TEXT("Story",
+                          "No working API server can be reached through the load balancer.")},
+            MAQUETA_TEXT("Story", "kubectl and every kubelet depend on that way."));
+    if (now.etcdLeader < 0 || !hasMajority(now, now.processes[std::size_t(now.etcdLeader)]))
+        return Conclusion{Outcome::Open,
+                          {MAQUETA_TEXT("Story", "Not over yet: etcd has no leader.")},
+                          {MAQUETA_TEXT("Story", "Its members wait for their election timeout. "
+                                                 "Until they vote, no record can change.")}};
+    return {};
+}
+
+Obstacle controlPlaneObstacle(const Picture& now, sim::Time since) {
+    if (Obstacle store = storeObstacle(now)) return store;
+    if (Obstacle vacant = vacancyOf(now, ProcessKind::ControllerManager, since)) return vacant;
+    return vacancyOf(now, ProcessKind::Scheduler, since);
+}
+
+Obstacle workerObstacle(const Picture& now) {
+    const MachinePicture* silent = nullptr;
+    bool anyWorker = false, anyHeard = false;
+    for (const ProcessPicture& p : now.processes) {
+        const MachinePicture& machine = now.machines[p.machine];
+        if (p.kind != ProcessKind::Kubelet || !machine.spec.servesPods()) continue;
+        const bool heard = !isSilent(now, p.machine, &p);
+        anyWorker = true;
+        anyHeard = anyHeard || heard || machine.on;
+        if (!heard && machine.ready && !silent) silent = &machine;
+    }
+    if (anyWorker && !anyHeard && !now.workloads.empty())
+        return Conclusion{
+            Outcome::Failed,
+            {MAQUETA_TEXT("Story", "Every workload is down: no worker is left.")},
+            {MAQUETA_TEXT("Story",
+                          "etcd still has the desired state. Switch a worker on, or add one.")}};
+    if (silent)
+        return Conclusion{
+            Outcome::Open,
+            {MAQUETA_TEXT("Story", "Not over yet: {node} is silent, but still counts as Ready."),
+             {{"node", silent->spec.name}}},
+            {MAQUETA_TEXT(
+                 "Story",
+                 "The Controller Manager waits until it has missed the heartbeats for {n} s."),
+             {number("n", now.timeouts.nodeGrace.wholeSeconds())}}};
+    const auto table = cluster::podTableOf(now);
+    for (const std::uint32_t index : table->unwell()) {
+        const cluster::PodPicture& pod = now.pods[index];
+        if (pod.look != PodLook::Unknown || pod.onlyRunning) continue;
+        const MachinePicture* node = now.machineAt(pod.machine);
+        const auto patience = patienceOf(pod);
+        if (!node || !node->exists)
+            return Conclusion{
+                Outcome::Open,
+                {MAQUETA_TEXT("Story",
+                              "Not over yet: pods of a machine that is gone still have records.")},
+                {MAQUETA_TEXT("Story", "The Controller Manager deletes them after a wait. Only "
+                                       "then are they replaced.")}};
+        const auto heardAgain = [&] {
+            return !isSilent(now, std::uint32_t(pod.machine),
+                             now.processOn(node, ProcessKind::Kubelet));
+        };
+        if (!patience || heardAgain()) continue;
+        return Conclusion{
+            Outcome::Open,
+            {MAQUETA_TEXT("Story", "Not over yet: the pods of {node} wait to be evicted."),
+             {{"node", node->spec.name}}},
+            {MAQUETA_TEXT(
+                 "Story",
+                 "They tolerate a node that is NotReady for {span}, in case it comes back."),
+             {},
+             {{"span", spanOf(sim::seconds(*patience))}}}};
+    }
+    return {};
+}
+
+Conclusion lackOf(const Picture& now, const Pods& pods) {
+    const cluster::WorkloadPicture& workload = *pods.workload;
+    const base::SentenceFields counts{
+        {"name", workload.name}, number("n", pods.serving), number("all", workload.wanted)};
+    const Outcome outcome = pods.serving == 0 ? Outcome::Failed : Outcome::Partly;
+    const MachinePicture* node = pods.ending ? now.machineAt(pods.ending->machine) : nullptr;
+    if (node && !node->ready && cluster::hasOrdinals(workload.kind))
+        return {outcome,
+                {},
+                {MAQUETA_TEXT("Story", "A StatefulSet replaces {pod} only when {node} confirms its "
+                                       "end. Bring it back, or delete its Node."),
+                 {{"pod", pods.ending->name}, {"node", node->spec.name}}}};
+    const cluster::Trouble trouble = troubleOfWorkload(now, workload, pods.all);
+    const bool starts = std::ranges::any_of(pods.all, [&](std::uint32_t index) {
+        const cluster::PodPicture& pod = now.pods[index];
+        return (pod.look == PodLook::Assigned || pod.look == PodLook::Starting) &&
+               now.troubleOf(pod).empty() && pod.restarts == 0;
+    });
+    if (!cluster::isFailure(trouble) || starts) {
+        if (workload.paused && !starts)
+            return {outcome, {}, {MAQUETA_TEXT("Story", "Its rollout is paused. Resume it.")}};
+        return {
+            Outcome::Open,
+            {MAQUETA_TEXT("Story", "Not over yet: {name} runs {n} of {all} pods."), counts},
+            {MAQUETA_TEXT("Story", "The cluster is still reconciling it with the desired state.")}};
+    }
+    return {outcome,
+            {},
+            Sentence{MAQUETA_TEXT("Story", "The obstacle: {why}."), {}, {{"why", trouble.plain}}} +
+                remedyFor(now, pods, trouble)};
+}
+
+} // namespace maqueta::story

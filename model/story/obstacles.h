@@ -1,0 +1,44 @@
+// What stands in the way of any goal, as a picture shows it. Each function gives a conclusion that
+// is not met, or nothing.
+#pragma once
+
+#include "picture/picture.h"
+#include "story/story.h"
+
+namespace maqueta::story {
+
+using Obstacle = std::optional<Conclusion>;
+
+// The pods of a workload, as they are and not as the API last heard.
+struct Pods {
+    const cluster::WorkloadPicture* workload = nullptr; // Null when it has no record.
+    std::vector<std::uint32_t> all;                     // Indices into Picture::pods.
+    int serving = 0;                                    // They run, and are Ready.
+    int old = 0;                                        // Of these, with a replaced template.
+    int running = 0;                                    // Also those that the API does not count.
+    const cluster::PodPicture* ending = nullptr;        // One that is Terminating.
+
+    bool lacks() const { return workload && workload->lasts() && serving < workload->wanted; }
+};
+Pods podsOf(const cluster::Picture& now, const Named& workload);
+// Of the whole picture.
+int servingPods(const cluster::Picture& now);
+// The first workload that lacks pods.
+std::optional<Named> firstLacking(const cluster::Picture& now);
+// The most voting members of etcd that reach each other.
+std::size_t largestSide(const cluster::Picture& now);
+
+// Nothing can be changed.
+Obstacle storeObstacle(const cluster::Picture& now);
+// That, or nobody schedules or reconciles. A standby is expected for a while after `since`.
+Obstacle controlPlaneObstacle(const cluster::Picture& now, sim::Time since);
+// A worker is silent, or its pods wait for their eviction.
+Obstacle workerObstacle(const cluster::Picture& now);
+// Why the workload lacks pods, and what helps. `says` is left to the caller unless it is open.
+Conclusion lackOf(const cluster::Picture& now, const Pods& pods);
+
+inline std::pair<std::string, std::string> number(const char* name, auto value) {
+    return {name, std::to_string(value)};
+}
+
+} // namespace maqueta::story

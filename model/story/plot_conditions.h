@@ -1,0 +1,86 @@
+// Conditions that choose among the rows for one kind of beat.
+#pragma once
+
+#include "api/kind.h"
+#include "base/strings.h"
+#include "trace/beat_object.h"
+
+namespace maqueta::story::conditions {
+
+using cluster::ActEffect;
+using cluster::Beat;
+namespace field = cluster::field;
+
+template <ActEffect effect>
+bool isAct(const Beat& b) {
+    return effectOf(b) == effect;
+}
+inline bool hasNoOwnBeat(const Beat& b) {
+    return !b.get(field::isRequest) && effectOf(b) != ActEffect::OwnBeat;
+}
+inline bool byPerson(const Beat& b) {
+    return b.get(field::act).has_value();
+}
+inline bool byController(const Beat& b) {
+    return b.part.ends_with("-controller") || b.part.ends_with("-collector");
+}
+inline bool byAutoscaler(const Beat& b) {
+    return b.part == "horizontal-pod-autoscaler";
+}
+inline bool isWorkloadOfPerson(const Beat& b) {
+    return byPerson(b) && objectKind(b) != "Pod" && api::info(objectKind(b)).hasPods();
+}
+inline bool isNewDeployment(const Beat& b) {
+    return byPerson(b) && b.get(field::replicas) > 0;
+}
+inline bool isMore(const Beat& b) {
+    return byPerson(b) && b.get(field::to) > b.get(field::from);
+}
+inline bool ofReadyWorker(const Beat& b) {
+    return b.get(field::role) == "worker" && b.get(field::ready);
+}
+inline bool isSilentWorker(const Beat& b) {
+    return b.get(field::role) == "worker" && b.get(field::reason) == "NodeStatusUnknown" &&
+           b.get(field::silence).has_value();
+}
+// A ReplicaSet replaces its pod at once, so that is the one to follow.
+inline bool isEvicted(const Beat& b) {
+    return b.part == "taint-eviction-controller" && b.get(field::owner).starts_with("ReplicaSet");
+}
+inline bool isCollected(const Beat& b) {
+    return b.part == "pod-garbage-collector" && !b.get(field::node).empty();
+}
+inline bool isFailure(const Beat& b) {
+    return b.get(field::code) != 0;
+}
+inline bool isFatalProbe(const Beat& b) {
+    return b.get(field::probe) != "Readiness";
+}
+
+// The first request of those that are followed, at one of its four questions.
+template <int question, bool well>
+bool answers(const Beat& b) {
+    return b.get(field::leg) == 0 && b.get(field::question) == question && b.get(field::ok) == well;
+}
+inline bool isInnerFailure(const Beat& b) {
+    return b.get(field::leg) > 0 && !b.get(field::ok);
+}
+inline bool fromOutside(const Beat& b) {
+    return answers<1, true>(b) && b.get(field::how) == "outside";
+}
+inline bool atRouter(const Beat& b) {
+    return b.get(field::leg) == 0 && b.get(field::question) == 1 &&
+           (b.part == "visitor" || base::isAmong(b.get(field::how), {"gateway", "rule"}));
+}
+template <int question>
+bool passesNoService(const Beat& b) {
+    return answers<question, true>(b) && b.get(field::how) == "direct";
+}
+inline bool endsAtNoPod(const Beat& b) {
+    return answers<2, true>(b) && b.get(field::workload).empty();
+}
+inline bool isFenced(const Beat& b) {
+    return answers<3, true>(b) && !b.get(field::policy).empty();
+}
+
+} // namespace maqueta::story::conditions

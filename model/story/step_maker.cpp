@@ -1,0 +1,126 @@
+// Fills a row of the plots with what its beat says.
+#include "api/kind.h"
+#include "story/plots.h"
+#include "story/words.h"
+#include "trace/beat_object.h"
+
+namespace maqueta::story {
+namespace {
+
+using cluster::Beat;
+using cluster::ProcessKind;
+namespace field = cluster::field;
+
+Place processOn(std::string_view machine, ProcessKind process) {
+    return {.kind = Place::Kind::Process, .machine = std::string(machine), .process = process};
+}
+
+// The card of a workload, or the place for the record of anything else.
+Place recordOf(const Beat& beat) {
+    const std::string_view object =
+        beat.field(field::target.name) ? beat.get(field::target) : std::string_view(beat.object);
+    const std::string_view kind = object.substr(0, object.find(' '));
+    const bool isWorkload = kind != "Pod" && api::info(kind).hasPods();
+    return {.kind = Place::Kind::Record, .workload = isWorkload ? namedIn(object) : Named{}};
+}
+
+// From a client of the API to etcd. kubectl and the kubelets use the load balancer.
+Way wayToStore(const Place& client, const Beat& beat) {
+    Way way{client};
+    if (client.process == ProcessKind::Client || client.process == ProcessKind::Kubelet)
+        way.push_back(processOn({}, ProcessKind::LoadBalancer));
+    // A write is the beat of its API server. Other beats name theirs, if they have one.
+    const std::string_view server =
+        beat.get(beat.field(field::name.name) ? field::machine : field::via);
+    if (server.empty()) return way;
+    const std::string_view store = beat.get(field::store);
+    way.push_back(processOn(server, ProcessKind::ApiServer));
+    way.push_back(processOn(store.empty() ? server : store, ProcessKind::Etcd));
+    return way;
+}
+
+void addMove(Move move, const Beat& beat, ProcessKind process, Step& step) {
+    const std::string_view machine = beat.get(field::machine), writer = beat.get(field::writer);
+    const Place snapshot{.kind = Place::Kind::Snapshot,
+                         .snapshot =
+                             static_cast<std::uint32_t>(beat.get(field::number).value_or(0))};
+    const auto fromMember = [&](std::string_view other) {
+        if (!other.empty() && other != machine)
+            step.ways.push_back({processOn(other, ProcessKind::Etcd), step.actor});
+    };
+    step.actor = processOn(writer.empty() ? machine : writer, process);
+    switch (move) {
+    case Move::Hand:
+        step.actor = processOn({}, ProcessKind::Client);
+        if (beat.field(field::process.name))
+            step.subjects.push_back(processOn(machine, process));
+        else if (!machine.empty())
+            step.subjects.push_back({.machine = std::string(machine)});
+        if (snapshot.snapshot > 0) step.subjects.push_back(snapshot);
+        return;
+    case Move::Asks: step.actor = processOn({}, ProcessKind::Client); [[fallthrough]];
+    case Move::Writes:
+        step.ways = {wayToStore(step.actor, beat)};
+        step.ways.front().push_back(recordOf(beat));
+        if (cluster::objectKind(beat) == "Node")
+            step.subjects.push_back({.machine = std::string(cluster::objectName(beat))});
+        return;
+    case Move::Hears: {
+        Way way = wayToStore(step.actor, beat);
+        way.push_back({.kind = Place::Kind::Records});
+        step.ways = {Way(way.rbegin(), way.rend())};
+        return;
+    }
+    case Move::Misses: step.missing = true; [[fallthrough]];
+    case Move::Follows: return fromMember(beat.get(field::leader));
+    case Move::Wins:
+        for (const std::string_view voter : beat.get(cluster::BeatKey<cluster::Names>{"from"}))
+            fromMember(voter);
+        return;
+    case Move::Saves:
+        step.ways = {{step.actor, snapshot}};
+        step.subjects.push_back({.kind = Place::Kind::Records});
+        return;
+    case Move::Restores:
+        step.actor = snapshot;
+        step.ways = {{snapshot, processOn({}, ProcessKind::Etcd)}};
+        step.subjects.push_back({.kind = Place::Kind::Records});
+        return;
+    case Move::Routes: step.actor = {.machine = std::string(beat.get(field::node))}; return;
+    case Move::Alone: return;
+    }
+}
+
+} // namespace
+
+Step stepOf(const Plot& plot, const BeatRef& beat, const BeatRef& action) {
+    const std::string_view named = beat->get(field::process);
+    const ProcessKind process = processCalled(named.empty() ? beat->part : named);
+    const auto filled = [&](const char* pattern) {
+        base::Sentence out{pattern};
+        base::fillSentence(pattern, [&](std::string_view name) {
+            const std::string key(name);
+            if (name == "text" || name == "act")
+                out.parts.push_back({key, sentenceIn(name == "act" && action ? *action : *beat)});
+            else if (name == "process")
+                out.parts.push_back({key, nameOf(process)});
+            else
+                out.fields.emplace_back(key, cluster::valueOf(name, *beat));
+            return std::string();
+        });
+        return out;
+    };
+    Step step{.milestone = plot.milestone,
+              .beat = beat,
+              .action = action,
+              .label = filled(plot.label),
+              .record = filled(plot.record),
+              .title = filled(plot.title),
+              .says = filled(plot.says),
+              .why = filled(plot.why)};
+    if (cluster::objectKind(*beat) == "Pod") step.pod = namedIn(beat->object);
+    addMove(plot.move, *beat, process, step);
+    return step;
+}
+
+} // namespace maqueta::story

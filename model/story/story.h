@@ -1,0 +1,166 @@
+// What came of one action, as a class is told it: a few steps about one pod or member, and a
+// conclusion on what the person asked for. Plain data, which may leave the world's thread.
+//
+// The steps are a function of the beats alone (teller.h). The conclusion also reads the picture of
+// its moment (conclusion.h).
+#pragma once
+
+#include "base/sentence.h"
+#include "trace/trace.h"
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace maqueta::story {
+
+using BeatRef = std::shared_ptr<const cluster::Beat>;
+
+// With its conclusion a story has seven.
+inline constexpr std::size_t mostSteps = 6;
+
+// What the person is after. It follows from what the action changed, so the mouse, a script and
+// kubectl get the same story.
+enum class Goal : std::uint8_t {
+    Other,
+    Request, // It changes no workload, or none yet.
+    Deploy,  // More pods.
+    Update,
+    Shrink,  // Fewer pods, or none.
+    Replace, // A pod is deleted.
+    Drain,
+    Grow, // Another machine.
+    Fault,
+    Repair,
+    Maintenance, // It may break things, or repair them.
+    Snapshot,
+    Restore,
+    Load,
+    Program, // The program in a pod crashes, hangs or recovers.
+    Follow   // One request through the network.
+};
+
+// A story tells each of these once at most.
+enum class Milestone : std::uint8_t {
+    Action,
+    Changes,
+    Snapshot,
+    Rebuilt,
+    Election,
+    Leader,
+    StoodDown,
+    Scheduler,
+    ControllerManager,
+    LeaseLost,
+    Restarted,
+    Learner,
+    Member,
+    NodeLost,
+    NodeReady,
+    Autoscaled,
+    MachineAdded,
+    Blocked,
+    // These concern the pod that goes.
+    Deleted,
+    Stopped,
+    // These concern the pod that is followed.
+    Created,
+    Unfit,
+    Scheduled,
+    Started,
+    Failed,
+    // These concern a request that is followed.
+    Endpoint,
+    Policy,
+    InnerFailure
+};
+
+// A workload, or a pod.
+struct Named {
+    std::string ns;
+    std::string name;
+
+    bool empty() const { return name.empty(); }
+    friend bool operator==(const Named&, const Named&) = default;
+};
+
+// Something that a diagram draws.
+struct Place {
+    enum class Kind : std::uint8_t { Machine, Process, Records, Record, Snapshot };
+
+    Kind kind = Kind::Machine;
+    std::string machine = {}; // A process without one stands for all of its kind.
+    cluster::ProcessKind process = {};
+    Named workload = {}; // Of a Record. Any other object's record has none.
+    std::uint32_t snapshot = 0;
+
+    friend bool operator==(const Place&, const Place&) = default;
+};
+// Between two processes on it there was a message, unless the step says that it is missing.
+using Way = std::vector<Place>;
+
+// Its sentences may point into the texts of its beats, so they must not outlive it.
+struct Step {
+    Milestone milestone = Milestone::Action;
+    BeatRef beat;   // It is told when this happens.
+    BeatRef action; // The beat descends from this one.
+    Place actor = {};
+    std::vector<Place> subjects = {}; // What else is looked at.
+    Named pod = {};                   // It wears the ring.
+    std::vector<Way> ways = {};
+    bool missing = false;       // The messages on these ways do not come.
+    base::Sentence label = {};  // On the arrow.
+    base::Sentence record = {}; // What the record at the arrow's end says now.
+    base::Sentence title = {};
+    base::Sentence says = {}; // The actor's name stands in [brackets] in its pattern.
+    base::Sentence why = {};
+};
+
+// What the beats of a story add up to, told or not.
+struct Tally {
+    int created = 0; // pods
+    int deleted = 0;
+    int restarted = 0; // containers
+    int elections = 0;
+    bool podsDisturbed = false; // By whatever cause.
+    std::optional<std::int64_t> leastAvailable = {};
+    // When these happened first.
+    std::optional<sim::Time> leader = {}, scheduler = {}, controllerManager = {}, processBack = {};
+    std::optional<sim::Time> lastPodReady = {};
+    Named orphan = {}; // A workload whose containers were stopped for lack of a record.
+};
+
+struct Story {
+    Goal goal = Goal::Other;
+    BeatRef action;
+    BeatRef effect = {}; // The first thing that the action itself changed.
+    BeatRef answer = {}; // A refusal that stands, or else the last answer to a request.
+    std::vector<std::shared_ptr<const Step>> steps = {}; // Their times never decrease.
+    std::vector<Named> workloads = {};                   // That it asks for, or takes pods from.
+    Named followed = {}, lost = {};                      // Pods.
+    std::string workload = {};                           // Of these two.
+    Tally tally = {};
+};
+
+enum class Outcome : std::uint8_t { Open, Met, Partly, Failed };
+
+// Its sentences must not outlive its story.
+struct Conclusion {
+    Outcome outcome = Outcome::Open;
+    base::Sentence says = {}; // It is empty while there is nothing to add to the last step.
+    base::Sentence why = {};
+};
+
+// A step's `says` as text, in three parts.
+struct Said {
+    std::string before, actor, after;
+
+    std::string text() const { return before + actor + after; }
+};
+// `localOf` gives each pattern in the reader's language.
+Said saidOf(const base::Sentence& says, const std::function<std::string(const char*)>& localOf);
+// How many characters people need the time for.
+int readingLength(const Step& step);
+
+} // namespace maqueta::story

@@ -1,0 +1,100 @@
+#include "views/canvas/caption_painter.h"
+
+#include "views/style/glyphs.h"
+#include "views/style/text_wrap.h"
+
+namespace maqueta::views {
+namespace {
+
+constexpr double leastPx = 12;
+constexpr double besideActor = 0.24; // of the letters' size
+
+// Returns false when even the least size is too large.
+bool shrinkToFit(const Drawing& d, const QString& text, Words& words, double room, double least) {
+    while (words.px > least && !d.fits(text, words, room)) words.px -= 0.5;
+    return d.fits(text, words, room);
+}
+
+void drawSays(Drawing& d, const Caption& caption, QPointF at, const Words& words) {
+    if (caption.actorLength == 0) return void(d.label(at, caption.bold, words));
+    const QString before = caption.bold.left(caption.actorAt);
+    const QString actor = caption.bold.mid(caption.actorAt, caption.actorLength);
+    const double pad = besideActor * words.px, high = 1.3 * words.px;
+    if (!before.isEmpty()) at.rx() += d.label(at, before, words);
+    const double wide = d.width(actor, words) + 2 * pad;
+    d.box({at.x(), at.y() - high / 2, wide, high}, pad, words.ink);
+    Words inverse = words;
+    inverse.ink = d(Tone::Panel);
+    d.label(at + QPointF(pad, 0), actor, inverse);
+    d.label(at + QPointF(wide, 0), caption.bold.mid(caption.actorAt + caption.actorLength), words);
+}
+
+// Both halves run on as one text, in up to three lines.
+bool drawFlowing(Drawing& d, const Caption& caption, const QRectF& room) {
+    const QString text = (caption.bold + ' ' + caption.rest).trimmed();
+    Words words{.px = 0.34 * room.height(), .weight = medium, .ink = d(Tone::Ink)};
+    QStringList lines;
+    bool whole = false;
+    while (!whole && words.px >= leastPx + 0.5) {
+        words.px -= 0.5;
+        const int most = std::max(1, int(room.height() / (1.25 * words.px)));
+        lines = wrapText(text, textFont(words.px, medium), room.width() - 4, most);
+        whole = lines.isEmpty() || d.fits(lines.last(), words, room.width());
+    }
+    words.widest = room.width();
+    double y = room.center().y() - 1.25 * words.px * double(lines.size() - 1) / 2;
+    for (const QString& line : std::as_const(lines)) {
+        d.label({room.x(), y}, line, words);
+        y += 1.25 * words.px;
+    }
+    return whole;
+}
+
+} // namespace
+
+void drawStepDisc(Drawing& d, QPointF at, double radius, int number,
+                  std::optional<story::Outcome> outcome) {
+    using enum story::Outcome;
+    const QColor ground = d(Tone::Panel);
+    const Words words{
+        .px = 1.15 * radius, .weight = semiBold, .ink = ground, .align = Qt::AlignHCenter};
+    d.dot(at, radius,
+          d(!outcome            ? Tone::Ink
+            : outcome == Met    ? Tone::Running
+            : outcome == Open   ? Tone::InkFaint
+            : outcome == Partly ? Tone::Pending
+                                : Tone::Failed));
+    if (outcome == Met)
+        d.strokeAt(at, tickGlyph(0.5 * radius), ground, 0.2 * radius);
+    else if (outcome == Failed)
+        d.strokeAt(at, crossGlyph(0.38 * radius), ground, 0.2 * radius);
+    else if (outcome == Open)
+        for (const double x : {-0.5, 0.0, 0.5})
+            d.dot(at + QPointF(x * radius, 0), 0.14 * radius, ground);
+    else
+        d.label(at, outcome ? QStringLiteral("!") : QString::number(number), words);
+}
+
+bool drawCaption(Drawing& d, const Caption& caption, QRectF room) {
+    const double high = room.height();
+    if (caption.beat > 0 || caption.outcome) {
+        const double radius = 0.28 * high;
+        drawStepDisc(d, {room.x() + radius, room.center().y()}, radius, caption.beat,
+                     caption.outcome);
+        room.setLeft(room.x() + 2.7 * radius);
+    }
+    Words says{.px = 0.39 * high, .weight = semiBold, .ink = d(Tone::Ink)};
+    Words why{.px = 0.31 * high, .ink = d(Tone::InkSoft)};
+    const double marked = caption.actorLength > 0 ? 2 * besideActor * says.px : 0;
+    if (!shrinkToFit(d, caption.bold, says, room.width() - marked,
+                     std::max(leastPx, 0.24 * high)) ||
+        !shrinkToFit(d, caption.rest, why, room.width(), std::max(leastPx, 0.2 * high)))
+        return drawFlowing(d, caption, room);
+    why.px = std::min(why.px, says.px);
+    const bool alone = caption.rest.isEmpty();
+    drawSays(d, caption, {room.x(), room.y() + (alone ? 0.5 : 0.33) * high}, says);
+    if (!alone) d.label({room.x(), room.y() + 0.77 * high}, caption.rest, why);
+    return true;
+}
+
+} // namespace maqueta::views
