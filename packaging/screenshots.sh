@@ -23,6 +23,6 @@ build/release/maqueta export --apply example:shop --subject application --title 
 echo '{"at": "90s", "act": "power-off", "machine": "control-plane-3"}' >build/failover.jsonl
 build/release/maqueta run --apply example:shop --script build/failover.jsonl --for 90s --out build/failover.maqueta >/dev/null
 sed -i 's/"cursorNs": *[0-9]*/"cursorNs": 88000000000/' build/failover.maqueta
-build/release/maqueta export build/failover.maqueta --film 22s --fps 8 --size 1040x560 --no-legend --to $pictures/failover.gif
+build/release/maqueta export build/failover.maqueta --film 38s --fps 6 --size 1040x640 --no-legend --to $pictures/failover.gif
 
 say "the pictures are in $pictures; look at them before you commit them"

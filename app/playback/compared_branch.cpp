@@ -35,6 +35,7 @@ Comparison ComparedBranch::beside(const Moment& mine, QString name, sim::Time tr
     frame.cast = mine.frame.cast;
     frame.movieMs = mine.frame.movieMs;
     frame.layout = mine.frame.layout;
+    frame.messages = mine.frame.messages;
     frame.speed = mine.frame.speed;
     frame.settled = mine.frame.settled;
     return out;

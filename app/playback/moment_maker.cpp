@@ -39,6 +39,7 @@ void MomentMaker::tell(Moment& moment) {
     if (lesson_) frame.focus = lesson_->focus(told, movie_);
     const bool schedules = isAboutScheduling(told) && (frame.step || told->cue >= 0);
     frame.verdicts = schedules || (lesson_ && !lesson_->over() && frame.focus.isEmpty());
+    frame.messages = lesson_ && !lesson_->over();
     if (schedules) frame.toldPod = told->beat.object;
 }
 

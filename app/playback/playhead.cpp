@@ -10,6 +10,7 @@ namespace maqueta::app {
 namespace {
 
 constexpr double filmAheadMs = 4000;
+constexpr double longestStepMs = 900; // Whoever asks for the next step has read this one.
 // A request travels for this long at most while a command waits, at this many times its pace.
 constexpr double hurriedLagMs = 1800;
 constexpr double hurriedRate = 6;
@@ -62,7 +63,8 @@ bool Playhead::moveOn(double wallMs) {
         return false;
     }
     if (lesson_ && lesson_->explains(wallMs)) return true;
-    const double step = pacing_ == diagram::Pacing::Story ? wallMs * rate_ : wallMs;
+    const double step = wallMs * std::max(pacing_ == diagram::Pacing::Story ? rate_ : 1,
+                                          pauseAt_ && !playing_ ? stepRate_ : 0);
     filmLags_ = !lookahead_.runAhead(history_, movie_ + step + filmAheadMs);
     double next = movie_ + step;
     // What was shown keeps the pace that it was filmed with; seen again, it goes by the clock too.
@@ -167,6 +169,7 @@ void Playhead::pause() {
     playing_ = waitsForEdit_ = pausedByUndo_ = false;
     hurried_.reset();
     pauseAt_.reset();
+    stepRate_ = 0;
 }
 
 void Playhead::setSpeed(diagram::Pacing pacing, double rate) {
@@ -231,6 +234,7 @@ void Playhead::stepForward() {
                                                film().movieAt(last->beat.at + untilConclusion)));
     if (!next && !inLesson()) next = film().nextBeat(movie_);
     pauseAt_ = next.value_or(film().end());
+    if (!inLesson()) stepRate_ = (*pauseAt_ - movie_) / longestStepMs;
 }
 
 void Playhead::stepBack() {

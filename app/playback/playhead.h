@@ -108,6 +108,7 @@ private:
     bool pausedByUndo_ = false;     // If so, the next edit resumes playback.
     std::optional<double> storyRate_; // Restored when building ends.
     std::optional<double> pauseAt_;   // a step that runs
+    double stepRate_ = 0;             // Its least speed.
     std::optional<GoalRun> run_;
     std::optional<Reply> news_;
     diagram::Pacing pacing_ = diagram::Pacing::Story;

@@ -26,7 +26,7 @@ void SharedLists::put(Moment& moment, const history::History& history, const Loo
         auto captions = std::make_shared<std::vector<std::pair<cluster::RecordSeq, QString>>>();
         for (const diagram::Director::Told& told : lookahead.director().told()) {
             if (told.movie > lookahead.shown()) break;
-            if (!told.story && told.cue <= 0) continue;
+            if (!told.story && told.cue < 0) continue;
             const views::Caption said = captionOf(told);
             captions->emplace_back(told.beat.seq, said.bold + QLatin1Char(' ') + said.rest);
         }

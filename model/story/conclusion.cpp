@@ -71,22 +71,62 @@ Sentence remarkIn(const Beat* answer) {
             {{"lacks", {lacks->c_str()}}}};
 }
 
+// What a request about something else than a workload has meant for the pods.
+Sentence podsAfter(const Story& story) {
+    const Tally& tally = story.tally;
+    if (tally.created + tally.deleted == 0)
+        return {MAQUETA_TEXT("Story", "No pod was created or deleted for it.")};
+    return {
+        MAQUETA_TEXT("Story",
+                     "As a result, {gone} {gone|pod was|pods were} deleted and {made} created."),
+        {number("gone", tally.deleted), number("made", tally.created)}};
+}
+
 Conclusion afterRequest(const Story& story, const Picture& now) {
     const Beat& answer = *story.answer;
-    const std::string_view verb = answer.get(field::verb), target = answer.get(field::target);
     const Conclusion state = stateOf(now);
     if (state.outcome == Outcome::Open && story.tally.created + story.tally.deleted > 0)
         return state;
+    // Of several objects, the conclusion names the one that the first step has named.
+    const std::string_view verb = answer.get(field::verb),
+                           target = story.effect ? story.effect->object : answer.get(field::target);
     const std::string_view kind = target.substr(0, target.find(' '));
-    const std::string object = kind.empty() || kind == "Status"
-                                   ? answer.object
-                                   : std::string(kind) + ' ' + namedIn(target).name;
-    return {Outcome::Met,
-            {verb == "deleted"     ? MAQUETA_TEXT("Story", "The deletion of {object} is accepted.")
-             : verb == "unchanged" ? MAQUETA_TEXT("Story", "{object} was already as you ask.")
-                                   : MAQUETA_TEXT("Story", "{object} is stored in etcd."),
-             {{"object", object}}},
-            state.outcome == Outcome::Met ? state.why : state.says};
+    const std::string name = namedIn(target).name;
+    const base::SentenceFields named{{"object", kind.empty() || kind == "Status"
+                                                    ? answer.object
+                                                    : std::string(kind) + ' ' + name},
+                                     {"name", name}};
+    const auto change = story.effect ? story.effect->kind : answer.kind;
+    const bool gone = change == cluster::BeatKind::ObjectDeleted;
+    Conclusion out{
+        Outcome::Met,
+        {gone                  ? MAQUETA_TEXT("Story", "{object} is deleted.")
+         : verb == "deleted"   ? MAQUETA_TEXT("Story", "The deletion of {object} is accepted.")
+         : verb == "unchanged" ? MAQUETA_TEXT("Story", "{object} was already as you ask.")
+                               : MAQUETA_TEXT("Story", "{object} is stored in etcd."),
+         named},
+        podsAfter(story)};
+    if (change == cluster::BeatKind::NodeChanged) {
+        out.says = {MAQUETA_TEXT("Story", "{name} takes new pods again."), named};
+        out.why = {MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")};
+    } else if (change == cluster::BeatKind::NodeTainted) {
+        out.says = {MAQUETA_TEXT("Story", "{name} has the taints that you asked for."), named};
+    } else if (gone && kind == "Service") {
+        out.why = {MAQUETA_TEXT("Story",
+                                "Its name and address lead to no pod any more. The pods run on.")};
+    }
+    if (state.outcome != Outcome::Met) out.why = state.says;
+    return out;
+}
+
+// A pod that was left behind by its owner keeps the owner's name as the start of its own.
+bool hasOrphans(const Picture& now, const Named& workload) {
+    const auto table = cluster::podTableOf(now);
+    return std::ranges::any_of(table->runs(), [&](const cluster::PodRun& run) {
+        const cluster::PodPicture& pod = now.pods[run.first];
+        return pod.ns == workload.ns && pod.name.starts_with(workload.name + '-') &&
+               (pod.workloadKind == "ReplicaSet" || pod.workload == pod.name);
+    });
 }
 
 // A workload that has no record any more, or a pod that never had an owner.
@@ -119,6 +159,12 @@ Conclusion withoutRecord(const Story& story, const Picture& now, const Named& na
         return {Outcome::Open,
                 {MAQUETA_TEXT("Story", "Not over yet: {name} still has {n} {n|pod|pods}."),
                  {named.front(), number("n", pods.all.size())}}};
+    if (story.tally.deleted == 0 && hasOrphans(now, name))
+        return {
+            Outcome::Met,
+            {MAQUETA_TEXT("Story", "The record of {name} is gone, and its pods run on."), named},
+            {MAQUETA_TEXT("Story", "What it owned was orphaned, not deleted. A ReplicaSet among "
+                                   "that still replaces pods.")}};
     return {Outcome::Met,
             {MAQUETA_TEXT("Story", "{name} is gone."), named},
             {story.goal == Goal::Shrink
@@ -152,17 +198,26 @@ Conclusion whenWhole(const Story& story, const Pods& pods) {
     const Tally& tally = story.tally;
     base::SentenceFields fields = countsOf(pods);
     const Sentence runs{MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."), fields};
-    if (story.goal == Goal::Update && tally.created > 0) {
+    if (story.goal == Goal::Update && tally.created + tally.deleted > 0) {
         fields.emplace_back("image", pods.workload->image);
         fields.push_back(number("least", tally.leastAvailable.value_or(0)));
-        return {Outcome::Met,
-                {MAQUETA_TEXT("Story", "{name} is updated: {n} {n|pod runs|pods run} {image}."),
-                 fields},
-                {tally.leastAvailable > 0
-                     ? MAQUETA_TEXT("Story",
-                                    "At least {least} {least|was|were} available all the time.")
-                     : MAQUETA_TEXT("Story", "New pods have replaced the old ones."),
-                 fields}};
+        const auto& sets = pods.workload->replicaSets;
+        const bool sameImage =
+            story.effect && story.effect->get(field::before) == pods.workload->image;
+        return {
+            Outcome::Met,
+            {!sets.empty() && sets.front().formerly > 0
+                 ? MAQUETA_TEXT("Story",
+                                "{name} is rolled back: {n} {n|pod runs|pods run} {image}.")
+             : sameImage
+                 ? MAQUETA_TEXT("Story", "{name} is updated: {n} new {n|pod runs|pods run}.")
+                 : MAQUETA_TEXT("Story", "{name} is updated: {n} {n|pod runs|pods run} {image}."),
+             fields},
+            {tally.leastAvailable > 0
+                 ? MAQUETA_TEXT("Story",
+                                "At least {least} {least|was|were} available all the time.")
+                 : MAQUETA_TEXT("Story", "New pods have replaced the old ones."),
+             fields}};
     }
     if (story.goal == Goal::Replace && tally.created > 0)
         return {Outcome::Met,
@@ -181,6 +236,11 @@ Conclusion whenWhole(const Story& story, const Pods& pods) {
                           "Kubernetes has not noticed: {name} counts {n} of {all} as Ready."),
              fields},
             {MAQUETA_TEXT("Story", "It learns of a program that hangs only when a probe fails.")}};
+    if (pods.workload->paused && story.goal == Goal::Update &&
+        pods.workload->updated < pods.workload->wanted)
+        return {Outcome::Partly,
+                {MAQUETA_TEXT("Story", "{name} is not updated: its rollout is paused."), fields},
+                {MAQUETA_TEXT("Story", "Its pods keep their version. Resume the rollout.")}};
     if (pods.workload->paused)
         return {Outcome::Met,
                 runs,
@@ -195,8 +255,13 @@ Conclusion ofWorkload(const Story& story, const Picture& now, const Named& name)
     if (!pods.workload) return withoutRecord(story, now, name, pods);
     if (!pods.workload->lasts()) return ofJob(now, pods);
     const bool updates = pods.old > 0 && !pods.workload->paused && story.goal == Goal::Update;
-    if (!pods.lacks() && !updates && pods.serving == pods.workload->wanted)
-        return whenWhole(story, pods);
+    if (!pods.lacks() && !updates && pods.serving == pods.workload->wanted) {
+        const auto* node = pods.ending ? now.machineAt(pods.ending->machine) : nullptr;
+        if (story.goal != Goal::Shrink || !node || !node->ready) return whenWhole(story, pods);
+        return {Outcome::Open,
+                {MAQUETA_TEXT("Story", "Not over yet: {name} still has {n} {n|pod|pods}."),
+                 {{"name", name.name}, number("n", pods.all.size())}}};
+    }
     Conclusion lack = lackOf(now, pods);
     base::SentenceFields fields = countsOf(pods);
     fields.push_back(number("old", pods.old));
@@ -244,6 +309,13 @@ Conclusion afterWorkloads(const Story& story, const Picture& now, const std::vec
     return *worst;
 }
 
+// The real kubectl drains a node itself, and asks again for each eviction that was refused.
+bool isHeldByBudget(const Story& story) {
+    constexpr int tooManyRequests = 429;
+    return story.goal == Goal::Drain && story.answer &&
+           story.answer->get(field::code) == tooManyRequests;
+}
+
 Conclusion afterDrain(const Story& story, const Picture& now) {
     const std::string node =
         cluster::valueOf(story.effect->field("node") ? "node" : "name", *story.effect);
@@ -260,6 +332,13 @@ Conclusion afterDrain(const Story& story, const Picture& now) {
                                        "pods, or loosen the budget."),
                  {{"budget", drain->blocked.front().budget}}}};
     }
+    if (const auto* machine = now.machine(node); machine && isHeldByBudget(story))
+        return {Outcome::Partly,
+                {MAQUETA_TEXT("Story", "{n} {n|pod stays|pods stay} on {node}."),
+                 {fields.front(), number("n", podsOn(now, *machine))}},
+                {MAQUETA_TEXT(
+                    "Story",
+                    "A PodDisruptionBudget allows no loss. Run more pods, or loosen the budget.")}};
     if (story.tally.deleted == 0)
         return {Outcome::Met,
                 {MAQUETA_TEXT("Story", "{node} is cordoned."), fields},
@@ -373,7 +452,7 @@ Sentence visitorsSince(const Story& story, const Picture& now) {
 
 Conclusion conclusionOf(const Story& story, const Picture& now) {
     const bool asks = story.action->get(field::isRequest);
-    if (asks && story.answer && !story.answer->get(field::ok))
+    if (asks && story.answer && !story.answer->get(field::ok) && !isHeldByBudget(story))
         return refusalOf(story, *story.answer, now);
     const sim::Time last = story.steps.empty() ? story.action->at : story.steps.back()->beat->at;
     if (story.goal != Goal::Follow && now.now - last < reaction && !story.steps.empty()) return {};
@@ -416,6 +495,7 @@ Conclusion stateOf(const Picture& now) {
                  {},
                  {{"fault", now.faults.front().says}}},
                 pods};
+    if (Obstacle node = nodeObstacle(now)) return *node;
     const cluster::VisitsPicture visits = now.visits();
     if (visits.answeredOfThousand < 1000)
         return {Outcome::Partly, {MAQUETA_TEXT("Story", "Some visitors get no answer.")}, pods};

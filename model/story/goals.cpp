@@ -54,7 +54,9 @@ std::optional<Goal> goalOfWrite(const Story& story, const Beat& beat) {
     using enum BeatKind;
     if (beat.kind == NodeChanged)
         return beat.get(field::cordoned) ? std::optional(Goal::Drain) : std::nullopt;
-    if (story.goal == Goal::Request && !story.action->get(field::node).empty()) return Goal::Drain;
+    if (story.goal == Goal::Request && !story.action->get(field::node).empty() &&
+        cluster::objectKind(beat) == "Pod")
+        return Goal::Drain;
     if (beat.kind == PodCreated) return Goal::Deploy;
     if (beat.kind == PodDeleted || beat.kind == PodEnded) return Goal::Replace;
     if (!conditions::isWorkloadOfPerson(beat)) return {};
@@ -146,8 +148,10 @@ void count(Story& story, const Beat& beat) {
         if (tally.orphan.empty()) tally.orphan = workloadOfPod(beat);
         break;
     case BeatKind::RolloutProgress:
-        if (const auto available = beat.get(field::available))
-            tally.leastAvailable = std::min(*available, tally.leastAvailable.value_or(*available));
+        for (const auto available : {beat.get(field::from), beat.get(field::available)})
+            if (available)
+                tally.leastAvailable =
+                    std::min(*available, tally.leastAvailable.value_or(*available));
         break;
     case BeatKind::LeaderElected:
         ++tally.elections;

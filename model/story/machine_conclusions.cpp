@@ -26,17 +26,6 @@ Sentence since(const Story& story, const char* pattern, std::optional<sim::Time>
     return {pattern, {}, {{"span", spanOf(*end - story.action->at)}}};
 }
 
-// Without those that every node has.
-int podsOn(const Picture& now, const MachinePicture& machine) {
-    const auto table = cluster::podTableOf(now);
-    return static_cast<int>(std::ranges::count_if(
-        table->on(std::size_t(&machine - now.machines.data())), [&](std::uint32_t index) {
-            const cluster::PodPicture& pod = now.pods[index];
-            return !cluster::runsOnEachNode(pod.workloadKind) && pod.phase != "Succeeded" &&
-                   pod.phase != "Failed" && pod.look != cluster::PodLook::Terminating;
-        }));
-}
-
 Sentence howPodsAre(const Story& story, const Picture& now) {
     const int pods = servingPods(now);
     if (pods == 0) return {};
@@ -126,6 +115,26 @@ Obstacle anyLack(const Picture& now) {
     return lacking ? lackAmong(now, {*lacking}) : Obstacle();
 }
 
+// Other faults are left.
+Conclusion afterOneRepair(const Story& story, const Picture& now) {
+    const cluster::Beat& cause = causeOf(story);
+    Sentence says{cause.kind == BeatKind::NetworkHealed
+                      ? MAQUETA_TEXT("Story", "That cut is repaired.")
+                      : MAQUETA_TEXT("Story", "That fault is repaired.")};
+    if (!cause.get(field::role).empty())
+        says = {MAQUETA_TEXT("Story", "{machine} is back."),
+                {{"machine", std::string(cause.get(field::machine))}}};
+    if (story.tally.leader)
+        says = says + Sentence{MAQUETA_TEXT("Story", "Records can change.")};
+    else if (story.tally.lastPodReady && !firstLacking(now))
+        says = says + Sentence{MAQUETA_TEXT("Story", "Every workload runs.")};
+    return {Outcome::Partly,
+            says,
+            {MAQUETA_TEXT("Story", "This is still broken: {fault}."),
+             {},
+             {{"fault", now.faults.front().says}}}};
+}
+
 const cluster::SnapshotPicture* snapshotOf(const Story& story, const Picture& now) {
     return base::findBy(now.snapshots, &cluster::SnapshotPicture::number,
                         static_cast<std::uint32_t>(causeOf(story).get(field::number).value_or(0)));
@@ -164,9 +173,13 @@ Conclusion afterFault(const Story& story, const Picture& now) {
                               "It needs kubectl only to hear of changes to the desired state.")}};
     Sentence says{MAQUETA_TEXT("Story", "The cluster works without {machine}."),
                   {{"machine", machine}}};
+    const bool needsLease =
+        kind == cluster::ProcessKind::Scheduler || kind == cluster::ProcessKind::ControllerManager;
     if (crashed)
         says = {
-            crashed->running
+            crashed->running && needsLease && !crashed->leads
+                ? MAQUETA_TEXT("Story", "The {process} on {machine} is a standby now.")
+            : crashed->running
                 ? MAQUETA_TEXT("Story", "The {process} on {machine} runs again.")
                 : MAQUETA_TEXT("Story", "The cluster works without the {process} on {machine}."),
             {{"machine", machine}},
@@ -189,23 +202,12 @@ Conclusion afterRepair(const Story& story, const Picture& now) {
     const cluster::Beat& cause = causeOf(story);
     if (Obstacle plane = controlPlaneObstacle(now, story.action->at)) return *plane;
     const MachinePicture* back = now.machine(cause.get(field::machine));
-    for (const MachinePicture& m : now.machines)
-        if ((&m == back || now.faults.empty()) && m.exists && m.spec.isNode() && m.on &&
-            m.plugged && !m.ready)
-            return {Outcome::Open,
-                    {MAQUETA_TEXT("Story", "Not over yet: {machine} is not Ready yet."),
-                     {{"machine", m.spec.name}}},
-                    {MAQUETA_TEXT("Story", "Its kubelet has to report to the API server first.")}};
+    if (Obstacle node = now.faults.empty() ? nodeObstacle(now)
+                        : back             ? nodeObstacle(*back)
+                                           : Obstacle())
+        return *node;
     if (!now.faults.empty() && story.goal == Goal::Maintenance) return stateOf(now);
-    if (!now.faults.empty())
-        return {Outcome::Partly,
-                back && !cause.get(field::role).empty()
-                    ? Sentence{MAQUETA_TEXT("Story", "{machine} is back."),
-                               {{"machine", back->spec.name}}}
-                    : Sentence{MAQUETA_TEXT("Story", "That is repaired.")},
-                {MAQUETA_TEXT("Story", "This is still broken: {fault}."),
-                 {},
-                 {{"fault", now.faults.front().says}}}};
+    if (!now.faults.empty()) return afterOneRepair(story, now);
     if (Obstacle lack = anyLack(now)) return *lack;
     if (back && back->spec.role == cluster::Role::Worker && !cause.get(field::role).empty()) {
         const int pods = podsOn(now, *back);
@@ -268,13 +270,13 @@ Conclusion afterNewMachine(const Story& story, const Picture& now) {
 Conclusion afterSnapshot(const Story& story, const Picture& now) {
     const cluster::SnapshotPicture* snapshot = snapshotOf(story, now);
     if (!snapshot) return stateOf(now);
-    return {
-        Outcome::Met,
-        {MAQUETA_TEXT("Story", "Snapshot {n} holds etcd's records, and no containers."),
-         {number("n", snapshot->number)}},
-        {MAQUETA_TEXT(
-            "Story",
-            "Now change something, such as deleting a Deployment. Then restore the snapshot.")}};
+    const Obstacle store = storeObstacle(now);
+    return {Outcome::Met,
+            {MAQUETA_TEXT("Story", "Snapshot {n} holds etcd's records, and no containers."),
+             {number("n", snapshot->number)}},
+            store ? store->says
+                  : Sentence{MAQUETA_TEXT("Story", "Now change something, such as deleting a "
+                                                   "Deployment. Then restore the snapshot.")}};
 }
 
 Conclusion afterRestore(const Story& story, const Picture& now) {

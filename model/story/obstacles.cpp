@@ -157,6 +157,16 @@ int servingPods(const Picture& now) {
     return static_cast<int>(std::ranges::count_if(cluster::podTableOf(now)->rows(), serves));
 }
 
+int podsOn(const Picture& now, const MachinePicture& machine) {
+    const auto table = cluster::podTableOf(now);
+    return static_cast<int>(std::ranges::count_if(
+        table->on(std::size_t(&machine - now.machines.data())), [&](std::uint32_t index) {
+            const cluster::PodPicture& pod = now.pods[index];
+            return !cluster::runsOnEachNode(pod.workloadKind) && pod.phase != "Succeeded" &&
+                   pod.phase != "Failed" && pod.look != PodLook::Terminating;
+        }));
+}
+
 std::optional<Named> firstLacking(const Picture& now) {
     std::map<cluster::WorkloadKey, std::int64_t> serving;
     const auto table = cluster::podTableOf(now);
@@ -287,6 +297,23 @@ Obstacle workerObstacle(const Picture& now) {
              {},
              {{"span", spanOf(sim::seconds(*patience))}}}};
     }
+    return {};
+}
+
+Obstacle nodeObstacle(const MachinePicture& machine) {
+    if (!machine.exists || !machine.spec.isNode() || !machine.on || !machine.plugged ||
+        machine.ready)
+        return {};
+    return Conclusion{
+        Outcome::Open,
+        {MAQUETA_TEXT("Story", "Not over yet: {machine} is not Ready yet."),
+         {{"machine", machine.spec.name}}},
+        {MAQUETA_TEXT("Story", "Its kubelet has to report to the API server first.")}};
+}
+
+Obstacle nodeObstacle(const Picture& now) {
+    for (const MachinePicture& machine : now.machines)
+        if (Obstacle late = nodeObstacle(machine)) return late;
     return {};
 }
 

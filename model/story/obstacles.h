@@ -23,6 +23,8 @@ struct Pods {
 Pods podsOf(const cluster::Picture& now, const Named& workload);
 // Of the whole picture.
 int servingPods(const cluster::Picture& now);
+// Without those that every node has, and those that end.
+int podsOn(const cluster::Picture& now, const cluster::MachinePicture& machine);
 // The first workload that lacks pods.
 std::optional<Named> firstLacking(const cluster::Picture& now);
 // The most voting members of etcd that reach each other.
@@ -34,6 +36,9 @@ Obstacle storeObstacle(const cluster::Picture& now);
 Obstacle controlPlaneObstacle(const cluster::Picture& now, sim::Time since);
 // A worker is silent, or its pods wait for their eviction.
 Obstacle workerObstacle(const cluster::Picture& now);
+// A node that works is not Ready yet.
+Obstacle nodeObstacle(const cluster::MachinePicture& machine);
+Obstacle nodeObstacle(const cluster::Picture& now);
 // Why the workload lacks pods, and what helps. `says` is left to the caller unless it is open.
 Conclusion lackOf(const cluster::Picture& now, const Pods& pods);
 

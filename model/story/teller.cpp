@@ -191,7 +191,8 @@ bool Teller::tell(Open& open, Story& story, const Beat& beat) {
         cluster::Names from;
         for (const std::string& vote : voters_)
             if (const auto [voter, chosen] = base::cut(vote, '>');
-                chosen == beat.get(field::machine))
+                chosen == beat.get(field::machine) &&
+                std::ssize(from) + 1 < beat.get(field::votes)) // Later ones are still on their way.
                 from.emplace_back(voter);
         told->fields.emplace_back(cluster::BeatKey<cluster::Names>{"from"}, from);
     }

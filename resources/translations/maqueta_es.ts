@@ -2052,24 +2052,12 @@
         <translation>guarda el estado</translation>
     </message>
     <message>
-        <source>the only way in</source>
-        <translation>la única entrada</translation>
-    </message>
-    <message>
-        <source>repairs differences</source>
-        <translation>corrige diferencias</translation>
-    </message>
-    <message>
         <source>one address for all API servers</source>
         <translation>una dirección para todos los API servers</translation>
     </message>
     <message>
         <source>leader</source>
         <translation>líder</translation>
-    </message>
-    <message>
-        <source>follower</source>
-        <translation>seguidor</translation>
     </message>
     <message>
         <source>active</source>
@@ -2138,6 +2126,74 @@
     <message>
         <source>%1 is not found</source>
         <translation>no se encuentra %1</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>Snapshot</translation>
+    </message>
+    <message>
+        <source>%1 records</source>
+        <translation>%1 registros</translation>
+    </message>
+    <message>
+        <source>Running on the workers</source>
+        <translation>En marcha en los workers</translation>
+    </message>
+    <message>
+        <source>a pod&apos;s record</source>
+        <translation>registro de un pod</translation>
+    </message>
+    <message>
+        <source>its container</source>
+        <translation>su contenedor</translation>
+    </message>
+    <message>
+        <source>both</source>
+        <translation>ambos</translation>
+    </message>
+    <message>
+        <source>in etcd, %1 more</source>
+        <translation>en etcd, %1 más</translation>
+    </message>
+    <message>
+        <source>Desired state</source>
+        <translation>Estado deseado</translation>
+    </message>
+    <message>
+        <source>Desired +%1</source>
+        <translation>Deseado +%1</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s records</source>
+        <translation>registros de etcd</translation>
+    </message>
+    <message>
+        <source>%1 %2: %3 desired, %4 running</source>
+        <translation>%1 %2: %3 deseados, %4 en marcha</translation>
+    </message>
+    <message>
+        <source>1 runs</source>
+        <translation>1 activo</translation>
+    </message>
+    <message>
+        <source>%1 run</source>
+        <translation>%1 activos</translation>
+    </message>
+    <message>
+        <source>no record</source>
+        <translation>sin registro</translation>
+    </message>
+    <message>
+        <source>takes every request</source>
+        <translation>atiende cada petición</translation>
+    </message>
+    <message>
+        <source>reconciles</source>
+        <translation>reconcilia</translation>
+    </message>
+    <message>
+        <source>keeps a copy</source>
+        <translation>guarda una copia</translation>
     </message>
 </context>
 <context>
@@ -2429,18 +2485,6 @@
         <translation>El disco de %1 se ha perdido: no hay registro que dañar</translation>
     </message>
     <message>
-        <source>Messages between A and B are lost. Click a machine to change its side (Tab, S).</source>
-        <translation>Se pierden los mensajes entre A y B. Haz clic en una máquina para cambiarla de lado (Tab, S).</translation>
-    </message>
-    <message>
-        <source>Messages from A to B are lost. Click a machine to change its side (Tab, S).</source>
-        <translation>Se pierden los mensajes de A a B. Haz clic en una máquina para cambiarla de lado (Tab, S).</translation>
-    </message>
-    <message>
-        <source>Messages from B to A are lost. Click a machine to change its side (Tab, S).</source>
-        <translation>Se pierden los mensajes de B a A. Haz clic en una máquina para cambiarla de lado (Tab, S).</translation>
-    </message>
-    <message>
         <source>Drop it on a machine, or on the network between two</source>
         <translation>Suéltalo en una máquina, o en la red entre dos</translation>
     </message>
@@ -2549,14 +2593,6 @@
         <translation>Cargar este snapshot</translation>
     </message>
     <message>
-        <source>Visitors go to a Service: drop them on it</source>
-        <translation>Los visitantes van a un Service: suéltalos sobre él</translation>
-    </message>
-    <message>
-        <source>Pods never move. To follow a request, drop it on a Service</source>
-        <translation>Los pods no se mueven. Para seguir una petición, suéltalo en un Service</translation>
-    </message>
-    <message>
         <source>Nothing on the diagram can take an arrow from %1.</source>
         <translation>Nada en el diagrama admite una flecha de %1.</translation>
     </message>
@@ -2581,10 +2617,6 @@
         <translation>Abrirlo en lugar de este clúster</translation>
     </message>
     <message>
-        <source>One side is empty: click machines to separate them (Tab, S).</source>
-        <translation>Un lado está vacío: haz clic en las máquinas para separarlas (Tab, S).</translation>
-    </message>
-    <message>
         <source>Send traffic along this call</source>
         <translation>Enviar tráfico por esta llamada</translation>
     </message>
@@ -2603,6 +2635,38 @@
     <message>
         <source>Drag from here to what %1 should select or use.</source>
         <translation>Arrastra desde aquí hasta lo que %1 deba seleccionar o usar.</translation>
+    </message>
+    <message>
+        <source>No Service leads to %1. Drop a Service on it first</source>
+        <translation>Ningún Service lleva a %1. Suelta antes un Service encima</translation>
+    </message>
+    <message>
+        <source>Drop the visitors on a pod or a Service</source>
+        <translation>Suelta los visitantes sobre un pod o un Service</translation>
+    </message>
+    <message>
+        <source>Pods never move; they are replaced. Delete this one, and its owner creates another</source>
+        <translation>Los pods nunca se mueven: se sustituyen. Borra este y su dueño creará otro</translation>
+    </message>
+    <message>
+        <source>Cut from A to B (Enter)</source>
+        <translation>Cortar de A a B (Intro)</translation>
+    </message>
+    <message>
+        <source>Cut from B to A (Enter)</source>
+        <translation>Cortar de B a A (Intro)</translation>
+    </message>
+    <message>
+        <source>Nothing is cut yet.</source>
+        <translation>Aún no se ha cortado nada.</translation>
+    </message>
+    <message>
+        <source>One side is empty.</source>
+        <translation>Un lado está vacío.</translation>
+    </message>
+    <message>
+        <source>Click a machine to change its side (Tab, S).</source>
+        <translation>Pulsa una máquina para cambiarla de lado (Tab, S).</translation>
     </message>
 </context>
 <context>
@@ -7564,7 +7628,7 @@
     </message>
     <message>
         <source>none: {address} is for pods of {to}, but none has it</source>
-        <translation>ninguno: {address} es para pods de {to}, pero ninguno la tiene</translation>
+        <translation>ninguno: ningún pod de {to} tiene {address}</translation>
     </message>
 </context>
 <context>
@@ -12873,32 +12937,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Pending</translation>
     </message>
     <message>
-        <source>The pod has no node yet.</source>
-        <translation>El pod aún no tiene nodo.</translation>
-    </message>
-    <message>
-        <source>Pending: no node yet</source>
-        <translation>Pending: aún sin nodo</translation>
-    </message>
-    <message>
         <source>Pending: Unschedulable</source>
         <translation>Pending: Unschedulable</translation>
     </message>
     <message>
         <source>A place for a pod</source>
         <translation>Un sitio para un pod</translation>
-    </message>
-    <message>
-        <source>The Scheduler has chosen this node, and its kubelet has not heard of it yet.</source>
-        <translation>El Scheduler ha elegido este nodo, y su kubelet aún no se ha enterado.</translation>
-    </message>
-    <message>
-        <source>ContainerCreating</source>
-        <translation>ContainerCreating</translation>
-    </message>
-    <message>
-        <source>The pod has a node, which downloads the image and starts it.</source>
-        <translation>El pod tiene un nodo, que descarga la imagen y la arranca.</translation>
     </message>
     <message>
         <source>starting</source>
@@ -13404,6 +13448,26 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>workload with its Services</source>
         <translation>carga de trabajo con sus Services</translation>
     </message>
+    <message>
+        <source>An outline is a pod&apos;s record without a container. It waits for a node, or for its kubelet.</source>
+        <translation>Un contorno es el registro de un pod sin contenedor. Espera un nodo, o a su kubelet.</translation>
+    </message>
+    <message>
+        <source>a record, no container</source>
+        <translation>un registro, sin contenedor</translation>
+    </message>
+    <message>
+        <source>The Scheduler has just chosen this node.</source>
+        <translation>El Scheduler acaba de elegir este nodo.</translation>
+    </message>
+    <message>
+        <source>Starting</source>
+        <translation>Arrancando</translation>
+    </message>
+    <message>
+        <source>Its first container runs, and the API server has not heard of that yet.</source>
+        <translation>Su primer contenedor funciona, y el API server aún no lo sabe.</translation>
+    </message>
 </context>
 <context>
     <name>SmallForms</name>
@@ -13672,7 +13736,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>no API server is ready</source>
-        <translation>ningún servidor de API está listo</translation>
+        <translation>ningún API server está listo</translation>
     </message>
     <message>
         <source>kubectl cannot reach the load balancer</source>
@@ -13692,7 +13756,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>The API server warns: {warning}</source>
-        <translation>El servidor de API avisa: {warning}</translation>
+        <translation>El API server avisa: {warning}</translation>
     </message>
     <message>
         <source>A limit of this model: {lacks}.</source>
@@ -14052,15 +14116,11 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>Its kubelet has to report to the API server first.</source>
-        <translation>Antes su kubelet tiene que informar al servidor de API.</translation>
+        <translation>Antes su kubelet tiene que informar al API server.</translation>
     </message>
     <message>
         <source>{machine} is back.</source>
         <translation>{machine} ha vuelto.</translation>
-    </message>
-    <message>
-        <source>That is repaired.</source>
-        <translation>Eso está reparado.</translation>
     </message>
     <message>
         <source>{machine} is back, and empty.</source>
@@ -14116,11 +14176,11 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>Snapshot {n} holds etcd&apos;s records, and no containers.</source>
-        <translation>La Instantánea {n} guarda los registros de etcd, y ningún contenedor.</translation>
+        <translation>El Snapshot {n} guarda los registros de etcd, y ningún contenedor.</translation>
     </message>
     <message>
         <source>Now change something, such as deleting a Deployment. Then restore the snapshot.</source>
-        <translation>Ahora cambia algo, por ejemplo borra un Deployment. Después restaura la instantánea.</translation>
+        <translation>Ahora cambia algo, por ejemplo borra un Deployment. Después restaura el snapshot.</translation>
     </message>
     <message>
         <source>Not over yet: a container of {name} runs without a record.</source>
@@ -14136,7 +14196,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>The cluster is back at Snapshot {n}.</source>
-        <translation>El clúster ha vuelto a la Instantánea {n}.</translation>
+        <translation>El clúster ha vuelto al Snapshot {n}.</translation>
     </message>
     <message>
         <source>{name} runs {n} of {all}.</source>
@@ -14144,7 +14204,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>{name} was not in the snapshot, and is gone.</source>
-        <translation>{name} no estaba en la instantánea, y ha desaparecido.</translation>
+        <translation>{name} no estaba en el snapshot, y ha desaparecido.</translation>
     </message>
     <message>
         <source>Only records came back. Files in volumes were not restored.</source>
@@ -14200,7 +14260,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>etcd and the API servers stop, and then start again with the old records.</source>
-        <translation>etcd y los servidores de API se paran, y luego arrancan con los registros antiguos.</translation>
+        <translation>etcd y los API servers se paran, y luego arrancan con los registros antiguos.</translation>
     </message>
     <message>
         <source>No member of etcd works: nothing can change.</source>
@@ -14220,15 +14280,15 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>No API server works: nothing can change.</source>
-        <translation>Ningún servidor de API funciona: nada puede cambiar.</translation>
+        <translation>Ningún API server funciona: nada puede cambiar.</translation>
     </message>
     <message>
         <source>Only an API server may read and write etcd.</source>
-        <translation>Solo un servidor de API puede leer y escribir en etcd.</translation>
+        <translation>Solo un API server puede leer y escribir en etcd.</translation>
     </message>
     <message>
         <source>No working API server can be reached through the load balancer.</source>
-        <translation>Por el balanceador no se llega a ningún servidor de API que funcione.</translation>
+        <translation>Por el balanceador no se llega a ningún API server que funcione.</translation>
     </message>
     <message>
         <source>kubectl and every kubelet depend on that way.</source>
@@ -14300,7 +14360,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>The API server stores this desired state in etcd. Nothing new runs yet.</source>
-        <translation>El servidor de API guarda este estado deseado en etcd. Aún no se ejecuta nada nuevo.</translation>
+        <translation>El API server guarda este estado deseado en etcd. Aún no se ejecuta nada nuevo.</translation>
     </message>
     <message>
         <source>You ask for {to} {name} {to|pod|pods}</source>
@@ -14316,7 +14376,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>The API server stores this desired state in etcd. No container has stopped yet.</source>
-        <translation>El servidor de API guarda este estado deseado en etcd. Aún no se ha parado ningún contenedor.</translation>
+        <translation>El API server guarda este estado deseado en etcd. Aún no se ha parado ningún contenedor.</translation>
     </message>
     <message>
         <source>You change the image</source>
@@ -14325,10 +14385,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>[You] ask that {name} run {image}.</source>
         <translation>[Tú] pides que {name} ejecute {image}.</translation>
-    </message>
-    <message>
-        <source>The API server stores this desired state in etcd. The pods still run the old image.</source>
-        <translation>El servidor de API guarda este estado deseado en etcd. Los pods siguen con la imagen anterior.</translation>
     </message>
     <message>
         <source>another image</source>
@@ -14416,7 +14472,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>The API server checks the request and keeps the result in etcd, as desired state.</source>
-        <translation>El servidor de API comprueba la petición y guarda el resultado en etcd, como estado deseado.</translation>
+        <translation>El API server comprueba la petición y guarda el resultado en etcd, como estado deseado.</translation>
     </message>
     <message>
         <source>your request</source>
@@ -14644,15 +14700,15 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>A snapshot copies the records</source>
-        <translation>Una instantánea copia los registros</translation>
+        <translation>Un snapshot copia los registros</translation>
     </message>
     <message>
         <source>[etcd] copies its records into Snapshot {number}.</source>
-        <translation>[etcd] copia sus registros en la Instantánea {number}.</translation>
+        <translation>[etcd] copia sus registros en el Snapshot {number}.</translation>
     </message>
     <message>
         <source>A snapshot holds the desired state. It holds no containers, and no files from volumes.</source>
-        <translation>Una instantánea guarda el estado deseado. No guarda contenedores ni archivos de volúmenes.</translation>
+        <translation>Un snapshot guarda el estado deseado. No guarda contenedores ni archivos de volúmenes.</translation>
     </message>
     <message>
         <source>a copy of every record</source>
@@ -14660,11 +14716,11 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>You load a snapshot</source>
-        <translation>Cargas una instantánea</translation>
+        <translation>Cargas un snapshot</translation>
     </message>
     <message>
         <source>[You] load Snapshot {number} from a file.</source>
-        <translation>[Tú] cargas la Instantánea {number} de un archivo.</translation>
+        <translation>[Tú] cargas el Snapshot {number} de un archivo.</translation>
     </message>
     <message>
         <source>It changes nothing until you restore it.</source>
@@ -14676,11 +14732,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>[You] restore Snapshot {number}.</source>
-        <translation>[Tú] restauras la Instantánea {number}.</translation>
-    </message>
-    <message>
-        <source>First the API servers and etcd stop. The containers on the workers keep running.</source>
-        <translation>Primero se paran los servidores de API y etcd. Los contenedores de los workers siguen en marcha.</translation>
+        <translation>[Tú] restauras el Snapshot {number}.</translation>
     </message>
     <message>
         <source>The old records go back</source>
@@ -14688,11 +14740,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>[Snapshot {number}] replaces the records. No container has changed.</source>
-        <translation>La [Instantánea {number}] sustituye los registros. Ningún contenedor cambia.</translation>
-    </message>
-    <message>
-        <source>A pod that comes back is only a record (an outline). A newer container runs on without one.</source>
-        <translation>Un pod que vuelve es solo un registro (un contorno). Un contenedor más nuevo sigue sin registro.</translation>
+        <translation>El [Snapshot {number}] sustituye los registros. Ningún contenedor cambia.</translation>
     </message>
     <message>
         <source>the same copy for every member</source>
@@ -14943,28 +14991,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Se borra un pod perdido</translation>
     </message>
     <message>
-        <source>The [Controller Manager] deletes the record of a {workload} pod.</source>
-        <translation>El [Controller Manager] borra el registro de un pod de {workload}.</translation>
-    </message>
-    <message>
         <source>Its node {node} no longer exists.</source>
         <translation>Su nodo {node} ya no existe.</translation>
     </message>
     <message>
         <source>deletes a record</source>
         <translation>borra un registro</translation>
-    </message>
-    <message>
-        <source>An old pod is deleted</source>
-        <translation>Se borra un pod antiguo</translation>
-    </message>
-    <message>
-        <source>The [Controller Manager] deletes an older pod of {workload}.</source>
-        <translation>El [Controller Manager] borra un pod anterior de {workload}.</translation>
-    </message>
-    <message>
-        <source>A pod is not changed in place. New pods replace the old ones.</source>
-        <translation>Un pod no se cambia sobre la marcha. Los pods nuevos sustituyen a los antiguos.</translation>
     </message>
     <message>
         <source>A pod is deleted</source>
@@ -15011,28 +15043,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Un pod nuevo recibe un registro</translation>
     </message>
     <message>
-        <source>The [Controller Manager] creates a {workload} pod of the new version.</source>
-        <translation>El [Controller Manager] crea un pod de {workload} de la nueva versión.</translation>
-    </message>
-    <message>
         <source>It writes only a record. We follow this pod.</source>
         <translation>Solo escribe un registro. Seguimos a este pod.</translation>
     </message>
     <message>
         <source>creates a record</source>
         <translation>crea un registro</translation>
-    </message>
-    <message>
-        <source>new {workload} pod: no node yet</source>
-        <translation>pod nuevo de {workload}: aún sin nodo</translation>
-    </message>
-    <message>
-        <source>The [Controller Manager] counts {count} of {replicas} {workload} pods and creates one.</source>
-        <translation>El [Controller Manager] cuenta {count} de {replicas} pods de {workload} y crea uno.</translation>
-    </message>
-    <message>
-        <source>Its ReplicaSet controller reconciles them with the desired state. It writes only a record.</source>
-        <translation>Su controlador de ReplicaSets los reconcilia con el estado deseado. Solo escribe un registro.</translation>
     </message>
     <message>
         <source>The [Controller Manager] creates a pod of {workload}.</source>
@@ -15100,7 +15116,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>It watches the API server for records that name its node. Only now does the pod run.</source>
-        <translation>Vigila el servidor de API en busca de registros con su nodo. Solo ahora se ejecuta el pod.</translation>
+        <translation>Vigila el API server en busca de registros con su nodo. Solo ahora se ejecuta el pod.</translation>
     </message>
     <message>
         <source>The kubelet restarts it</source>
@@ -15276,7 +15292,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>The records change, and the containers follow. The snapshot stays as it was.</source>
-        <translation>Los registros cambian, y los contenedores los siguen. La instantánea queda como estaba.</translation>
+        <translation>Los registros cambian, y los contenedores los siguen. El snapshot queda como estaba.</translation>
     </message>
     <message>
         <source>etcd member</source>
@@ -15284,7 +15300,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>API server</source>
-        <translation>servidor de API</translation>
+        <translation>API server</translation>
     </message>
     <message>
         <source>load balancer</source>
@@ -15317,6 +15333,170 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>No pod is replaced until a majority of etcd is back.</source>
         <translation>Ningún pod se sustituye hasta que vuelva una mayoría de etcd.</translation>
+    </message>
+    <message>
+        <source>No pod was created or deleted for it.</source>
+        <translation>Por ello no se creó ni se borró ningún pod.</translation>
+    </message>
+    <message>
+        <source>As a result, {gone} {gone|pod was|pods were} deleted and {made} created.</source>
+        <translation>Como resultado, pods borrados: {gone}; creados: {made}.</translation>
+    </message>
+    <message>
+        <source>{object} is deleted.</source>
+        <translation>{object} se ha borrado.</translation>
+    </message>
+    <message>
+        <source>{name} takes new pods again.</source>
+        <translation>{name} vuelve a aceptar pods nuevos.</translation>
+    </message>
+    <message>
+        <source>{name} has the taints that you asked for.</source>
+        <translation>{name} tiene los taints que pediste.</translation>
+    </message>
+    <message>
+        <source>Its name and address lead to no pod any more. The pods run on.</source>
+        <translation>Su nombre y su dirección ya no llevan a ningún pod. Los pods siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>The record of {name} is gone, and its pods run on.</source>
+        <translation>El registro de {name} ya no está, y sus pods siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>What it owned was orphaned, not deleted. A ReplicaSet among that still replaces pods.</source>
+        <translation>Lo que poseía quedó huérfano, sin borrarse. Si hay un ReplicaSet, sigue reemplazando pods.</translation>
+    </message>
+    <message>
+        <source>{name} is rolled back: {n} {n|pod runs|pods run} {image}.</source>
+        <translation>{name} ha vuelto atrás: {n} {n|pod ejecuta|pods ejecutan} {image}.</translation>
+    </message>
+    <message>
+        <source>{name} is updated: {n} new {n|pod runs|pods run}.</source>
+        <translation>{name} está actualizado: {n} {n|pod nuevo en marcha|pods nuevos en marcha}.</translation>
+    </message>
+    <message>
+        <source>{name} is not updated: its rollout is paused.</source>
+        <translation>{name} no se actualiza: su rollout está en pausa.</translation>
+    </message>
+    <message>
+        <source>Its pods keep their version. Resume the rollout.</source>
+        <translation>Sus pods conservan su versión. Reanuda el rollout.</translation>
+    </message>
+    <message>
+        <source>A PodDisruptionBudget allows no loss. Run more pods, or loosen the budget.</source>
+        <translation>Un PodDisruptionBudget no permite ninguna pérdida. Ejecuta más pods, o relaja ese límite.</translation>
+    </message>
+    <message>
+        <source>That cut is repaired.</source>
+        <translation>Ese corte está reparado.</translation>
+    </message>
+    <message>
+        <source>That fault is repaired.</source>
+        <translation>Ese fallo está reparado.</translation>
+    </message>
+    <message>
+        <source>Records can change.</source>
+        <translation>Los registros pueden cambiar.</translation>
+    </message>
+    <message>
+        <source>Every workload runs.</source>
+        <translation>Todas las cargas funcionan.</translation>
+    </message>
+    <message>
+        <source>The {process} on {machine} is a standby now.</source>
+        <translation>El {process} de {machine} queda en espera.</translation>
+    </message>
+    <message>
+        <source>The API server stores this desired state in etcd. No pod has changed yet.</source>
+        <translation>El API server guarda este estado deseado en etcd. Aún no ha cambiado ningún pod.</translation>
+    </message>
+    <message>
+        <source>You uncordon {name}</source>
+        <translation>Reabres {name}</translation>
+    </message>
+    <message>
+        <source>[You] uncordon {name}.</source>
+        <translation>[Tú] reabres {name} (uncordon).</translation>
+    </message>
+    <message>
+        <source>Its record now lets the Scheduler put new pods there.</source>
+        <translation>Su registro permite ahora al Scheduler poner allí pods nuevos.</translation>
+    </message>
+    <message>
+        <source>new pods again</source>
+        <translation>pods nuevos otra vez</translation>
+    </message>
+    <message>
+        <source>You change a node&apos;s taints</source>
+        <translation>Cambias los taints de un nodo</translation>
+    </message>
+    <message>
+        <source>[You] change the taints of {name}.</source>
+        <translation>[Tú] cambias los taints de {name}.</translation>
+    </message>
+    <message>
+        <source>A taint keeps away the pods that do not tolerate it. NoExecute also evicts them.</source>
+        <translation>Un taint aleja los pods que no lo toleran. NoExecute además los desaloja.</translation>
+    </message>
+    <message>
+        <source>other taints</source>
+        <translation>otros taints</translation>
+    </message>
+    <message>
+        <source>You create {name}</source>
+        <translation>Creas {name}</translation>
+    </message>
+    <message>
+        <source>[You] create the {kind} {name}.</source>
+        <translation>[Tú] creas {kind} {name}.</translation>
+    </message>
+    <message>
+        <source>a new record</source>
+        <translation>un registro nuevo</translation>
+    </message>
+    <message>
+        <source>Its record leaves etcd. Whatever watches such records will react.</source>
+        <translation>Su registro sale de etcd. Quien vigila esos registros reaccionará.</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] deletes the record of a pod of {workload}.</source>
+        <translation>El [Controller Manager] borra el registro de un pod de {workload}.</translation>
+    </message>
+    <message>
+        <source>Another version&apos;s pod is deleted</source>
+        <translation>Se borra un pod de otra versión</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] deletes a pod of {workload} with another version.</source>
+        <translation>El [Controller Manager] borra un pod de {workload} con otra versión.</translation>
+    </message>
+    <message>
+        <source>A pod is never changed in place. Only those of the desired version stay.</source>
+        <translation>Un pod nunca se cambia en su sitio. Solo quedan los de la versión deseada.</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] creates a pod of {workload} in the desired version.</source>
+        <translation>El [Controller Manager] crea un pod de {workload} con la versión deseada.</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] counts {count} of {replicas} {workload} pods and creates the rest.</source>
+        <translation>El [Controller Manager] cuenta {count} de {replicas} pods de {workload} y crea el resto.</translation>
+    </message>
+    <message>
+        <source>Its ReplicaSet controller reconciles with the desired state. It writes only records; we follow one.</source>
+        <translation>Su controlador de ReplicaSets reconcilia con el estado deseado. Solo escribe registros; seguimos uno.</translation>
+    </message>
+    <message>
+        <source>new pod: no node</source>
+        <translation>pod nuevo sin nodo</translation>
+    </message>
+    <message>
+        <source>The API servers stop, and etcd will stop next. The containers on the workers keep running.</source>
+        <translation>Se paran los API servers, y después se parará etcd. Los contenedores de los workers siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>A pod that comes back is only a record (an outline), until its kubelet reads that record.</source>
+        <translation>Un pod que vuelve es solo un registro (un contorno), hasta que su kubelet lo lee.</translation>
     </message>
 </context>
 <context>
@@ -15567,12 +15747,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
 <context>
     <name>Trouble</name>
     <message>
-        <source>it runs on, though it was deleted</source>
-        <translation>sigue en marcha, aunque se borró</translation>
-    </message>
-    <message>
         <source>no scheduler is at work</source>
-        <translation>no hay scheduler en marcha</translation>
+        <translation>no hay scheduler activo</translation>
     </message>
     <message>
         <source>its node is not ready</source>
@@ -15993,6 +16169,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>it does not run</source>
         <translation>no está en marcha</translation>
+    </message>
+    <message>
+        <source>it runs on without a record</source>
+        <translation>sigue en marcha sin registro</translation>
     </message>
 </context>
 <context>
@@ -20514,8 +20694,8 @@ GPL-3.0-or-later</translation>
         <translation>En el clúster son las %1: ahora llegan %2 por s, y al anochecer %3 por s.</translation>
     </message>
     <message>
-        <source>Visitors go to a Service: drop them on it, under Traffic or Application.</source>
-        <translation>Los visitantes van a un Service: suéltalos sobre él, en Tráfico o en Aplicación.</translation>
+        <source>Drop the visitors on a Service, or on a pod that one leads to.</source>
+        <translation>Suelta los visitantes sobre un Service, o sobre un pod al que lleve uno.</translation>
     </message>
 </context>
 <context>
@@ -20623,6 +20803,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Accounts, roles and other kinds</source>
         <translation>Cuentas, roles y otros tipos</translation>
+    </message>
+    <message>
+        <source>All messages</source>
+        <translation>Todos los mensajes</translation>
     </message>
 </context>
 <context>
@@ -20903,6 +21087,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Memory used</source>
         <translation>Memoria usada</translation>
+    </message>
+    <message>
+        <source>Delete its %1</source>
+        <translation>Borrar su %1</translation>
     </message>
 </context>
 <context>
@@ -22411,6 +22599,18 @@ GPL-3.0-or-later</translation>
         <source>Shows the whole diagram (Ctrl+0)</source>
         <translation>Muestra el diagrama entero (Ctrl+0)</translation>
     </message>
+    <message>
+        <source>One pod fewer of %1</source>
+        <translation>Un pod menos de %1</translation>
+    </message>
+    <message>
+        <source>One more pod of %1</source>
+        <translation>Un pod más de %1</translation>
+    </message>
+    <message>
+        <source>Changes the desired number of pods</source>
+        <translation>Cambia el número deseado de pods</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::PinCard</name>
@@ -23119,10 +23319,6 @@ GPL-3.0-or-later</translation>
 </context>
 <context>
     <name>maqueta::views::SelectTool</name>
-    <message>
-        <source>Pods never move; delete it and its ReplicaSet makes another.</source>
-        <translation>Los pods nunca se mudan; bórralo y su ReplicaSet creará otro.</translation>
-    </message>
     <message>
         <source>%1. A click repairs it.</source>
         <translation>%1. Un clic lo repara.</translation>

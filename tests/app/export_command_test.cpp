@@ -282,12 +282,16 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
     }
 
     void aFilmMovesAndIsTheSameEveryTime() {
-        const Ending ending = run({"--at", "20s", "--film", "2s", "--fps", "5", "--to", "a.gif"});
+        write("story.maqueta", story().replace("60000000000", "29000000000"));
+        const auto film = [&](const char* file) {
+            return run({"story.maqueta", "--film", "4s", "--fps", "5", "--to", file});
+        };
+        const Ending ending = film("a.gif");
         if (ending.errors.contains("without libgif")) QSKIP("built without libgif");
         QCOMPARE(ending.errors, QString());
         QVERIFY(read("a.gif").startsWith("GIF89a"));
         QVERIFY(read("a.gif").count(QByteArray("\x21\xf9\x04", 3)) > 3); // frames
-        QCOMPARE(run({"--at", "20s", "--film", "2s", "--fps", "5", "--to", "b.gif"}).status, 0);
+        QCOMPARE(film("b.gif").status, 0);
         QCOMPARE(read("b.gif"), read("a.gif"));
     }
 

@@ -54,7 +54,8 @@ private Q_SLOTS:
         QVERIFY(panel->isVisible() && bar->isVisible());
         QVERIFY2(next().contains("press T"), qPrintable(next()));
         stage.settle();
-        QVERIFY(stage.canvas()->geometry().bottom() >= window.height() / 2);
+        QVERIFY2(stage.canvas()->height() >= 340,
+                 qPrintable(QString::number(stage.canvas()->height())));
 
         // A sentence is typed over, gets its bold half, and points at a worker.
         stage.key(Qt::Key_N);

@@ -225,7 +225,7 @@ private Q_SLOTS:
         pod.look = cluster::PodLook::Starting;
         set.picture.pods.push_back(pod);
         set.layout = diagram::layoutOf(set.picture);
-        set.happens(BeatKind::PodHeard, 1.0, {}, "Pod default/web-1");
+        set.happens(BeatKind::PodScheduled, 1.0, {}, "Pod default/web-1");
         const diagram::PodSlot slot = set.layout.worker(2)->pods.front();
         const Pose first = set.at_(1.0);
         QCOMPARE(first.pods.size(), std::size_t(1));
@@ -254,8 +254,7 @@ private Q_SLOTS:
         QCOMPARE(dashed, 1);
     }
 
-    // A bound pod waits in the tray for its kubelet; where nobody can hear, in its slot alone.
-    void onlyWhoCanBeHeardOfWaitsInTheTray() {
+    void aBoundPodIsDrawnOnItsNodeAlone() {
         Set set;
         cluster::PodPicture pod;
         pod.ns = "default";
@@ -268,7 +267,7 @@ private Q_SLOTS:
             worker.on = on;
             worker.plugged = plugged;
             const diagram::Layout layout = diagram::layoutOf(set.picture);
-            QCOMPARE(layout.tray()->waiting.size(), on && plugged ? 1U : 0U);
+            QCOMPARE(layout.tray()->waiting.size(), 0U);
             QCOMPARE(layout.worker(2)->pods.size(), 1U);
         }
     }

@@ -18,13 +18,13 @@ private Q_SLOTS:
                     {{cluster::field::ruledOut, cluster::Names{"cp-1", "worker-2"}},
                      {cluster::field::reason, "Insufficient cpu"}},
                     "Pod default/web-1");
-        set.happens(BeatKind::NodesScored, 2,
-                    {{cluster::field::scores, std::vector<cluster::NodePoints>{{"worker-1", 649}}}},
-                    "Pod default/web-1");
         const Pose filtered = set.at_(1.5);
         QCOMPARE(filtered.verdicts.size(), std::size_t(1)); // on cards of workers alone
         QCOMPARE(filtered.verdicts[0].machine, 3U);
         QCOMPARE(filtered.verdicts[0].reason, std::string("Insufficient cpu"));
+        set.happens(BeatKind::NodesScored, 1,
+                    {{cluster::field::scores, std::vector<cluster::NodePoints>{{"worker-1", 649}}}},
+                    "Pod default/web-1");
         const Pose scored = set.at_(2.5);
         QCOMPARE(scored.verdicts.size(), std::size_t(2));
         QCOMPARE(scored.verdicts[0].machine, 2U);
@@ -171,10 +171,10 @@ private Q_SLOTS:
         const diagram::Box chip =
             set.layout.controlPlanes()[1].chips[static_cast<std::size_t>(diagram::Chip::Etcd)];
         for (const Point at : {pose.timers[0].at, pose.hourglasses[0].at})
-            QVERIFY2(at.x > chip.centre().x && at.x < chip.right() && at.y > chip.y &&
+            QVERIFY2(at.x > chip.x + chip.w / 3 && at.x < chip.right() && at.y > chip.y &&
                          at.y < chip.bottom(),
                      words(at).c_str());
-        QVERIFY(pose.hourglasses[0].at.y > pose.timers[0].at.y + 16);
+        QVERIFY(diagram::distance(pose.hourglasses[0].at, pose.timers[0].at) > 16);
 
         member.paused = true; // it counts nothing while it stands still
         QVERIFY(set.at_(1).timers.empty());

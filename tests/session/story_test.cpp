@@ -52,7 +52,7 @@ private Q_SLOTS:
         const QStringList said = watched(player, 50);
         QCOMPARE(said.size(), 4);
         QCOMPARE(said[0], "You ask for 5 web pods.");
-        QCOMPARE(said[1], "The Controller Manager counts 3 of 5 web pods and creates one.");
+        QCOMPARE(said[1], "The Controller Manager counts 3 of 5 web pods and creates the rest.");
         const QString node = said[2].section(' ', 3, 3);
         QCOMPARE(said[3], "The kubelet of " + node + " starts a container of web.");
         QCOMPARE(player.moment()->frame.caption.bold, "web runs 5 of 5 pods.");
@@ -74,7 +74,28 @@ private Q_SLOTS:
         act(player, scale(4));
         begins(concluded(player, 300), "Refused: etcd has no majority");
         act(player, cluster::PowerOn{first});
-        QVERIFY(concluded(player, 400).contains("is back. This is still broken"));
+        QVERIFY(
+            concluded(player, 400).contains("is back. Records can change. This is still broken"));
+    }
+
+    void aRollbackCountsThePodsThatTheBrokenUpdateHadCost() {
+        app::Player player = running();
+        act(player, scale(4));
+        concluded(player, 60);
+        act(player, cluster::SetImage{.name = "web", .image = "nginx:nope"});
+        begins(concluded(player, 120), "The update of web is stuck: 3 old pods still serve.");
+        act(player, cluster::UndoRollout{.name = "web"});
+        const QString said = concluded(player, 200);
+        begins(said, "web is rolled back: 4 pods run ");
+        QVERIFY2(said.endsWith("At least 3 were available all the time."), qPrintable(said));
+    }
+
+    void aChangeOfANodeSaysWhatItMeansForPods() {
+        app::Player player = running();
+        act(player, cluster::Cordon{"worker-2"});
+        begins(concluded(player, 50), "worker-2 is cordoned.");
+        act(player, cluster::Cordon{"worker-2", false});
+        begins(concluded(player, 150), "worker-2 takes new pods again.");
     }
 
     void aLostWorkerIsNotOverBeforeItsPodsAreBack() {

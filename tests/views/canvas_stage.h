@@ -2,6 +2,7 @@
 #pragma once
 
 #include "test_program.h"
+#include "tests/views/places.h"
 #include "tests/views/stage.h"
 #include "views/canvas/canvas_view.h"
 

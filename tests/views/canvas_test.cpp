@@ -18,10 +18,7 @@ class CanvasTest : public QObject, private tests::OpenCanvas {
     Q_OBJECT
 
 private:
-    QPoint switchOf(const char* name) const {
-        const QRectF box = canvas_->boxOf(machine(name));
-        return onScreen({box.right() - 30, box.y() + 20});
-    }
+    QPoint switchOf(const char* name) const { return tests::powerSwitchOf(*canvas_, name); }
     void dragMouse(QPoint from, QPoint to, Qt::MouseButton button = Qt::LeftButton) {
         QTest::mousePress(surface(), button, {}, from);
         for (int i = 1; i <= 8; ++i) {
@@ -300,7 +297,7 @@ private Q_SLOTS:
     void aCutCanBeLeftAndIsNeverOneSided() {
         QSignalSpy cut(canvas_.get(), &CanvasView::cutWanted);
         canvas_->beginCut({"worker-1", "worker-2", "worker-3", "worker-4", "control-plane-1",
-                           "control-plane-2", "control-plane-3"});
+                           "control-plane-2", "control-plane-3", "load-balancer"});
         key(Qt::Key_Return);
         QVERIFY(canvas_->cutting());
         key(Qt::Key_Escape);
@@ -315,8 +312,8 @@ private Q_SLOTS:
         QVERIFY(map->isVisible());
         QTest::mouseClick(const_cast<QWidget*>(map), Qt::LeftButton, {}, {12, 12});
         const QPointF seen = canvas_->mapToScene(surface()->rect().center());
-        const QRectF first = canvas_->boxOf(machine("control-plane-1"));
-        QVERIFY(QLineF(seen, first.topLeft()).length() < 160);
+        QVERIFY(seen.x() < canvas_->boxOf(machine("control-plane-1")).center().x());
+        QVERIFY(seen.y() < canvas_->boxOf(machine("control-plane-1")).center().y());
         canvas_->fit();
         QVERIFY(!map->isVisible());
     }

@@ -156,8 +156,8 @@ private Q_SLOTS:
         QFETCH(bool, presenting);
         tests::Stage stage(cluster::makeTopology(planes, 4));
         stage.story().boot();
-        // The window gives a presented picture 420 px at least.
-        canvas_->resize(size.expandedTo({0, presenting ? 420 : 0}));
+        // The window's legend is a button. This one is an export's, with the height of a slide.
+        canvas_->resize(size.expandedTo({0, presenting ? 700 : 0}));
         canvas_->setPresenting(presenting);
         const auto broken = [](cluster::FaultKind kind, const char* machine) {
             return cluster::InjectFault{{.kind = kind, .machine = machine}};
@@ -236,7 +236,7 @@ private Q_SLOTS:
                 QVERIFY2(name != words.end(), qPrintable(says));
                 QVERIFY2(chip.contains(name->ink), qPrintable(says));
                 for (const diagram::HeadGlyph& glyph : scene.pose().glyphs) {
-                    const QPointF at = views::headPlace(scene, glyph);
+                    const QPointF at = views::toQt(glyph.at);
                     const QRectF head(at.x() - 8, at.y() - 4, 16, 8);
                     QVERIFY2(!canvas_->viewportTransform().mapRect(head).intersects(name->ink),
                              qPrintable(says));

@@ -68,17 +68,20 @@ private Q_SLOTS:
     void initTestCase() { openStage(); }
     void init() { openAnew(); }
 
-    // A pod takes no crash; the card that it stands on does.
+    // A pod takes a crash, but no power cut; the card that it stands on does.
     void whatLiesOnACardDoesNotHideItFromADrop() {
         Part pod;
         for (const Part& part : canvas_->parts())
             if (part.kind == Part::Kind::Pod) pod = part;
         QSignalSpy dropped(canvas_.get(), &CanvasView::dropped);
-        Drag drag(surface(), "crash");
-        QVERIFY(drag.over(middleOf(pod)));
-        QVERIFY(drag.drop(middleOf(pod)));
-        QCOMPARE(dropped.size(), 1);
-        const auto target = dropped[0][1].value<Part>();
+        for (const char* item : {"crash", "power-cut"}) {
+            Drag drag(surface(), item);
+            QVERIFY(drag.over(middleOf(pod)));
+            QVERIFY(drag.drop(middleOf(pod)));
+        }
+        QCOMPARE(dropped.size(), 2);
+        QCOMPARE(dropped[0][1].value<Part>(), pod);
+        const auto target = dropped[1][1].value<Part>();
         QCOMPARE(target.kind, Part::Kind::Machine);
         QVERIFY(canvas_->boxOf(target).contains(canvas_->boxOf(pod).center()));
         Drag cut(surface(), "partition"); // and what nothing there takes is refused
@@ -100,7 +103,7 @@ private Q_SLOTS:
     void aDropThatCannotBeIsRefused() {
         QSignalSpy dropped(canvas_.get(), &CanvasView::dropped);
         Drag drag(surface(), "power-cut");
-        QVERIFY(!drag.drop(middleOf({.kind = Part::Kind::Network})));
+        QVERIFY(!drag.drop(tests::uncoveredSpotOf(*canvas_, {.kind = Part::Kind::Network})));
         QCOMPARE(dropped.size(), 0);
     }
 
@@ -183,7 +186,7 @@ private Q_SLOTS:
         QSignalSpy cut(canvas_.get(), &CanvasView::cutWanted);
         Drag drag(surface(), "partition");
         QVERIFY(!drag.over(bareSpotOf("worker-1")));
-        // Between the ramps of control-plane-1 and worker-2.
+        // Between the ramps of worker-1 and worker-2.
         const double x = canvas_->boxOf(machine("worker-1")).right() + 8;
         const double y = canvas_->boxOf({.kind = Part::Kind::Network}).center().y();
         QVERIFY(drag.drop(onScreen({x, y})));
@@ -194,9 +197,10 @@ private Q_SLOTS:
         key(Qt::Key_Return);
         QVERIFY(!canvas_->cutting());
         QCOMPARE(cut.size(), 1);
-        QCOMPARE(cut[0][0].toStringList(),
-                 (QStringList{"worker-1", "control-plane-1", "worker-4"}));
-        QCOMPARE(cut[0][1].toStringList().size(), 4);
+        QCOMPARE(cut[0][0].toStringList(), (QStringList{"worker-1", "worker-4"}));
+        const QStringList others = cut[0][1].toStringList();
+        QCOMPARE(others.size(), 7);
+        QVERIFY(others.contains("load-balancer") && others.contains("kubectl"));
         QCOMPARE(cut[0][2].toBool(), true);
     }
 

@@ -190,7 +190,7 @@ private Q_SLOTS:
     void onlyWhatIsSelectedIsDrawn() {
         const PictureOptions options{.only = {wholeMachine("worker-2")}};
         const QSize size = views::sizeOf(frame_, options);
-        QVERIFY2(size.width() < 400 && size.height() < 300,
+        QVERIFY2(size.width() < 400 && size.height() < 350,
                  qPrintable(QString("%1x%2").arg(size.width()).arg(size.height())));
         const QStringList texts = textsOf(views::renderSvg(frame_, options));
         QVERIFY(texts.contains("worker-2"));

@@ -61,7 +61,7 @@ class RoadsTest : public QObject {
     bool onBridge(const QRectF& word) const {
         const auto& plane = std::get<diagram::ControlPlaneLayout>(scene().layout().subject);
         const views::NetworkSign sign = views::networkSign(scene(), scene().look());
-        QVector<QRectF> bridges{views::toQt(plane.rail), views::toQt(plane.tray.box)};
+        QVector<QRectF> bridges{views::toQt(plane.client), views::toQt(plane.loadBalancer)};
         if (sign.onRoad) bridges << sign.box;
         return std::any_of(bridges.cbegin(), bridges.cend(), [&](const QRectF& b) {
             return b.contains(word.center()) && word.left() > b.left() && word.right() < b.right();

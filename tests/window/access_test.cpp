@@ -54,7 +54,8 @@ private Q_SLOTS:
             QVERIFY2(names.insert(name).second, qPrintable(name + " is there twice"));
             QVERIFY2(!child->text(QAccessible::Description).isEmpty(), qPrintable(name));
             QVERIFY(child->role() != QAccessible::NoRole);
-            QVERIFY(child->state().focusable);
+            // The keyboard scales a workload by the menu of its card.
+            QVERIFY2(child->state().focusable || name.startsWith("One "), qPrintable(name));
             QCOMPARE(child->parent(), canvas());
             QCOMPARE(canvas()->indexOfChild(child), i);
             QVERIFY2(canvas()->rect().contains(child->rect().center()), qPrintable(name));

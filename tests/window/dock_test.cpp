@@ -83,10 +83,10 @@ private Q_SLOTS:
         stage_.canvas()->recordWords(&words);
         stage_.canvas()->grab();
         stage_.canvas()->recordWords(nullptr);
-        for (const char* chip : {"etcd", "API server", "Scheduler", "Controllers"})
-            QVERIFY2(std::any_of(words.begin(), words.end(),
-                                 [&](const auto& w) { return w.shown == QLatin1String(chip); }),
-                     chip);
+        QStringList shown;
+        for (const views::Written& word : words) shown << word.shown;
+        for (const char* chip : {"etcd", "API server", "Scheduler", "Controller"})
+            QVERIFY2(!shown.filter(chip).isEmpty(), qPrintable(shown.join('|')));
         window.dock()->open(child<views::EventList>());
         QCoreApplication::processEvents();
         QCOMPARE(window.size(), low);

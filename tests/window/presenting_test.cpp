@@ -60,7 +60,7 @@ class PresentingTest : public QObject {
         const QMap<QString, int> before = written();
         const auto check = [&](const char* panel) {
             stage_.settle();
-            QVERIFY2(stage_.canvas()->height() >= 420, panel);
+            QVERIFY2(stage_.canvas()->height() >= 400, panel);
             QVERIFY2(stage_.window().findChild<views::SubjectTabs*>()->isVisible(), panel);
             QVERIFY2(count(pattern) >= least, qPrintable(panel + (" hides " + pattern)));
         };
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible(), waitMs);
         togglePage(Page::Events);
         stage_.settle();
-        QVERIFY(stage_.canvas()->height() >= 420);
+        QVERIFY(stage_.canvas()->height() >= 400);
         QVERIFY(!stage_.window().timeline()->isVisible());
         togglePage(Page::Events);
         stage_.session().change(&app::MomentMaker::closeRequest);

@@ -79,6 +79,10 @@ private:
     QPoint centreOf(const views::Part& part) const {
         return global(window_->canvas()->boxOf(part).center());
     }
+    QPoint switchOf(const QString& machine) const {
+        const views::CanvasView& canvas = *window_->canvas();
+        return canvas.viewport()->mapToGlobal(tests::powerSwitchOf(canvas, machine));
+    }
     views::Part firstPodOf(const std::string& workload) const {
         for (const cluster::PodPicture& pod : picture().pods)
             if (pod.workload == workload) return views::objectPart("Pod", pod.ns, pod.name);
@@ -123,9 +127,7 @@ private Q_SLOTS:
             // The state of a pod stands before what it is.
             QTRY_VERIFY_WITH_TIMEOUT(tipShown().endsWith(says), waitMs);
         }
-        const QRectF card =
-            window_->canvas()->boxOf({.kind = Kind::Machine, .machine = "worker-1"});
-        pointTo(global({card.right() - 28, card.y() + 24}));
+        pointTo(switchOf("worker-1"));
         QTRY_COMPARE_WITH_TIMEOUT(tipShown(), "A click cuts the power of worker-1.", waitMs);
         pointTo(window_->canvas()->viewport()->mapToGlobal(QPoint(4, 4)));
         QTRY_VERIFY_WITH_TIMEOUT(!QToolTip::isVisible(), waitMs);
@@ -160,9 +162,7 @@ private Q_SLOTS:
     void aClickOnItsSwitchCutsTheLeadersPowerAndAnotherIsElected() {
         const QString before = leader();
         QVERIFY(!before.isEmpty());
-        const QRectF card =
-            window_->canvas()->boxOf({.kind = views::Part::Kind::Machine, .machine = before});
-        click(global({card.right() - 30, card.y() + 20}));
+        click(switchOf(before));
         QTRY_VERIFY_WITH_TIMEOUT(!picture().machine(before.toStdString())->on, waitMs);
         QVERIFY(saved().back().contains("cut the power of " + before));
         window_->session().play();
@@ -185,9 +185,7 @@ private Q_SLOTS:
         for (int i = 0; i < hastyClicks; ++i) {
             settle(); // A switch does what the picture shows.
             const std::size_t acts = window_->session().latest()->edits.size();
-            const QRectF card = window_->canvas()->boxOf(
-                {.kind = views::Part::Kind::Machine, .machine = "worker-1"});
-            const QPoint at = global({card.right() - 28, card.y() + 24});
+            const QPoint at = switchOf("worker-1");
             const QString steps("mousemove %1 %2 click 1 mousemove_relative -- 300 -150");
             QCOMPARE(QProcess::execute("xdotool", steps.arg(at.x()).arg(at.y()).split(' ')), 0);
             QTRY_COMPARE_WITH_TIMEOUT(window_->session().latest()->edits.size(), acts + 1, waitMs);

@@ -26,7 +26,7 @@ class SmallScreenTest : public tests::WordChecks {
         QCOMPARE(count("worker-[1-4]|control-plane-[1-3]"), 7);
         QCOMPARE(count("API server"), 3);
         QCOMPARE(count("\\d+ %"), 8);
-        QCOMPARE(count("web|api|cart|db|mail"), 17);
+        QCOMPARE(count("(web|api|cart|db|mail)( ×\\d)?"), 17 + 5); // pods and records
     }
     QPoint nameOf(const views::Part& card) const {
         return stage_.canvas()->mapFromScene(stage_.canvas()->boxOf(card).topLeft() +

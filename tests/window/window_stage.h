@@ -4,6 +4,7 @@
 
 #include "app/window/main_window.h"
 #include "test_program.h"
+#include "tests/views/places.h"
 
 #include <QApplication>
 #include <QDragEnterEvent>
@@ -107,9 +108,7 @@ public:
         QTRY_VERIFY_WITH_TIMEOUT(!now().playing, waitMs);
         settle(); // The session has a moment before the window shows it.
     }
-    QPoint centreOf(const views::Part& part) const {
-        return canvas()->mapFromScene(canvas()->boxOf(part).center());
-    }
+    QPoint centreOf(const views::Part& part) const { return uncoveredSpotOf(*canvas(), part); }
 
     // Whatever opens a menu or a box with a loop of its own; `then` gets it when it is there.
     // False when none came.

@@ -33,11 +33,15 @@ CanvasScene::CanvasScene(QObject* parent) : QGraphicsScene(parent) {
 
 void CanvasScene::setFrame(const Frame& frame) {
     const std::shared_ptr<const cluster::Picture> before = frame_.picture;
-    const bool arranged = frame.layout != frame_.layout || frame.whatIf != frame_.whatIf ||
-                          frame.machines != frame_.machines ||
+    const bool ofPlane = frame.options().subject == cluster::Subject::ControlPlane;
+    const diagram::StoryParts told = diagram::partsOf(ofPlane ? frame.story.get() : nullptr);
+    const bool arranged = std::exchange(told_, told) != told || frame.layout != frame_.layout ||
+                          frame.whatIf != frame_.whatIf || frame.machines != frame_.machines ||
                           ((board() || layout_.signs()) && frame.application != frame_.application);
     frame_ = frame;
     if (empty()) return;
+    spotlight_ = ofPlane && frame.step ? spotlightOf(*frame.step, picture()) : Spotlight{};
+    if (!spotlight_.lit.isEmpty()) frame_.focus = spotlight_.lit;
     if (arranged || frame_.picture != before) {
         follow(arranged ? nullptr : before.get());
         followRequest();
@@ -84,7 +88,7 @@ void CanvasScene::takePose() {
         {.picture = picture(),
          .layout = layout_,
          .beats = frame_.beats ? *frame_.beats : noBeats,
-         .transits = frame_.transits ? *frame_.transits : noTransits,
+         .transits = frame_.transits && frame_.messages ? *frame_.transits : noTransits,
          .film = frame_.film ? *frame_.film : still,
          .movie = frame_.movieMs,
          .straight = frame_.speed > 4,
@@ -94,7 +98,8 @@ void CanvasScene::takePose() {
          .settled = frame_.settled,
          .oneMover = !frame_.focus.isEmpty(),
          .verdicts = frame_.verdicts,
-         .toldPod = frame_.toldPod});
+         .toldPod = frame_.toldPod,
+         .step = frame_.step.get()});
     update();
 }
 
@@ -108,6 +113,7 @@ diagram::Room CanvasScene::room() const {
 diagram::LayoutOptions CanvasScene::layoutOptions() const {
     diagram::LayoutOptions options = frame_.options();
     options.whatIf = frame_.whatIf;
+    options.told = told_;
     options.wider *= wider();
     if (!room_.empty()) options.room = room();
     if (!options.local) options.local = modelText;

@@ -15,6 +15,7 @@
 #include "views/canvas/progress.h"
 #include "views/canvas/scene_background.h"
 #include "views/canvas/scene_items.h"
+#include "views/canvas/spotlight.h"
 
 #include <QGraphicsScene>
 #include <QVector>
@@ -83,6 +84,9 @@ public:
     // Words are others now: badges get the room that they need.
     void fitWords();
     const diagram::Pose& pose() const { return pose_; }
+    // It is empty unless a step is told in the view of the control plane. Frame::focus has its
+    // parts.
+    const Spotlight& spotlight() const { return spotlight_; }
     const std::optional<diagram::Gauge>& gauge() const { return gauge_; }
     // The leg of a followed request that the board tells of, and its way; nullptr when there is
     // none, or when traffic is not the subject.
@@ -164,6 +168,8 @@ private:
     Frame frame_;
     diagram::Layout layout_;
     diagram::Pose pose_;
+    diagram::StoryParts told_;
+    Spotlight spotlight_;
     std::optional<diagram::Gauge> gauge_; // of the picture
     std::optional<diagram::RequestPath> requestPath_;
     std::size_t followed_ = 0; // index into Picture::request

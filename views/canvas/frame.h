@@ -54,6 +54,7 @@ struct Frame {
     bool reducedMotion = false; // moves become fades
     bool settled = false;       // time stands still: what fades in or flashes is seen as it will be
     std::string toldPod = {};   // the pod whose scheduling the caption tells, as beats name it
+    bool messages = true;       // Without them, only the arrow of the step is drawn.
     bool verdicts = true; // of the scheduler; a lesson shows them only where it speaks of them
     bool asks = false;    // a lesson asks a question: the picture does not give the answer away
     bool switches = true; // An exercise may forbid switching machines off.

@@ -91,9 +91,9 @@ QString processJob(cluster::ProcessKind kind) {
     using cluster::ProcessKind;
     switch (kind) {
     case ProcessKind::Etcd: return CanvasText::tr("stores the state");
-    case ProcessKind::ApiServer: return CanvasText::tr("the only way in");
+    case ProcessKind::ApiServer: return CanvasText::tr("takes every request");
     case ProcessKind::Scheduler: return CanvasText::tr("chooses the worker");
-    case ProcessKind::ControllerManager: return CanvasText::tr("repairs differences");
+    case ProcessKind::ControllerManager: return CanvasText::tr("reconciles");
     case ProcessKind::Kubelet: return CanvasText::tr("starts its node's pods");
     case ProcessKind::LoadBalancer: return CanvasText::tr("one address for all API servers");
     case ProcessKind::Client: return CanvasText::tr("you");
@@ -126,8 +126,8 @@ QString processState(const cluster::ProcessPicture& process) {
 QString processRole(const cluster::ProcessPicture& process) {
     if (process.kind == cluster::ProcessKind::ApiServer) return processJob(process.kind);
     if (process.kind == cluster::ProcessKind::Etcd)
-        return process.leads ? CanvasText::tr("leader") : CanvasText::tr("follower");
-    return process.leads ? CanvasText::tr("active") : CanvasText::tr("standby");
+        return process.leads ? CanvasText::tr("leader") : CanvasText::tr("keeps a copy");
+    return process.leads && process.believes ? CanvasText::tr("active") : CanvasText::tr("standby");
 }
 
 namespace {

@@ -85,9 +85,9 @@ QRectF GoalMarks::placeOfRow(const QRectF& card, QSizeF size) const {
     for (const QRectF& words : std::as_const(scene().wordBoxes()))
         if (const QRectF box = toView.mapRect(words); box.intersects(around)) taken << box;
     // A mark above or below a snapshot would seem to point at it.
-    if (const auto* plane = scene().layout().as<diagram::ControlPlaneLayout>())
-        for (const diagram::Box& photo : plane->photos)
-            taken << toView.mapRect(toQt(photo)).adjusted(0, -radius, 0, radius);
+    if (const auto* plane = scene().layout().as<diagram::ControlPlaneLayout>();
+        plane && !plane->photo.empty())
+        taken << toView.mapRect(toQt(plane->photo)).adjusted(0, -radius, 0, radius);
 
     QVector<QPointF> corners;
     const auto along = [&](double y) {

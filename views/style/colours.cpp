@@ -32,6 +32,8 @@ constexpr std::array<Row, toneCount> table{{
     {0x8592A1, 0x5D6C7E}, // Ramp
     {0x4C9B90, 0x1FA99B}, // Bar
     {0xE9ECEF, 0x20252C}, // DarkMachine
+    {0xF7F0E1, 0x2A2519}, // Record
+    {0xA68A55, 0x94804F}, // RecordLine
 }};
 
 constexpr std::array<QRgb, hueCount> hues = {0x3B6FB6, 0xB5651D, 0x7257AE, 0x2E8B57,

@@ -31,8 +31,10 @@ enum class Tone : quint8 {
     Ramp,
     Bar,
     DarkMachine,
+    Record, // the ground of etcd and its records
+    RecordLine,
 };
-inline constexpr std::size_t toneCount = 20;
+inline constexpr std::size_t toneCount = 22;
 
 // Those that stand for a state: any two of them can be told apart by everyone.
 inline constexpr std::array stateTones = {Tone::Running,     Tone::Pending, Tone::Failed,

@@ -203,7 +203,11 @@ QString Drawing::firstThatFits(const QStringList& ways, const Words& words, doub
     return {};
 }
 
-double Drawing::text(QPointF baseline, const QString& text, const Words& words) {
+double Drawing::text(QPointF baseline, const QString& text, const Words& given) {
+    Words words = given;
+    if (strength_ <= paleStrength &&
+        (words.ink == look_(Tone::Ink) || words.ink == look_(Tone::InkSoft)))
+        words.ink = look_(Tone::InkFaint);
     const Lettering letters = letteringOf(look_, text, words);
     const double w = letters.width;
     double x = baseline.x();

@@ -109,9 +109,13 @@ struct Words {
 // As wide as Drawing::text() would draw it, for what is placed before it is drawn.
 double textWidth(const Look& look, const QString& text, const Words& words);
 
+// Of what a story's step is not about.
+inline constexpr double paleStrength = 0.36;
+
 class Drawing {
 public:
-    // `strength` below 1 dims shapes that nobody has to look at now. Words are never dimmed.
+    // `strength` below 1 dims shapes that nobody has to look at now. Words stay easy to read:
+    // beside pale shapes they get the faintest ink.
     Drawing(QPainter& painter, const Look& look, double strength = 1)
         : p_(painter), look_(look), strength_(strength) {}
 
@@ -125,7 +129,7 @@ public:
     QColor operator()(Tone tone, double alpha) const { return look_(tone, alpha); }
 
     // At a baseline. Returns the width of what was drawn.
-    double text(QPointF baseline, const QString& text, const Words& words);
+    double text(QPointF baseline, const QString& text, const Words& given);
     // The middle of its capitals is at the height of `middle`.
     double label(QPointF middle, const QString& text, const Words& words) {
         return this->text(middle + QPointF(0, 0.36 * look_.px(words.px)), text, words);

@@ -37,7 +37,8 @@ std::vector<Action> MenuTable::rows() {
         menu("view", tr("&View"),
              "show zoom panels arrange time - legend present - theme language"),
         menu("show", tr("Show"),
-             "controlPlane workloads traffic application - namespace systemPods allKinds"),
+             "controlPlane workloads traffic application - namespace systemPods allKinds "
+             "allMessages"),
         menu("namespace", tr("Namespace"), "namespaces"),
         menu("zoom", tr("Zoom"), "fit actualSize zoomIn zoomOut"),
         menu("panels", tr("Panels"),

@@ -208,7 +208,7 @@ void SnapshotActs::showRestore(std::uint32_t snapshot, const RestorePreview& pre
                                          bump->isChecked() ? cluster::usualRevisionBump : 0,
                                      .restartOthers = restart->isChecked()});
     });
-    form->openAt(at);
+    form->openBeside(at);
 }
 
 } // namespace maqueta::app

@@ -4,6 +4,7 @@
 #include "app/window/dialogs/popover.h"
 #include "app/window/dialogs/who_talks_box.h"
 #include "picture/query/who_talks.h"
+#include "views/canvas/drag/drop.h"
 #include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "visits/day_curve.h"
@@ -42,7 +43,7 @@ void TrafficActs::fillVisitorsMenu(QMenu& menu, const Part& part) {
 bool TrafficActs::use(const Drop& drop) {
     const views::ObjectReference& target = drop.target.object;
     if (std::holds_alternative<views::NewVisitors>(drop.item))
-        askVisitors(drop.target, drop.at);
+        askVisitors(views::doorOfVisitors(drop.target, *picture()), drop.at);
     else if (const auto* pod = std::get_if<views::AskingPod>(&drop.item))
         request(views::objectPart({"Pod", pod->ns, pod->name}), target.ns.toStdString(),
                 target.name.toStdString());
@@ -106,7 +107,7 @@ void TrafficActs::request(const Part& from, const std::string& ns, const std::st
 // Those of a sign are called after it: its menu and a drop change the same ones.
 void TrafficActs::askVisitors(const Part& part, QPoint at) {
     if (!part.object.is(api::Kind::Service) && !part.object.isRouter()) {
-        refuse(tr("Visitors go to a Service: drop them on it, under Traffic or Application."));
+        refuse(tr("Drop the visitors on a Service, or on a pod that one leads to."));
         return;
     }
     auto* form = new Popover(tr("Visitors of %1").arg(part.object.name), tr("Let them come"),

@@ -4,6 +4,7 @@
 #include "app/window/dialogs/popover.h"
 #include "picture/pod_table.h"
 #include "picture/words/pod_trouble.h"
+#include "views/canvas/controls/picture_buttons.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
 
@@ -34,6 +35,15 @@ Present presentOf(const cluster::Picture* now, const Part& part) {
 
 } // namespace
 
+WorkloadActs::WorkloadActs(Workspace& workspace) : ActFeature(workspace) {
+    connect(workspace.buttons, &views::PictureButtons::scaleWanted, this,
+            [this](const Part& part, int by) {
+                auto scale = aimedAt<cluster::ScaleObject>(part);
+                scale.replicas = presentOf(picture().get(), part).replicas + by;
+                if (scale.replicas >= 0) act(std::move(scale));
+            });
+}
+
 std::vector<Action> WorkloadActs::actions() {
     return {{"undoRollout", tr("Undo the rollout"), {undoRolloutKey}, [this] {
                  undoRollout(selected());
@@ -62,6 +72,8 @@ void WorkloadActs::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
     const cluster::PodPicture* pod = now ? now->pod(ns, name) : nullptr;
     if (!pod || pod->workloadKind == "Pod") return;
     const Part owner = views::objectPart(pod->workloadKind, pod->ns, pod->workload);
+    addAct(*deletions, kubectl(tr("Delete its %1").arg(owner.object.kind)),
+           aimedAt<cluster::DeleteObject>(owner));
     menu.addSeparator();
     workspace_.acts->fillMenu(
         *menu.addMenu(views::menuAsIs(owner.object.kind + ' ' + owner.object.name)), owner, at);
@@ -114,8 +126,10 @@ void WorkloadActs::fillTroubles(QMenu& menu, const Part& part, QPoint at) {
 
 bool WorkloadActs::use(const Drop& drop) {
     const auto* trouble = std::get_if<views::Trouble>(&drop.item);
-    if (trouble) misbehave(drop.target, trouble->how);
-    return trouble != nullptr;
+    const bool crashes = drop.item == views::DragItem(views::Tool::Crash) && hasPods(drop.target);
+    if (trouble || crashes)
+        misbehave(drop.target, trouble ? trouble->how : cluster::Misbehave::How::Crash);
+    return trouble || crashes;
 }
 
 void WorkloadActs::misbehave(const Part& part, cluster::Misbehave::How how) {

@@ -9,7 +9,7 @@ class WorkloadActs final : public ActFeature {
     Q_OBJECT
 
 public:
-    using ActFeature::ActFeature;
+    explicit WorkloadActs(Workspace& workspace);
 
     std::vector<Action> actions() override;
     void fillPartMenu(QMenu& menu, const Part& part, QPoint at) override;

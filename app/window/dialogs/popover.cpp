@@ -118,12 +118,16 @@ void Popover::showAt(QPoint global) {
         fitForm();
     }
     show();
-    // A row that only says something takes no focus.
+    // A row that only says something takes no focus. Nor does a button, which would take Enter.
     for (int row = 0; row < form_->rowCount(); ++row) {
         const QLayoutItem* item = form_->itemAt(row, QFormLayout::FieldRole);
         QWidget* field = item ? item->widget() : nullptr;
-        if (field && !qobject_cast<QLabel*>(field)) return field->setFocus(Qt::TabFocusReason);
+        if (field && field->isVisible() && !qobject_cast<QLabel*>(field) &&
+            !qobject_cast<QPushButton*>(field))
+            return field->setFocus(Qt::TabFocusReason);
     }
+    for (QPushButton* button : findChildren<QPushButton*>())
+        if (button->isDefault()) button->setFocus();
 }
 
 void Popover::openOver(const QWidget& window) {

@@ -66,6 +66,14 @@ std::vector<Action> ViewCommands::actions() {
         view("traffic", tr("Traffic"), Subject::Traffic),
         view("application", tr("Application"), Subject::Application),
         Action::provider("namespaces", [this](QMenu& menu) { fillNamespaces(menu); }),
+        {"allMessages",
+         tr("All messages"),
+         {},
+         [this] {
+             messages_ = !messages_;
+             workspace_.refresh();
+         },
+         [this] { return messages_; }},
         {"systemPods", tr("System pods"), {}, toggleSystem, [this] { return scope_.system; }},
         {"allKinds",
          tr("Accounts, roles and other kinds"),
@@ -109,6 +117,10 @@ std::vector<Action> ViewCommands::actions() {
 }
 
 // A request that somebody has just begun to follow brings Traffic forward, once.
+void ViewCommands::prepare(const Moment&, Display& display) {
+    display.frame.messages = display.frame.messages || messages_;
+}
+
 void ViewCommands::setMoment(const Moment&) {
     const views::Frame& frame = workspace_.canvas->currentFrame();
     workspace_.top->tabs()->setFrame(frame);

@@ -18,6 +18,7 @@ public:
     void setNamespace(const QString& ns); // An empty one stands for all.
 
     std::vector<Action> actions() override;
+    void prepare(const Moment& moment, Display& display) override;
     void setMoment(const Moment& moment) override;
 
 private:
@@ -29,6 +30,7 @@ private:
     void fillLabels(QMenu& menu);
 
     cluster::PictureScope scope_;
+    bool messages_ = false;                   // Every message is drawn, also outside of a lesson.
     sim::Time followed_ = sim::Time::never(); // the beginning of the request that was shown last
 };
 

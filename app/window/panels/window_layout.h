@@ -3,7 +3,7 @@
 // size. In height the dock gives way first, and then the timeline. In width the palette's names
 // give way, and then a dock at the side.
 //
-// The minimum is 560 x 280 pixels, or 760 x 420 while presenting. A QSplitter would need a hard
+// The minimum is 560 x 280 pixels, or 760 x 400 while presenting. A QSplitter would need a hard
 // minimum, which a small screen could not provide. No panel makes the window higher. The Edit panel
 // is always below, because its form and YAML need the width.
 #pragma once

@@ -154,8 +154,11 @@ private:
             pill(plane.clientMachine, plane.client, {MAQUETA_TEXT("Outline", "You · kubectl")});
         balancer_ = pill(plane.loadBalancerMachine, plane.loadBalancer,
                          {MAQUETA_TEXT("Outline", "Load balancer :6443")});
-        line("road/client", client, balancer_, plane.clientRoad);
-        line("road/bypass", balancer_, network_, plane.bypass);
+        balancerAt_ = plane.loadBalancer.centre();
+        const Point edge{plane.loadBalancer.x, balancerAt_.y};
+        line("road/client", client, balancer_, {{{plane.client.right(), edge.y}, edge}});
+        line("road/bypass", balancer_, network_,
+             {{balancerAt_, {balancerAt_.x, layout_.highway.bottom()}}});
     }
     void outline(const WorkloadsLayout& workloads) {
         if (!only_.empty()) return;
@@ -275,8 +278,10 @@ private:
                 process(at, card.machine, processOfChip[i], names[i], card.chips[i]);
         const bool broken = cutOff(card.machine);
         line("ramp/" + name, at, network_, card.ramp, broken);
-        if (!card.store)
-            line("feeder/" + name, balancer_, at, card.feeder, !machineAt(card.machine).plugged);
+        if (card.store) return;
+        Road feeder{{balancerAt_, {card.ramp.points.back().x, balancerAt_.y}}};
+        feeder.to(card.ramp.reversed());
+        line("feeder/" + name, balancer_, at, feeder, !machineAt(card.machine).plugged);
     }
 
     static ShapeState stateOf(const PodPicture& pod) {
@@ -380,6 +385,7 @@ private:
     std::shared_ptr<const cluster::PodTable> pods_ = cluster::podTableOf(picture_);
     std::optional<std::size_t> network_;
     std::optional<std::size_t> balancer_;
+    Point balancerAt_;
     OutlineDraft draft_;
 };
 

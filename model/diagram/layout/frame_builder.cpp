@@ -86,7 +86,7 @@ double FrameBuilder::lowest() const {
 }
 
 Fitting FrameBuilder::fitting() const {
-    return bottom_ > lowest() + 0.5 ? Fitting::TooHigh : cards_;
+    return bottom_ > lowest() + 0.5 ? Fitting::TooHigh : std::min(above_, cards_);
 }
 
 Band FrameBuilder::bandAt(double y) const {
@@ -123,7 +123,7 @@ void FrameBuilder::sizeWorkers(WorkerRows rows) {
 
 double FrameBuilder::placeTray(Tray& tray, double y) const {
     const auto waits = [](const cluster::PodPicture& pod) {
-        return pod.look == cluster::PodLook::Waiting || pod.look == cluster::PodLook::Assigned;
+        return pod.look == cluster::PodLook::Waiting;
     };
     if (onPage() && std::none_of(picture.pods.begin(), picture.pods.end(), waits)) return y;
     const auto& waiting = counted.once<WaitingPods>([&] { return waitingPodsOf(picture); });

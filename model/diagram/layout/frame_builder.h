@@ -30,7 +30,7 @@ private:
 class FrameBuilder {
 public:
     static constexpr double left = 16;
-    static constexpr double highwayEnd = 20; // Room for the link from the load balancer.
+    static constexpr double highwayEnd = 20;
 
     FrameBuilder(const cluster::Picture& of, const LayoutOptions& with, const Fit& fit,
                  Counted& kept);
@@ -51,6 +51,8 @@ public:
     // Adds gaps, pods, zones and the signs of a picture on paper, and measures the bounds.
     void finish();
 
+    // What stands above the network says what it loses at this size.
+    void giveUp(Fitting fitting) { above_ = std::min(above_, fitting); }
     Fitting fitting() const; // Valid after placeWorkers().
 
     bool onPage() const { return options.pageWidth > 0; }
@@ -98,6 +100,7 @@ private:
     WorkerRows rows_;
     double width_;
     double signsBelow_ = 0; // Height of the Services below the workers.
+    Fitting above_ = Fitting::Whole;
     Fitting cards_ = Fitting::Whole;
     double bottom_ = 0; // The workers end here, unless somebody moved them.
 };

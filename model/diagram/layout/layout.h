@@ -51,6 +51,7 @@ struct LayoutOptions {
     std::shared_ptr<const WhatIfMarks> whatIf; // A scene takes it from its frame.
     // Deployments ("namespace/name") that show their ReplicaSets even without a rollout.
     std::set<std::string> opened;
+    StoryParts told; // A scene takes it from its frame.
     Room room;
     bool legend = true;
     cluster::Subject subject = cluster::Subject::ControlPlane;

@@ -32,8 +32,9 @@ bool stands(const cluster::FaultPicture& a, const cluster::FaultPicture& b) {
 }
 bool stands(const PodPicture& a, const PodPicture& b) {
     return a.machine == b.machine && a.created == b.created && a.look == b.look &&
-           a.reason == b.reason && a.message == b.message && a.restarts == b.restarts &&
-           a.uid == b.uid && a.name == b.name && a.ns == b.ns && a.policies == b.policies &&
+           a.running == b.running && a.reason == b.reason && a.message == b.message &&
+           a.restarts == b.restarts && a.uid == b.uid && a.name == b.name && a.ns == b.ns &&
+           a.policies == b.policies &&
            (a.trouble == b.trouble || (a.trouble && b.trouble && *a.trouble == *b.trouble));
 }
 template <class T>
@@ -89,9 +90,10 @@ LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& 
         return before.pods.shares(now.pods) ? LayoutReuse::All : LayoutReuse::AllButPods;
     }
     if (podsStand(before, now) && sameWorkloads(before, now)) return LayoutReuse::All;
-    // Tiles keep their places whatever their pods do, and the control plane shows no workloads.
-    return layout.fleet && layout.as<ControlPlaneLayout>() && before.routers == now.routers &&
-                   !layout.signs()
+    // Tiles keep their places whatever their pods do, and a record is read from the picture.
+    return layout.fleet && layout.as<ControlPlaneLayout>() &&
+                   before.workloads.size() == now.workloads.size() &&
+                   before.routers == now.routers && !layout.signs()
                ? LayoutReuse::AllButPods
                : LayoutReuse::None;
 }

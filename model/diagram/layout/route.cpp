@@ -15,19 +15,15 @@ constexpr double besideLane = 4;
 constexpr double alongEdge = 5;  // of a card, inside: no words stand there
 constexpr double beforeGap = 16; // of a cut: a token's half, and the teeth of its edge
 
-double innerRoadX(const ControlPlaneCard& card) {
-    if (card.store) return card.exit.x;
-    return card.slim ? card.box.x + 5 : card.box.centre().x;
-}
-
-// Where a chip opens to its card's inner road.
-Point doorOf(const ControlPlaneCard& card, const Box& chip) {
-    // The kubelet has no chip: it is at the road's upper end, above what is written there.
-    if (chip.empty()) return {innerRoadX(card), card.box.y + alongEdge};
-    if (card.store) return {chip.centre().x, chip.bottom()};
-    if (card.slim) return {chip.x, chip.centre().y};
-    const double middle = card.box.centre().x;
-    return {chip.centre().x < middle ? chip.right() : chip.x, chip.centre().y};
+// From a chip to its card's inner road. A controller's way leads into the API server's chip.
+Road doorOf(const ControlPlaneCard& card, ProcessKind kind, const Box& chip) {
+    // The kubelet has no chip: it is at the road's lower end.
+    if (chip.empty()) return {{{card.innerRoad, card.box.bottom() - alongEdge}}};
+    const Point onRoad{card.innerRoad, chip.centre().y};
+    if (kind == ProcessKind::Etcd || kind == ProcessKind::ApiServer) return {{onRoad}};
+    if (card.slim) return {{{chip.right(), onRoad.y}, onRoad}};
+    const double x = chip.right() - innerRoadRoom / 2, y = card.chip(Chip::ApiServer).centre().y;
+    return {{{x, chip.bottom()}, {x, y}, {card.innerRoad, y}}};
 }
 
 // Returns the first pod of its row. No words stand left of that one.
@@ -80,7 +76,7 @@ Box Router::chipOf(const ProcessPicture& process) const {
     return {};
 }
 
-Road Router::wayOut(const ProcessPicture& process, bool up) const {
+Road Router::wayOut(const ProcessPicture& process) const {
     Road road;
     // A control plane that takes workloads has two cards, and its processes are on the upper one.
     if (const WorkerCard* card = layout_.worker(process.machine);
@@ -96,49 +92,19 @@ Road Router::wayOut(const ProcessPicture& process, bool up) const {
         }
         road.to(card->entry);
     } else if (const ControlPlaneCard* plane = layout_.controlPlane(process.machine)) {
-        const Point edge = up ? plane->entry : plane->exit;
-        const double x = innerRoadX(*plane);
-        const Point door = doorOf(*plane, chipOf(process));
-        road.to(door);
-        road.to({x, door.y});
-        if (plane->slim) road.to({x, edge.y});
-        road.to(edge);
+        road = doorOf(*plane, process.kind, chipOf(process));
+        road.to(plane->ramp.points.front());
+    } else if (const Box pill = layout_.boxOf(process.machine); !pill.empty()) {
+        road.to(pill.centre()); // It stands on the network.
     }
     return road;
 }
 
 Road Router::inner(const ProcessPicture& from, const ProcessPicture& to) const {
-    Road road;
     const ControlPlaneCard* card = layout_.controlPlane(from.machine);
-    if (!card) return road;
-    const double x = innerRoadX(*card);
-    const Point a = doorOf(*card, chipOf(from));
-    const Point b = doorOf(*card, chipOf(to));
-    road.to(a);
-    road.to({x, a.y});
-    road.to({x, b.y});
-    road.to(b);
-    return road;
-}
-
-// From a process to the load balancer: control planes straight up, workers by the highway's end.
-Road Router::toBalancer(const ControlPlaneLayout& plane, const ProcessPicture& process,
-                        double& leaves) const {
-    Road road;
-    if (static_cast<std::int32_t>(process.machine) == plane.clientMachine) return plane.clientRoad;
-    if (const ControlPlaneCard* card = layout_.controlPlane(process.machine)) {
-        road.to(wayOut(process, true));
-        leaves = road.length();
-        road.to(card->feeder.reversed());
-        return road;
-    }
-    road.to(wayOut(process, false));
-    road.to(layout_.rampOf(process.machine));
-    leaves = road.length();
-    if (road.points.empty()) return road;
-    road.to({road.points.back().x, layout_.machineLane + besideLane});
-    road.to({plane.bypass.points.back().x, layout_.machineLane + besideLane});
-    road.to(plane.bypass.reversed());
+    if (!card) return {};
+    Road road = doorOf(*card, from.kind, chipOf(from));
+    road.to(doorOf(*card, to.kind, chipOf(to)).reversed());
     return road;
 }
 
@@ -146,49 +112,25 @@ Route Router::route(network::ProcessId fromId, network::ProcessId toId) const {
     Route out;
     const ProcessPicture* from = process(fromId);
     const ProcessPicture* to = process(toId);
-    const auto* plane = layout_.as<ControlPlaneLayout>();
-    if (!from || !to || !plane) return out;
-    const auto balancer = [&](const ProcessPicture& p) {
-        return p.kind == ProcessKind::LoadBalancer;
-    };
-    const auto client = [&](const ProcessPicture& p) { return p.kind == ProcessKind::Client; };
+    if (!from || !to || !layout_.as<ControlPlaneLayout>()) return out;
     if (from->machine == to->machine) {
         out.road = inner(*from, *to);
         out.arrives = out.road.length();
         return out;
     }
-    double leaves = 0;
-    double other = 0;
-    if (balancer(*to)) {
-        out.road = toBalancer(*plane, *from, leaves);
-        other = 0;
-    } else if (balancer(*from)) {
-        out.road = toBalancer(*plane, *to, other).reversed();
-    } else if (client(*from) || client(*to)) {
-        // Without a load balancer between them: past its place.
-        const ProcessPicture& machine = client(*from) ? *to : *from;
-        Road road = plane->clientRoad;
-        road.to(toBalancer(*plane, machine, other).reversed());
-        out.road = client(*from) ? road : road.reversed();
-        if (!client(*from)) std::swap(leaves, other);
-    } else {
-        Road start = wayOut(*from, false);
-        start.to(layout_.rampOf(from->machine));
-        Road end = wayOut(*to, false);
-        end.to(layout_.rampOf(to->machine));
-        if (start.points.empty() || end.points.empty()) return out;
-        const double lane =
-            layout_.machineLane +
-            (end.points.back().x >= start.points.back().x ? besideLane : -besideLane);
-        leaves = start.length();
-        other = end.length();
-        out.road = start;
-        out.road.to({start.points.back().x, lane});
-        out.road.to({end.points.back().x, lane});
-        out.road.to(end.reversed());
-    }
-    out.leaves = leaves;
-    out.arrives = out.road.length() - other;
+    Road start = wayOut(*from);
+    start.to(layout_.rampOf(from->machine));
+    Road end = wayOut(*to);
+    end.to(layout_.rampOf(to->machine));
+    if (start.points.empty() || end.points.empty()) return out;
+    const double lane = layout_.machineLane +
+                        (end.points.back().x >= start.points.back().x ? besideLane : -besideLane);
+    out.road = start;
+    out.road.to({start.points.back().x, lane});
+    out.road.to({end.points.back().x, lane});
+    out.road.to(end.reversed());
+    out.leaves = start.length();
+    out.arrives = out.road.length() - end.length();
     return out;
 }
 
@@ -198,13 +140,7 @@ Road Router::between(std::uint32_t from, std::uint32_t to) const {
     const ProcessPicture* b = base::findBy(picture_.processes, &ProcessPicture::machine, to);
     if (!a || !b || from == to) return {};
     const Road whole = route(a->id, b->id).road;
-    const auto outside = [](const ProcessPicture& p) {
-        return p.kind == ProcessKind::Client || p.kind == ProcessKind::LoadBalancer;
-    };
-    const bool up = outside(*a) || outside(*b);
-    const double length = whole.length();
-    const double first = outside(*a) ? 0 : wayOut(*a, up).length();
-    const double last = outside(*b) ? 0 : wayOut(*b, up).length();
+    const double length = whole.length(), first = wayOut(*a).length(), last = wayOut(*b).length();
     if (whole.points.size() < 2 || first + last >= length) return {};
     return whole.upTo(1 - last / length).reversed().upTo(1 - first / (length - last)).reversed();
 }

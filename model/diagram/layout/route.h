@@ -1,5 +1,5 @@
 // The real road of a message: out of its process, down the ramp, along the highway, up the ramp;
-// through the load balancer where the hop touches it; a short inner road between two processes of
+// a short inner road between two processes of
 // one machine. Nothing leaves the roads, because nothing teleports.
 #pragma once
 
@@ -39,11 +39,9 @@ public:
     Box chipOf(const cluster::ProcessPicture& process) const;
 
 private:
-    // From the process to the edge of its machine, towards the highway or the load balancer.
-    Road wayOut(const cluster::ProcessPicture& process, bool up) const;
+    // From the process to the edge of its machine, towards the highway.
+    Road wayOut(const cluster::ProcessPicture& process) const;
     Road inner(const cluster::ProcessPicture& from, const cluster::ProcessPicture& to) const;
-    Road toBalancer(const ControlPlaneLayout& plane, const cluster::ProcessPicture& process,
-                    double& leaves) const;
 
     const cluster::Picture& picture_;
     const Layout& layout_;

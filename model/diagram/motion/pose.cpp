@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "diagram/motion/tokens.h"
 #include "diagram/visits/visit_rates.h"
+#include "story/obstacles.h"
 #include "trace/beat_object.h"
 
 #include <algorithm>
@@ -16,7 +17,6 @@ namespace maqueta::diagram {
 using cluster::Beat;
 using cluster::BeatKind;
 namespace field = cluster::field;
-using cluster::PodLook;
 using cluster::ProcessKind;
 using cluster::ProcessPicture;
 
@@ -62,7 +62,7 @@ public:
     Pose pose() {
         poseTokens(m_, router_, out_.tokens);
         readBeats();
-        waitingPods();
+        arrow();
         crown();
         key(HeadGlyph::Kind::SchedulerKey, ProcessKind::Scheduler, "kube-scheduler",
             m_.picture.schedulerHolder);
@@ -90,11 +90,12 @@ private:
     void readBeats() {
         for (auto b = past_.rbegin(); b != past_.rend(); ++b) {
             const double ms = age(*b);
-            if (b->kind == BeatKind::PodHeard) heard(*b, ms);
             if (ms > photoFlightMs + 600) continue;
             switch (b->kind) {
             case BeatKind::PowerLost:
             case BeatKind::ProcessCrashed: flash(*b, ms); break;
+            case BeatKind::PodDecided:
+            case BeatKind::PodScheduled: fly(*b, ms); break;
             case BeatKind::MachineAdded: appear(*b, ms); break;
             case BeatKind::PodCreated:
                 if (const std::int32_t pod = podIndex(*b); pod >= 0 && ms < appearMs && !m_.settled)
@@ -107,58 +108,32 @@ private:
             default: break;
             }
         }
-        std::sort(out_.heard.begin(), out_.heard.end());
     }
 
-    void heard(const Beat& b, double ms) {
+    void arrow() {
+        if (!m_.step) return;
+        out_.arrow = arrowOf(*m_.step, m_.picture, m_.layout);
+        if (!m_.settled && !m_.stillLife)
+            out_.arrow.drawn = inOutCubic(std::clamp(age(*m_.step->beat) / arrowMs, 0.0, 1.0));
+    }
+
+    // etcd has the binding a moment before the API server tells of it. Until then the pod waits.
+    void fly(const Beat& b, double ms) {
         const std::int32_t index = podIndex(b);
-        if (index < 0) return;
+        if (index < 0 || m_.stillLife || base::isAmong(index, bound_)) return;
+        bound_.push_back(index);
         const auto pod = static_cast<std::uint32_t>(index);
-        const cluster::PodPicture& picture = m_.picture.pods[pod];
-        if (b.at < picture.created) return; // of an earlier pod with this name
-        if (picture.look == PodLook::Assigned) out_.heard.push_back(pod);
-        if (ms >= podFlightMs || ms < 0 || m_.stillLife) return;
-        const WorkerCard* card = m_.layout.workerOrNone(picture.machine);
-        if (!card) return;
-        const PodSlot* slot = base::findBy(card->pods, &PodSlot::pod, pod);
-        if (!slot) return;
-        // A kubelet that starts again hears of its pods again. They do not move.
-        const bool again = std::any_of(past_.begin(), past_.end(), [&](const Beat& other) {
-            return other.kind == BeatKind::PodHeard && other.seq < b.seq &&
-                   other.at >= picture.created && other.object == b.object;
-        });
-        if (again || picture.look == PodLook::Unknown || picture.restarts > 0) return;
+        const WorkerCard* card = m_.layout.workerOrNone(m_.picture.pods[pod].machine);
+        const PodSlot* slot = card ? base::findBy(card->pods, &PodSlot::pod, pod) : nullptr;
+        if (b.kind == BeatKind::PodDecided) ms = 0;
+        if (!slot || ms >= podFlightMs || m_.settled) return;
         // Where the board has no tray, a pod comes by the road.
-        Point from{card->entry.x, m_.layout.machineLane};
-        if (const Tray* tray = m_.layout.tray()) {
-            from = tray->placeOf(0);
-            for (const PodSlot& s : tray->waiting)
-                if (s.pod == pod) from = s.at;
-        }
+        const Tray* tray = m_.layout.tray();
+        const Point from = tray ? tray->placeOf(tray->waiting.size())
+                                : Point{card->entry.x, m_.layout.machineLane};
         const double part = inOutCubic(ms / podFlightMs);
         out_.pods.push_back({pod, router_.toSlot(from, card->machine, slot->at).at(part),
                              12 + (slot->radius - 12) * part});
-    }
-
-    // Bound pods stay in the tray, with their node's name, until their kubelet hears of them.
-    void waitingPods() {
-        const Tray* tray = m_.layout.tray();
-        if (!tray) return;
-        for (const PodSlot& s : tray->waiting) {
-            const cluster::PodPicture& pod = m_.picture.pods[s.pod];
-            if (pod.look != PodLook::Assigned || trayKnows(pod)) continue;
-            out_.heard.push_back(s.pod);
-        }
-        std::sort(out_.heard.begin(), out_.heard.end());
-        out_.heard.erase(std::unique(out_.heard.begin(), out_.heard.end()), out_.heard.end());
-    }
-    // Whether the binding is recent enough to be in the frame's beats.
-    bool trayKnows(const cluster::PodPicture& pod) const {
-        return std::any_of(past_.rbegin(), past_.rend(), [&](const Beat& b) {
-            // etcd has the binding a moment before the API server tells of it.
-            return (b.kind == BeatKind::PodScheduled || b.kind == BeatKind::NodesScored) &&
-                   objectName(b) == pod.name;
-        });
     }
 
     void flash(const Beat& b, double ms) {
@@ -180,12 +155,10 @@ private:
             return b.kind == BeatKind::RestoreStarted;
         });
         const auto* plane = m_.layout.as<ControlPlaneLayout>();
-        if (started == past_.rend() || !plane || plane->photos.empty() || m_.stillLife) return;
+        if (started == past_.rend() || !plane || plane->photo.empty() || m_.stillLife || m_.settled)
+            return;
         const auto number = static_cast<std::uint32_t>(started->get(field::number).value_or(0));
-        Point from = plane->photos.back().centre();
-        for (std::size_t i = 0; i < plane->photos.size(); ++i)
-            if (m_.picture.snapshots[plane->firstPhoto + i].number == number)
-                from = plane->photos[i].centre();
+        const Point from = plane->photo.centre();
         double delay = 0;
         for (const ControlPlaneCard& card : plane->cards) {
             const Box& chip = card.chips[static_cast<std::size_t>(Chip::Etcd)];
@@ -204,9 +177,8 @@ private:
         const Box chip = router_.chipOf(p);
         const ControlPlaneCard* card = m_.layout.controlPlane(p.machine);
         if (!card || chip.empty()) return {};
-        if (card->slim) return {chip.right() - 16, chip.centre().y};
-        const Point at = p.kind == ProcessKind::ControllerManager ? headAtFoot : headOnChip;
-        return {chip.right() + at.x, chip.y + at.y};
+        const double x = chip.right() - 16 - (p.kind == ProcessKind::Etcd ? innerRoadRoom - 6 : 0);
+        return {x, card->slim || card->low ? chip.centre().y : chip.y + 0.7 * chip.h};
     }
     const ProcessPicture* processOn(std::string_view machine, ProcessKind kind) const {
         return m_.picture.processOn(m_.picture.machine(machine), kind);
@@ -216,8 +188,11 @@ private:
     void place(HeadGlyph::Kind kind, const ProcessPicture* head, const ProcessPicture* before,
                double ms) {
         if (!head || router_.chipOf(*head).empty()) return;
-        HeadGlyph glyph{.kind = kind, .at = headOf(*head), .grey = !head->running, .opacity = 1};
-        if (ms >= 0 && ms < glyphFlightMs) {
+        HeadGlyph glyph{.kind = kind,
+                        .at = headOf(*head),
+                        .grey = !head->running || !head->believes,
+                        .opacity = 1};
+        if (ms >= 0 && ms < glyphFlightMs && !m_.settled) {
             const double t = ms / glyphFlightMs;
             if (before && before != head && !m_.stillLife)
                 glyph.at = between(headOf(*before), glyph.at, outBack(t, 1.2));
@@ -283,26 +258,21 @@ private:
             const ProcessPicture& p = processes[i];
             if (!p.running || p.paused) continue;
             if (router_.chipOf(p).empty()) continue;
-            if (p.repeats > 0)
+            if (p.repeats > 0 && !m_.step)
                 out_.hourglasses.push_back(
                     {i, footOf(p), leftOf(p.repeatWait - p.repeatLeft, p.repeatWait)});
             if (p.kind != ProcessKind::Etcd) continue;
             if (p.electionTimeout.ns > 0 && p.leaderSilence.ns * share >= p.electionTimeout.ns)
                 out_.timers.push_back({i, headOf(p), leftOf(p.leaderSilence, p.electionTimeout)});
-            if (p.oldestRequest >= noticed)
+            if (p.oldestRequest >= noticed && !m_.step)
                 out_.hourglasses.push_back({i, footOf(p), leftOf(p.oldestRequest, requestTimeout)});
         }
     }
     static double leftOf(sim::Duration passed, sim::Duration all) {
         return std::clamp(1 - passed.seconds() / all.seconds(), 0.0, 1.0);
     }
-    // The place below a chip's crown or key; on a slim chip, beside it.
-    Point footOf(const ProcessPicture& p) const {
-        const ControlPlaneCard& card = *m_.layout.controlPlane(p.machine);
-        const Point head = headOf(p);
-        if (card.slim || card.low) return {head.x - 24, head.y};
-        return {head.x, router_.chipOf(p).y + 37};
-    }
+    // The place beside a chip's crown or key.
+    Point footOf(const ProcessPicture& p) const { return headOf(p) - Point{24, 0}; }
 
     void rings() {
         Waits waits(m_.picture.timeouts);
@@ -324,6 +294,10 @@ private:
                                      .left = remaining.seconds() / w.length.seconds(),
                                      .remaining = remaining};
             if (machine < 0 || w.kind == Wait::Kind::Progress) continue;
+            // A new Controller Manager plans again for pods that are evicted already.
+            if (w.kind == Wait::Kind::Toleration &&
+                story::podsOn(m_.picture, *m_.picture.machineAt(machine)) == 0)
+                continue;
             out_.rings.push_back({static_cast<std::uint32_t>(machine), w.kind,
                                   remaining.seconds() / w.length.seconds(), remaining});
         }
@@ -356,18 +330,22 @@ private:
         std::vector<const Beat*> said;
         for (auto b = past_.rbegin(); b != past_.rend(); ++b) {
             const double ms = age(*b);
-            if (ms > verdictMs) break;
+            if (ms > verdictMs && !m_.step) break;
             if (b->kind == BeatKind::PodHeard && pod.empty()) return; // it is on its way
             if (b->kind != BeatKind::NodesFiltered && b->kind != BeatKind::NodesScored) continue;
             if (pod.empty()) pod = b->object;
-            if (b->object == pod) said.push_back(&*b);
+            // A pod that had to wait was judged before.
+            if (b->object == pod && (said.empty() || said.front()->at == b->at))
+                said.push_back(&*b);
             if (ms < busyMs && !base::isAmong(b->object, lately)) lately.push_back(b->object);
         }
-        if (lately.size() >= busyPods) return;
+        if (lately.size() >= busyPods && !m_.step) return;
         for (const Beat* b : said) {
             const double ms = age(*b);
             const double opacity =
-                m_.settled ? 1 : std::clamp(std::min(ms, verdictMs - ms) / appearMs, 0.0, 1.0);
+                m_.settled || m_.step
+                    ? 1
+                    : std::clamp(std::min(ms, verdictMs - ms) / appearMs, 0.0, 1.0);
             const bool scored = b->kind == BeatKind::NodesScored;
             const std::size_t first = out_.verdicts.size();
             const auto add = [&](std::string_view node, NodeMark verdict) {
@@ -396,6 +374,7 @@ private:
     const PoseInput& m_;
     Router router_;
     std::span<const Beat> past_;
+    std::vector<std::int32_t> bound_; // Pods whose newest binding has been read.
     Pose out_;
 };
 
@@ -413,10 +392,6 @@ const PodFlight* Pose::flightOf(std::uint32_t pod) const {
 
 const MachinePose* Pose::ofMachine(std::uint32_t machine) const {
     return base::findBy(machines, &MachinePose::machine, machine);
-}
-
-bool Pose::heardOf(std::uint32_t pod) const {
-    return std::ranges::binary_search(heard, pod);
 }
 
 double Pose::appearOf(std::uint32_t pod) const {

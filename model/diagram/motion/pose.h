@@ -7,6 +7,7 @@
 #pragma once
 
 #include "diagram/layout/route.h"
+#include "diagram/motion/arrow.h"
 #include "diagram/motion/film.h"
 #include "diagram/motion/waits.h"
 
@@ -41,6 +42,7 @@ struct PoseInput {
     bool oneMover = false;  // a lesson tells a beat: all messages but one stay in the background
     bool verdicts = true;   // what the scheduler says of each node is shown
     std::string_view toldPod = {}; // The verdicts are for this pod, and else for the latest one.
+    const story::Step* step = nullptr; // The caption tells it.
 };
 
 struct Token {
@@ -60,11 +62,6 @@ struct PodFlight {
     Point at;
     double radius = 0;
 };
-
-// Where a wide chip has its head, from its upper right corner; a Controller Manager's is at its
-// foot.
-inline constexpr Point headOnChip{-18.5, 14};
-inline constexpr Point headAtFoot{-15, 37};
 
 // A crown or a key above its chip, on its way between two, or grey on a dark machine.
 struct HeadGlyph {
@@ -140,7 +137,7 @@ struct PhotoFlight {
 struct Pose {
     std::vector<Token> tokens; // quiet ones first
     std::vector<PodFlight> pods;
-    std::vector<std::uint32_t> heard; // assigned pods that their kubelet knows of: not in the tray
+    Arrow arrow;
     std::vector<HeadGlyph> glyphs;
     std::vector<MachinePose> machines; // that differ from rest
     std::vector<PodPose> podPoses;     // that differ from rest
@@ -155,7 +152,6 @@ struct Pose {
     // These return null for a pod or a machine that is at rest.
     const PodFlight* flightOf(std::uint32_t pod) const;
     const MachinePose* ofMachine(std::uint32_t machine) const;
-    bool heardOf(std::uint32_t pod) const;
     double appearOf(std::uint32_t pod) const;
 };
 

@@ -34,7 +34,8 @@ public:
         }
         if (const auto* plane = layout_.as<ControlPlaneLayout>()) {
             add("Shelf", plane->shelf);
-            things_.others.insert(things_.others.end(), {plane->rail, plane->gauge});
+            things_.others.insert(things_.others.end(),
+                                  {plane->rail, plane->gauge, plane->records.box, plane->photo});
         }
         if (const auto* workloads = layout_.as<WorkloadsLayout>())
             for (const WorkloadPlate& plate : workloads->plates)

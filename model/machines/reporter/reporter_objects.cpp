@@ -68,12 +68,12 @@ Change nodeChange(const api::Node* before, const api::Node& now) {
                  {field::message, ready ? ready->message.str() : ""}},
                 true};
     }
-    if (!(*before->taints == *now.taints)) return taintChange(*before, now);
     if (before->unschedulable != now.unschedulable)
         return {BeatKind::NodeChanged,
                 now.unschedulable ? "is cordoned" : "is uncordoned",
                 {{field::cordoned, now.unschedulable}},
                 true};
+    if (!(*before->taints == *now.taints)) return taintChange(*before, now);
     return {};
 }
 
@@ -149,6 +149,7 @@ Change deploymentWritten(const api::Deployment* before, const api::Deployment& n
             std::to_string(s.availableReplicas) + " of " + std::to_string(now.replicas) +
                 " pods are available",
             {{field::available, s.availableReplicas},
+             {field::from, before->status.availableReplicas},
              {field::updated, s.updatedReplicas},
              {field::old, std::max(s.replicas - s.updatedReplicas, 0)}},
             true};

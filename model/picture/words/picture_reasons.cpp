@@ -135,7 +135,7 @@ Sentence Picture::why(const PodPicture& pod) const {
 
 Trouble Picture::troubleOf(const PodPicture& pod) const {
     if (pod.onlyRunning)
-        return {"Unknown", {MAQUETA_TEXT("Trouble", "it runs on, though it was deleted")}};
+        return {"Unknown", {MAQUETA_TEXT("Trouble", "it runs on without a record")}};
     if (pod.look == PodLook::Succeeded) return {};
     if (pod.look == PodLook::Waiting && pod.reason.empty() && !pod.trouble &&
         !vacancyOf(*this, ProcessKind::Scheduler).empty())

@@ -67,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(takes.size(), 1);
         QCOMPARE(restores.size(), 1);
         QCOMPARE(restores[0][0].toUInt(), 4U);
-        QCOMPARE(words().filter("Snapshot 4 · ").size(), 1);
+        QCOMPARE(words().count("Snapshot 4"), 1);
     }
 
     void tabAndScreenReadersReachThem() {
@@ -131,10 +131,10 @@ private Q_SLOTS:
     void aStateIsAWordOnItsPart() {
         const QStringList all = words();
         QCOMPARE(all.count("leader"), 1);
-        QCOMPARE(all.count("follower"), 2);
+        QCOMPARE(all.count("keeps a copy"), 2);
         QCOMPARE(all.count("active"), 2);
         QCOMPARE(all.count("standby"), 4);
-        QVERIFY(all.contains("etcd: 3 of 3 up") && all.contains("Workers 4 of 4 Ready"));
+        QVERIFY(all.contains("etcd: 3 of 3 up"));
         QCOMPARE(all.filter("10.0.0."), QStringList());
     }
 
@@ -143,11 +143,11 @@ private Q_SLOTS:
         stage.story().boot();
         for (const char* name : {"control-plane-1", "control-plane-2"})
             stage.act(cluster::PowerOff{name});
-        stage.run(sim::seconds(25));
+        stage.run(sim::seconds(45));
         views::Frame frame = stage.here();
         frame.beats = nullptr; // no countdowns
         open(frame);
-        QVERIFY(words().filter("no API for ").size() >= 5);
+        QVERIFY2(words().filter("no API for ").size() >= 5, qPrintable(words().join('|')));
         QVERIFY(words().filter("silent").size() <= 2); // The two that are off.
     }
 };

@@ -74,6 +74,8 @@ private Q_SLOTS:
         for (int look = 0; look <= int(cluster::PodLook::Failed); ++look) {
             cluster::PodPicture pod;
             pod.look = cluster::PodLook(look);
+            using enum cluster::PodLook;
+            pod.running = pod.look == Running || pod.look == Ready || pod.look == Terminating;
             const auto paint = [&](views::Drawing& d, QPointF at, double half) {
                 views::drawPod(d, pod, {.at = at, .radius = half});
             };

@@ -15,6 +15,7 @@ class PodPainterTest : public QObject {
     static cluster::PodPicture readyPod() {
         cluster::PodPicture pod;
         pod.look = cluster::PodLook::Ready;
+        pod.running = true;
         pod.containers = {{"app", Container::Role::Main, Container::State::Ready}};
         return pod;
     }

@@ -78,17 +78,16 @@ private Q_SLOTS:
         const cluster::Picture& now = stage_.picture();
         const std::string leader =
             now.machines[now.processes[std::size_t(now.etcdLeader)].machine].spec.name;
-        const QRectF card = stage_.canvas()->boxOf(
-            {.kind = views::Part::Kind::Machine, .machine = QString::fromStdString(leader)});
-        tests::hand::click(onCanvas(card.topRight() + QPointF(-30, 20)));
+        tests::hand::click(stage_.canvas()->viewport()->mapToGlobal(
+            tests::powerSwitchOf(*stage_.canvas(), QString::fromStdString(leader))));
         awaitNext(Step::Restore);
-        awaitCaption("The cluster survived. No pod stopped.");
-        awaitCaption("Losing one more member would stop etcd.");
+        awaitCaption("No pod stopped.");
+        awaitCaption("One more lost member would stop etcd.");
         stage_.trigger("repair");
     }
 
     void restoresWhatWasDeleted() {
-        awaitCaption("Everything works again.");
+        awaitCaption("Everything works.");
         click(control("snapshotButton"));
         QTRY_VERIFY_WITH_TIMEOUT(control("restoreButton")->isVisible(), tests::waitMs);
         stage_.session().act(cluster::DeleteObject{"Deployment", "default", "hello", {}});

@@ -74,6 +74,7 @@ private Q_SLOTS:
         choose("inspector");
         choose("controlPlane");
         dock()->close();
+        stage_.settle();
     }
 
     void whatHappenedComesAndGoesWithoutMovingTheDiagram() {

@@ -88,11 +88,18 @@ PictureButtons::PictureButtons(CanvasView& canvas) : CanvasTool(canvas), lastInT
     connect(add_, &QAbstractButton::clicked, this, &PictureButtons::addWorkerWanted);
     snapshot_ = newButton("snapshotButton");
     connect(snapshot_, &QAbstractButton::clicked, this, &PictureButtons::snapshotWanted);
-    for (std::size_t i = 0; i < restores_.size(); ++i) {
-        restores_[i] = newButton("restoreButton");
-        connect(restores_[i], &QAbstractButton::clicked, this, [this, i] {
-            Q_EMIT restoreWanted(snapshotOn(i),
-                                 restores_[i]->mapToGlobal(restores_[i]->rect().bottomLeft()));
+    restore_ = newButton("restoreButton");
+    connect(restore_, &QAbstractButton::clicked, this, [this] {
+        Q_EMIT restoreWanted(shownSnapshot(), restore_->mapToGlobal(restore_->rect().bottomLeft()));
+    });
+    for (std::size_t i = 0; i < scales_.size(); ++i) {
+        QAbstractButton* button = scales_.at(i) =
+            newButton(i % 2 == 0 ? "fewerButton" : "moreButton");
+        button->setFocusPolicy(Qt::NoFocus); // The keyboard has "Scale…" in the card's menu.
+        connect(button, &QAbstractButton::clicked, this, [this, i] {
+            const diagram::RecordCard& card = plane()->records.cards.at(i / 2);
+            Q_EMIT scaleWanted(objectPart(card.kind, card.workload.ns, card.workload.name),
+                               i % 2 == 0 ? -1 : 1);
         });
     }
     legend_ = newButton("legendButton");
@@ -106,8 +113,7 @@ PictureButtons::PictureButtons(CanvasView& canvas) : CanvasTool(canvas), lastInT
 void PictureButtons::retranslate() {
     add_->setToolTip(tr("Adds a machine for pods"));
     snapshot_->setToolTip(tr("Saves all that etcd stores"));
-    for (QAbstractButton* restore : restores_)
-        restore->setToolTip(tr("Brings the cluster back to this snapshot"));
+    restore_->setToolTip(tr("Brings the cluster back to this snapshot"));
     legend_->setToolTip(tr("Explains what is on the diagram"));
     fit_->setToolTip(tr("Shows the whole diagram (Ctrl+0)"));
     if (!scene().empty()) follow();
@@ -150,8 +156,22 @@ const diagram::ControlPlaneLayout* PictureButtons::plane() const {
     return scene().layout().as<diagram::ControlPlaneLayout>();
 }
 
-quint32 PictureButtons::snapshotOn(std::size_t photo) const {
-    return scene().picture().snapshots[plane()->firstPhoto + photo].number;
+quint32 PictureButtons::shownSnapshot() const {
+    return scene().picture().snapshots[plane()->snapshot].number;
+}
+
+void PictureButtons::placeScales() {
+    for (std::size_t i = 0; i < scales_.size(); ++i) {
+        if (!plane() || i / 2 >= plane()->records.cards.size()) {
+            scales_.at(i)->hide();
+            continue;
+        }
+        const diagram::RecordCard& card = plane()->records.cards[i / 2];
+        const QString name = i % 2 == 0 ? tr("One pod fewer of %1") : tr("One more pod of %1");
+        placeButton(*scales_.at(i), inView(i % 2 == 0 ? card.fewer : card.more),
+                    name.arg(QString::fromStdString(card.workload.name)));
+        scales_.at(i)->setToolTip(tr("Changes the desired number of pods"));
+    }
 }
 
 QRect PictureButtons::inView(const diagram::Box& box) const {
@@ -161,12 +181,12 @@ QRect PictureButtons::inView(const diagram::Box& box) const {
 void PictureButtons::follow() {
     const auto* shelf = scene().frame().machines ? plane() : nullptr;
     placeButton(*snapshot_, shelf ? inView(shelf->camera) : QRect(), tr("Take a snapshot"));
-    for (std::size_t i = 0; i < restores_.size(); ++i)
-        if (shelf && i < shelf->restores.size())
-            placeButton(*restores_[i], inView(shelf->restores[i]),
-                        tr("Restore snapshot %1…").arg(snapshotOn(i)));
-        else
-            placeButton(*restores_[i], {}, tr("Restore…"));
+    if (shelf && !shelf->restore.empty())
+        placeButton(*restore_, inView(shelf->restore),
+                    tr("Restore snapshot %1…").arg(shownSnapshot()));
+    else
+        placeButton(*restore_, {}, tr("Restore…"));
+    placeScales();
 
     Look look = scene().look();
     look.scale = 1;
@@ -209,17 +229,17 @@ void PictureButtons::drawAddCard(Drawing& d) const {
     }
 }
 
-void PictureButtons::drawScene(Drawing& d) const {
+void PictureButtons::drawScene(Drawing& full) const {
+    Drawing d(full.painter(), full.look(), scene().spotlight().lit.isEmpty() ? 1 : paleStrength);
     if (!scene().layout().addWorker.empty()) drawAddCard(d);
     if (!plane() || !scene().frame().machines) return;
     drawCamera(d, toQt(plane()->camera), snapshot_->accessibleName(),
                d(snapshot_->underMouse() ? Tone::Ink : Tone::Border));
     const Words words = boldWords(d, Qt::AlignHCenter);
-    for (std::size_t i = 0; i < plane()->restores.size(); ++i) {
-        const QRectF box = toQt(plane()->restores[i]);
-        d.box(box, 7, d(Tone::Hover), d(restores_[i]->underMouse() ? Tone::Ink : Tone::Border));
-        d.label(box.center(), d.firstThatFits({tr("Restore…")}, words, box.width() - 4), words);
-    }
+    const QRectF box = toQt(plane()->restore);
+    if (box.isEmpty()) return;
+    d.box(box, 7, d(Tone::Hover), d(restore_->underMouse() ? Tone::Ink : Tone::Border));
+    d.label(box.center(), d.firstThatFits({tr("Restore…")}, words, box.width() - 4), words);
 }
 
 // Above its button, in as many columns as the height asks for and the width allows.
@@ -259,8 +279,7 @@ QRect PictureButtons::outlined() const {
     };
     if (outline_ == Control::AddWorker) return boxOf(add_);
     if (outline_ == Control::TakeSnapshot) return boxOf(snapshot_);
-    if (outline_ == Control::Restore && plane() && !plane()->restores.empty())
-        return boxOf(restores_[plane()->restores.size() - 1]);
+    if (outline_ == Control::Restore) return boxOf(restore_);
     const cluster::Picture& picture = scene().picture();
     if (outline_ != Control::LeaderSwitch || picture.etcdLeader < 0) return {};
     const auto* card =

@@ -26,19 +26,20 @@ public:
     // Construct it before the canvas is shown: the layout leaves room for the buttons.
     explicit PictureButtons(CanvasView& canvas);
 
-    // LeaderSwitch is the power switch of etcd's leader, and Restore that of the newest snapshot.
+    // LeaderSwitch is the power switch of etcd's leader, and Restore the button on the snapshot.
     void outline(Control control);
     void setLegendShown(bool shown);
     bool legendShown() const;
 
     bool press(const QMouseEvent& event) override;
     void follow() override;
-    void drawScene(Drawing& d) const override;
+    void drawScene(Drawing& full) const override;
     void drawView(Drawing& d) const override;
 
 Q_SIGNALS:
     void addWorkerWanted();
     void snapshotWanted();
+    void scaleWanted(const maqueta::views::Part& workload, int by);
     void restoreWanted(quint32 number, QPoint globalPosition);
 
 protected:
@@ -48,7 +49,8 @@ private:
     QAbstractButton* newButton(const char* name);
     void retranslate();
     const diagram::ControlPlaneLayout* plane() const;
-    quint32 snapshotOn(std::size_t photo) const;
+    quint32 shownSnapshot() const;
+    void placeScales();
     QRect inView(const diagram::Box& box) const;
     QRect outlined() const;
     void drawAddCard(Drawing& d) const;
@@ -57,7 +59,9 @@ private:
     QWidget* lastInTabOrder_;
     QAbstractButton* add_;
     QAbstractButton* snapshot_;
-    std::array<QAbstractButton*, diagram::mostPhotos> restores_;
+    QAbstractButton* restore_;
+    // The − and the + of each record card.
+    std::array<QAbstractButton*, 2 * diagram::mostRecordCards> scales_{};
     QAbstractButton* legend_;
     QAbstractButton* fit_;
     Control outline_ = Control::None;

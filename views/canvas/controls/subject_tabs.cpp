@@ -71,7 +71,9 @@ Line workloadsLine(const cluster::Picture& now) {
             const cluster::PodLook look = now.pods[pod].look;
             return look == cluster::PodLook::Ready || look == cluster::PodLook::Succeeded;
         });
-        if (well < std::ssize(pods)) return lacks(plates[i].name, int(well), int(pods.size()));
+        const bool recorded = !pods.empty() && !now.pods[pods.front()].onlyRunning;
+        if (recorded && well < std::ssize(pods))
+            return lacks(plates[i].name, int(well), int(pods.size()));
     }
     return {all == 0 ? CanvasText::tr("none") : CanvasText::tr("%1 ready").arg(all)};
 }

@@ -101,6 +101,15 @@ DropVerdict program(const Trouble& trouble, const Part& target, const cluster::P
     return {true, says};
 }
 
+DropVerdict visitors(const Part& target, const cluster::Picture& picture) {
+    if (const Part door = doorOfVisitors(target, picture))
+        return {true, DropText::tr("Visitors come to %1").arg(door.object.name)};
+    if (target.kind == Part::Kind::Pod || makesPods(target.object))
+        return {false, DropText::tr("No Service leads to %1. Drop a Service on it first")
+                           .arg(target.object.name)};
+    return {false, DropText::tr("Drop the visitors on a pod or a Service")};
+}
+
 DropVerdict snapshot(quint32 number, const Part& target, const cluster::Picture& picture) {
     if (hostsEtcd(target, picture))
         return {true, DropText::tr("Restore snapshot %1 into every etcd member").arg(number)};
@@ -229,6 +238,16 @@ std::vector<application::ObjectId> servicesWithVisitors(const cluster::Picture& 
     return services;
 }
 
+Part doorOfVisitors(const Part& target, const cluster::Picture& picture) {
+    if (target.object.is(api::Kind::Service) || target.object.isRouter()) return target;
+    const Part workload = partnerOfNew("Service", target, picture);
+    for (const cluster::ServicePicture& service : picture.services)
+        if (workload &&
+            service.leadsTo(workload.object.ns.toStdString(), workload.object.name.toStdString()))
+            return objectPart("Service", service.ns, service.name);
+    return {};
+}
+
 bool makesPods(const ObjectReference& object) {
     return api::info(object.apiKind()).hasPods();
 }
@@ -267,22 +286,21 @@ DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::P
     if (const auto* trouble = std::get_if<Trouble>(&item))
         return program(*trouble, target, picture);
     const bool onService = target.object.is(api::Kind::Service);
-    if (std::holds_alternative<NewVisitors>(item))
-        return onService || target.object.isRouter()
-                   ? DropVerdict{true, DropText::tr("Visitors come to %1").arg(target.object.name)}
-                   : DropVerdict{false, DropText::tr("Visitors go to a Service: drop them on it")};
+    if (std::holds_alternative<NewVisitors>(item)) return visitors(target, picture);
     if (const auto* pod = std::get_if<AskingPod>(&item))
         return onService
                    ? DropVerdict{true, DropText::tr("%1 asks %2: follow the request")
                                            .arg(pod->name, target.object.name)}
-                   : DropVerdict{false,
-                                 DropText::tr(
-                                     "Pods never move. To follow a request, drop it on a Service")};
+                   : DropVerdict{false, DropText::tr("Pods never move; they are replaced. Delete "
+                                                     "this one, and its owner creates another")};
     if (!tool) return {false, DropText::tr("This cannot be dropped here")};
     switch (*tool) {
     case Tool::PowerCut: return powerCut(target, picture);
     case Tool::Cable: return cable(target, picture);
-    case Tool::Crash: return crash(target, picture);
+    case Tool::Crash:
+        return target.kind == Part::Kind::Pod || makesPods(target.object)
+                   ? program({cluster::Misbehave::How::Crash}, target, picture)
+                   : crash(target, picture);
     case Tool::Partition: break;
     }
     return target.kind == Part::Kind::Network

@@ -58,4 +58,7 @@ bool makesPods(const ObjectReference& object);
 DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::Picture& picture,
                       const DropContext& context = {});
 
+// The target if it is a Service or a router, else the first Service that leads to its pods.
+Part doorOfVisitors(const Part& target, const cluster::Picture& picture);
+
 } // namespace maqueta::views

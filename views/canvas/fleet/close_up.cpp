@@ -15,7 +15,6 @@ void CloseUp::mirror() {
     inner_.frame_ = outer_.frame_;
     inner_.marks_ = outer_.marks_;
     inner_.zones_ = outer_.zones_;
-    inner_.pose_.heard = outer_.pose_.heard;
     inner_.look_ = outer_.look_;
     inner_.look_.scale /= magnified_;
 }

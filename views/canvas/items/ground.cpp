@@ -76,20 +76,8 @@ void RoadsItem::draw(Drawing& d) {
     }
     if (const auto* shown = layout.as<diagram::TrafficLayout>(); shown && !d.look().paper)
         drawRamp(d, shown->visitorsRoad, 4, false);
-    const auto* plane = layout.as<diagram::ControlPlaneLayout>();
-    if (!plane) return;
-    drawRamp(d, plane->bypass, 4, false);
-    drawRamp(d, plane->clientRoad, 4, false);
-    for (const auto& card : plane->cards) {
+    for (const auto& card : layout.controlPlanes())
         drawRamp(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
-        if (card.store) continue;
-        drawRamp(d, card.feeder, 4, false);
-        if (!broken(card.machine)) continue;
-        diagram::Road last; // the way in
-        last.to(card.feeder.at(1 - 16 / std::max(17.0, card.feeder.length())));
-        last.to(card.entry);
-        drawRamp(d, last, 4, true);
-    }
 }
 
 // --- highway
@@ -192,8 +180,17 @@ NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
     const double h = std::max(19.0, look.px(15) * 1.15) + 4;
     const bool oneLane = layout.machineLane == layout.podLane;
     if (!oneLane && h > 0.7 * b.height()) return {}; // Large letters must not fill the road.
-    const QRectF box(visitorsComeFromTheLeft(scene) ? b.right() - 18 - w : b.x() + 18,
-                     b.center().y() - h / 2, w, h);
+    QRectF box(visitorsComeFromTheLeft(scene) ? b.right() - 18 - w : b.x() + 18,
+               b.center().y() - h / 2, w, h);
+    if (const auto* plane = layout.as<diagram::ControlPlaneLayout>()) {
+        // It gives way to what stands on the network, and to an arrow.
+        box.moveLeft(b.x() + plane->client.w + 14);
+        if (box.intersects(toQt(plane->loadBalancer)) || !scene.pose().arrow.roads.empty() ||
+            std::ranges::any_of(layout.gaps, [&](const auto& gap) {
+                return gap.x && *gap.x < box.right() + gapRoom;
+            }))
+            return {};
+    }
     // On one lane only messages would cross its name.
     const bool crossed = !oneLane || layout.as<diagram::ControlPlaneLayout>();
     return {text, box, crossed && box.right() > firstRamp - rampRoom};

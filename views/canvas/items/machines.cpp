@@ -19,7 +19,8 @@ namespace {
 
 // A kubelet renews its Lease every 10 s; what is older than that and a little is no news.
 constexpr sim::Duration newsLate = sim::seconds(13);
-constexpr double besideRoad = 9; // from the middle of a card's inner road to words
+// A kubelet may miss renewals while the load balancer looks for another API server.
+constexpr sim::Duration apiLate = sim::seconds(35);
 
 // Since its last renewal, as the API knows it; nothing when it never was.
 std::optional<sim::Duration> silenceOf(const cluster::Picture& picture,
@@ -62,6 +63,15 @@ QString MachineItem::spoken() const {
     return facts.join(", ");
 }
 
+bool MachineItem::inFocus() const {
+    const cluster::MachinePicture& m = machine();
+    const Spotlight& spotlight = canvas().spotlight();
+    if (spotlight.lit.isEmpty()) return PartItem::inFocus();
+    return PartItem::inFocus() || !m.on || !m.plugged || (m.registered && !m.ready) ||
+           std::ranges::any_of(spotlight.lit,
+                               [&](const Part& each) { return each.machine == part().machine; });
+}
+
 bool MachineItem::isStarting() const {
     const cluster::MachinePicture& m = machine();
     return !m.registered || (!m.ready && m.on && m.plugged &&
@@ -92,8 +102,16 @@ void MachineItem::drawGround(Drawing& d) {
     if (pose && pose->appear < 1) d.painter().setOpacity(pose->appear);
     const bool known = machine().exists && !machine().spec.managed;
     const auto side = sideOfCut();
+    const Part kubelet{.kind = Part::Kind::Process, .machine = part().machine};
+    const QVector<Part>& lit = canvas().spotlight().lit;
+    const bool told = lit.contains(part()) || lit.contains(kubelet);
     d.box(box(), corner(), look(machine().on ? Tone::Panel : Tone::DarkMachine),
-          border(look, side.value_or(Tone::Border)), look.stroke(side ? 1.8 : 1.2),
+          border(look, !machine().on && machine().exists ? Tone::Failed
+                       : told                            ? Tone::Ink
+                                                         : side.value_or(Tone::Border)),
+          look.stroke(told                    ? 2.4
+                      : side || !machine().on ? 1.8
+                                              : 1.2),
           known ? Qt::SolidLine : Qt::DashLine);
     if (side) d.box(box(), corner(), look(*side, 0.09));
     if (pose && pose->flash > 0) d.box(box(), corner(), look(Tone::NotReady, 0.28 * pose->flash));
@@ -142,7 +160,10 @@ QString MachineItem::badge(Tone& tone, bool brief) const {
     if (waitStandsForBadge(canvas(), index())) return {};
     const auto* kubelet = findKubelet();
     const bool unanswered = m.on && m.plugged && kubelet && kubelet->running && !kubelet->paused;
-    if (!silence || brief) return unanswered ? CanvasText::tr("no API") : CanvasText::tr("silent");
+    // A restore brings back old Leases, which say nothing of the kubelets.
+    if (unanswered && (canvas().picture().restoring || silence < apiLate)) return {};
+    if (!silence || brief || *silence < newsLate)
+        return unanswered ? CanvasText::tr("no API") : CanvasText::tr("silent");
     return (unanswered ? CanvasText::tr("no API for %1 s") : CanvasText::tr("silent for %1 s"))
         .arg(silence->wholeSeconds());
 }
@@ -181,60 +202,52 @@ void ControlPlaneItem::draw(Drawing& d) {
         drawPageHead(d, b.y() + 25, right);
         return;
     }
-    const bool slim = card && card->slim;
-    const QPointF power(b.right() - 30, b.y() + 20);
-    const double nameX = b.x() + (slim ? 12 : 16);
-    Tone tone = Tone::Running;
+    if (!card) return;
+    const QPointF power = toQt(card->power).center();
+    const double nameX = b.x() + 12;
+    const diagram::Box& store = card->chip(diagram::Chip::Etcd);
+    // The switch stands beside the name, or below it. What the API says follows the first of them.
+    const bool oneLine = card->slim || card->low;
+    const double end = oneLine ? power.x() - 24 : (store.empty() ? b.right() - 10 : store.x) - 6;
     Words name{.px = 16, .weight = semiBold, .ink = look(Tone::Ink)};
-    // A little smaller rather than shortened.
-    const double beforeRoad = b.center().x() - besideRoad - nameX;
-    constexpr double smallestName = 13.4;
-    while (!slim && name.px > smallestName &&
-           !d.fits(withWideDigits(toQString(m.spec.name)), name, beforeRoad))
-        name.px -= 0.4;
-    const double full = d.width(toQString(m.spec.name), name);
-    double right = power.x() - 30;
-    // A wide card has its inner road in the middle: words stand on both sides of it.
-    const double road = slim ? b.left() : b.center().x();
-    const double beside = std::max(nameX + full + 8, road + besideRoad);
-    QString says = badgeBeside(d, right + 6 - beside, tone);
-    const Words badgeWords{.px = 12, .weight = semiBold, .ink = {}};
-    if (!slim && !d.fits(says, badgeWords, right + 6 - nodeBadgeRoom - road - besideRoad)) {
-        says.clear(); // the card says it by its outline, as a small one among many does
-        d.box(b, corner(), {}, look(tone), look.stroke(2.4));
+    while (name.px > 12 && !d.fits(withWideDigits(toQString(m.spec.name)), name, end - nameX))
+        name.px -= 0.5;
+    const double line = oneLine ? power.y() : (b.y() + 6 + power.y() - 10) / 2;
+    const double w =
+        d.label({nameX, line}, nameThatFits(d, toQString(m.spec.name), name, end - nameX), name);
+    const double from = oneLine ? nameX + w + 6 : power.x() + 24;
+    double right = end + 4;
+    Tone tone = Tone::Running;
+    if (const QString says = badgeBeside(d, right - from, tone); !says.isEmpty()) {
+        const double wide = d.width(says, {.px = 12, .weight = semiBold}) + nodeBadgeRoom;
+        if (wide <= right - from && look.smallWordsFit()) {
+            drawNodeBadge(d, {right, power.y()}, says, tone);
+            right -= wide;
+        } else if (m.on) { // The card says it by its outline, as a small one among many does.
+            d.box(b, corner(), {}, look(tone), look.stroke(2.4));
+        }
     }
-    if (!says.isEmpty() && look.smallWordsFit()) {
-        drawNodeBadge(d, {right + 6, power.y()}, says, tone);
-        right -= d.width(says, badgeWords) + 30;
-    }
-    const double nameEnd = slim ? right : std::min(right, road - besideRoad);
-    const QString called = nameThatFits(d, toQString(m.spec.name), name, nameEnd - nameX);
-    const double w = d.text({nameX, b.y() + 25}, called, name);
     const cluster::PodPicture* pod = selectedPodOf(canvas());
-    const double from = std::max(nameX + w + 10, road + besideRoad), line = 1.5 * look.px(12);
-    const bool named = pod && right - from >= 6 * line; // Half of its key would tell nothing.
+    const double high = 1.5 * look.px(12);
+    const bool named = pod && right - from >= 4 * high; // Half of its key would tell nothing.
     // Every control plane has the usual taint, so it shows only to explain a selected pod.
     std::vector<std::string> taints = diagram::ownTaintsOf(m);
     if (!named) std::erase(taints, controlPlaneTaint);
-    if (right - from >= line)
+    if (right - from >= high)
         drawTaints(d,
-                   QRectF(QPointF(named ? from : right - line, power.y() - line / 2),
-                          QPointF(right, power.y() + line / 2)),
+                   QRectF(QPointF(named ? from : right - high, power.y() - high / 2),
+                          QPointF(right, power.y() + high / 2)),
                    taints, pod);
     drawSwitch(d, power);
     if (m.unschedulable)
         drawCordonTape(d, {b.x() + corner(), b.y() + 1, b.width() - 2 * corner(), 5});
-    if (!slim) {
-        d.stroke(polyline({{b.center().x(), b.y() + 42}, {b.center().x(), b.bottom() - 1}}),
-                 look(Tone::Line), 3);
-    }
 }
 
 // A machine of external etcd: its name, its one chip and its switch on one line.
 void ControlPlaneItem::drawStore(Drawing& d, const diagram::ControlPlaneCard& card) {
     const QRectF b = box();
     const double x = b.x() + 14;
-    const double room = card.chips[static_cast<std::size_t>(diagram::Chip::Etcd)].x - 8 - x;
+    const double room = (d.look().paper ? card.power.right() - 8 : card.power.x + 4) - x;
     const double line = b.center().y() + 5;
     const double w = d.text({x, line}, toQString(machine().spec.name),
                             {.px = 16, .weight = semiBold, .ink = d(Tone::Ink), .widest = room});
@@ -243,7 +256,7 @@ void ControlPlaneItem::drawStore(Drawing& d, const diagram::ControlPlaneCard& ca
     const QString says = badge(tone);
     if (!says.isEmpty() && d.fits(says, state, room - w - 8))
         d.text({x + w + 8, line}, says, state);
-    drawSwitch(d, {b.right() - 30, b.center().y()});
+    drawSwitch(d, toQt(card.power).center());
 }
 
 void drawProcessDot(Drawing& d, QPointF at, const cluster::ProcessPicture* process) {
@@ -256,7 +269,7 @@ void drawProcessDot(Drawing& d, QPointF at, const cluster::ProcessPicture* proce
     using cluster::ProcessKind;
     const bool standby = (process->kind == ProcessKind::Scheduler ||
                           process->kind == ProcessKind::ControllerManager) &&
-                         !process->leads;
+                         !process->believes;
     if (!process->healthy || process->mistaken())
         d.stroke(
             [&] {
@@ -285,70 +298,74 @@ bool ChipItem::requestWaits() const {
     });
 }
 
-double ChipItem::headRoom() const {
-    return (timerRuns() ? 24 : 0) + (slim_ && requestWaits() ? 24 : 0);
-}
-
-double ChipItem::footRoom() const {
-    return !slim_ && requestWaits() ? 26 : 0;
+double ChipItem::headRoom(bool keyed) const {
+    if (requestWaits()) return 52;
+    return keyed || timerRuns() ? 28 : 6;
 }
 
 void ChipItem::draw(Drawing& d) {
+    using cluster::ProcessKind;
     const Look& look = d.look();
-    const QRectF b = box();
+    const ProcessKind kind = part().process;
     const cluster::ProcessPicture* process =
         process_ < 0 ? nullptr : &canvas().picture().processes[static_cast<std::size_t>(process_)];
-    const bool leads = process && process->leads && process->running;
-    const bool keyed = leads || (process && process->believes); // a crown or a key has its place
+    const bool leads = process && process->leads && process->believes;
     const QVector<Part>& focus = canvas().frame().focus;
     const bool named = focus.contains(part()) ||
-                       focus.contains(Part{.kind = Part::Kind::Process, .process = part().process});
-    d.box(b, corner(), look(leads ? Tone::Road : Tone::Canvas),
-          leads ? look(Tone::Leader) : border(look, named ? Tone::Ink : Tone::Line),
-          look.stroke(leads || named ? 2 : 1));
-    const Detail detail = look.detail();
-    const auto kind = part().process;
-    const double middle = b.center().y();
-    const bool high = b.height() > 2 * look.px(12) + 12; // It has room for its job, too.
-    const bool oneLine = !high || detail != Detail::Full;
-    const double dotY = oneLine ? middle : b.y() + 18;
-    if (look.px(13) > b.height()) return drawProcessDot(d, {b.x() + 12, dotY}, process);
-    const Words name{.px = 13, .weight = semiBold, .ink = look(Tone::Ink)};
-    // A Controller Manager's key stands at the foot of its chip, where letters are not large; where
-    // there is room for the name alone, heads sit on the chip's corner.
-    const bool atFoot = kind == cluster::ProcessKind::ControllerManager && !slim_;
-    const double half = look.px(13) * 0.36;
-    const bool headBeside = keyed && (slim_ || !headsOnCorners(canvas(), kind)) &&
-                            !(atFoot && dotY + half < b.y() + 33);
-    const QStringList names = processNames(kind);
-    QString text = d.firstThatFits(names, name, b.width() - 30 - (headBeside ? 28 : headRoom()));
-    double nameY = dotY;
-    if (text.isEmpty() && high) { // above or below its head: who it is must be told
-        text = d.firstThatFits(names, name, b.width() - 26);
-        nameY = atFoot ? std::min(dotY, b.y() + 6 + half) : std::max(dotY, b.bottom() - 6 - half);
-    }
-    drawProcessDot(d, {b.x() + 12, nameY}, process);
-    const double w = d.text({b.x() + 22, nameY + look.px(13) * 0.35}, text, name);
-    Words job{.px = 12,
-              .weight = leads ? semiBold : regular,
-              .ink = look(leads ? Tone::Ink : Tone::InkSoft)};
-    const bool keyBeside = keyed && kind == cluster::ProcessKind::ControllerManager;
+                       focus.contains(Part{.kind = Part::Kind::Process, .process = kind});
+    const bool stores = kind == ProcessKind::Etcd, runs = process && process->running;
+    d.box(box(), corner(),
+          look(acts()           ? Tone::Ink
+               : stores && runs ? Tone::Record
+                                : Tone::Canvas),
+          border(look, named    ? Tone::Ink
+                       : leads  ? Tone::Leader
+                       : stores ? Tone::RecordLine
+                                : Tone::Line),
+          look.stroke(named   ? 2.4
+                      : leads ? 2
+                              : 1));
+    QRectF b = box();
+    if (stores || kind == ProcessKind::ApiServer)
+        b.setRight(b.right() - diagram::innerRoadRoom + 6);
+    // The controllers' way into the API server leads through the rest of its chip.
+    if (kind == ProcessKind::ApiServer && runs && !slim_)
+        b.setRight(canvas()
+                       .layout()
+                       .controlPlane(process->machine)
+                       ->chip(diagram::Chip::ControllerManager)
+                       .right() -
+                   diagram::innerRoadRoom + 6);
+    const bool twoLines = b.height() > 2 * look.px(12) + 12;
+    const double nameY = b.y() + (twoLines ? 0.3 : 0.5) * b.height();
+    // A process that is well needs no dot where its second line says what it does.
+    const QString trouble = process ? processState(*process) : QString();
+    const bool dotted =
+        !acts() && (!twoLines || !trouble.isEmpty() || !process || !process->healthy);
+    if (dotted) drawProcessDot(d, {b.x() + 12, nameY}, process);
+    if (look.px(13) > b.height()) return;
+    const double x = b.x() + (dotted ? 22 : 9),
+                 head = headRoom(process && (process->leads || process->believes));
+    Words name{.px = 15, .weight = semiBold, .ink = look(acts() ? Tone::Panel : Tone::Ink)};
+    const double room = b.right() - (twoLines ? 4 : head) - x;
+    while (name.px > 13 && !d.fits(processName(kind), name, room)) name.px -= 0.5;
+    const double w = d.label({x, nameY}, d.firstThatFits(processNames(kind), name, room), name);
     // Who leads is no news where there is only one.
-    const bool alone = canvas().layout().controlPlanes().size() == 1;
-    QString state = process ? processState(*process) : QString();
-    if (state.isEmpty()) state = process && !alone ? processRole(*process) : processJob(kind);
-    if (alone) job = softWords(d);
-    if (slim_) {
-        job.align = Qt::AlignRight;
-        const double right = keyed ? 34 : 10 + headRoom();
-        if (detail == Detail::Full && d.fits(state, job, b.width() - 22 - w - right - 10))
-            d.text({b.right() - right, middle + look.px(12) * 0.35}, state, job);
-    } else if (!oneLine) {
-        // A little further left, or not at all, rather than cut.
-        const double besideKey = b.width() - 14 - (keyBeside ? 22 : 0) - footRoom();
-        const double x = b.x() + (d.fits(state, job, besideKey - 18) ? 22 : 8);
-        if (d.fits(state, job, besideKey)) d.text({x, b.y() + 41}, state, job);
-    }
+    const bool alone =
+        std::ranges::count(canvas().picture().processes, kind, &cluster::ProcessPicture::kind) == 1;
+    QStringList says{trouble};
+    if (trouble.isEmpty())
+        says =
+            process && !alone ? QStringList{processRole(*process)} : QStringList{processJob(kind)};
+    if (process && alone && trouble.isEmpty()) says << processRole(*process);
+    const Words job{.px = 13,
+                    .weight = leads && !alone ? semiBold : regular,
+                    .ink = look(acts()            ? Tone::Panel
+                                : leads && !alone ? Tone::Ink
+                                                  : Tone::InkSoft)};
+    const QPointF at =
+        twoLines ? QPointF(b.x() + 9, b.y() + 0.7 * b.height()) : QPointF(x + w + 8, nameY);
+    d.label(at, d.firstThatFits(says, job, b.right() - head - at.x()), job);
 }
 
 QString ChipItem::spoken() const {
@@ -372,8 +389,11 @@ void PillItem::draw(Drawing& d) {
     const QStringList ways =
         client ? QStringList{CanvasText::tr("You · kubectl"), CanvasText::tr("You")}
                : QStringList{CanvasText::tr("Load balancer"), QStringLiteral(":6443")};
-    const Words words{
-        .px = 14, .weight = medium, .ink = look(Tone::Ink), .align = Qt::AlignHCenter};
+    if (acts()) d.pill(b, look(Tone::Ink));
+    const Words words{.px = 15,
+                      .weight = semiBold,
+                      .ink = look(acts() ? Tone::Panel : Tone::Ink),
+                      .align = Qt::AlignHCenter};
     const double taken = machine().on || look.paper ? 0 : 44; // by the switch
     const QString text = d.firstThatFits(ways, words, b.width() - 20 - taken);
     d.label({b.center().x() - taken / 2, b.center().y()}, text, words);

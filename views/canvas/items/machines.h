@@ -1,8 +1,5 @@
 // Machines: cards of control planes with their four chips, cards of workers, and the pills of the
 // client and the load balancer. Switch and cable show what is; the badge shows what the API says.
-//
-// Where a chip has room only for its name, the crown or key moves to its corner, so names stay
-// whole.
 #pragma once
 
 #include "diagram/layout/layout.h"
@@ -24,6 +21,7 @@ public:
     MachineItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Card) {}
     void setMachine(std::uint32_t index) { machine_ = index; }
     QString spoken() const override;
+    bool inFocus() const override; // A fault is never pale.
 
 protected:
     const cluster::MachinePicture& machine() const;
@@ -65,7 +63,7 @@ public:
 
 protected:
     void draw(Drawing& d) override;
-    double corner() const override { return 18; }
+    double corner() const override { return box().height() / 2; }
 };
 
 // One process of a control-plane machine.
@@ -85,9 +83,7 @@ protected:
 private:
     bool timerRuns() const;
     bool requestWaits() const;
-    // Of the chip's right end, to what is drawn there above all items.
-    double headRoom() const;
-    double footRoom() const;
+    double headRoom(bool keyed) const; // What is drawn above all items takes so much of its end.
 
     std::int32_t process_ = -1; // index into Picture::processes; -1 = there is none
     bool slim_ = false;

@@ -75,17 +75,6 @@ bool meets(const QRectF& box, const QVector<QRectF>& others) {
     return std::ranges::any_of(others, [&](const QRectF& other) { return other.intersects(box); });
 }
 
-cluster::ProcessKind bearerOf(const diagram::HeadGlyph& glyph) {
-    using Kind = diagram::HeadGlyph::Kind;
-    return glyph.kind == Kind::Crown          ? cluster::ProcessKind::Etcd
-           : glyph.kind == Kind::SchedulerKey ? cluster::ProcessKind::Scheduler
-                                              : cluster::ProcessKind::ControllerManager;
-}
-
-double sealRadius(const Look& look) {
-    return std::clamp(9 / look.scale, 9.0, 14.0);
-}
-
 constexpr double diamondHalf = 9; // of the sign of missed heartbeats
 
 } // namespace
@@ -226,9 +215,7 @@ void TokensItem::draw(Drawing& d) {
     tokens_.clear();
     glyphs_.clear();
     for (const diagram::HeadGlyph& glyph : pose.glyphs) {
-        const bool seal = headsOnCorners(canvas(), bearerOf(glyph));
-        const QPointF half = seal ? QPointF(1, 1) * sealRadius(d.look()) : QPointF(11, 8);
-        const QPointF at = headPlace(canvas(), glyph);
+        const QPointF half(11, 8), at = toQt(glyph.at);
         glyphs_.append({at - half, at + half});
     }
     for (const RingPill& pill : ringPills(d, canvas())) glyphs_.append(pill.box);
@@ -237,8 +224,7 @@ void TokensItem::draw(Drawing& d) {
     const diagram::Layout& layout = canvas().layout();
     if (const diagram::Tray* tray = layout.tray()) glyphs_ << toQt(tray->box);
     if (const auto* plane = layout.as<diagram::ControlPlaneLayout>()) {
-        glyphs_ << toQt(plane->rail);
-        if (canvas().gauge()) glyphs_ << toQt(plane->gauge);
+        glyphs_ << toQt(plane->client) << toQt(plane->loadBalancer);
     }
     if (const NetworkSign sign = networkSign(canvas(), d.look()); sign.onRoad) glyphs_ << sign.box;
     for (const diagram::Token& token : pose.tokens) {
@@ -268,9 +254,7 @@ void TokensItem::draw(Drawing& d) {
 void GlyphsItem::drawFlights(Drawing& d) {
     const diagram::Pose& pose = canvas().pose();
     for (const diagram::PodFlight& flight : pose.pods) {
-        cluster::PodPicture pod = canvas().picture().pods[flight.pod];
-        pod.look = cluster::PodLook::Starting;
-        pod.reason.clear();
+        const cluster::PodPicture& pod = canvas().picture().pods[flight.pod];
         drawPod(d, pod,
                 {.at = toQt(flight.at),
                  .radius = flight.radius,
@@ -304,12 +288,8 @@ void GlyphsItem::drawMembers(Drawing& d) {
     const double size = look.presenting ? 1.25 : 1;
     for (const diagram::ElectionTimer& timer : canvas().pose().timers)
         drawEmptyingRing(d, toQt(timer.at), 7.5 * size, timer.left, look(Tone::Leader));
-    for (const diagram::Hourglass& glass : canvas().pose().hourglasses) {
-        // Beside the seal on the corner of the chip below.
-        const auto kind = canvas().picture().processes[glass.process].kind;
-        const QPointF at = toQt(glass.at) - QPointF(headsOnCorners(canvas(), kind) ? 20 : 0, 0);
-        drawHourglass(d, at, glass.left, size);
-    }
+    for (const diagram::Hourglass& glass : canvas().pose().hourglasses)
+        drawHourglass(d, toQt(glass.at), glass.left, size);
 }
 
 bool waitStandsForBadge(const CanvasScene& scene, std::uint32_t machine) {
@@ -342,24 +322,6 @@ QPointF missedPlace(const CanvasScene& scene, const diagram::MissedHeartbeats& m
     return at;
 }
 
-bool headsOnCorners(const CanvasScene& scene, cluster::ProcessKind kind) {
-    // The cards of external etcd have one line, and so have all where control planes are many.
-    if (kind == cluster::ProcessKind::Etcd && scene.picture().etcdRole == cluster::Role::Etcd)
-        return false;
-    const auto cards = scene.layout().controlPlanes();
-    return !cards.empty() && !cards.front().slim &&
-           (scene.look().detail() != Detail::Full || cards.front().low);
-}
-
-QPointF headPlace(const CanvasScene& scene, const diagram::HeadGlyph& glyph) {
-    constexpr double fromEnd = 10; // of the chip's upper edge
-    const QPointF at = toQt(glyph.at);
-    if (!headsOnCorners(scene, bearerOf(glyph))) return at;
-    const bool atFoot = glyph.kind == diagram::HeadGlyph::Kind::ControllerManagerKey;
-    const QPointF corner = at - toQt(atFoot ? diagram::headAtFoot : diagram::headOnChip);
-    return corner - QPointF(fromEnd, 0);
-}
-
 void GlyphsItem::draw(Drawing& d) {
     drawFlights(d);
     drawRings(d);
@@ -380,16 +342,9 @@ void GlyphsItem::draw(Drawing& d) {
     const Look& look = d.look();
     for (const diagram::HeadGlyph& glyph : canvas().pose().glyphs) {
         d.painter().setOpacity(glyph.opacity);
-        QColor ink = look(glyph.grey ? Tone::InkFaint : Tone::Leader);
-        double size = look.presenting ? 1.25 : 1;
-        const QPointF at = headPlace(canvas(), glyph);
-        if (headsOnCorners(canvas(), bearerOf(glyph))) { // as a seal, that stands out from the edge
-            const double radius = sealRadius(look);
-            d.dot(at, radius, ink, look(Tone::Panel), look.stroke(1.4));
-            ink = look(Tone::Panel);
-            size = radius / 13;
-        }
-        drawCrownOrKey(d, at, glyph.kind == diagram::HeadGlyph::Kind::Crown, ink, size);
+        drawCrownOrKey(d, toQt(glyph.at), glyph.kind == diagram::HeadGlyph::Kind::Crown,
+                       look(glyph.grey ? Tone::InkFaint : Tone::Leader),
+                       look.presenting ? 1.25 : 1);
     }
     d.painter().setOpacity(1);
 }

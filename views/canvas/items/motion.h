@@ -45,11 +45,6 @@ private:
     void drawMembers(Drawing& d);
 };
 
-// Where chips of that kind have room for their names alone, crowns and keys sit on their corners.
-bool headsOnCorners(const CanvasScene& scene, cluster::ProcessKind kind);
-// Where this crown or key is drawn, in units of the scene.
-QPointF headPlace(const CanvasScene& scene, const diagram::HeadGlyph& glyph);
-
 // Where the sign of missed heartbeats stands: on the machine's road, nearer to the highway where a
 // fault's badge has its place.
 QPointF missedPlace(const CanvasScene& scene, const diagram::MissedHeartbeats& missed,

@@ -46,9 +46,14 @@ bool PartItem::inFocus() const {
             return part_.kind == f.kind && part_.process == f.process;
         return f == part_;
     };
+    if (part_.kind == Part::Kind::Fault && !scene_.spotlight().lit.isEmpty()) return true;
     const QVector<Part>& selected = scene_.marks().selected;
     return focus.isEmpty() || std::ranges::any_of(focus, isMeant) ||
            std::ranges::any_of(selected, isMeant);
+}
+
+bool PartItem::acts() const {
+    return part_ && scene_.spotlight().actor == part_;
 }
 
 bool PartItem::shown() const {
@@ -61,7 +66,8 @@ QColor PartItem::border(const Look& look, Tone rest) const {
 
 void PartItem::paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWidget*) {
     if (!shown()) return;
-    Drawing d(*painter, scene_.look(), inFocus() ? 1 : dimmedStrength());
+    const double dimmed = scene_.spotlight().lit.isEmpty() ? dimmedStrength() : paleStrength;
+    Drawing d(*painter, scene_.look(), inFocus() ? 1 : dimmed);
     if (zValue() < static_cast<double>(Level::Token)) d.tellWords(&scene_.wordBoxes());
     painter->save();
     draw(d);

@@ -51,6 +51,7 @@ protected:
     const CanvasScene& canvas() const { return scene_; }
     bool selected() const;
     bool hovered() const;
+    bool acts() const; // The caption names it, so it is filled with ink.
     // The border of a card or chip that is selected, hovered or at rest.
     QColor border(const Look& look, Tone rest) const;
 

@@ -22,12 +22,21 @@ QString ShelfItem::spoken() const {
 }
 
 void drawCamera(Drawing& d, const QRectF& box, const QString& text, const QColor& border) {
-    const Words words{.px = 13, .weight = semiBold, .ink = d(Tone::Ink)};
+    Words words{.px = 13, .weight = semiBold, .ink = d(Tone::Ink)};
+    const QStringList ways{text, CanvasText::tr("Snapshot")};
     d.box(box, 10, d(Tone::Panel), border);
-    d.strokeAt({box.x() + 22, box.center().y()}, cameraGlyph(), d(Tone::Ink), d.look().stroke(1.8),
-               0.85);
-    if (d.fits(text, words, box.width() - 44))
-        d.label({box.x() + 40, box.center().y()}, text, words);
+    const double stroke = d.look().stroke(1.8);
+    if (box.height() > 3.5 * d.look().px(12)) {
+        d.strokeAt({box.center().x(), box.y() + 0.33 * box.height()}, cameraGlyph(), d(Tone::Ink),
+                   stroke);
+        words.align = Qt::AlignHCenter;
+        d.label({box.center().x(), box.y() + 0.72 * box.height()},
+                d.firstThatFits(ways, words, box.width() - 8), words);
+        return;
+    }
+    d.strokeAt({box.x() + 17, box.center().y()}, cameraGlyph(), d(Tone::Ink), stroke, 0.8);
+    d.label({box.x() + 32, box.center().y()}, d.firstThatFits(ways, words, box.width() - 35),
+            words);
 }
 
 void ShelfItem::draw(Drawing& d) {
@@ -35,14 +44,9 @@ void ShelfItem::draw(Drawing& d) {
     const bool covered = canvas().hasButtons() && canvas().frame().machines;
     if (!covered && !plane.camera.empty())
         drawCamera(d, toQt(plane.camera), partName(part()), border(d.look(), Tone::Border));
-    if (plane.firstPhoto == 0) return;
-    const Words words = boldWords(d, Qt::AlignRight);
-    const double right = plane.photos.front().x - 6;
-    d.label({right, box().center().y()},
-            d.firstThatFits({CanvasText::tr("%1 more…").arg(plane.firstPhoto),
-                             QStringLiteral("+%1").arg(plane.firstPhoto)},
-                            words, right - box().x()),
-            words);
+    if (const std::size_t all = canvas().picture().snapshots.size(); all > 1)
+        d.label(box().center(), CanvasText::tr("%1 more…").arg(all - 1),
+                boldWords(d, Qt::AlignHCenter));
 }
 
 QString PhotoItem::spoken() const {
@@ -58,14 +62,47 @@ void PhotoItem::draw(Drawing& d) {
     const QRectF b = box();
     const auto* s = snapshotOf(canvas().picture(), part().snapshot);
     if (!s) return;
-    d.box(b, corner(), d(Tone::Panel), border(d.look(), Tone::Border));
+    const bool lit = canvas().frame().focus.contains(part());
+    d.box(b, corner(), d(Tone::Record), border(d.look(), lit ? Tone::Ink : Tone::RecordLine),
+          lit ? 2.6 : 1.4);
+    const double px = d.look().px(12), pitch = 1.2 * px + 1.5;
+    const QRectF head(b.x(), b.y(), b.width(), px + 11);
+    if (acts()) d.box(head, corner(), d(Tone::Ink));
+    const Words title{.px = 14,
+                      .weight = semiBold,
+                      .ink = d(acts() ? Tone::Panel : Tone::Ink),
+                      .align = Qt::AlignHCenter};
+    d.label(head.center(),
+            d.firstThatFits({partName(part()), QString::number(s->number)}, title, b.width() - 8),
+            title);
     const auto& plane = std::get<diagram::ControlPlaneLayout>(canvas().layout().subject);
-    const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink)};
-    const QString time = QStringLiteral(" · ") + clockLabel(s->taken);
-    d.label({b.x() + 8, b.center().y()},
-            d.firstThatFits({partName(part()) + time, QString::number(s->number) + time}, words,
-                            b.width() - 13 - plane.restores.front().w),
-            words);
+    const double bottom = plane.restore.empty() ? b.bottom() - 4 : plane.restore.y - 1;
+    const auto rows = static_cast<std::size_t>(std::max(0.0, (bottom - head.bottom()) / pitch));
+    const std::size_t all = s->workloads ? s->workloads->size() : 0;
+    // They stand in the order of the records above, which is that of their colours.
+    constexpr std::size_t mostSorted = 64;
+    std::vector<std::pair<int, const cluster::WorkloadPicture*>> shown;
+    for (std::size_t i = 0; i < std::min(mostSorted, all); ++i)
+        shown.emplace_back(canvas().hueOf((*s->workloads)[i].ns, (*s->workloads)[i].name),
+                           &(*s->workloads)[i]);
+    std::ranges::sort(shown);
+    shown.resize(std::min(rows, shown.size()));
+    for (std::size_t i = 0; i < shown.size(); ++i) {
+        const QRectF card(b.x() + 6, head.bottom() + 1 + pitch * double(i), b.width() - 12,
+                          pitch - 1);
+        const cluster::WorkloadPicture& each = *shown[i].second;
+        d.box(card, 2, d(Tone::Panel), d(Tone::RecordLine), 0.8);
+        const bool rest = i + 1 == rows && all > rows;
+        const QPointF at(card.x() + 0.8 * px, card.center().y());
+        if (!rest)
+            d.stroke(hexagon(at, 0.42 * px), workloadHue(shown[i].first, d.look().theme), 1.5);
+        d.label(at + QPointF(0.8 * px, 0),
+                rest ? CanvasText::tr("%1 records")
+                           .arg(i == 0 ? QString::number(all) : QStringLiteral("+%1").arg(all - i))
+                     : toQString(each.name) +
+                           (each.lasts() ? QStringLiteral(" ×%1").arg(each.wanted) : QString()),
+                {.px = 12, .ink = d(Tone::Ink), .widest = card.width() - 1.8 * px});
+    }
 }
 
 } // namespace maqueta::views

@@ -36,7 +36,7 @@ std::string_view keyOfLook(const cluster::PodPicture& pod) {
     switch (pod.look) {
     case Waiting: return pod.trouble ? "Unschedulable" : "Waiting";
     case Assigned:
-    case Starting: return pod.trouble ? "Troubled" : "Starting";
+    case Starting: return pod.trouble ? "Troubled" : pod.running ? "Starting" : "Waiting";
     case Running: return "Running";
     case Ready: return "Ready";
     case Unknown: return "Unknown";

@@ -67,7 +67,7 @@ SignPainter process(bool running, bool healthy, bool leads) {
     one.kind = cluster::ProcessKind::Scheduler;
     one.running = running;
     one.healthy = healthy;
-    one.leads = leads;
+    one.leads = one.believes = leads;
     return [=](Drawing& d, QPointF at, double) { drawProcessDot(d, at, &one); };
 }
 

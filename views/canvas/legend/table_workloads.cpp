@@ -17,6 +17,8 @@ SignPainter pod(cluster::PodLook look, const PodStyle& style = {},
                 void (*change)(cluster::PodPicture&) = nullptr) {
     cluster::PodPicture one;
     one.look = look;
+    using enum cluster::PodLook;
+    one.running = look == Ready || look == Running || look == Terminating;
     if (change) change(one);
     return [one, style](Drawing& d, QPointF at, double half) {
         PodStyle placed = style;
@@ -99,17 +101,18 @@ std::vector<SignGroup> WorkloadSigns::groups() {
     groups.back().signs = {
         {tr("Ready"), tr("The pod runs and gets requests. Its colour tells its workload."),
          pod(Ready), "Ready", tr("ready pod")},
-        {tr("Pending"), tr("The pod has no node yet."), pod(Waiting), "Waiting",
-         tr("Pending: no node yet")},
+        {tr("Pending"),
+         tr("An outline is a pod's record without a container. It waits for a node, or for its "
+            "kubelet."),
+         pod(Waiting), "Waiting", tr("a record, no container")},
         {tr("Pending: Unschedulable"),
          tr("No node can take the pod, or nobody chooses one. The words beside it say more."),
          troubled(Waiting), "Unschedulable", tr("Pending: it gets no node")},
-        {tr("A place for a pod"),
-         tr("The Scheduler has chosen this node, and its kubelet has not heard of it yet."),
+        {tr("A place for a pod"), tr("The Scheduler has just chosen this node."),
          pod(Ready, {.slotOnly = true})},
-        {tr("ContainerCreating"),
-         tr("The pod has a node, which downloads the image and starts it."), pod(Starting),
-         "Starting", tr("starting")},
+        {tr("Starting"),
+         tr("Its first container runs, and the API server has not heard of that yet."),
+         pod(Starting, {}, [](auto& p) { p.running = true; }), "Starting", tr("starting")},
         {tr("ImagePullBackOff, and others"),
          tr("Something keeps a container from running. The node's box says what."),
          troubled(Starting), "Troubled", tr("pod with a problem")},
@@ -120,7 +123,7 @@ std::vector<SignGroup> WorkloadSigns::groups() {
          pod(Unknown), "Unknown", tr("its node is silent")},
         {tr("Without a record"),
          tr("Its containers still run, but the API server no longer knows the pod."),
-         pod(Unknown, {}, [](auto& p) { p.onlyRunning = true; })},
+         pod(Unknown, {}, [](auto& p) { p.onlyRunning = p.running = true; })},
         {tr("Terminating"), tr("The pod is being deleted."), pod(Terminating), "Terminating",
          tr("Terminating")},
         {tr("Succeeded (Completed)"), tr("The pod has finished its work."), pod(Succeeded),

@@ -2,6 +2,8 @@
 #include "views/canvas/items/ground.h"
 #include "views/canvas/items/machines.h"
 #include "views/canvas/items/shelf_item.h"
+#include "views/canvas/items/story/arrow_item.h"
+#include "views/canvas/items/story/record_items.h"
 #include "views/canvas/sync/scene_sync.h"
 
 namespace maqueta::views {
@@ -47,23 +49,34 @@ QString gaugeKey(const CanvasScene& scene) {
 
 void syncControlPlane(SceneSync& sync, const diagram::ControlPlaneLayout& plane) {
     const CanvasScene& scene = sync.scene;
-    sync.single<RailItem>("rail", plane.rail);
+    if (!plane.rail.empty()) sync.single<RailItem>("rail", plane.rail);
     sync.single<ShelfItem>("shelf", plane.shelf);
-    if (plane.clientMachine >= 0)
-        sync.machine<PillItem>(static_cast<std::uint32_t>(plane.clientMachine), plane.client);
-    if (plane.loadBalancerMachine >= 0)
-        sync.machine<PillItem>(static_cast<std::uint32_t>(plane.loadBalancerMachine),
-                               plane.loadBalancer);
-    if (scene.gauge()) {
+    for (const auto& [machine, box] : {std::pair(plane.clientMachine, plane.client),
+                                       std::pair(plane.loadBalancerMachine, plane.loadBalancer)})
+        if (machine >= 0) // What travels on the network passes under them.
+            sync.machine<PillItem>(static_cast<std::uint32_t>(machine), box)
+                ->setZValue(static_cast<double>(Level::Bridge));
+    if (!plane.records.box.empty()) {
+        sync.single<RecordBandItem>("records", scene.layout().bounds);
+        sync.single<ArrowItem>("arrow", scene.layout().bounds);
+        sync.single<ArrowLabelItem>("arrow's label", scene.layout().bounds);
+    }
+    for (const diagram::RecordCard& card : plane.records.cards) {
+        const auto& [ns, name] = card.workload;
+        sync.keep<RecordItem>(toQString("record:" + card.kind + '/' + ns + '/' + name),
+                              card.kind.empty() ? Part{} : objectPart(card.kind, ns, name))
+            ->setCard(card);
+    }
+    if (scene.gauge() && !plane.gauge.empty()) {
         const auto& d = scene.picture().workloads[scene.gauge()->deployment];
         auto* item = sync.keep<GaugeItem>(gaugeKey(scene), objectPart("Deployment", d.ns, d.name));
         item->setGauge(*scene.gauge());
         item->place(plane.gauge);
     }
-    for (std::size_t i = 0; i < plane.photos.size(); ++i) {
-        const quint32 number = scene.picture().snapshots[plane.firstPhoto + i].number;
+    if (!plane.photo.empty()) {
+        const quint32 number = scene.picture().snapshots[plane.snapshot].number;
         const Part part{.kind = Part::Kind::Snapshot, .snapshot = number};
-        sync.keep<PhotoItem>(QStringLiteral("photo:%1").arg(number), part)->place(plane.photos[i]);
+        sync.keep<PhotoItem>(QStringLiteral("photo:%1").arg(number), part)->place(plane.photo);
     }
     for (const diagram::ControlPlaneCard& card : plane.cards) syncCard(sync, card);
 }

@@ -8,6 +8,7 @@
 
 #include <QMouseEvent>
 
+#include <QAbstractButton>
 #include <algorithm>
 
 namespace maqueta::views {
@@ -36,6 +37,10 @@ QVector<CutTool::Stop> CutTool::stops() const {
     for (const auto& card : layout.controlPlanes())
         add(card.machine, card.ramp, card.box.centre().x);
     for (const auto& card : layout.workers) add(card.machine, card.ramp, card.box.centre().x);
+    if (const auto* plane = layout.as<diagram::ControlPlaneLayout>();
+        plane && plane->loadBalancerMachine >= 0)
+        add(static_cast<std::uint32_t>(plane->loadBalancerMachine), {},
+            plane->loadBalancer.centre().x);
     std::ranges::sort(out, [](const Stop& a, const Stop& b) {
         return a.x != b.x ? a.x < b.x : a.machine < b.machine;
     });
@@ -58,9 +63,16 @@ double CutTool::snapped(double x) const {
                              [x](double a, double b) { return std::abs(a - x) < std::abs(b - x); });
 }
 
+// The diagram's buttons are widgets, and would take the clicks on the bar that covers them.
+void CutTool::setActive(bool active) {
+    active_ = active;
+    for (QAbstractButton* button : view().viewport()->findChildren<QAbstractButton*>())
+        button->setAttribute(Qt::WA_TransparentForMouseEvents, active);
+}
+
 void CutTool::begin(double x, const QStringList& oneSide) {
     raise();
-    active_ = true;
+    setActive(true);
     direction_ = Direction::Both;
     moveLine(x);
     if (!oneSide.isEmpty()) sideA_ = {oneSide.cbegin(), oneSide.cend()};
@@ -69,7 +81,7 @@ void CutTool::begin(double x, const QStringList& oneSide) {
 
 void CutTool::finish(bool apply) {
     if (apply && !complete()) return;
-    active_ = false;
+    setActive(false);
     scene().update();
     const bool fromB = direction_ == Direction::FromB;
     if (apply) Q_EMIT view().cutWanted(side(!fromB), side(fromB), direction_ != Direction::Both);
@@ -142,6 +154,14 @@ QStringList CutTool::side(bool a) const {
     QStringList out;
     for (const Stop& stop : stops())
         if (sideA_.contains(stop.machine) == a) out.append(stop.machine);
+    // You stay with the load balancer, so that kubectl shows what the cluster makes of the cut.
+    const auto* plane = scene().layout().as<diagram::ControlPlaneLayout>();
+    const auto nameOf = [&](std::int32_t machine) {
+        return toQString(scene().picture().machineAt(machine)->spec.name);
+    };
+    if (plane && plane->clientMachine >= 0 && plane->loadBalancerMachine >= 0 &&
+        out.contains(nameOf(plane->loadBalancerMachine)))
+        out.append(nameOf(plane->clientMachine));
     return out;
 }
 
@@ -161,9 +181,8 @@ void CutTool::drawScene(Drawing& d) const {
     const auto& machines = scene().picture().machines;
     for (std::uint32_t i = 0; i < machines.size(); ++i) {
         const auto role = machines[i].spec.role;
-        if (role == cluster::Role::Client || role == cluster::Role::LoadBalancer) continue;
-        if (!machines[i].exists) continue;
         const QRectF box = toQt(scene().layout().boxOf(i));
+        if (role == cluster::Role::Client || !machines[i].exists || box.isEmpty()) continue;
         const bool a = sideA_.contains(toQString(machines[i].spec.name));
         const Tone tone = sideTone(a);
         d.box(box, 12, d.look()(tone, 0.14), d(tone), d.look().stroke(2.4));
@@ -193,21 +212,20 @@ void CutTool::drawView(Drawing& d) const {
     if (!active_) return;
     const Words words{.px = 13, .ink = d(Tone::Canvas), .above = true};
     const Words strong{.px = 13, .weight = semiBold, .ink = d(Tone::Canvas), .above = true};
-    QString says = DropText::tr(
-        "Messages between A and B are lost. Click a machine to change its side (Tab, S).");
-    if (direction_ == Direction::FromA)
-        says = DropText::tr(
-            "Messages from A to B are lost. Click a machine to change its side (Tab, S).");
-    if (direction_ == Direction::FromB)
-        says = DropText::tr(
-            "Messages from B to A are lost. Click a machine to change its side (Tab, S).");
-    if (!complete())
-        says = DropText::tr("One side is empty: click machines to separate them (Tab, S).");
-    const QString labels[] = {DropText::tr("One way or both (O)"), DropText::tr("Cut (Enter)"),
+    const QString cut = direction_ == Direction::FromA   ? DropText::tr("Cut from A to B (Enter)")
+                        : direction_ == Direction::FromB ? DropText::tr("Cut from B to A (Enter)")
+                                                         : DropText::tr("Cut (Enter)");
+    const QString labels[] = {DropText::tr("One way or both (O)"), cut,
                               DropText::tr("Leave (Esc)")};
     QRectF* const boxes[] = {&turn_, &apply_, &cancel_};
-    double w = d.width(says, words) + 28;
+    double w = 28;
     for (const QString& label : labels) w += d.width(label, strong) + 32;
+    const QString state =
+        complete() ? DropText::tr("Nothing is cut yet.") : DropText::tr("One side is empty.");
+    const QString says = d.firstThatFits(
+        {state + ' ' + DropText::tr("Click a machine to change its side (Tab, S)."), state}, words,
+        view().viewport()->width() - w - 8);
+    w += d.width(says, words);
     const QRectF bar((view().viewport()->width() - w) / 2, 10, w, barHeight);
     d.box(bar, 10, d(Tone::Ink));
     double x = bar.x() + 14;

@@ -45,6 +45,7 @@ private:
     void toggle(const QString& machine);
     void turn(); // cycles through both directions, one and the other
     QStringList side(bool a) const;
+    void setActive(bool active);
     bool complete() const { return !side(true).isEmpty() && !side(false).isEmpty(); }
 
     bool active_ = false;

@@ -15,7 +15,6 @@
 
 #include <QDrag>
 #include <QMouseEvent>
-#include <QToolTip>
 
 namespace maqueta::views {
 namespace {
@@ -83,12 +82,7 @@ bool SelectTool::move(const QMouseEvent& event) {
         return true;
     }
     cancel();
-    if (pod && !scene().layout().as<diagram::TrafficLayout>())
-        QToolTip::showText(
-            event.globalPosition().toPoint(),
-            shownAsIs(tr("Pods never move; delete it and its ReplicaSet makes another.")), &view());
-    else
-        startDrag(part);
+    startDrag(part);
     return true;
 }
 
@@ -129,7 +123,6 @@ bool SelectTool::release(const QMouseEvent& event) {
     const std::optional<QRect> band = band_;
     cancel();
     const bool add = event.modifiers() & (Qt::ControlModifier | Qt::ShiftModifier);
-    const auto* plane = scene().layout().as<diagram::ControlPlaneLayout>();
     if (band) {
         QVector<Part> parts = add ? view().selection() : QVector<Part>{};
         for (const Part& inside : scene().partsIn(view().mapToScene(*band).boundingRect()))
@@ -137,7 +130,7 @@ bool SelectTool::release(const QMouseEvent& event) {
         view().select(parts);
     } else if (part.kind == Part::Kind::Fault && view().partAt(event.pos()) == part) {
         Q_EMIT view().healWanted(int(part.fault));
-    } else if (part.kind == Part::Kind::Shelf && plane && plane->firstPhoto > 0) {
+    } else if (part.kind == Part::Kind::Shelf && scene().picture().snapshots.size() > 1) {
         Q_EMIT view().contextMenuWanted(part, event.globalPosition().toPoint());
     } else if (!onZone_) {
         click(part, add);

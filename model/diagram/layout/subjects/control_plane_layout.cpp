@@ -1,5 +1,6 @@
 #include "diagram/layout/subjects/control_plane_layout.h"
 
+#include "base/strings.h"
 #include "diagram/layout/frame_builder.h"
 #include "diagram/layout/word_width.h"
 #include "diagram/motion/gauge.h"
@@ -12,27 +13,22 @@ namespace {
 using cluster::Role;
 
 // Sizes in scene units.
-constexpr double cardsTop = 70;
-constexpr double busY = 58;
-constexpr double wideCard = 352;
+constexpr double topRow = 6;
+constexpr double wideCard = 340;
 constexpr double narrowCard = 320; // Leaves room for the chips' shortest names.
-constexpr double innerRoad = 24;   // between the chips of a wide card: a token's width and some
-constexpr double cardPad = 10;     // from a wide card's edge to its chips
+constexpr double cardPad = 9;      // from a card's edge to its chips
 constexpr double widestCard = 450; // above five or six workers: its name has more room
-constexpr double chipsAt = 38;     // from a card's top edge to its chips
+constexpr double chipsAt = 38;     // from a slim card's top edge to its chips
 constexpr double betweenChips = 6;
 constexpr double slimPlane = 300; // Fits the name beside the API's status.
 constexpr double slimStore = 260;
 // A card of external etcd is this high: it has one chip on one line.
 constexpr double storeHeight = 46;
 constexpr double storeNameShare = 0.4; // The name takes this part of such a card's width.
-constexpr double highwayHeight = 72;
-constexpr double oneLane = 30;       // A page and a folded picture have no lane for pods.
-constexpr double machineLaneAt = 34; // below the highway's edge: the lane's name lies between
-constexpr double podLaneAt = 58;
-constexpr double badgeGap = 48; // between rows: for waits below a card and faults above one
+constexpr double badgeGap = 48;        // between rows: for waits below a card and faults above one
+constexpr double besideGap = 26;       // from the middle of a cut to what stands on the network
 // The rail grows by this much for each member beyond three.
-constexpr double lampRoom = 30;
+constexpr double lampRoom = 18;
 
 class ControlPlaneBuilder {
 public:
@@ -43,13 +39,17 @@ public:
         sort();
         if (frame_.onPage()) frame_.narrowBy(FrameBuilder::highwayEnd);
         frame_.sizeWorkers({.kubelet = true});
+        side_ =
+            frame_.onPage() && frame_.picture.snapshots.empty() ? 0 : 11 * frame_.words + cardGap;
         frame_.onPage() ? chooseGridsOfPage() : chooseGrids();
-        top();
-        controlPlanes();
-        frame_.onPage() ? middleOfPage() : middle();
+        const double top = frame_.onPage() ? topOfPage() : records();
+        const double bottom = controlPlanes(stores(top));
+        shelf(top, bottom);
+        network(bottom);
         frame_.placeWorkers();
         roads();
         frame_.finish();
+        takeSides();
     }
 
 private:
@@ -73,18 +73,18 @@ private:
     }
 
     bool folded() const { return frame_.layout.fit.band != Fold::None; }
-    double lowChip() const { return std::max(24.0, 1.2 * frame_.words); }
-    // A low, wide picture has its rail and its tray beside the load balancer.
-    bool oneTopRow() const {
-        const double wordsAcross = frame_.picture.snapshots.empty() ? 84 : 104;
-        return frame_.layout.fit.band >= Fold::Line && frame_.width() >= wordsAcross * frame_.words;
+    double oneLine() const { return std::max(26.0, 1.2 * frame_.words + 4); }
+    double twoLines() const {
+        return folded() ? oneLine() : std::max(45.0, 2.4 * frame_.words + 12);
     }
+    // What the snapshot's column leaves for the cards.
+    double width() const { return frame_.width() - side_; }
 
     // Returns rows of about the same length, in which a card has from `least` to `most` units.
     CardGrid rowsOf(std::size_t n, double least, double most, std::size_t usualColumns) {
         CardGrid grid{.columns = std::clamp<std::size_t>(n, 1, usualColumns), .cellW = least};
-        frame_.widenTo(grid.width(grid.columns));
-        grid = gridAcross(frame_.width(), n, least);
+        frame_.widenTo(side_ + grid.width(grid.columns));
+        grid = gridAcross(width(), n, least);
         grid.cellW = std::min(grid.cellW, most);
         return grid;
     }
@@ -92,20 +92,21 @@ private:
     void chooseGrids() {
         const std::size_t n = controlPlanes_.size(), s = stores_.size();
         const double widest = std::max(widestCard, 26 * frame_.words);
-        // Chips stand in two columns where all cards then fit into one row.
         const bool free = frame_.options.room.empty();
-        const CardGrid wide{.cellW = free ? wideCard : std::max(narrowCard, 15.5 * frame_.words)};
-        slim_ = free ? n > 3 : n > 0 && wide.width(n) > frame_.width();
+        const CardGrid wide{.cellW =
+                                free ? wideCard : std::max(narrowCard, 17 * frame_.words + 60)};
+        slim_ = free ? n > 3 : n > 0 && wide.width(n) > width();
         if (slim_) {
-            cpGrid_ =
-                rowsOf(n, free ? slimPlane : std::max(slimStore, 13 * frame_.words), widest, 4);
-            cpGrid_.cellH = members_ == stores_.size() ? 123 : 150;
+            // A smaller scale may have room for the wide cards, whose chips say more.
+            if (n <= 3) frame_.giveUp(Fitting::CutsNames);
+            cpGrid_ = rowsOf(n, free ? slimPlane : 12 * frame_.words + 36, widest, 4);
+            cpGrid_.cellH = chipsAt + 4 + (members_ == stores_.size() ? 3 : 4) * (oneLine() + 1);
         } else {
             cpGrid_ = rowsOf(n, wide.cellW, widest, 3);
-            cpGrid_.cellH = folded() ? chipsAt + 2 * (lowChip() + betweenChips) : 156;
+            cpGrid_.cellH = 2 * (twoLines() + betweenChips) + oneLine() + 2 * cardPad;
         }
         cpGrid_.rowGap = badgeGap;
-        storeGrid_ = rowsOf(s, std::max(slimStore, 15 * frame_.words), widest, 4);
+        storeGrid_ = rowsOf(s, std::max(slimStore + innerRoadRoom, 17 * frame_.words), widest, 4);
         storeGrid_.cellH = storeHeight;
         storeGrid_.rowGap = 1.5 * cardGap;
     }
@@ -124,178 +125,206 @@ private:
             store = std::max(store, (wordWidth(frame_.picture.machines[index].spec.name, 16, 1.06) +
                                      besideName) /
                                         storeNameShare);
-        cpGrid_ = gridAcross(frame_.width(), controlPlanes_.size(), plane);
+        cpGrid_ = gridAcross(width(), controlPlanes_.size(), plane);
         cpGrid_.cellH = members_ == stores_.size() ? 123 : 150;
         cpGrid_.rowGap = 2 * cardGap;
-        storeGrid_ = gridAcross(frame_.width(), stores_.size(), store);
+        storeGrid_ = gridAcross(width(), stores_.size(), store);
         storeGrid_.cellH = storeHeight;
     }
 
-    // A page has no client. The load balancer steps aside for a long shelf.
-    void top() {
-        const double balancer = std::max(140.0, 11 * frame_.words);
-        double x = FrameBuilder::left;
-        if (frame_.onPage()) {
-            out_.clientMachine = -1;
-        } else {
-            out_.client = {x, 10, std::max(128.0, 9 * frame_.words), 36};
-            x = out_.client.right() + 1.5 * cardGap;
-        }
-        const double shelfX = shelf(x + balancer + cardGap);
-        if (!oneTopRow())
-            x = std::max(x, std::min(frame_.centre() - balancer / 2, shelfX - cardGap - balancer));
-        out_.loadBalancer = {x, 10, balancer, 36};
-        if (!frame_.onPage()) out_.clientRoad.points = {{out_.client.right(), 28}, {x, 28}};
+    double railWidth() const {
+        return 17.5 * frame_.words +
+               lampRoom * static_cast<double>(std::clamp<std::size_t>(members_, 3, 7) - 3);
     }
 
-    // From the right: the camera, the newest snapshots that fit behind `least`, and the number of
-    // the others. Returns the x at which the shelf begins.
-    double shelf(double least) {
-        constexpr double apart = 8;
+    // Both return the y at which the machines begin.
+    double topOfPage() {
+        out_.clientMachine = -1;
+        out_.rail = {FrameBuilder::left, 10, railWidth() + 100, 32};
+        out_.gauge = {out_.rail.right() + 10, 9, 240, 34};
+        return out_.rail.bottom() + 1.5 * cardGap;
+    }
+
+    // The tray and the rail keep their place at the right, whatever the workloads are.
+    double records() {
         const double words = frame_.words, end = FrameBuilder::left + frame_.width();
-        const double camera = frame_.onPage() ? 0 : 50 + 10 * words, more = 5 * words;
-        const double restore = frame_.options.room.buttons ? 6.2 * words : 0;
-        const double photo = 10.4 * words + restore;
-        const std::size_t all = frame_.picture.snapshots.size();
-        const auto leftOf = [&](std::size_t n) {
-            return end - camera - static_cast<double>(n) * (photo + apart);
-        };
-        std::size_t n = std::min(all, oneTopRow() ? 1 : mostPhotos);
-        while (n > 1 && leftOf(n) - (n < all ? more : 0) < least) --n;
-        out_.firstPhoto = all - n;
-        out_.camera = {end - camera, 10, camera, 36};
-        for (std::size_t i = n; i > 0; --i) {
-            out_.photos.push_back({leftOf(i), 10, photo, 36});
-            out_.restores.push_back({leftOf(i) + photo - restore - 4, 14, restore, 28});
+        const double gauge = 17 * words;
+        const double right =
+            std::clamp(width() - 7.5 * words * mostRecordCards, railWidth(), railWidth() + gauge);
+        const double head = std::max(30.0, 1.2 * words + 12), inset = folded() ? 3 : 4;
+        RecordBand& band = out_.records;
+        band.box = {FrameBuilder::left, topRow + head + 2, frame_.width(),
+                    2 * inset + std::max(30.0, twoLines())};
+        band.title = {band.box.x + 10, band.box.y, side_ - 14, band.box.h};
+        const Box row{band.box.x + side_, band.box.y + inset, width() - right,
+                      band.box.h - 2 * inset};
+        const auto& cards = frame_.counted.once<std::vector<RecordCard>>([&] {
+            return recordCardsOf(frame_.picture, frame_.options.told, frame_.options.hueOf);
+        });
+        placeRecordCards(cards, frame_.picture, row, words, band);
+        if (row.w < 7 * words * static_cast<double>(cards.size()))
+            frame_.giveUp(Fitting::CutsNames);
+        out_.tray.box = {row.right(), row.y, right - inset, row.h};
+        out_.gauge = {end - gauge, topRow - 3, gauge, head + 2};
+        out_.rail = {row.right(), topRow, right, head};
+        // Where only one of them has room, a fault makes the rail the more important.
+        if (gaugeOf(frame_.picture)) {
+            if (right - gauge >= 0.8 * railWidth())
+                out_.rail.w -= gauge;
+            else
+                (frame_.picture.faults.empty() ? out_.rail : out_.gauge) = {};
         }
-        const double x = leftOf(n) - (n < all ? more : 0);
-        out_.shelf = {x, 10, end - x, 36};
-        return x;
+        const double gap = 1.3 * words + (folded() ? 16 : 24);
+        band.lane = band.box.bottom() + gap / 2 + 3;
+        return band.box.bottom() + gap;
     }
 
-    void controlPlanes() {
-        const auto boxes = frame_.block(cpGrid_, controlPlanes_.size(), cardsTop);
+    // The snapshot stands beside the machines. The camera has that place until there is one.
+    void shelf(double top, double bottom) {
+        const auto& all = frame_.picture.snapshots;
+        const double words = frame_.words, wide = side_ - cardGap, line = 1.2 * words + 10;
+        if (all.empty()) {
+            if (!frame_.onPage())
+                out_.shelf = out_.camera = {FrameBuilder::left, top, wide, 2.6 * line};
+            return;
+        }
+        const auto told =
+            std::ranges::find(all, frame_.options.told.snapshot, &cluster::SnapshotPicture::number);
+        out_.snapshot =
+            told == all.end() ? all.size() - 1 : static_cast<std::size_t>(told - all.begin());
+        out_.photo = {FrameBuilder::left, top, wide, std::clamp(bottom - top, 3 * line, 8 * line)};
+        if (frame_.options.room.buttons)
+            out_.restore = {out_.photo.x + 5, out_.photo.bottom() - line - 1, wide - 10, line - 3};
+        if (!frame_.onPage())
+            out_.camera = {FrameBuilder::left, topRow, wide + cardGap / 2, out_.rail.h - 2};
+        out_.shelf =
+            all.size() > 1 ? Box{out_.photo.x, out_.photo.bottom(), wide, line - 4} : out_.camera;
+    }
+
+    // A card that was put on the records, when those had no place, stands below them.
+    ControlPlaneCard cardAt(Box box, std::uint32_t machine) const {
+        ControlPlaneCard card;
+        card.machine = machine;
+        card.box = frame_.placed(box.movedBy({side_ / 2, 0}), machine);
+        if (const Box& band = out_.records.box; !band.empty() && card.box.intersects(band))
+            card.box.y = band.bottom() + cardGap;
+        card.innerRoad = card.box.right() - cardPad - innerRoadRoom / 2;
+        return card;
+    }
+
+    // Both return the y below their cards.
+    double controlPlanes(double y) {
+        const auto boxes = frame_.block(cpGrid_, controlPlanes_.size(), y);
+        std::vector<ControlPlaneCard> cards;
         for (std::size_t i = 0; i < boxes.size(); ++i) {
-            ControlPlaneCard card;
-            card.machine = controlPlanes_[i];
-            card.box = frame_.placed(boxes[i], card.machine);
+            ControlPlaneCard card = cardAt(boxes[i], controlPlanes_[i]);
             card.slim = slim_ || frame_.onPage();
             card.low = folded() && !card.slim;
-            const Box& b = card.box;
-            card.power = {b.right() - 56, b.y + 4, 52, 32};
-            placeChips(card);
-            card.entry = {b.centre().x, b.y};
-            card.exit = {b.centre().x, b.bottom()};
-            out_.cards.push_back(card);
+            card.slim ? placeInColumn(card) : placeInRows(card);
+            cards.push_back(card);
         }
-        double y = cardsTop + cpGrid_.height(controlPlanes_.size());
-        if (!stores_.empty()) y = stores(y + badgeGap);
-        middleTop_ = y + (slim_ && !external() ? 26 : 18);
+        out_.cards.insert(out_.cards.begin(), cards.begin(), cards.end());
+        return y + cpGrid_.height(controlPlanes_.size());
     }
-
-    // The machines of external etcd; the y below them.
     double stores(double y) {
         const auto boxes = frame_.block(storeGrid_, stores_.size(), y);
         for (std::size_t i = 0; i < boxes.size(); ++i) {
-            ControlPlaneCard card;
-            card.machine = stores_[i];
-            card.box = frame_.placed(boxes[i], card.machine);
+            ControlPlaneCard card = cardAt(boxes[i], stores_[i]);
             card.slim = card.store = true;
             const Box& b = card.box;
-            card.power = {b.right() - 56, b.y + 7, 52, 32};
-            const double chipX = b.x + storeNameShare * b.w;
-            const Box chip{chipX, b.y + 11, b.right() - (frame_.onPage() ? 10 : 62) - chipX, 24};
-            card.chips[static_cast<std::size_t>(Chip::Etcd)] = chip;
-            card.entry = {chip.centre().x, b.y};
-            card.exit = {chip.centre().x, b.bottom()};
+            const double nameEnd = b.x + storeNameShare * b.w;
+            card.power = {nameEnd - 52, b.y + 7, 52, 32};
+            chipOf(card, Chip::Etcd) = {nameEnd, b.y + 10, b.right() - cardPad - nameEnd, 26};
             out_.cards.push_back(card);
         }
-        return y + storeGrid_.height(stores_.size());
+        return stores_.empty() ? y : y + storeGrid_.height(stores_.size()) + 0.8 * badgeGap;
     }
 
-    // Four in two rows, or in one column where the card is slim. Without etcd the API server takes
-    // both rows of its side.
-    void placeChips(ControlPlaneCard& card) const {
+    static Box& chipOf(ControlPlaneCard& card, Chip which) {
+        return card.chips.at(static_cast<std::size_t>(which));
+    }
+
+    // etcd faces the records, and the API server the network.
+    void placeInColumn(ControlPlaneCard& card) const {
         const Box& b = card.box;
-        if (card.slim) {
-            double y = b.y + chipsAt;
-            for (std::size_t k = 0; k < chipCount; ++k) {
-                if (!hostsMember(card.machine) && static_cast<Chip>(k) == Chip::Etcd) continue;
-                card.chips[k] = {b.x + 10, y, b.w - 20, 24};
-                y += 27;
-            }
-            return;
+        card.power = {b.right() - innerRoadRoom - 56, b.y + 4, 52, 32};
+        const double high = frame_.onPage() ? 24 : oneLine() - 2;
+        double y = b.y + chipsAt;
+        for (const Chip each :
+             {Chip::Etcd, Chip::ControllerManager, Chip::Scheduler, Chip::ApiServer}) {
+            if (each == Chip::Etcd && !hostsMember(card.machine)) continue;
+            const bool onRoad = each == Chip::Etcd || each == Chip::ApiServer;
+            chipOf(card, each) = {b.x + cardPad, y,
+                                  b.w - 2 * cardPad - (onRoad ? 0 : innerRoadRoom), high};
+            y += high + 3;
         }
-        const double wideChip = (b.w - 2 * cardPad - innerRoad) / 2;
-        const double high = card.low ? lowChip() : 51, pitch = high + betweenChips;
-        const auto at = [&](std::size_t column, std::size_t row, double h) {
-            return Box{b.x + cardPad + (wideChip + innerRoad) * static_cast<double>(column),
-                       b.y + chipsAt + pitch * static_cast<double>(row), wideChip, h};
-        };
-        if (hostsMember(card.machine)) {
-            for (std::size_t k = 0; k < chipCount; ++k) card.chips[k] = at(k % 2, k / 2, high);
-            return;
-        }
-        card.chips[static_cast<std::size_t>(Chip::ApiServer)] = at(0, 0, pitch + high);
-        card.chips[static_cast<std::size_t>(Chip::Scheduler)] = at(1, 0, high);
-        card.chips[static_cast<std::size_t>(Chip::ControllerManager)] = at(1, 1, high);
+    }
+    void placeInRows(ControlPlaneCard& card) const {
+        constexpr double managersShare = 0.58;
+        const Box inside = grown(card.box, -cardPad);
+        const double high = twoLines(), pitch = high + betweenChips;
+        const double store = (card.low ? 0.38 : 0.52) * inside.w;
+        if (hostsMember(card.machine))
+            chipOf(card, Chip::Etcd) = {inside.right() - store, inside.y, store, high};
+        card.power = card.low ? Box{inside.right() - store - 54, inside.y + high / 2 - 16, 52, 32}
+                              : Box{inside.x - 3, inside.y + high - 27, 52, 32};
+        const double both = inside.w - innerRoadRoom - betweenChips;
+        const Box manager{inside.x, inside.y + pitch, managersShare * both, high};
+        chipOf(card, Chip::ControllerManager) = manager;
+        chipOf(card, Chip::Scheduler) = {manager.right() + betweenChips, manager.y,
+                                         both - manager.w, high};
+        chipOf(card, Chip::ApiServer) = {inside.x, inside.y + 2 * pitch, inside.w, oneLine()};
     }
     bool hostsMember(std::uint32_t machine) const {
         return frame_.picture.machines[machine].spec.hostsMember(frame_.picture.etcdRole);
     }
-    bool external() const { return frame_.picture.etcdRole == Role::Etcd; }
 
-    double moreLamps() const {
-        return lampRoom * static_cast<double>(std::clamp<std::size_t>(members_, 3, 7) - 3);
-    }
-
-    // The tray has a row of its own while pods wait, and the network has one lane without
-    // addresses.
-    void middleOfPage() {
-        double y = middleTop_;
-        out_.rail = {FrameBuilder::left, y, 324 + moreLamps(), 32};
-        out_.gauge = {out_.rail.right() + 10, y - 1, 240, 34};
-        y = frame_.placeTray(out_.tray, out_.rail.bottom() + cardGap);
-        frame_.placeHighway(frame_.across(y, oneLane));
-    }
-
-    // The tray takes what the rail and the gauge leave, because it tells why its pods wait.
-    void middle() {
-        const bool onTop = oneTopRow();
-        const double y = onTop ? 12 : middleTop_ - (folded() ? 6 : 0);
-        const double x = onTop ? out_.loadBalancer.right() + cardGap : FrameBuilder::left;
-        const double end = onTop ? out_.shelf.x - cardGap : FrameBuilder::left + frame_.width();
-        out_.rail = {x, y, std::max(324.0, 21 * frame_.words) + moreLamps(), 32};
-        out_.gauge = {out_.rail.right() + 10, y - 1, std::max(222.0, 14 * frame_.words), 34};
-        const double taken = gaugeOf(frame_.picture) ? out_.gauge.right() : out_.rail.right();
-        const double trayX = std::max(taken + 10, onTop ? 0 : frame_.centre() + 30);
-        out_.tray.box = {trayX, y, end - trayX, 32};
-        if (folded())
-            return frame_.placeHighway(frame_.across(onTop ? middleTop_ : y + 42, oneLane));
-        const Box highway = frame_.across(y + 46, highwayHeight);
-        frame_.placeHighway(highway);
-        frame_.layout.machineLane = highway.y + machineLaneAt;
-        frame_.layout.podLane = highway.y + podLaneAt;
+    // On a page the tray has a row of its own while pods wait.
+    void network(double bottom) {
+        const double words = frame_.words, high = 1.2 * words + (folded() ? 14 : 24);
+        const double y =
+            frame_.onPage() ? frame_.placeTray(out_.tray, bottom + cardGap) : bottom + words + 9;
+        const Box road = frame_.across(y, high);
+        frame_.placeHighway(road);
+        const double balancer = 10.5 * words;
+        out_.loadBalancer = {road.centre().x - balancer / 2, y + 3, balancer, high - 6};
+        if (!frame_.onPage()) out_.client = {road.x + 3, y + 3, 9.5 * words, high - 6};
     }
 
     void roads() {
         const Box& highway = frame_.layout.highway;
-        const Point balancer{out_.loadBalancer.centre().x, out_.loadBalancer.bottom()};
         for (ControlPlaneCard& card : out_.cards) {
-            if (!card.store) {
-                const Road up = frame_.vertical(card.entry, busY, card.box);
-                card.feeder.to(balancer);
-                card.feeder.to({balancer.x, busY});
-                card.feeder.to({up.points.back().x, busY});
-                card.feeder.to(up.reversed());
-            }
+            const Point top{card.innerRoad, card.box.y}, bottom{card.innerRoad, card.box.bottom()};
             const bool below = card.box.y >= highway.bottom();
-            card.ramp = frame_.vertical(below ? card.entry : card.exit,
-                                        below ? highway.bottom() : highway.y, card.box);
+            card.ramp = frame_.vertical(below ? top : bottom, below ? highway.bottom() : highway.y,
+                                        card.box);
+            if (!card.chip(Chip::Etcd).empty())
+                card.riser = frame_.vertical(
+                    top, frame_.onPage() ? top.y - 8 : out_.records.box.bottom(), card.box);
         }
-        const double beside = FrameBuilder::left + frame_.width() + FrameBuilder::highwayEnd / 2;
-        out_.bypass.points = {
-            balancer, {balancer.x, busY}, {beside, busY}, {beside, frame_.layout.machineLane}};
+    }
+
+    // The load balancer and the client stand on their side of a cut. One that is on neither side
+    // is reached from both, so it bridges the gap.
+    void takeSides() {
+        const auto& gaps = frame_.layout.gaps;
+        const auto gap =
+            std::ranges::find_if(gaps, [](const Gap& each) { return each.x.has_value(); });
+        if (gap == gaps.end()) return;
+        const cluster::FaultPicture& cut = frame_.picture.faults[gap->fault];
+        const auto isOn = [&](std::int32_t machine, bool left) {
+            return base::isAmong(static_cast<std::uint32_t>(machine),
+                                 left == gap->leftIsA ? cut.machines : cut.others);
+        };
+        Box& balancer = out_.loadBalancer;
+        const double x = gap->x.value_or(0);
+        if (isOn(out_.clientMachine, false)) out_.client.x = x + besideGap;
+        if (isOn(out_.loadBalancerMachine, true))
+            balancer.x = std::min(balancer.x, x - besideGap - balancer.w);
+        else if (isOn(out_.loadBalancerMachine, false))
+            balancer.x = std::max({balancer.x, x + besideGap, out_.client.right() + cardGap});
+        else
+            balancer.x = x - balancer.w / 2;
     }
 
     FrameBuilder& frame_;
@@ -306,7 +335,7 @@ private:
     CardGrid cpGrid_;
     CardGrid storeGrid_;
     bool slim_ = false;
-    double middleTop_ = 0;
+    double side_ = 0; // The width of the snapshot's column.
 };
 
 } // namespace

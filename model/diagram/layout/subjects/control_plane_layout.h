@@ -1,8 +1,9 @@
-// The layout of the control plane has client, load balancer and snapshots on top, then the
-// control-plane machines, those of external etcd below them, the etcd rail and the tray of waiting
-// pods. The network and the workers follow.
+// The layout of the control plane reads from the desired state down to what runs: etcd's records,
+// the machines of external etcd, the control-plane machines with the snapshot beside them, the
+// network with the client and the load balancer on it, and the workers.
 #pragma once
 
+#include "diagram/layout/subjects/record_cards.h"
 #include "diagram/layout/workers/pod_slot.h"
 #include "picture/picture.h"
 
@@ -18,40 +19,40 @@ inline constexpr std::size_t chipCount = 4;
 inline constexpr std::array processOfChip{
     cluster::ProcessKind::ApiServer, cluster::ProcessKind::Etcd, cluster::ProcessKind::Scheduler,
     cluster::ProcessKind::ControllerManager};
-inline constexpr std::size_t mostPhotos = 3;
+// The chips of etcd and of the API server keep their right end free for the card's inner road.
+inline constexpr double innerRoadRoom = 26;
 
 // A control-plane machine, or one that hosts a member of external etcd and nothing else.
 struct ControlPlaneCard {
     std::uint32_t machine = 0; // index into Picture::machines
     Box box;
-    bool slim = false; // four or more machines: chips in one column, a line each
-    bool low = false;  // The picture is folded, so each chip has room for its name alone.
-    // A card of external etcd: one chip, and no link from the load balancer.
-    bool store = false;
+    bool slim = false;  // Chips stand in one column, a line each.
+    bool low = false;   // The picture is folded, so each chip has room for its name alone.
+    bool store = false; // A card of external etcd has one chip.
     std::array<Box, chipCount> chips; // empty where the machine has no such process
     Box power;                        // the switch and its power light
-    Point entry;                      // where the link from the load balancer ends
-    Point exit;                       // where the link to the network begins
-    Road ramp;                        // from exit to the network
-    Road feeder;                      // from the load balancer to entry
+    double innerRoad = 0; // Its x. It leads from etcd through the API server to the network.
+    Road ramp;            // From the inner road's lower end to the network.
+    Road riser;           // From its upper end to the records. It is empty without etcd.
+
+    const Box& chip(Chip which) const { return chips.at(static_cast<std::size_t>(which)); }
 };
 
 struct ControlPlaneLayout {
+    RecordBand records; // A page has none.
     Box client;
     std::int32_t clientMachine = -1;
     Box loadBalancer;
     std::int32_t loadBalancerMachine = -1;
-    Box shelf;
+    Box shelf; // The camera, or below a snapshot the number of the others.
     Box camera;
-    std::vector<Box> photos;    // The newest snapshots, oldest first.
-    std::vector<Box> restores;  // the button on each snapshot
-    std::size_t firstPhoto = 0; // Index into Picture::snapshots.
+    Box photo;                // The snapshot of the story, or else the newest. It may be empty.
+    Box restore;              // The button on it.
+    std::size_t snapshot = 0; // Its index into Picture::snapshots.
     std::vector<ControlPlaneCard> cards;
     Box rail;
-    Box gauge; // A rollout's progress (motion/gauge.h), between the rail and the tray.
+    Box gauge; // A rollout's progress (motion/gauge.h), beside the rail.
     Tray tray;
-    Road clientRoad; // From the client to the load balancer.
-    Road bypass;     // The kubelets' link from the end of the network to the load balancer.
 };
 
 void layOutControlPlane(FrameBuilder& frame);

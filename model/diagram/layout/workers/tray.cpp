@@ -19,12 +19,9 @@ constexpr double trayCount = 3;  // Room for "+12", in the same units.
 constexpr std::size_t mostStuckShown = 4;
 constexpr std::size_t mostStuckGroups = 24;
 
-// A bound pod has its slot, and waits in the tray until its kubelet hears of it. Where nobody can
-// hear, it stands in its slot alone.
-bool waitsInTray(const Picture& picture, const cluster::PodRow& pod) {
-    if (pod.machine < 0) return pod.look != PodLook::Succeeded && pod.look != PodLook::Failed;
-    const cluster::MachinePicture& node = *picture.machineAt(pod.machine);
-    return pod.look == PodLook::Assigned && node.on && node.plugged;
+// A bound pod stands on its node, so that no pod is drawn twice.
+bool waitsInTray(const cluster::PodRow& pod) {
+    return pod.machine < 0 && pod.look != PodLook::Succeeded && pod.look != PodLook::Failed;
 }
 
 double trayLine(double words) {
@@ -62,14 +59,14 @@ WaitingPods waitingPodsOf(const Picture& picture) {
     std::vector<std::uint32_t> pods;
     const auto table = cluster::podTableOf(picture);
     for (const std::uint32_t i : table->unwell())
-        if (waitsInTray(picture, table->rows()[i])) pods.push_back(i);
+        if (waitsInTray(table->rows()[i])) pods.push_back(i);
     std::stable_sort(pods.begin(), pods.end(), [&](std::uint32_t a, std::uint32_t b) {
         return table->rows()[a].created < table->rows()[b].created;
     });
     WaitingPods out{{}, {}, pods.size()};
     for (const std::uint32_t index : pods) {
         const PodPicture& pod = picture.pods[index];
-        cluster::Trouble trouble = pod.machine < 0 ? picture.troubleOf(pod) : cluster::Trouble{};
+        cluster::Trouble trouble = picture.troubleOf(pod);
         const auto same = std::find_if(out.stuck.begin(), out.stuck.end(), [&](const auto& each) {
             const PodPicture& first = picture.pods[each.pods.front()];
             return first.workload == pod.workload && first.ns == pod.ns &&

@@ -49,7 +49,13 @@ bool PodItem::inFocus() const {
     const cluster::Picture& now = canvas().picture();
     if (slot_.pod >= now.pods.size()) return false;
     const cluster::PodPicture& pod = now.pods[slot_.pod];
-    if (pod.look != PodLook::Ready) return true; // dimmed, it would have too little contrast
+    // A lesson dims little, and such a pod would have too little contrast. A story spares trouble.
+    if (canvas().spotlight().lit.isEmpty()
+            ? pod.look != PodLook::Ready
+            : pod.trouble || pod.onlyRunning || pod.look == PodLook::Unknown)
+        return true;
+    if (canvas().spotlight().records && canvas().spotlight().actor.kind == Part::Kind::Snapshot)
+        return !pod.running;
     const QVector<Part>& focus = canvas().frame().focus;
     return std::ranges::any_of(focus, [&](const Part& part) { return belongsTo(now, pod, part); });
 }
@@ -121,12 +127,10 @@ QPainterPath PodItem::outline(const QRectF& box, double round) const {
 void PodItem::draw(Drawing& d) {
     const cluster::PodPicture& pod = canvas().picture().pods[slot_.pod];
     const bool flying = canvas().pose().flightOf(slot_.pod) != nullptr;
-    const bool assigned = pod.look == PodLook::Assigned;
-    if (inTray_ && (flying || (assigned && canvas().pose().heardOf(slot_.pod)))) return;
     const double appear = canvas().pose().appearOf(slot_.pod), r = slot_.radius;
     const QPointF at = toQt(slot_.at);
     PodStyle style = styleOf(canvas(), pod, at, r * (0.6 + 0.4 * appear));
-    style.slotOnly = !inTray_ && (flying || assigned);
+    style.slotOnly = flying;
     if (pod.machine >= 0 && !inTray_) {
         const auto& machine = canvas().picture().machines[static_cast<std::size_t>(pod.machine)];
         style.dim = !machine.on && pod.look != PodLook::Unknown;
@@ -142,16 +146,12 @@ void PodItem::draw(Drawing& d) {
         if (small) style.radius *= 0.8;
     }
     // Dimmed pods keep their contrast, so the one that a sentence names needs a sign of its own.
-    if (canvas().frame().focus.contains(part()))
+    if (const auto& step = canvas().frame().step;
+        step && step->pod == story::Named{pod.ns, pod.name})
+        d.dot(at, style.radius + 4.5, {}, d(Tone::Ink), d.look().stroke(2.8));
+    else if (canvas().frame().focus.contains(part()))
         d.stroke(hexagon(at, style.radius + 4), d(Tone::Ink), d.look().stroke(1.4));
-    if (inTray_ && assigned) {
-        cluster::PodPicture bound = pod; // still hollow: nothing runs yet
-        bound.look = PodLook::Waiting;
-        bound.reason.clear();
-        drawStillPod(d, bound, style);
-    } else {
-        drawStillPod(d, pod, style);
-    }
+    drawStillPod(d, pod, style);
     if (traffic && (pod.look == PodLook::Running || pod.look == PodLook::Failed))
         drawNoEntry(d, at + QPointF(0.7 * r, -0.7 * r), std::max(4.0, 0.3 * r));
     const bool below = slot_.name == diagram::PodName::Below;

@@ -48,8 +48,9 @@ public:
         , line_(look.stroke(std::max(1.0, 2 * r_ / 19))) {
         if (style.slotOnly) return;
         version_ = versionThatFits(look, style.version, r_);
-        const bool lives = pod.look == PodLook::Starting || pod.look == PodLook::Running ||
-                           pod.look == PodLook::Ready;
+        const bool lives =
+            pod.running && (pod.look == PodLook::Starting || pod.look == PodLook::Running ||
+                            pod.look == PodLook::Ready);
         if (lives && showsNames(look, pod, r_))
             middle_ = Middle::Names;
         else if (!version_.isEmpty() && pod.look != PodLook::Failed)
@@ -68,7 +69,7 @@ public:
                             ordinalOf(pod_),
                             0};
         for (const bool bit : {style_.plain, style_.added, style_.old, style_.slotOnly, style_.dim,
-                               pod_.onlyRunning, troubled(), pod_.claims.empty()})
+                               pod_.running, pod_.onlyRunning, troubled(), pod_.claims.empty()})
             key.last() = key.last() * 2 + bit;
         if (middle_ == Middle::Containers)
             for (const cluster::ContainerPicture& c : pod_.containers)
@@ -100,7 +101,7 @@ public:
 private:
     bool troubled() const { return pod_.trouble != nullptr; }
     bool roomy() const { return r_ > 7.5; }
-    bool solid() const { return pod_.look == PodLook::Ready && !style_.old; }
+    bool solid() const { return pod_.look == PodLook::Ready && pod_.running && !style_.old; }
     QColor tint(double alpha) const {
         QColor c = hue_;
         c.setAlphaF(static_cast<float>(alpha));
@@ -109,30 +110,33 @@ private:
 
     void drawOutline(Drawing& d) const {
         const QPainterPath outer = hexagon({}, r_);
-        if (style_.slotOnly || pod_.look == PodLook::Waiting)
-            return d.stroke(outer, d(Tone::Pending), line_,
-                            {2, roomy() && !style_.slotOnly ? 3. : 4.});
+        if (style_.slotOnly) return d.stroke(outer, d(Tone::Pending), line_, {2, 4});
+        if (pod_.onlyRunning) return;
         const bool versioned = middle_ == Middle::Version;
         switch (pod_.look) {
         case PodLook::Waiting:
         case PodLook::Assigned:
         case PodLook::Starting:
-            d.fill(outer, tint(0.17));
-            return d.stroke(outer, d(Tone::Pending), line_, {3, 3});
+            d.fill(outer, d(Tone::Panel));
+            if (!troubled()) return d.stroke(outer, hue_, line_);
+            if (pod_.look == PodLook::Waiting)
+                return d.stroke(outer, d(Tone::Pending), line_, {2, 3});
+            return d.stroke(outer, d(Tone::Pending), line_);
         case PodLook::Running:
         case PodLook::Ready:
-            if (versioned && pod_.look == PodLook::Ready)
+            if (!pod_.running)
+                d.fill(outer, d(Tone::Panel));
+            else if (versioned && pod_.look == PodLook::Ready)
                 fillVersioned(d, {}, r_, hue_, style_.old);
             else
                 d.fill(outer, tint(0.17));
             return d.stroke(outer, hue_, line_);
-        case PodLook::Unknown:
-            if (pod_.onlyRunning) d.fill(outer, tint(0.17));
-            return d.stroke(outer, d(Tone::InkFaint), line_, {4, 3});
+        case PodLook::Unknown: return d.stroke(outer, d(Tone::InkFaint), line_, {4, 3});
         case PodLook::Terminating:
             d.fill(outer, tint(0.1));
             d.stroke(outer, d(Tone::Terminating), line_);
-            if (middle_ != Middle::Core) // The lines are pale, so that the version can be read.
+            // The lines are pale, so that the version can be read.
+            if (middle_ != Middle::Core && pod_.running)
                 hatch(d, {}, r_, d.look()(Tone::Terminating, 0.4), r_ / 9.5, r_ / 3.45);
             return;
         case PodLook::Succeeded: return d.stroke(outer, tint(0.6), line_);
@@ -164,22 +168,26 @@ private:
         const auto mark = [&](char letter, Tone ink) {
             if (roomy()) drawMark(d, {}, r_, QString(QLatin1Char(letter)), d(ink));
         };
+        const bool ended = pod_.look == PodLook::Succeeded || pod_.look == PodLook::Failed;
+        if (!pod_.running && !ended) {
+            if (troubled()) return drawMark(d, {}, r_, QStringLiteral("!"), d(Tone::Ink));
+            if (pod_.look == PodLook::Unknown) return mark('?', Tone::InkSoft);
+            return style_.added ? drawPlus(d, {}, r_, hue_) : sign(Tone::Ink);
+        }
         switch (pod_.look) {
         case PodLook::Waiting:
-            if (troubled()) return drawMark(d, {}, r_, QStringLiteral("!"), d(Tone::Ink));
-            return style_.added ? drawPlus(d, {}, r_, hue_) : sign(Tone::Ink);
         case PodLook::Assigned:
-        case PodLook::Starting:
-            if (style_.added && !troubled()) return drawPlus(d, {}, r_, hue_);
+        case PodLook::Starting: // The API has not heard of its container yet.
             fillCore(d, tint(troubled() ? 0.35 : 0.75), !troubled());
             return troubled() ? mark('!', Tone::Ink) : sign(Tone::Panel);
         case PodLook::Running: // Not ready yet, so hollow.
+            d.fill(hexagon({}, r_ * 0.66), tint(0.3));
             d.stroke(hexagon({}, r_ * 0.66), hue_, line_);
             return troubled() ? mark('!', Tone::Ink) : sign(Tone::Ink);
         case PodLook::Ready: fillCore(d, hue_, true); return sign(Tone::Panel);
         case PodLook::Unknown:
-            if (pod_.onlyRunning) fillCore(d, tint(0.5), false);
-            return mark('?', pod_.onlyRunning ? Tone::Ink : Tone::InkSoft);
+            fillCore(d, pod_.onlyRunning ? hue_ : tint(0.5), false);
+            return pod_.onlyRunning ? void() : mark('?', Tone::Ink);
         case PodLook::Terminating:
             return hatch(d, {}, r_ * 0.7, d(Tone::Terminating), r_ / 9.5, r_ / 3.45);
         case PodLook::Succeeded: // A StatefulSet's pod ends only when it is deleted.

@@ -1,4 +1,5 @@
-// Paints a pod as a hexagon. The fill shows the workload, the outline and a glyph show the state,
+// Paints a pod as a hexagon. The outline stands for its record, and the core for its containers, so
+// either may be missing. The colour shows the workload, dashes and a glyph show the state,
 // and a symbol shows the kind (pod_signs.h). A calm Ready pod of a Deployment has no glyph.
 //
 // The middle shows one thing, in this order of preference: container names when zoomed in, the

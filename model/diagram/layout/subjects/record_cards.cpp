@@ -1,0 +1,97 @@
+#include "diagram/layout/subjects/record_cards.h"
+
+#include "base/strings.h"
+#include "diagram/layout/word_width.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace maqueta::diagram {
+
+StoryParts partsOf(const story::Story* story) {
+    StoryParts out;
+    if (!story) return out;
+    const story::Named& pod = story->followed.empty() ? story->lost : story->followed;
+    if (!pod.empty()) out.workloads.push_back({pod.ns, story->workload});
+    if (story->action->get(cluster::field::isRequest) && story->goal != story::Goal::Drain)
+        for (const story::Named& each : story->workloads)
+            if (out.workloads.size() < mostRecordCards && !base::isAmong(each, out.workloads))
+                out.workloads.push_back(each);
+    if (story->goal == story::Goal::Shrink) out.deleted = out.workloads;
+    if (!story->tally.orphan.empty()) out.deleted.push_back(story->tally.orphan);
+    if (story->goal == story::Goal::Restore)
+        out.snapshot =
+            static_cast<std::uint32_t>(story->effect->get(cluster::field::number).value_or(0));
+    return out;
+}
+
+std::vector<RecordCard>
+recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
+              const std::function<int(const std::string&, const std::string&)>& hueOf) {
+    std::vector<RecordCard> cards;
+    const auto add = [&](const story::Named& name, bool withoutRecord) {
+        if (cards.size() == mostRecordCards || base::findBy(cards, &RecordCard::workload, name))
+            return;
+        const auto known = std::ranges::find_if(picture.workloads, [&](const auto& each) {
+            return each.name == name.name && each.ns == name.ns;
+        });
+        if (known != picture.workloads.end())
+            cards.push_back({name, known->kindName()});
+        else if (withoutRecord)
+            cards.push_back({name});
+    };
+    for (const story::Named& name : told.workloads) add(name, false);
+    for (const story::Named& name : told.deleted) add(name, true);
+    for (std::size_t i = picture.pods.size(); i > 0 && picture.pods[i - 1].onlyRunning; --i)
+        add({picture.pods[i - 1].ns, picture.pods[i - 1].workload}, true);
+    for (std::size_t i = 0; i < picture.workloads.size() && cards.size() < mostRecordCards; ++i)
+        add({picture.workloads[i].ns, picture.workloads[i].name}, false);
+    for (std::size_t i = 0; i < cards.size(); ++i) cards[i].rank = i;
+    std::ranges::sort(cards, {}, [&](const RecordCard& card) {
+        const story::Named& name = card.workload;
+        return std::tuple(hueOf ? hueOf(name.ns, name.name) : 0, name.name, name.ns);
+    });
+    return cards;
+}
+
+void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& picture,
+                      const Box& row, double words, RecordBand& band) {
+    constexpr double apart = 6;
+    const bool twoLines = row.h > 3 * words;
+    // The cards are equally wide, but for those with a long name. No name is cut for another card.
+    const auto pitchOf = [&](const RecordCard& card, double usual) {
+        const double beside = 14 + apart + (twoLines ? 0 : 2.5 * words);
+        return std::min(row.w,
+                        std::max(usual, wordWidth(card.workload.name, words, 1.06) + beside));
+    };
+    const auto fit = [&](double usual) {
+        return std::accumulate(cards.begin(), cards.end(), 0.0, [&](double sum, const auto& card) {
+                   return sum + pitchOf(card, usual);
+               }) <= row.w;
+    };
+    const double least = 4.5 * words;
+    while (cards.size() > 1 && !fit(least))
+        cards.erase(std::ranges::max_element(cards, {}, &RecordCard::rank));
+    double usual = 11 * words;
+    while (usual > least && !fit(usual)) usual -= 1;
+    const double button = twoLines ? row.h / 2 : 1.3 * words, count = 1.2 * words + 8;
+    band.others = picture.workloads.size();
+    double x = row.x;
+    for (RecordCard& card : cards) {
+        const double pitch = pitchOf(card, usual);
+        card.box = {x, row.y, pitch - apart, row.h};
+        card.count = {x, band.box.y - count - 3, pitch - apart, count};
+        x += pitch;
+        if (card.kind.empty()) continue;
+        --band.others;
+        const double needed = twoLines ? 6.4 * words : pitchOf(card, 0) + 2 * button - 14;
+        if (!api::info(card.kind).workload.scales() || card.box.w < needed) continue;
+        const double y = twoLines ? row.bottom() - button : row.y, high = twoLines ? button : row.h;
+        const double wide = twoLines ? 1.25 * button : button;
+        card.fewer = {card.box.x, y, wide, high};
+        card.more = {card.box.right() - wide, y, wide, high};
+    }
+    band.cards = std::move(cards);
+}
+
+} // namespace maqueta::diagram

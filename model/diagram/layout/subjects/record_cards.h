@@ -1,0 +1,51 @@
+// etcd's records of workloads, as cards in a band: the desired state. Above each stands how many of
+// its pods run.
+#pragma once
+
+#include "diagram/layout/geometry.h"
+#include "picture/picture.h"
+#include "story/story.h"
+
+#include <functional>
+
+namespace maqueta::diagram {
+
+inline constexpr std::size_t mostRecordCards = 6;
+
+// What a story needs to be drawn.
+struct StoryParts {
+    std::vector<story::Named> workloads = {};
+    std::vector<story::Named> deleted = {}; // Each keeps its place, without a record.
+    std::uint32_t snapshot = 0;
+
+    friend bool operator==(const StoryParts&, const StoryParts&) = default;
+};
+StoryParts partsOf(const story::Story* story);
+
+struct RecordCard {
+    story::Named workload;
+    std::string kind = {}; // It is empty when there is no record.
+    std::size_t rank = 0;  // Where there is no room for all, the highest go.
+    Box box = {};
+    Box count = {};
+    Box fewer = {}, more = {}; // They are empty where it cannot be scaled, or has no room.
+};
+
+struct RecordBand {
+    Box box;
+    Box title;
+    std::vector<RecordCard> cards;
+    std::size_t others = 0; // Workloads without a card.
+    double lane = 0;        // The y below it at which arrows run.
+};
+
+// The story's workloads, those whose containers run without a record, and then the first others.
+// They stand in the order of `hueOf`, which is the order in which they came.
+std::vector<RecordCard>
+recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
+              const std::function<int(const std::string&, const std::string&)>& hueOf);
+// Puts them into the row, and their counts above it.
+void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& picture,
+                      const Box& row, double words, RecordBand& band);
+
+} // namespace maqueta::diagram

@@ -1,0 +1,129 @@
+#include "diagram/motion/arrow.h"
+
+#include "base/strings.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+using cluster::ProcessKind;
+using cluster::ProcessPicture;
+using story::Place;
+
+class ArrowMaker {
+public:
+    ArrowMaker(const cluster::Picture& picture, const Layout& layout,
+               const ControlPlaneLayout& plane)
+        : picture_(picture), layout_(layout), plane_(plane) {}
+
+    void add(story::Way way) {
+        // A cluster may have no load balancer.
+        std::erase_if(way, [&](const Place& place) {
+            return place.process == ProcessKind::LoadBalancer && !processAt(place, picture_);
+        });
+        Road road;
+        std::vector<Point> stops;
+        for (std::size_t i = 1; i < way.size(); ++i) {
+            const Road leg = between(way[i - 1], way[i]);
+            if (leg.points.empty()) return;
+            road.to(leg);
+            if (i + 1 < way.size() && way[i].process != ProcessKind::LoadBalancer)
+                stops.push_back(leg.points.back());
+        }
+        if (road.points.size() < 2) return;
+        if (out_.roads.empty()) placeLabel(road, way.back().process == ProcessKind::Kubelet);
+        out_.roads.push_back(std::move(road));
+        out_.stops.insert(out_.stops.end(), stops.begin(), stops.end());
+    }
+    Arrow take() { return std::move(out_); }
+
+private:
+    // From a place to the lane below the records. `inside`: from the middle of a member's chip.
+    Road toLane(const Place& place, bool inside) const {
+        const double lane = plane_.records.lane;
+        if (place.kind == Place::Kind::Process) {
+            const ProcessPicture* member = processAt(place, picture_);
+            const ControlPlaneCard* card = member ? layout_.controlPlane(member->machine) : nullptr;
+            if (!card || card->riser.points.empty() || member->kind != ProcessKind::Etcd) return {};
+            const Box& chip = card->chip(Chip::Etcd);
+            Road road{{{card->innerRoad, inside ? chip.centre().y : chip.y}}};
+            road.to(card->riser);
+            road.points.back().y = lane;
+            return road;
+        }
+        if (place.kind == Place::Kind::Snapshot)
+            return plane_.photo.empty() ? Road{}
+                                        : Road{{{plane_.photo.centre().x, plane_.photo.y},
+                                                {plane_.photo.centre().x, lane}}};
+        const auto* card =
+            base::findBy(plane_.records.cards, &RecordCard::workload, place.workload);
+        const Box& box = card ? card->box : plane_.tray.box;
+        const double x = card ? box.centre().x : box.x + 0.3 * box.w;
+        return {{{x, box.bottom()}, {x, lane}}};
+    }
+
+    Road between(const Place& from, const Place& to) const {
+        const auto *sender = processAt(from, picture_), *receiver = processAt(to, picture_);
+        // Members talk past their API servers, so their arrow does not take the inner roads.
+        if (sender && receiver &&
+            (from.process != ProcessKind::Etcd || to.process != ProcessKind::Etcd))
+            return Router(picture_, layout_).route(sender->id, receiver->id).road;
+        const auto isRecord = [](const Place& place) {
+            return place.kind == Place::Kind::Record || place.kind == Place::Kind::Records;
+        };
+        const Road end = toLane(to, isRecord(from)).reversed();
+        if (end.points.empty()) return {};
+        Road road = from.kind == Place::Kind::Records
+                        ? Road{{{end.points.front().x, plane_.records.box.bottom()}}}
+                        : toLane(from, isRecord(to));
+        if (!road.points.empty()) road.to(end);
+        return road;
+    }
+
+    // Near the kubelet that hears, and else below the records.
+    void placeLabel(const Road& road, bool toKubelet) {
+        const std::vector<Point>& points = road.points;
+        for (std::size_t i = 1; i < points.size(); ++i) {
+            const Point a = points[i - 1], b = points[i];
+            if (toKubelet && a.y <= layout_.highway.bottom() && b.y > layout_.highway.bottom())
+                out_.labelFrom = out_.labelTo = {a.x, layout_.highway.bottom() + 6};
+            else if (!toKubelet && b.y == plane_.records.lane)
+                out_.labelFrom = a.y == b.y ? a : b, out_.labelTo = b;
+        }
+    }
+
+    const cluster::Picture& picture_;
+    const Layout& layout_;
+    const ControlPlaneLayout& plane_;
+    Arrow out_;
+};
+
+} // namespace
+
+const ProcessPicture* processAt(const Place& place, const cluster::Picture& picture) {
+    if (place.kind != Place::Kind::Process) return nullptr;
+    if (place.machine.empty())
+        return base::findBy(picture.processes, &ProcessPicture::kind, place.process);
+    return picture.processOn(picture.machine(place.machine), place.process);
+}
+
+Arrow arrowOf(const story::Step& step, const cluster::Picture& picture, const Layout& layout) {
+    const auto* plane = layout.as<ControlPlaneLayout>();
+    if (!plane || plane->records.box.empty()) return {};
+    ArrowMaker maker(picture, layout, *plane);
+    for (story::Way way : step.ways) {
+        Place& end = way.back();
+        if (end.kind != Place::Kind::Process || !end.machine.empty()) {
+            maker.add(way);
+            continue;
+        }
+        for (const ProcessPicture& each : picture.processes) {
+            end.machine = picture.machines[each.machine].spec.name;
+            if (each.kind == end.process) maker.add(way);
+        }
+    }
+    return maker.take();
+}
+
+} // namespace maqueta::diagram

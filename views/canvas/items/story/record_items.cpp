@@ -1,0 +1,167 @@
+#include "views/canvas/items/story/record_items.h"
+
+#include "story/obstacles.h"
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/words.h"
+#include "views/style/glyphs.h"
+#include "views/style/texts.h"
+
+namespace maqueta::views {
+
+void drawRecord(Drawing& d, const QRectF& box, const QColor& border, double width) {
+    constexpr double fold = 9;
+    const QPointF inner(box.right() - fold, box.top() + fold);
+    QPainterPath sheet = polyline({box.topLeft(),
+                                   {inner.x(), box.top()},
+                                   {box.right(), inner.y()},
+                                   box.bottomRight(),
+                                   box.bottomLeft()});
+    sheet.closeSubpath();
+    d.fill(sheet, d(Tone::Panel));
+    d.stroke(sheet, border, width);
+    d.stroke(polyline({{inner.x(), box.top()}, inner, {box.right(), inner.y()}}), border, 1);
+}
+
+void RecordBandItem::drawKey(Drawing& d, const QRectF& row) {
+    const Words words{.px = 13, .ink = d(Tone::InkSoft)};
+    const double r = 0.7 * d.look().px(13);
+    QPointF at(row.x(), row.center().y());
+    at.rx() += d.label(at, CanvasText::tr("Running on the workers"),
+                       {.px = 14, .weight = semiBold, .ink = d(Tone::Ink)});
+    const auto sign = [&](bool outline, bool core, const QString& name) {
+        at.rx() += 18 + r;
+        if (outline) d.stroke(hexagon(at, r), d(Tone::InkSoft), 1.6);
+        if (core) d.fill(hexagon(at, 0.64 * r), d(Tone::InkSoft));
+        at.rx() += r + 5;
+        at.rx() += d.label(at, name, words);
+    };
+    sign(true, false, CanvasText::tr("a pod's record"));
+    sign(false, true, CanvasText::tr("its container"));
+    sign(true, true, CanvasText::tr("both"));
+}
+
+void RecordBandItem::draw(Drawing& d) {
+    const diagram::Layout& layout = canvas().layout();
+    const diagram::RecordBand& band = layout.as<diagram::ControlPlaneLayout>()->records;
+    for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
+        if (!card.riser.points.empty()) d.stroke(toQt(card.riser, 6), d(Tone::RecordLine), 1.6);
+    d.box(toQt(band.box), 10, d(Tone::Record), d(Tone::RecordLine), d.look().stroke(1.4));
+    const QRectF title = toQt(band.title);
+    const Words name{.px = 16, .weight = semiBold, .ink = d(Tone::Ink), .widest = title.width()};
+    const bool twoLines = title.height() > 3 * d.look().px(12);
+    const QString others = CanvasText::tr("in etcd, %1 more").arg(band.others);
+    QString says = CanvasText::tr("Desired state");
+    if (!twoLines && band.others > 0) says = CanvasText::tr("Desired +%1").arg(band.others);
+    d.label({title.x(), title.y() + (twoLines ? 0.32 : 0.5) * title.height()}, says, name);
+    if (twoLines)
+        d.label({title.x(), title.y() + 0.72 * title.height()},
+                band.others > 0 ? others : CanvasText::tr("etcd's records"),
+                {.px = 13, .ink = d(Tone::InkSoft), .widest = title.width()});
+    if (canvas().hasButtons() && !layout.legend.empty()) drawKey(d, toQt(layout.legend));
+}
+
+void RecordItem::setCard(const diagram::RecordCard& card) {
+    prepareGeometryChange();
+    card_ = card;
+    running_ = story::podsOf(canvas().picture(), card.workload).running;
+    place(card.box);
+}
+
+const cluster::WorkloadPicture* RecordItem::workload() const {
+    return canvas().picture().workload({card_.kind, card_.workload.ns, card_.workload.name});
+}
+
+QRectF RecordItem::boundingRect() const {
+    return PartItem::boundingRect() | toQt(card_.count);
+}
+
+QString RecordItem::spoken() const {
+    const cluster::WorkloadPicture* known = workload();
+    if (!known) return {};
+    return CanvasText::tr("%1 %2: %3 desired, %4 running")
+        .arg(toQString(card_.kind), toQString(known->name))
+        .arg(known->wanted)
+        .arg(running_);
+}
+
+// One without a record is no part, so the step's own places tell.
+bool RecordItem::isTold() const {
+    const story::Step* step = canvas().frame().step.get();
+    if (!step) return false;
+    const story::Place own{.kind = story::Place::Kind::Record, .workload = card_.workload};
+    return std::ranges::count(step->subjects, own) > 0 ||
+           std::ranges::any_of(step->ways,
+                               [&](const story::Way& way) { return way.back() == own; });
+}
+
+bool RecordItem::inFocus() const {
+    return PartItem::inFocus() || isTold() || canvas().spotlight().records;
+}
+
+// It is amber where that is not what the record asks for.
+void RecordItem::drawCount(Drawing& d, const QColor& hue) {
+    const cluster::WorkloadPicture* known = workload();
+    const bool differs = known ? known->lasts() && running_ != known->wanted : running_ > 0;
+    const QRectF room = toQt(card_.count);
+    Words words{.px = 14,
+                .weight = differs ? semiBold : regular,
+                .ink = d(differs ? Tone::Ink : Tone::InkSoft)};
+    const double r = 0.45 * d.look().px(14);
+    const QString says = d.firstThatFits(
+        {running_ == 1 ? CanvasText::tr("1 runs") : CanvasText::tr("%1 run").arg(running_),
+         QString::number(running_)},
+        words, room.width() - 2 * r - 16);
+    const double wide = d.width(says, words) + 2 * r + 20;
+    const QRectF pill(room.center().x() - wide / 2, room.y(), wide, room.height());
+    if (differs) d.pill(pill, d(Tone::Pending, 0.25), d(Tone::Pending), 2);
+    d.fill(hexagon({pill.x() + 8 + r, pill.center().y()}, r), hue);
+    d.label({pill.x() + 12 + 2 * r, pill.center().y()}, says, words);
+}
+
+void RecordItem::draw(Drawing& d) {
+    const Look& look = d.look();
+    const QRectF b = box();
+    const cluster::WorkloadPicture* known = workload();
+    const QColor hue =
+        workloadHue(canvas().hueOf(card_.workload.ns, card_.workload.name), look.theme);
+    if (!canvas().frame().asks) drawCount(d, hue);
+    if (known)
+        drawRecord(d, b, border(look, isTold() ? Tone::Ink : Tone::RecordLine),
+                   isTold() ? 2.6 : 1.2);
+    else
+        d.box(b, corner(), {}, d(Tone::InkSoft), 1.4, Qt::DashLine);
+    const bool buttons = known && canvas().hasButtons() && !card_.more.empty();
+    if (buttons)
+        for (const diagram::Box& button : {card_.fewer, card_.more}) {
+            const QPointF at = toQt(button).center();
+            const double r = 0.2 * std::min(button.w, button.h);
+            d.dot(at, 2 * r, d(Tone::Hover), d(Tone::Border));
+            d.stroke(polyline({at - QPointF(r, 0), at + QPointF(r, 0)}), d(Tone::Ink), 1.6);
+            if (button == card_.more)
+                d.stroke(polyline({at - QPointF(0, r), at + QPointF(0, r)}), d(Tone::Ink), 1.6);
+        }
+    const QString name = toQString(card_.workload.name);
+    const QString wanted = !known ? CanvasText::tr("no record")
+                           : cluster::runsOnSchedule(known->kind)
+                               ? toQString(card_.kind)
+                               : QStringLiteral("×%1").arg(known->wanted);
+    Words words{.px = 16,
+                .weight = semiBold,
+                .ink = d(known ? Tone::Ink : Tone::InkSoft),
+                .align = Qt::AlignHCenter,
+                .widest = b.width() - 12};
+    if (b.height() <= 3 * look.px(12)) {
+        if (buttons) words.widest = b.width() - 2 * card_.more.w;
+        words.px = 12;
+        d.label(b.center(), known ? name + ' ' + wanted : name, words);
+        return;
+    }
+    if (!d.fits(name, words, words.widest)) words.px = 12;
+    d.label({b.center().x(), b.y() + 0.27 * b.height()}, name, words);
+    words.px = known && known->lasts() ? 16 : 12;
+    if (buttons) words.widest = b.width() - 1.7 * card_.more.w;
+    if (!d.fits(wanted, words, words.widest)) words.px = 12;
+    d.label({b.center().x(), b.y() + 0.74 * b.height()}, wanted, words);
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,47 @@
+// The desired state: the band of etcd's records, and the card of one workload in it.
+#pragma once
+
+#include "diagram/layout/subjects/record_cards.h"
+#include "views/canvas/items/part_item.h"
+
+namespace maqueta::views {
+
+// A sheet with a folded corner.
+void drawRecord(Drawing& d, const QRectF& box, const QColor& border, double width);
+
+// It also draws the links to the members of etcd, and says below the workers what a pod's shape
+// means.
+class RecordBandItem final : public DecorationItem {
+public:
+    explicit RecordBandItem(const CanvasScene& scene) : DecorationItem(scene, Level::Ground) {}
+
+protected:
+    void draw(Drawing& d) override;
+
+private:
+    void drawKey(Drawing& d, const QRectF& row);
+};
+
+class RecordItem final : public PartItem {
+public:
+    RecordItem(const CanvasScene& scene, Part part)
+        : PartItem(scene, std::move(part), Level::Card) {}
+    void setCard(const diagram::RecordCard& card);
+    QString spoken() const override;
+    bool inFocus() const override;
+    QRectF boundingRect() const override;
+
+protected:
+    void draw(Drawing& d) override;
+    double corner() const override { return 3; }
+
+private:
+    const cluster::WorkloadPicture* workload() const; // Null when it has no record.
+    bool isTold() const;
+    void drawCount(Drawing& d, const QColor& hue);
+
+    diagram::RecordCard card_;
+    int running_ = 0; // Pods with a container.
+};
+
+} // namespace maqueta::views

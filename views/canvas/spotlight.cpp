@@ -1,0 +1,67 @@
+#include "views/canvas/spotlight.h"
+
+#include "diagram/motion/arrow.h"
+#include "story/obstacles.h"
+#include "views/canvas/words.h"
+
+namespace maqueta::views {
+namespace {
+
+using cluster::ProcessKind;
+using story::Place;
+
+Part partAt(const Place& place, const cluster::Picture& picture) {
+    switch (place.kind) {
+    case Place::Kind::Machine:
+        return picture.machine(place.machine)
+                   ? Part{.kind = Part::Kind::Machine, .machine = toQString(place.machine)}
+                   : Part{};
+    case Place::Kind::Snapshot: return {.kind = Part::Kind::Snapshot, .snapshot = place.snapshot};
+    case Place::Kind::Records: return {};
+    case Place::Kind::Record:
+        for (const cluster::WorkloadPicture& each : picture.workloads)
+            if (story::Named{each.ns, each.name} == place.workload)
+                return objectPart(each.kindName(), each.ns, each.name);
+        if (place.workload.empty()) return {.kind = Part::Kind::Tray};
+        // The pods of a workload that is deleted still say what it was.
+        if (const auto pods = story::podsOf(picture, place.workload).all; !pods.empty())
+            return objectPart(picture.pods[pods.front()].workloadKind, place.workload.ns,
+                              place.workload.name);
+        return {};
+    case Place::Kind::Process: break;
+    }
+    // The client and the load balancer are drawn as their machines.
+    if (const cluster::ProcessPicture* process = diagram::processAt(place, picture);
+        process &&
+        (place.process == ProcessKind::Client || place.process == ProcessKind::LoadBalancer))
+        return {.kind = Part::Kind::Machine,
+                .machine = toQString(picture.machines[process->machine].spec.name)};
+    return {
+        .kind = Part::Kind::Process, .machine = toQString(place.machine), .process = place.process};
+}
+
+} // namespace
+
+Spotlight spotlightOf(const story::Step& step, const cluster::Picture& picture) {
+    Spotlight out{partAt(step.actor, picture), {}};
+    const auto light = [&](const Place& place) {
+        out.records = out.records || place.kind == Place::Kind::Records;
+        if (const Part part = partAt(place, picture)) out.lit << part;
+    };
+    for (const Place& place : step.subjects) light(place);
+    for (const story::Way& way : step.ways)
+        for (const Place& place : way) light(place);
+    if (const cluster::PodPicture* pod = picture.pod(step.pod.ns, step.pod.name)) {
+        out.lit << objectPart("Pod", pod->ns, pod->name);
+        if (const cluster::MachinePicture* node = picture.machineAt(pod->machine))
+            light({.kind = Place::Kind::Process,
+                   .machine = node->spec.name,
+                   .process = ProcessKind::Kubelet});
+        else
+            out.lit << Part{.kind = Part::Kind::Tray};
+    }
+    if (!out.lit.isEmpty() || out.actor.kind == Part::Kind::Process) out.lit << out.actor;
+    return out;
+}
+
+} // namespace maqueta::views
