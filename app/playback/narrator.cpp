@@ -46,7 +46,7 @@ views::Caption Narrator::symptomsOf(const cluster::Picture& picture) {
     const std::size_t others = pods.starting + pods.waiting + pods.unready;
     const cluster::VisitsPicture visits = picture.visits();
     if (visits.perSecond == 0 || (others > 0 && visits.answeredOfThousand == 1000))
-        return {tr("The cluster runs."),
+        return {others > 0 ? tr("Not every pod is ready.") : tr("The cluster runs."),
                 tr("Pods that are ready: %1 of %2.").arg(pods.running).arg(pods.running + others)};
     return {tr("Visitors keep coming, %1 a second.").arg(visits.perSecond),
             visits.answeredOfThousand == 1000 ? tr("All of them get an answer.")

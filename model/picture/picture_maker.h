@@ -24,9 +24,9 @@ private:
     PictureScope scope_;
     MachinePictures machines_;
     PodPictures pods_;
-    base::Ref<const traffic::Known> traffic_;                         // Of the last picture.
+    base::Ref<const traffic::Known> traffic_;                         // The last picture had this.
     Signs signs_;                                                     // Derived from `traffic_`.
-    std::vector<std::pair<store::Table, SnapshotPicture>> snapshots_; // Of the last picture.
+    std::vector<std::pair<store::Table, SnapshotPicture>> snapshots_; // The last picture had these.
 };
 
 } // namespace maqueta::cluster

@@ -71,33 +71,60 @@ Sentence remarkIn(const Beat* answer) {
             {{"lacks", {lacks->c_str()}}}};
 }
 
+Sentence podsThatRun(const Picture& now) {
+    return {MAQUETA_TEXT("Story", "{n} {n|pod runs|pods run}."), {number("n", servingPods(now))}};
+}
+
 // What a request about something else than a workload has meant for the pods.
-Sentence podsAfter(const Story& story) {
+Sentence podsAfter(const Story& story, const Picture& now, const Conclusion& state) {
     const Tally& tally = story.tally;
     if (tally.created + tally.deleted == 0)
-        return {MAQUETA_TEXT("Story", "No pod was created or deleted for it.")};
-    return {
-        MAQUETA_TEXT("Story",
-                     "As a result, {gone} {gone|pod was|pods were} deleted and {made} created."),
-        {number("gone", tally.deleted), number("made", tally.created)}};
+        return state.outcome == Outcome::Failed ? state.says : podsThatRun(now);
+    return Sentence{MAQUETA_TEXT(
+                        "Story",
+                        "As a result, {gone} {gone|pod was|pods were} deleted and {made} created."),
+                    {number("gone", tally.deleted), number("made", tally.created)}} +
+           (state.outcome == Outcome::Met ? Sentence{} : state.says);
+}
+
+// A Service is there to lead to pods. `service` is null when the picture does not have it.
+void judgeService(const cluster::ServicePicture* service, bool gone, Conclusion& out) {
+    if (gone)
+        out.why = {MAQUETA_TEXT("Story",
+                                "Its name and address lead to no pod any more. The pods run on.")};
+    if (gone || !service || service->type == "ExternalName") return;
+    if (service->ready > 0) {
+        out.why = {MAQUETA_TEXT("Story", "It leads to {n} Ready {n|pod|pods}."),
+                   {number("n", service->ready)}};
+        return;
+    }
+    out = {Outcome::Partly,
+           {MAQUETA_TEXT("Story", "The Service {name} leads to no Ready pod."),
+            {{"name", service->name}}},
+           {service->all > 0
+                ? MAQUETA_TEXT("Story", "It has endpoints, but none of them is Ready.")
+                : MAQUETA_TEXT(
+                      "Story",
+                      "It has no endpoints. Compare its selector with the labels of the pods.")}};
 }
 
 Conclusion afterRequest(const Story& story, const Picture& now) {
     const Beat& answer = *story.answer;
-    const Conclusion state = stateOf(now);
-    if (state.outcome == Outcome::Open && story.tally.created + story.tally.deleted > 0)
-        return state;
     // Of several objects, the conclusion names the one that the first step has named.
     const std::string_view verb = answer.get(field::verb),
                            target = story.effect ? story.effect->object : answer.get(field::target);
     const std::string_view kind = target.substr(0, target.find(' '));
-    const std::string name = namedIn(target).name;
-    const base::SentenceFields named{{"object", kind.empty() || kind == "Status"
-                                                    ? answer.object
-                                                    : std::string(kind) + ' ' + name},
-                                     {"name", name}};
     const auto change = story.effect ? story.effect->kind : answer.kind;
     const bool gone = change == cluster::BeatKind::ObjectDeleted;
+    const Conclusion state = stateOf(now);
+    if (state.outcome == Outcome::Open &&
+        (story.tally.created + story.tally.deleted > 0 || (gone && kind == "Node")))
+        return state;
+    const Named object = namedIn(target);
+    const base::SentenceFields named{{"object", kind.empty() || kind == "Status"
+                                                    ? answer.object
+                                                    : std::string(kind) + ' ' + object.name},
+                                     {"name", object.name}};
     Conclusion out{
         Outcome::Met,
         {gone                  ? MAQUETA_TEXT("Story", "{object} is deleted.")
@@ -105,17 +132,19 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
          : verb == "unchanged" ? MAQUETA_TEXT("Story", "{object} was already as you ask.")
                                : MAQUETA_TEXT("Story", "{object} is stored in etcd."),
          named},
-        podsAfter(story)};
+        podsAfter(story, now, state)};
     if (change == cluster::BeatKind::NodeChanged) {
         out.says = {MAQUETA_TEXT("Story", "{name} takes new pods again."), named};
-        out.why = {MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")};
+        if (story.tally.created == 0 && state.outcome == Outcome::Met)
+            out.why = {MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")};
     } else if (change == cluster::BeatKind::NodeTainted) {
         out.says = {MAQUETA_TEXT("Story", "{name} has the taints that you asked for."), named};
-    } else if (gone && kind == "Service") {
-        out.why = {MAQUETA_TEXT("Story",
-                                "Its name and address lead to no pod any more. The pods run on.")};
+    } else if (kind == "Service") {
+        const auto service = std::ranges::find_if(now.services, [&](const auto& each) {
+            return each.name == object.name && each.ns == object.ns;
+        });
+        judgeService(service == now.services.end() ? nullptr : &*service, gone, out);
     }
-    if (state.outcome != Outcome::Met) out.why = state.says;
     return out;
 }
 
@@ -175,6 +204,13 @@ Conclusion withoutRecord(const Story& story, const Picture& now, const Named& na
 Conclusion ofJob(const Picture& now, const Pods& pods) {
     const cluster::WorkloadPicture& job = *pods.workload;
     const base::SentenceFields named{{"name", job.name}, {"schedule", job.schedule}};
+    if (cluster::runsOnce(job.kind) && !job.ended && !job.suspended && job.failed > 0)
+        return {
+            Outcome::Open,
+            {MAQUETA_TEXT("Story", "Not over yet: the Job {name} tries again."), named},
+            {MAQUETA_TEXT("Story",
+                          "{n} of its pods {n|has|have} failed. It gives up at its backoffLimit."),
+             {number("n", job.failed)}}};
     if (const cluster::Trouble trouble = troubleOfWorkload(now, job, pods.all); isFailure(trouble))
         return {Outcome::Failed,
                 {MAQUETA_TEXT("Story", "{name} does not get its work done."), named},
@@ -295,18 +331,18 @@ Conclusion afterWorkloads(const Story& story, const Picture& now, const std::vec
         return story.answer ? afterRequest(story, now) : stateOf(now);
     const Obstacle plane = controlPlaneObstacle(now, story.action->at);
     if (plane && story.goal == Goal::Update && story.tally.created == 0) return *plane;
-    std::optional<Conclusion> worst;
+    Conclusion worst;
     for (const Named& name : names) {
         Conclusion one = ofWorkload(story, now, name);
         if (one.outcome == Outcome::Open) return plane ? *plane : one;
-        if (!worst || one.outcome > worst->outcome) worst = std::move(one);
+        if (one.outcome > worst.outcome) worst = std::move(one);
     }
-    if (names.size() > 1 && worst->outcome == Outcome::Met)
+    if (names.size() > 1 && worst.outcome == Outcome::Met)
         return {Outcome::Met,
                 {MAQUETA_TEXT("Story", "All {n} workloads are as you asked."),
                  {number("n", names.size())}},
                 stateOf(now).why};
-    return *worst;
+    return worst;
 }
 
 // The real kubectl drains a node itself, and asks again for each eviction that was refused.
@@ -445,7 +481,8 @@ Sentence visitorsSince(const Story& story, const Picture& now) {
     for (const cluster::VisitorsPicture& group : now.visitors)
         lost += group.timedOut + group.refused;
     if (lost <= 0) return {MAQUETA_TEXT("Story", "Visitors lost nothing.")};
-    return {MAQUETA_TEXT("Story", "{n} {n|visit|visits} failed."), {number("n", lost)}};
+    return {MAQUETA_TEXT("Story", "Since then, in the whole cluster, {n} {n|visit|visits} failed."),
+            {number("n", lost)}};
 }
 
 } // namespace
@@ -487,8 +524,7 @@ Conclusion stateOf(const Picture& now) {
                          countsOf(pods)};
         return lack;
     }
-    const Sentence pods{MAQUETA_TEXT("Story", "{n} {n|pod runs|pods run}."),
-                        {number("n", servingPods(now))}};
+    const Sentence pods = podsThatRun(now);
     if (!now.faults.empty())
         return {Outcome::Partly,
                 {MAQUETA_TEXT("Story", "This is still broken: {fault}."),
@@ -497,8 +533,13 @@ Conclusion stateOf(const Picture& now) {
                 pods};
     if (Obstacle node = nodeObstacle(now)) return *node;
     const cluster::VisitsPicture visits = now.visits();
+    const bool anyAnswered = std::ranges::any_of(
+        now.visitors, [](const auto& group) { return group.answeredOfThousand != 0; });
     if (visits.answeredOfThousand < 1000)
-        return {Outcome::Partly, {MAQUETA_TEXT("Story", "Some visitors get no answer.")}, pods};
+        return {Outcome::Partly,
+                {anyAnswered ? MAQUETA_TEXT("Story", "Some visitors get no answer.")
+                             : MAQUETA_TEXT("Story", "No visitor gets an answer.")},
+                pods};
     return {Outcome::Met,
             {MAQUETA_TEXT("Story", "The cluster is calm.")},
             pods + (visits.perSecond > 0

@@ -52,7 +52,7 @@ Sentence costOf(const Story& story, const Picture& now) {
                      tally.scheduler)
              : since(story, MAQUETA_TEXT("Story", "A Controller Manager took over after {span}."),
                      tally.controllerManager));
-    if (const std::size_t side = largestSide(now); side < now.etcdMembers)
+    if (const std::size_t side = largestSide(now); side < now.etcdMembers || side == 2)
         cost =
             cost + (side == now.etcdQuorum
                         ? Sentence{MAQUETA_TEXT("Story", "One more lost member would stop etcd.")}
@@ -100,6 +100,22 @@ Obstacle lackAmong(const Picture& now, const std::vector<Named>& workloads) {
         const Pods pods = podsOf(now, each);
         if (!pods.lacks()) continue;
         Conclusion lack = lackOf(now, pods);
+        const bool unheard = std::ranges::any_of(pods.all, [&](std::uint32_t index) {
+            const MachinePicture* node = now.machineAt(now.pods[index].machine);
+            return now.pods[index].running && node && !node->ready;
+        });
+        if (lack.says.empty() && unheard)
+            return Conclusion{
+                lack.outcome,
+                {MAQUETA_TEXT(
+                     "Story",
+                     "The cluster counts {n} of {all} {name} pods, though {run} {run|runs|run}."),
+                 {{"name", each.name},
+                  number("n", pods.serving),
+                  number("all", pods.workload->wanted),
+                  number("run", pods.running)}},
+                {MAQUETA_TEXT("Story", "It does not hear of the others, and cannot replace them "
+                                       "all. Repair the fault.")}};
         if (lack.says.empty())
             lack.says = {MAQUETA_TEXT("Story", "{name} runs only {n} of {all} pods."),
                          {{"name", each.name},
@@ -202,10 +218,8 @@ Conclusion afterRepair(const Story& story, const Picture& now) {
     const cluster::Beat& cause = causeOf(story);
     if (Obstacle plane = controlPlaneObstacle(now, story.action->at)) return *plane;
     const MachinePicture* back = now.machine(cause.get(field::machine));
-    if (Obstacle node = now.faults.empty() ? nodeObstacle(now)
-                        : back             ? nodeObstacle(*back)
-                                           : Obstacle())
-        return *node;
+    if (Obstacle node = back ? nodeObstacle(*back) : Obstacle()) return *node;
+    if (Obstacle node = now.faults.empty() ? nodeObstacle(now) : Obstacle()) return *node;
     if (!now.faults.empty() && story.goal == Goal::Maintenance) return stateOf(now);
     if (!now.faults.empty()) return afterOneRepair(story, now);
     if (Obstacle lack = anyLack(now)) return *lack;

@@ -312,8 +312,11 @@ Obstacle nodeObstacle(const MachinePicture& machine) {
 }
 
 Obstacle nodeObstacle(const Picture& now) {
+    // A machine whose Node was deleted does not register again, so nobody waits for it.
+    const bool starts = std::ranges::none_of(now.machines, &MachinePicture::ready);
     for (const MachinePicture& machine : now.machines)
-        if (Obstacle late = nodeObstacle(machine)) return late;
+        if (Obstacle late = machine.registered || starts ? nodeObstacle(machine) : Obstacle())
+            return late;
     return {};
 }
 

@@ -21,7 +21,7 @@ struct Pods {
     bool lacks() const { return workload && workload->lasts() && serving < workload->wanted; }
 };
 Pods podsOf(const cluster::Picture& now, const Named& workload);
-// Of the whole picture.
+// Counts the pods of all workloads that run and are Ready.
 int servingPods(const cluster::Picture& now);
 // Without those that every node has, and those that end.
 int podsOn(const cluster::Picture& now, const cluster::MachinePicture& machine);

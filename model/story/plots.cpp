@@ -89,7 +89,7 @@ constexpr Plot plots[] = {
          "The API server checks the request and keeps the result in etcd, as desired state."),
      MAQUETA_TEXT("Story", "a new record"), "{kind} {name}"},
     {BeatKind::ObjectDeleted, byPerson, requests, Milestone::Action, Move::Asks,
-     MAQUETA_TEXT("Story", "You delete {name}"),
+     MAQUETA_TEXT("Story", "You delete the {kind} {name}"),
      MAQUETA_TEXT("Story", "[You] delete the {kind} {name}."),
      MAQUETA_TEXT("Story", "Its record leaves etcd. Whatever watches such records will react."),
      MAQUETA_TEXT("Story", "delete {name}")},
@@ -383,7 +383,7 @@ constexpr Plot plots[] = {
     {BeatKind::PodScheduled, nullptr, placing, Milestone::Scheduled, Move::Writes,
      MAQUETA_TEXT("Story", "The Scheduler picks {node}"),
      MAQUETA_TEXT("Story", "The [Scheduler] picks {node} for the {workload} pod."),
-     MAQUETA_TEXT("Story", "No node that fits has more points. It writes the winner into the "
+     MAQUETA_TEXT("Story", "No node that fits has more points. The Scheduler only writes the "
                            "record, and never talks to the node."),
      MAQUETA_TEXT("Story", "writes “{node}”"), MAQUETA_TEXT("Story", "{workload} pod: on {node}")},
     {BeatKind::ContainerStarted, When(field::restarts, "0"), Goals(Restore), Milestone::Started,

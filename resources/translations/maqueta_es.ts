@@ -8215,6 +8215,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>Some of them get no answer.</source>
         <translation>Algunos no reciben respuesta.</translation>
     </message>
+    <message>
+        <source>Not every pod is ready.</source>
+        <translation>No todos los pods están listos.</translation>
+    </message>
 </context>
 <context>
     <name>NetworkForms</name>
@@ -9305,10 +9309,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>ningún servidor de la API está listo para enterarse</translation>
     </message>
     <message>
-        <source>its kubelet has not registered it yet</source>
-        <translation>su kubelet aún no lo ha registrado</translation>
-    </message>
-    <message>
         <source>its kubelet is silent, last heard of {seconds} s ago</source>
         <translation>su kubelet no responde desde hace {seconds} s</translation>
     </message>
@@ -9423,6 +9423,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>it asks for the scheduler {scheduler}, but no scheduler has that name</source>
         <translation>pide el scheduler {scheduler}, pero ninguno tiene ese nombre</translation>
+    </message>
+    <message>
+        <source>it has no Node; a kubelet registers one when it starts</source>
+        <translation>no tiene Node; un kubelet registra uno al arrancar</translation>
     </message>
 </context>
 <context>
@@ -13983,10 +13987,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Los visitantes no perdieron nada.</translation>
     </message>
     <message>
-        <source>{n} {n|visit|visits} failed.</source>
-        <translation>{n|Falló|Fallaron} {n} {n|visita|visitas}.</translation>
-    </message>
-    <message>
         <source>You ask the cluster: {act}.</source>
         <translation>Pides al clúster: {act}.</translation>
     </message>
@@ -15091,10 +15091,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>pod de {workload}: en {node}</translation>
     </message>
     <message>
-        <source>No node that fits has more points. It writes the winner into the record, and never talks to the node.</source>
-        <translation>Ningún nodo que sirve tiene más puntos. Escribe el ganador en el registro, y nunca habla con él.</translation>
-    </message>
-    <message>
         <source>A kubelet starts {workload}</source>
         <translation>Un kubelet arranca {workload}</translation>
     </message>
@@ -15335,10 +15331,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Ningún pod se sustituye hasta que vuelva una mayoría de etcd.</translation>
     </message>
     <message>
-        <source>No pod was created or deleted for it.</source>
-        <translation>Por ello no se creó ni se borró ningún pod.</translation>
-    </message>
-    <message>
         <source>As a result, {gone} {gone|pod was|pods were} deleted and {made} created.</source>
         <translation>Como resultado, pods borrados: {gone}; creados: {made}.</translation>
     </message>
@@ -15497,6 +15489,54 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>A pod that comes back is only a record (an outline), until its kubelet reads that record.</source>
         <translation>Un pod que vuelve es solo un registro (un contorno), hasta que su kubelet lo lee.</translation>
+    </message>
+    <message>
+        <source>It leads to {n} Ready {n|pod|pods}.</source>
+        <translation>Lleva a {n} {n|pod listo|pods listos}.</translation>
+    </message>
+    <message>
+        <source>The Service {name} leads to no Ready pod.</source>
+        <translation>El Service {name} no lleva a ningún pod listo.</translation>
+    </message>
+    <message>
+        <source>It has endpoints, but none of them is Ready.</source>
+        <translation>Tiene endpoints, pero ninguno está listo.</translation>
+    </message>
+    <message>
+        <source>It has no endpoints. Compare its selector with the labels of the pods.</source>
+        <translation>No tiene endpoints. Compara su selector con las etiquetas de los pods.</translation>
+    </message>
+    <message>
+        <source>Not over yet: the Job {name} tries again.</source>
+        <translation>Aún no ha terminado: el Job {name} vuelve a intentarlo.</translation>
+    </message>
+    <message>
+        <source>{n} of its pods {n|has|have} failed. It gives up at its backoffLimit.</source>
+        <translation>Pods suyos que han fallado: {n}. Se rinde al llegar a su backoffLimit.</translation>
+    </message>
+    <message>
+        <source>Since then, in the whole cluster, {n} {n|visit|visits} failed.</source>
+        <translation>Desde entonces, en todo el clúster, {n|falló|fallaron} {n} {n|visita|visitas}.</translation>
+    </message>
+    <message>
+        <source>No visitor gets an answer.</source>
+        <translation>Ningún visitante recibe respuesta.</translation>
+    </message>
+    <message>
+        <source>The cluster counts {n} of {all} {name} pods, though {run} {run|runs|run}.</source>
+        <translation>El clúster cuenta {n} de {all} pods de {name}, aunque en marcha hay {run}.</translation>
+    </message>
+    <message>
+        <source>It does not hear of the others, and cannot replace them all. Repair the fault.</source>
+        <translation>No sabe de los demás, y no puede reemplazarlos todos. Repara el fallo.</translation>
+    </message>
+    <message>
+        <source>You delete the {kind} {name}</source>
+        <translation>Borras {kind} {name}</translation>
+    </message>
+    <message>
+        <source>No node that fits has more points. The Scheduler only writes the record, and never talks to the node.</source>
+        <translation>Ningún nodo apto tiene más puntos. El Scheduler solo escribe el registro, y nunca habla con el nodo.</translation>
     </message>
 </context>
 <context>

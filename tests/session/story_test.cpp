@@ -82,7 +82,7 @@ private Q_SLOTS:
         app::Player player = running();
         act(player, scale(4));
         concluded(player, 60);
-        act(player, cluster::SetImage{.name = "web", .image = "nginx:nope"});
+        act(player, cluster::SetImage{.name = "web", .container = {}, .image = "nginx:nope"});
         begins(concluded(player, 120), "The update of web is stuck: 3 old pods still serve.");
         act(player, cluster::UndoRollout{.name = "web"});
         const QString said = concluded(player, 200);
@@ -96,6 +96,24 @@ private Q_SLOTS:
         begins(concluded(player, 50), "worker-2 is cordoned.");
         act(player, cluster::Cordon{"worker-2", false});
         begins(concluded(player, 150), "worker-2 takes new pods again.");
+    }
+
+    void aServiceIsJudgedByThePodsItLeadsTo() {
+        app::Player player = running();
+        const auto serve = [&](const char* label) {
+            const base::Json spec{{"selector", {{"app", label}}},
+                                  {"ports", base::Json::array({{{"port", 80}}})}};
+            const base::Json service{{"apiVersion", "v1"},
+                                     {"kind", "Service"},
+                                     {"metadata", {{"name", "web"}}},
+                                     {"spec", spec}};
+            act(player, cluster::ApplyObjects{.objects = {service}, .title = "web"});
+        };
+        serve("wbe");
+        begins(concluded(player, 60), "The Service web leads to no Ready pod.");
+        serve("web");
+        QCOMPARE(concluded(player, 150),
+                 "Service web is stored in etcd. It leads to 3 Ready pods.");
     }
 
     void aLostWorkerIsNotOverBeforeItsPodsAreBack() {

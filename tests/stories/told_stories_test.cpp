@@ -88,7 +88,7 @@ private:
             return cluster::SetImage{
                 .name = name, .container = {}, .image = name + ":v" + std::to_string(acts_)};
         case 3:
-            if (now.pods.size() > 0)
+            if (!now.pods.empty())
                 return cluster::DeleteObject{"Pod", "default", oneOf(now.pods).name, {}};
             [[fallthrough]];
         case 4: return cluster::AddMachine{now.another(cluster::Role::Worker)};

@@ -237,7 +237,13 @@ void Reporter::note(network::ProcessId self, const api::Note& note) {
         Change c = changeOf(w_, *written);
         const std::int64_t act =
             written->client.valid() ? w_.actUnderWay(w_.process(written->client)) : 0;
-        if (!c.worthABeat && act != 0) step_.because().changedBy(act, objectText(now));
+        if (!c.worthABeat && act != 0) {
+            step_.because().changedBy(act, objectText(now));
+            // A pod with other labels may leave its owner, which then replaces it.
+            if (const api::OwnerReference* owner = now.meta.controller();
+                owner && now.kind == api::Kind::Pod)
+                step_.because().changedBy(act, objectText(owner->kind, now.meta.ns, owner->name));
+        }
         if (!c.worthABeat || (written->userAgent != "kubectl" && api::isSystemObject(now))) return;
         Beat b = partBeat(self, c.kind, written->userAgent.str(), objectText(now),
                           std::move(c.text), std::move(c.fields));

@@ -86,7 +86,8 @@ Sentence Picture::why(const MachinePicture& node, Wording wording) const {
     if (Sentence outage = outageOf(*this, node); !outage.empty()) return outage;
     if (!anyOf(*this, ProcessKind::ApiServer, [](const ProcessPicture& p) { return p.healthy; }))
         return {MAQUETA_TEXT("Reasons", "no API server is ready to hear of it")};
-    if (!node.registered) return {MAQUETA_TEXT("Reasons", "its kubelet has not registered it yet")};
+    if (!node.registered)
+        return {MAQUETA_TEXT("Reasons", "it has no Node; a kubelet registers one when it starts")};
     if (node.readyReason == "NodeStatusUnknown") {
         // A kubelet renews its Lease every 10 s, and may do so before it reports its state.
         constexpr sim::Duration justHeard = sim::seconds(15);

@@ -63,7 +63,8 @@ void syncControlPlane(SceneSync& sync, const diagram::ControlPlaneLayout& plane)
     }
     for (const diagram::RecordCard& card : plane.records.cards) {
         const auto& [ns, name] = card.workload;
-        sync.keep<RecordItem>(toQString("record:" + card.kind + '/' + ns + '/' + name),
+        sync.keep<RecordItem>(QStringLiteral("record:%1/%2/%3")
+                                  .arg(toQString(card.kind), toQString(ns), toQString(name)),
                               card.kind.empty() ? Part{} : objectPart(card.kind, ns, name))
             ->setCard(card);
     }
