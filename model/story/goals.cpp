@@ -168,8 +168,18 @@ void count(Story& story, const Beat& beat) {
     }
 }
 
+bool joins(const Story& newer, const Story& older) {
+    constexpr sim::Duration inOneGo = sim::seconds(2);
+    return newer.goal == older.goal && ofWorkloads.has(newer.goal) &&
+           newer.action->at - older.action->at < inOneGo;
+}
+
+void takeOver(Story& newer, const Story& older) {
+    for (const Named& workload : older.workloads) addWorkload(newer, workload);
+}
+
 bool supersedes(const Story& newer, const Story& older) {
-    if (newer.goal == Goal::Restore) return true;
+    if (newer.goal == Goal::Restore || joins(newer, older)) return true;
     if (ofWorkloads.has(newer.goal) && ofWorkloads.has(older.goal))
         return std::ranges::any_of(newer.workloads, [&](const Named& workload) {
             return base::isAmong(workload, older.workloads);

@@ -16,4 +16,8 @@ void count(Story& story, const cluster::Beat& beat);
 // Whether nobody wants to hear more of the older story.
 bool supersedes(const Story& newer, const Story& older);
 
+// Requests of one kind in quick succession, as from a loop, get one story and one conclusion.
+bool joins(const Story& newer, const Story& older);
+void takeOver(Story& newer, const Story& older);
+
 } // namespace maqueta::story

@@ -143,6 +143,10 @@ void Teller::endOthers(Open& newer) {
         if (ends(other) && other.story->goal == Goal::Fault && story->goal == Goal::Fault &&
             newer.actions.size() < mostActions)
             newer.actions.insert(newer.actions.end(), other.actions.begin(), other.actions.end());
+    Story joined = *story;
+    for (const Open& other : open_)
+        if (ends(other) && joins(*story, *other.story)) takeOver(joined, *other.story);
+    newer.story = std::make_shared<const Story>(std::move(joined));
     std::erase_if(open_, ends);
 }
 
@@ -237,7 +241,7 @@ Teller::News Teller::see(const Beat& beat) {
         if (told) told_ = open->actions.front();
         const bool aimed = begun || story.goal != before;
         open->story = std::make_shared<const Story>(std::move(story));
-        if (aimed && open->actions.front() == told_) endOthers(*open);
+        if ((aimed || told) && open->actions.front() == told_) endOthers(*open);
         changed = true;
     }
     if (beat.kind == BeatKind::LeaderElected) {

@@ -98,6 +98,17 @@ private Q_SLOTS:
         begins(concluded(player, 150), "worker-2 takes new pods again.");
     }
 
+    void aLoopOfRequestsHasOneStoryThatNamesWhatFailed() {
+        app::Player player = running();
+        for (const std::string name : {"a1", "a2", "a3"}) {
+            base::Json object = tests::Story::deployment(name, 1, "10m", "8Mi");
+            if (name == "a1")
+                object["spec"]["template"]["spec"]["containers"][0]["image"] = "nginx:nope";
+            act(player, cluster::ApplyObjects{.objects = {object}, .title = name});
+        }
+        begins(concluded(player, 100), "a1 runs 0 of 1 pod.");
+    }
+
     void aServiceIsJudgedByThePodsItLeadsTo() {
         app::Player player = running();
         const auto serve = [&](const char* label) {

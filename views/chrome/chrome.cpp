@@ -61,7 +61,8 @@ QMenu::indicator { left: 6px; width: 12px; height: 12px; }
 QToolButton#opener { padding: 5px 6px; }
 QToolButton#opener:checked { background: @hover; color: @ink; }
 QToolButton#branch, QLabel#copy { border: 1px solid @line2; border-radius: 7px; padding: 3px 8px; }
-QFrame#firstSteps, QFrame#whatHappenedCard { background: @canvas; border: 1px solid @line; border-radius: 10px; }
+QFrame#firstSteps, QFrame#whatHappenedCard {
+    background: @canvas; border: 1px solid @line; border-radius: 10px; }
 QToolButton#step { padding: 3px 1px; color: @ink; font-size: 12px; }
 QToolButton#step:checked { background: @road; font-weight: 600; }
 /* Qt wraps a row without its padding at the sides, and then cuts the last line. */
