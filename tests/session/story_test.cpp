@@ -3,6 +3,8 @@
 #include "picture/picture.h"
 #include "session/player_stage.h"
 #include "test_program.h"
+#include "views/canvas/words.h"
+#include "views/style/texts.h"
 
 using namespace maqueta;
 
