@@ -5,6 +5,7 @@
 #include "picture/words/workload_trouble.h"
 #include "story/machine_conclusions.h"
 #include "story/obstacles.h"
+#include "story/request_conclusions.h"
 #include "story/words.h"
 #include "trace/beat_object.h"
 
@@ -25,127 +26,6 @@ base::SentenceFields countsOf(const Pods& pods) {
     return {{"name", pods.workload->name},
             number("n", pods.serving),
             number("all", pods.workload->wanted)};
-}
-
-Conclusion refusalOf(const Story& story, const Beat& answer, const Picture& now) {
-    const std::string_view why = answer.get(field::why);
-    const Sentence late{
-        MAQUETA_TEXT("Story", "A write that has timed out may still be stored later.")};
-    const auto refused = [](Sentence cause, Sentence more = {}) {
-        return Conclusion{
-            Outcome::Failed,
-            {MAQUETA_TEXT("Story", "Refused: {cause}."), {}, {{"cause", std::move(cause)}}},
-            Sentence{MAQUETA_TEXT("Story", "Nothing has changed.")} + std::move(more)};
-    };
-    if (why == "no-quorum")
-        return refused({MAQUETA_TEXT("Story", "etcd has no majority (quorum)")}, late);
-    if (why == "no-leader") return refused({MAQUETA_TEXT("Story", "etcd had no leader")}, late);
-    if (why == "no-space") return refused({MAQUETA_TEXT("Story", "etcd's database is full")});
-    if (why == "no-server") return refused({MAQUETA_TEXT("Story", "no API server is ready")});
-    if (why == "balancer")
-        return refused({MAQUETA_TEXT("Story", "kubectl cannot reach the load balancer")});
-    if (why == "cable") return refused({MAQUETA_TEXT("Story", "your own network cable is out")});
-    if (answer.get(field::code) == 0 && story.steps.empty()) {
-        const Obstacle store = storeObstacle(now);
-        return {Outcome::Failed,
-                {MAQUETA_TEXT("Story", "No answer has reached kubectl.")},
-                store ? store->says : late};
-    }
-    const bool partly = !story.steps.empty();
-    return {partly ? Outcome::Partly : Outcome::Failed,
-            {partly ? MAQUETA_TEXT("Story", "A part of your request has failed.")
-                    : MAQUETA_TEXT("Story", "Your request has failed.")},
-            base::verbatim(std::string(answer.get(field::message)))};
-}
-
-// What the API server or the model has to say of an object that was accepted.
-Sentence remarkIn(const Beat* answer) {
-    if (!answer) return {};
-    if (const std::string_view warnings = answer->get(field::warnings); !warnings.empty())
-        return {MAQUETA_TEXT("Story", "The API server warns: {warning}"),
-                {{"warning", std::string(base::cut(warnings, '\n').first)}}};
-    const std::string* lacks = answer->field(field::lacks.name);
-    if (!lacks) return {};
-    return {MAQUETA_TEXT("Story", "A limit of this model: {lacks}."),
-            {},
-            {{"lacks", {lacks->c_str()}}}};
-}
-
-Sentence podsThatRun(const Picture& now) {
-    return {MAQUETA_TEXT("Story", "{n} {n|pod runs|pods run}."), {number("n", servingPods(now))}};
-}
-
-// What a request about something else than a workload has meant for the pods.
-Sentence podsAfter(const Story& story, const Picture& now, const Conclusion& state) {
-    const Tally& tally = story.tally;
-    if (tally.created + tally.deleted == 0)
-        return state.outcome == Outcome::Failed ? state.says : podsThatRun(now);
-    return Sentence{MAQUETA_TEXT(
-                        "Story",
-                        "As a result, {gone} {gone|pod was|pods were} deleted and {made} created."),
-                    {number("gone", tally.deleted), number("made", tally.created)}} +
-           (state.outcome == Outcome::Met ? Sentence{} : state.says);
-}
-
-// A Service is there to lead to pods. `service` is null when the picture does not have it.
-void judgeService(const cluster::ServicePicture* service, bool gone, Conclusion& out) {
-    if (gone)
-        out.why = {MAQUETA_TEXT("Story",
-                                "Its name and address lead to no pod any more. The pods run on.")};
-    if (gone || !service || service->type == "ExternalName") return;
-    if (service->ready > 0) {
-        out.why = {MAQUETA_TEXT("Story", "It leads to {n} Ready {n|pod|pods}."),
-                   {number("n", service->ready)}};
-        return;
-    }
-    out = {Outcome::Partly,
-           {MAQUETA_TEXT("Story", "The Service {name} leads to no Ready pod."),
-            {{"name", service->name}}},
-           {service->all > 0
-                ? MAQUETA_TEXT("Story", "It has endpoints, but none of them is Ready.")
-                : MAQUETA_TEXT(
-                      "Story",
-                      "It has no endpoints. Compare its selector with the labels of the pods.")}};
-}
-
-Conclusion afterRequest(const Story& story, const Picture& now) {
-    const Beat& answer = *story.answer;
-    // Of several objects, the conclusion names the one that the first step has named.
-    const std::string_view verb = answer.get(field::verb),
-                           target = story.effect ? story.effect->object : answer.get(field::target);
-    const std::string_view kind = target.substr(0, target.find(' '));
-    const auto change = story.effect ? story.effect->kind : answer.kind;
-    const bool gone = change == cluster::BeatKind::ObjectDeleted;
-    const Conclusion state = stateOf(now);
-    if (state.outcome == Outcome::Open &&
-        (story.tally.created + story.tally.deleted > 0 || (gone && kind == "Node")))
-        return state;
-    const Named object = namedIn(target);
-    const base::SentenceFields named{{"object", kind.empty() || kind == "Status"
-                                                    ? answer.object
-                                                    : std::string(kind) + ' ' + object.name},
-                                     {"name", object.name}};
-    Conclusion out{
-        Outcome::Met,
-        {gone                  ? MAQUETA_TEXT("Story", "{object} is deleted.")
-         : verb == "deleted"   ? MAQUETA_TEXT("Story", "The deletion of {object} is accepted.")
-         : verb == "unchanged" ? MAQUETA_TEXT("Story", "{object} was already as you ask.")
-                               : MAQUETA_TEXT("Story", "{object} is stored in etcd."),
-         named},
-        podsAfter(story, now, state)};
-    if (change == cluster::BeatKind::NodeChanged) {
-        out.says = {MAQUETA_TEXT("Story", "{name} takes new pods again."), named};
-        if (story.tally.created == 0 && state.outcome == Outcome::Met)
-            out.why = {MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")};
-    } else if (change == cluster::BeatKind::NodeTainted) {
-        out.says = {MAQUETA_TEXT("Story", "{name} has the taints that you asked for."), named};
-    } else if (kind == "Service") {
-        const auto service = std::ranges::find_if(now.services, [&](const auto& each) {
-            return each.name == object.name && each.ns == object.ns;
-        });
-        judgeService(service == now.services.end() ? nullptr : &*service, gone, out);
-    }
-    return out;
 }
 
 // A pod that was left behind by its owner keeps the owner's name as the start of its own.
