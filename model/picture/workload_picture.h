@@ -69,7 +69,7 @@ struct WorkloadPicture {
     std::int32_t available = 0; // Only a Deployment counts fewer than are ready.
     std::int32_t updated = 0;
     Complaint complaint = {};
-    // Of a Deployment. A rolling update keeps to pods at most, and available ones at least.
+    // A Deployment's rolling update keeps at most so many pods, and at least so many available.
     std::int32_t most = 0;
     std::int32_t least = 0;
     std::vector<ReplicaSetPicture> replicaSets = {}; // The newest revision comes first.

@@ -92,7 +92,7 @@ struct Place {
     Kind kind = Kind::Machine;
     std::string machine = {}; // A process without one stands for all of its kind.
     cluster::ProcessKind process = {};
-    Named workload = {}; // Of a Record. Any other object's record has none.
+    Named workload = {}; // Only a workload's record has one.
     std::uint32_t snapshot = 0;
 
     friend bool operator==(const Place&, const Place&) = default;

@@ -29,7 +29,7 @@ private:
         // The first is its own. The others are of the same command, or of stories that it ended.
         std::vector<cluster::RecordSeq> actions;
         std::size_t ownActions = 1;
-        BeatRef decision = {}; // Of the Scheduler, about the pod that is or will be followed.
+        BeatRef decision = {}; // The Scheduler's choice for the pod that is followed.
     };
 
     bool noteElection(const cluster::Beat& beat);
@@ -42,7 +42,7 @@ private:
     std::vector<Open> open_; // The oldest comes first.
     cluster::RecordSeq told_ = 0;
     std::string leader_;
-    cluster::Names voters_; // Of the election that is under way.
+    cluster::Names voters_; // They have voted in the election that is under way.
     std::vector<std::shared_ptr<const Step>> snapshots_;
     std::vector<std::shared_ptr<const Step>> changes_; // The last requests' first steps.
 };

@@ -26,7 +26,7 @@ struct Caption {
     int of = 0;                                 // 0 = not known yet
     bool welcomes = false;                      // Nobody has done anything yet.
     qsizetype actorAt = 0, actorLength = 0;     // The name in `bold` that is marked.
-    std::optional<story::Outcome> outcome = {}; // It is a story's conclusion.
+    std::optional<story::Outcome> outcome = {}; // Only a story's conclusion has one.
 
     friend bool operator==(const Caption&, const Caption&) = default;
 };

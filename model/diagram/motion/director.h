@@ -54,7 +54,7 @@ public:
         // Without a cue, it is the last step of this story.
         std::shared_ptr<const story::Story> story = {};
 
-        double readUntil() const; // Of a story's step, in movie time.
+        double readUntil() const; // Returns when a step has been read, in movie time.
     };
     // The last that was told by then, and the one after it. Each may be null.
     const Told* toldAt(double movie) const;
