@@ -95,12 +95,16 @@ private Q_SLOTS:
         const std::string question = draft.first(Kind::Question)->id;
         const QString id = "pin " + QString::fromStdString(question);
         const auto spot = [&] { return recorder.outline().placeOf(question)->spot; };
+        QTRY_VERIFY_WITH_TIMEOUT(spot().at - recorder.stops().back().at < sim::seconds(30),
+                                 tests::waitMs); // The recorder follows the run in the background.
         const double was = recorder.movieOf(spot());
         click(bar->card(id));
         press(Qt::Key_Left, Qt::ControlModifier);
         const double stepped = recorder.movieOf(spot());
         QVERIFY(stepped < was);
-        const QPoint pin = bar->lane()->placeOf(id)->toPoint(), left = pin - QPoint(150, 0);
+        const QString sentence = "pin " + QString::fromStdString(draft.pins.at(0).id);
+        const QPoint pin = bar->lane()->placeOf(id)->toPoint(),
+                     left = bar->lane()->placeOf(sentence)->toPoint() + QPoint(60, 0);
         QTest::mousePress(bar->lane(), Qt::LeftButton, {}, pin);
         QTest::mouseMove(bar->lane(), left);
         QTest::mouseRelease(bar->lane(), Qt::LeftButton, {}, left);
