@@ -148,7 +148,9 @@ BecauseMemory::Link BecauseMemory::outsideCause(const Beat& beat) const {
 
 void BecauseMemory::link(Beat& beat) {
     const Link outside = beat.kind == BeatKind::Acted ? Link{} : outsideCause(beat);
-    const Link own = last(beat.object), owner = last(beat.get(field::owner));
+    // Through another API server, the Scheduler may hear of a pod before its creation is answered.
+    const Link own = beat.kind == BeatKind::PodCreated ? Link{} : last(beat.object);
+    const Link owner = last(beat.get(field::owner));
     std::size_t count = 0;
     for (const RecordSeq seq : {outside.seq, own.seq, owner.seq})
         if (seq != 0 && count < beat.because.size() && seq != beat.because[0])
