@@ -26,7 +26,6 @@ namespace maqueta::app {
 void addFeatures(Workspace& workspace) {
     new Appearance(workspace);
     new TimeControls(workspace);
-    new ContainerCommands(workspace);
     auto* objects = new ObjectActs(workspace);
     new EditorConnections(workspace, *objects);
     new FileCommands(workspace, *objects);
@@ -36,6 +35,7 @@ void addFeatures(Workspace& workspace) {
     new FaultActs(workspace);
     new SnapshotActs(workspace);
     new WorkloadActs(workspace);
+    new ContainerCommands(workspace);
     auto* course = new CourseConnections(workspace);
     new ExerciseConnections(workspace, *course);
     new RecordingConnections(workspace, *course);

@@ -165,22 +165,24 @@ void Transport::retranslate() {
 
 void Transport::chooseSpeed() {
     QMenu menu(this);
-    const auto add = [&](diagram::Pacing pacing, double rate) {
-        const QString text =
-            pacing == diagram::Pacing::Story ? tr("Auto %1×") : tr("Real time %1×");
-        QAction* action = menu.addAction(text.arg(rateText(rate)));
-        action->setCheckable(true);
-        action->setChecked(pacing_ == pacing && rate_ == rate);
-        connect(action, &QAction::triggered, this,
-                [this, pacing, rate] { Q_EMIT speedChosen(pacing, rate); });
+    auto* more = new QMenu(tr("More speeds"), &menu);
+    const auto add = [&](diagram::Pacing pacing, const QString& text, std::array<double, 3> usual) {
+        for (const double rate : diagram::speedsOf(pacing)) {
+            const bool chosen = pacing_ == pacing && rate_ == rate;
+            QMenu& place = chosen || std::ranges::count(usual, rate) > 0 ? menu : *more;
+            QAction* action = place.addAction(text.arg(rateText(rate)));
+            action->setCheckable(true);
+            action->setChecked(chosen);
+            connect(action, &QAction::triggered, this,
+                    [this, pacing, rate] { Q_EMIT speedChosen(pacing, rate); });
+        }
     };
     addHeading(menu, tr("Paced by what happens"));
-    for (const double rate : diagram::speedsOf(diagram::Pacing::Story))
-        add(diagram::Pacing::Story, rate);
+    add(diagram::Pacing::Story, tr("Auto %1×"), {0.5, 1, 4});
     addHeading(menu, tr("The cluster's seconds in a second"));
-    for (const double rate : diagram::speedsOf(diagram::Pacing::Clock))
-        add(diagram::Pacing::Clock, rate);
+    add(diagram::Pacing::Clock, tr("Real time %1×"), {1, 10, 60});
     menu.addSeparator();
+    menu.addMenu(more);
     Q_EMIT speedMenuOpens(&menu);
     menu.exec(speed_->mapToGlobal(QPoint(0, -menu.sizeHint().height())));
 }
