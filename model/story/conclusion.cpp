@@ -372,7 +372,14 @@ Conclusion conclusionOf(const Story& story, const Picture& now) {
     if (asks && story.answer && !story.answer->get(field::ok) && !isHeldByBudget(story))
         return refusalOf(story, *story.answer, now);
     const sim::Time last = story.steps.empty() ? story.action->at : story.steps.back()->beat->at;
-    if (story.goal != Goal::Follow && now.now - last < reaction && !story.steps.empty()) return {};
+    if (story.goal != Goal::Follow && now.now - last < reaction) {
+        if (!story.steps.empty()) return {};
+        if (!asks)
+            return {Outcome::Open,
+                    {MAQUETA_TEXT("Story", "You did this: {act}."),
+                     {},
+                     {{"act", sentenceIn(*story.action)}}}};
+    }
     if (asks && !story.answer && story.goal != Goal::Drain) {
         const Obstacle store = storeObstacle(now);
         return {Outcome::Open,
@@ -388,6 +395,12 @@ Conclusion conclusionOf(const Story& story, const Picture& now) {
         !remark.empty() && out.outcome == Outcome::Met)
         out.why = std::move(remark);
     using enum Goal;
+    if (out.outcome == Outcome::Met && (story.goal == Fault || story.goal == Restore) &&
+        isKubectlCutOff(now))
+        out = {Outcome::Partly,
+               out.says,
+               {MAQUETA_TEXT("Story", "But your kubectl is cut off from the load balancer, so you "
+                                      "can ask for nothing.")}};
     if (!base::isAmong(story.goal, std::array{Load, Follow, Snapshot, Grow, Request, Other}))
         out.why = std::move(out.why) + visitorsSince(story, now);
     return out;
@@ -405,12 +418,7 @@ Conclusion stateOf(const Picture& now) {
         return lack;
     }
     const Sentence pods = podsThatRun(now);
-    if (!now.faults.empty())
-        return {Outcome::Partly,
-                {MAQUETA_TEXT("Story", "This is still broken: {fault}."),
-                 {},
-                 {{"fault", now.faults.front().says}}},
-                pods};
+    if (!now.faults.empty()) return {Outcome::Partly, firstFault(now), pods};
     if (Obstacle node = nodeObstacle(now)) return *node;
     const cluster::VisitsPicture visits = now.visits();
     const bool anyAnswered = std::ranges::any_of(

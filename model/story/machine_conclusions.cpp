@@ -52,7 +52,12 @@ Sentence costOf(const Story& story, const Picture& now) {
                      tally.scheduler)
              : since(story, MAQUETA_TEXT("Story", "A Controller Manager took over after {span}."),
                      tally.controllerManager));
-    if (const std::size_t side = largestSide(now); side < now.etcdMembers || side == 2)
+    const cluster::Beat& cause = causeOf(story);
+    const std::string_view process = cause.get(field::process);
+    const bool sparesEtcd = (cause.get(field::role) == "worker" && !cause.get(field::count)) ||
+                            (!process.empty() && process != "etcd");
+    if (const std::size_t side = largestSide(now);
+        !sparesEtcd && (side < now.etcdMembers || side == 2))
         cost =
             cost + (side == now.etcdQuorum
                         ? Sentence{MAQUETA_TEXT("Story", "One more lost member would stop etcd.")}
@@ -137,18 +142,16 @@ Conclusion afterOneRepair(const Story& story, const Picture& now) {
     Sentence says{cause.kind == BeatKind::NetworkHealed
                       ? MAQUETA_TEXT("Story", "That cut is repaired.")
                       : MAQUETA_TEXT("Story", "That fault is repaired.")};
-    if (!cause.get(field::role).empty())
+    if (const auto count = cause.get(field::count))
+        says = {MAQUETA_TEXT("Story", "{n} machines are back."), {number("n", *count)}};
+    else if (!cause.get(field::role).empty())
         says = {MAQUETA_TEXT("Story", "{machine} is back."),
                 {{"machine", std::string(cause.get(field::machine))}}};
     if (story.tally.leader)
         says = says + Sentence{MAQUETA_TEXT("Story", "Records can change.")};
     else if (story.tally.lastPodReady && !firstLacking(now))
         says = says + Sentence{MAQUETA_TEXT("Story", "Every workload runs.")};
-    return {Outcome::Partly,
-            says,
-            {MAQUETA_TEXT("Story", "This is still broken: {fault}."),
-             {},
-             {{"fault", now.faults.front().says}}}};
+    return {Outcome::Partly, says, firstFault(now)};
 }
 
 const cluster::SnapshotPicture* snapshotOf(const Story& story, const Picture& now) {
@@ -203,7 +206,13 @@ Conclusion afterFault(const Story& story, const Picture& now) {
     else if (cause.kind == BeatKind::FaultInjected)
         says = {MAQUETA_TEXT("Story", "The cluster works in spite of the fault on {machine}."),
                 {{"machine", machine}}};
+    else if (const auto count = cause.get(field::count))
+        says = {MAQUETA_TEXT("Story", "The cluster works without these {n} machines."),
+                {number("n", *count)}};
     Conclusion out{Outcome::Met, says + howPodsAre(story, now), costOf(story, now)};
+    if (hit && !hit->exists)
+        out.why =
+            out.why + Sentence{MAQUETA_TEXT("Story", "Its Node record stays until you delete it.")};
     // A pod without an owner, or one that tolerates a lost node for ever, is not replaced.
     if (hit && hit->spec.servesPods() && !hit->ready && story.tally.deleted + podsOn(now, *hit) > 0)
         out = {Outcome::Partly,
@@ -217,7 +226,8 @@ Conclusion afterFault(const Story& story, const Picture& now) {
 Conclusion afterRepair(const Story& story, const Picture& now) {
     const cluster::Beat& cause = causeOf(story);
     if (Obstacle plane = controlPlaneObstacle(now, story.action->at)) return *plane;
-    const MachinePicture* back = now.machine(cause.get(field::machine));
+    const MachinePicture* back =
+        cause.get(field::count) ? nullptr : now.machine(cause.get(field::machine));
     if (Obstacle node = back ? nodeObstacle(*back) : Obstacle()) return *node;
     if (Obstacle node = now.faults.empty() ? nodeObstacle(now) : Obstacle()) return *node;
     if (!now.faults.empty() && story.goal == Goal::Maintenance) return stateOf(now);

@@ -125,6 +125,8 @@ Sentence remedyFor(const Picture& now, const Pods& pods, const cluster::Trouble&
         if (base::contains(pod.message, "Insufficient") ||
             base::contains(pod.message, "Too many pods"))
             return {MAQUETA_TEXT("Story", "Add a worker, or ask for fewer pods.")};
+        if (base::contains(pod.message, "were unschedulable"))
+            return {MAQUETA_TEXT("Story", "Uncordon a node.")};
     }
     return {};
 }
@@ -186,6 +188,18 @@ std::size_t largestSide(const Picture& now) {
     return most;
 }
 
+bool isKubectlCutOff(const Picture& now) {
+    const ProcessPicture* balancer = balancerOf(now);
+    const auto* client = base::findBy(now.processes, &ProcessPicture::kind, ProcessKind::Client);
+    return balancer && client && areCutApart(now, client->machine, balancer->machine);
+}
+
+Sentence firstFault(const Picture& now) {
+    const cluster::FaultPicture& fault = now.faults.front();
+    if (fault.isCut()) return {MAQUETA_TEXT("Story", "The network is still split.")};
+    return {MAQUETA_TEXT("Story", "This is still broken: {fault}."), {}, {{"fault", fault.says}}};
+}
+
 Obstacle storeObstacle(const Picture& now) {
     const auto stopped = [&](Sentence says, const char* remedy) {
         return Conclusion{Outcome::Failed, std::move(says), podsRunOn(now) + Sentence{remedy}};
@@ -238,6 +252,13 @@ Obstacle storeObstacle(const Picture& now) {
 }
 
 Obstacle controlPlaneObstacle(const Picture& now, sim::Time since) {
+    constexpr sim::Duration longestRestore = sim::seconds(15);
+    if (now.restoring && now.now - since > longestRestore && largestSide(now) < now.etcdQuorum)
+        return Conclusion{
+            Outcome::Failed,
+            {MAQUETA_TEXT("Story", "The restore cannot finish: etcd has no majority (quorum).")},
+            {MAQUETA_TEXT("Story",
+                          "The API servers start only when etcd has a leader. Repair the fault.")}};
     if (Obstacle store = storeObstacle(now)) return store;
     if (Obstacle vacant = vacancyOf(now, ProcessKind::ControllerManager, since)) return vacant;
     return vacancyOf(now, ProcessKind::Scheduler, since);

@@ -30,6 +30,11 @@ std::optional<Named> firstLacking(const cluster::Picture& now);
 // The most voting members of etcd that reach each other.
 std::size_t largestSide(const cluster::Picture& now);
 
+// Whether a split of the network has kubectl on the other side than the load balancer.
+bool isKubectlCutOff(const cluster::Picture& now);
+// "This is still broken: …", for a picture with a fault.
+base::Sentence firstFault(const cluster::Picture& now);
+
 // Nothing can be changed.
 Obstacle storeObstacle(const cluster::Picture& now);
 // That, or nobody schedules or reconciles. A standby is expected for a while after `since`.

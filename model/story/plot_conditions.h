@@ -36,6 +36,28 @@ inline bool isNewDeployment(const Beat& b) {
 inline bool isMore(const Beat& b) {
     return byPerson(b) && b.get(field::to) > b.get(field::from);
 }
+inline bool isLonePodOfPerson(const Beat& b) {
+    return byPerson(b) && b.get(field::owner).empty();
+}
+inline bool deletesItsTarget(const Beat& b) {
+    return !b.get(field::target).empty() && b.get(field::verb) == "deleted" &&
+           !b.get(field::target).starts_with("Status ");
+}
+inline bool changesItsTarget(const Beat& b) {
+    return !b.get(field::target).empty() &&
+           base::isAmong(b.get(field::verb),
+                         {"configured", "patched", "image updated", "rolled back"});
+}
+inline bool deletesAPod(const Beat& b) {
+    return deletesItsTarget(b) && b.get(field::target).starts_with("Pod ");
+}
+inline bool changesAPod(const Beat& b) {
+    return changesItsTarget(b) && b.get(field::target).starts_with("Pod ");
+}
+// The teller has joined the switches of one instant.
+inline bool ofSeveral(const Beat& b) {
+    return b.get(field::count) > 1;
+}
 inline bool ofReadyWorker(const Beat& b) {
     return b.get(field::role) == "worker" && b.get(field::ready);
 }

@@ -128,6 +128,16 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
             out.why = {MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")};
     } else if (change == cluster::BeatKind::NodeTainted) {
         out.says = {MAQUETA_TEXT("Story", "{name} has the taints that you asked for."), named};
+    } else if (const auto node = story.action->get(field::node); !node.empty() && kind != "Pod") {
+        out.says = {MAQUETA_TEXT("Story", "{node} is cordoned, and has no pod to evict."),
+                    {{"node", std::string(node)}}};
+    } else if (kind == "Pod" && verb == "deleted") {
+        const bool stays = now.pod(object.ns, object.name) != nullptr;
+        out.outcome = stays ? Outcome::Partly : Outcome::Met;
+        out.says = {stays ? MAQUETA_TEXT("Story", "The pod is still terminating.")
+                          : MAQUETA_TEXT("Story", "The pod is gone.")};
+    } else if (kind == "Pod") {
+        out.says = {MAQUETA_TEXT("Story", "The pod's record is changed.")};
     } else if (kind == "Service") {
         const auto service = std::ranges::find_if(now.services, [&](const auto& each) {
             return each.name == object.name && each.ns == object.ns;

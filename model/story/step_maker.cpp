@@ -118,7 +118,8 @@ Step stepOf(const Plot& plot, const BeatRef& beat, const BeatRef& action) {
               .title = filled(plot.title),
               .says = filled(plot.says),
               .why = filled(plot.why)};
-    if (cluster::objectKind(*beat) == "Pod") step.pod = namedIn(beat->object);
+    if (cluster::objectKind(*beat) == "Pod" && beat->kind != cluster::BeatKind::RequestAnswered)
+        step.pod = namedIn(beat->object);
     addMove(plot.move, *beat, process, step);
     return step;
 }

@@ -32,6 +32,34 @@ bool hasTold(const Story& story, Milestone milestone) {
                                [&](const auto& step) { return step->milestone == milestone; });
 }
 
+// A zone's switch acts on each of its machines. So does a person while time stands still.
+bool switchesMore(const Story& story, const Beat& beat) {
+    using enum BeatKind;
+    return story.effect && story.steps.size() == 1 && story.action->at == beat.at &&
+           base::isAmong(story.effect->kind,
+                         std::array{PowerLost, PowerBack, CablePulled, CablePlugged}) &&
+           (beat.kind == story.effect->kind ||
+            (beat.kind == Acted &&
+             beat.get(field::sentence) == story.action->get(field::sentence)));
+}
+
+// Words the first step anew, for one more machine. The silent ones are the workers among them.
+void addSwitch(Story& story, const Beat& beat) {
+    const Step& first = *story.steps.front();
+    auto all = std::make_shared<Beat>(beat);
+    cluster::Names workers;
+    for (const std::string_view name : story.effect->get(field::silent)) workers.emplace_back(name);
+    for (const Beat* each : {story.effect.get(), &beat})
+        if (each->get(field::role) == "worker" && !each->get(field::count))
+            workers.emplace_back(each->get(field::machine));
+    all->fields.emplace_back(field::count, first.subjects.size() + 1);
+    all->fields.emplace_back(field::silent, workers);
+    Step step = stepOf(*plotFor(*all, story.goal), all, story.action);
+    step.subjects.insert(step.subjects.begin(), first.subjects.begin(), first.subjects.end());
+    story.effect = all;
+    story.steps.front() = std::make_shared<const Step>(std::move(step));
+}
+
 // Whether a story may take up a pod at this milestone, without having seen it created.
 bool mayJoinAt(Milestone milestone, Goal goal) {
     using enum Goal;
@@ -63,7 +91,7 @@ bool takeUp(Story& story, Milestone milestone, const Beat& beat) {
     return true;
 }
 
-// A split has room for its election or for its pods, but not for every step of both.
+// A fault that also silences workers has no room for every step of the control plane.
 bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
     if (hasTold(story, milestone) || story.steps.size() == mostSteps) return false;
     if (milestone == Milestone::Action) return story.steps.empty();
@@ -75,7 +103,7 @@ bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
                effect.get(field::process) == beat.part;
     if (milestone == Milestone::Election && hasTold(story, Milestone::Leader)) return false;
     using enum Milestone;
-    return effect.kind != BeatKind::NetworkCut || effect.get(field::silent).empty() ||
+    return effect.get(field::silent).empty() ||
            !base::isAmong(milestone,
                           std::array{Election, StoodDown, LeaseLost, Scheduler, ControllerManager});
 }
@@ -119,7 +147,9 @@ bool Teller::noteDisturbance(const Beat& beat) {
 bool Teller::begin(const Beat& beat) {
     const std::string_view session = beat.get(field::session);
     for (Open& open : open_) {
-        if (session.empty() || open.story->action->get(field::session) != session) continue;
+        const bool inSession =
+            !session.empty() && open.story->action->get(field::session) == session;
+        if (!inSession && (&open != &open_.back() || !switchesMore(*open.story, beat))) continue;
         if (open.ownActions == mostActions) {
             open.actions.erase(open.actions.begin() + 1);
             --open.ownActions;
@@ -172,6 +202,10 @@ void Teller::recall(Story& restore) const {
 }
 
 bool Teller::tell(Open& open, Story& story, const Beat& beat) {
+    if (beat.kind != BeatKind::Acted && switchesMore(story, beat)) {
+        addSwitch(story, beat);
+        return true;
+    }
     const bool ofRequest = story.action->get(field::isRequest);
     const bool opens = ofRequest && !hasTold(story, Milestone::Action);
     // A request is told once it is answered, so that no client waits while people read. Only a
@@ -190,6 +224,8 @@ bool Teller::tell(Open& open, Story& story, const Beat& beat) {
     auto told = std::make_shared<Beat>(byEffect ? *story.effect : beat);
     told->seq = beat.seq;
     told->at = beat.at;
+    if (told->kind == BeatKind::RequestAnswered && told->field(field::target.name))
+        told->object = beat.get(field::target);
     if (beat.kind == BeatKind::ElectionStarted) told->fields.emplace_back(field::leader, leader_);
     if (beat.kind == BeatKind::LeaderElected) {
         cluster::Names from;
@@ -214,7 +250,7 @@ bool Teller::tell(Open& open, Story& story, const Beat& beat) {
     story.steps.push_back(std::make_shared<const Step>(std::move(step)));
     if (beat.kind == BeatKind::SnapshotSaved)
         keepLast(snapshots_, story.steps.back(), mostSnapshots);
-    if (opens && plot->move == Move::Asks && told->kind != BeatKind::RequestAnswered)
+    if (opens && plot->move == Move::Asks && beat.get(field::verb) != "unchanged")
         keepLast(changes_, story.steps.back(), mostChanges);
     return true;
 }

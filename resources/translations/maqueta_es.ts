@@ -1041,10 +1041,6 @@
         <translation>en cordon</translation>
     </message>
     <message>
-        <source>joining</source>
-        <translation>se une</translation>
-    </message>
-    <message>
         <source>NotReady</source>
         <translation>NotReady</translation>
     </message>
@@ -2194,6 +2190,10 @@
     <message>
         <source>keeps a copy</source>
         <translation>guarda una copia</translation>
+    </message>
+    <message>
+        <source>no Node</source>
+        <translation>sin Node</translation>
     </message>
 </context>
 <context>
@@ -12429,14 +12429,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>NotReady</translation>
     </message>
     <message>
-        <source>Joining or leaving</source>
-        <translation>Entra o sale</translation>
-    </message>
-    <message>
-        <source>The machine is not a Node yet, or is being removed.</source>
-        <translation>La máquina aún no es un Node, o se está quitando.</translation>
-    </message>
-    <message>
         <source>Score</source>
         <translation>Puntuación</translation>
     </message>
@@ -13471,6 +13463,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Its first container runs, and the API server has not heard of that yet.</source>
         <translation>Su primer contenedor funciona, y el API server aún no lo sabe.</translation>
+    </message>
+    <message>
+        <source>No Node, or leaving</source>
+        <translation>Sin Node, o saliendo</translation>
+    </message>
+    <message>
+        <source>The machine has no Node record, or is being removed.</source>
+        <translation>La máquina no tiene registro de Node, o se está quitando.</translation>
     </message>
 </context>
 <context>
@@ -15537,6 +15537,214 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>No node that fits has more points. The Scheduler only writes the record, and never talks to the node.</source>
         <translation>Ningún nodo apto tiene más puntos. El Scheduler solo escribe el registro, y nunca habla con el nodo.</translation>
+    </message>
+    <message>
+        <source>You did this: {act}.</source>
+        <translation>Has hecho esto: {act}.</translation>
+    </message>
+    <message>
+        <source>{n} machines are back.</source>
+        <translation>{n} máquinas han vuelto.</translation>
+    </message>
+    <message>
+        <source>The cluster works without these {n} machines.</source>
+        <translation>El clúster funciona sin estas {n} máquinas.</translation>
+    </message>
+    <message>
+        <source>Its Node record stays until you delete it.</source>
+        <translation>Su registro de Node sigue hasta que lo borres.</translation>
+    </message>
+    <message>
+        <source>The restore cannot finish: etcd has no majority (quorum).</source>
+        <translation>La restauración no puede terminar: etcd no tiene mayoría (quórum).</translation>
+    </message>
+    <message>
+        <source>The API servers start only when etcd has a leader. Repair the fault.</source>
+        <translation>Los API servers solo arrancan cuando etcd tiene líder. Repara el fallo.</translation>
+    </message>
+    <message>
+        <source>You roll {name} back</source>
+        <translation>Reviertes {name}</translation>
+    </message>
+    <message>
+        <source>[You] ask for an earlier version of {name}.</source>
+        <translation>[Tú] pides una versión anterior de {name}.</translation>
+    </message>
+    <message>
+        <source>Its earlier template, with {image}, is the desired state again. No pod has changed yet.</source>
+        <translation>Su plantilla anterior, con {image}, vuelve a ser el estado deseado. Ningún pod ha cambiado aún.</translation>
+    </message>
+    <message>
+        <source>the earlier template</source>
+        <translation>la plantilla anterior</translation>
+    </message>
+    <message>
+        <source>You restart {name}</source>
+        <translation>Reinicias {name}</translation>
+    </message>
+    <message>
+        <source>[You] ask for a restart of {name}.</source>
+        <translation>[Tú] pides que {name} se reinicie.</translation>
+    </message>
+    <message>
+        <source>That only writes the time into its pod template. A new template needs new pods.</source>
+        <translation>Eso solo escribe la hora en su plantilla de pods. Una plantilla nueva necesita pods nuevos.</translation>
+    </message>
+    <message>
+        <source>a new template</source>
+        <translation>una plantilla nueva</translation>
+    </message>
+    <message>
+        <source>You pause the rollout</source>
+        <translation>Pausas la actualización</translation>
+    </message>
+    <message>
+        <source>[You] pause the rollout of {name}.</source>
+        <translation>[Tú] pausas la actualización de {name}.</translation>
+    </message>
+    <message>
+        <source>Its pods keep running. A change of its template waits until you resume.</source>
+        <translation>Sus pods siguen en marcha. Un cambio de su plantilla espera hasta que la reanudes.</translation>
+    </message>
+    <message>
+        <source>You resume the rollout</source>
+        <translation>Reanudas la actualización</translation>
+    </message>
+    <message>
+        <source>[You] resume the rollout of {name}.</source>
+        <translation>[Tú] reanudas la actualización de {name}.</translation>
+    </message>
+    <message>
+        <source>Its controller may replace pods again, if their template is not the desired one.</source>
+        <translation>Su controlador puede volver a reemplazar pods, si su plantilla no es la deseada.</translation>
+    </message>
+    <message>
+        <source>You change the template</source>
+        <translation>Cambias la plantilla</translation>
+    </message>
+    <message>
+        <source>[You] change the pod template of {name}.</source>
+        <translation>[Tú] cambias la plantilla de pods de {name}.</translation>
+    </message>
+    <message>
+        <source>[You] delete the pod {name}.</source>
+        <translation>[Tú] borras el pod {name}.</translation>
+    </message>
+    <message>
+        <source>Its record is marked Terminating, and leaves etcd when no container of it runs.</source>
+        <translation>Su registro se marca como Terminating, y sale de etcd cuando no corre ningún contenedor suyo.</translation>
+    </message>
+    <message>
+        <source>[You] delete a pod that is Terminating already.</source>
+        <translation>[Tú] borras un pod que ya está en Terminating.</translation>
+    </message>
+    <message>
+        <source>Its record stays until its kubelet confirms the end, and it has no finalizer left.</source>
+        <translation>Su registro sigue hasta que su kubelet confirma el final y no le queda ningún finalizer.</translation>
+    </message>
+    <message>
+        <source>What depends on it is cleaned up first, and then its record leaves etcd.</source>
+        <translation>Primero se limpia lo que depende de él, y luego su registro sale de etcd.</translation>
+    </message>
+    <message>
+        <source>You change a pod</source>
+        <translation>Cambias un pod</translation>
+    </message>
+    <message>
+        <source>[You] change the record of a pod.</source>
+        <translation>[Tú] cambias el registro de un pod.</translation>
+    </message>
+    <message>
+        <source>Controllers and Services find their pods by the labels in such records.</source>
+        <translation>Los controladores y los Services encuentran sus pods por las etiquetas de esos registros.</translation>
+    </message>
+    <message>
+        <source>your change</source>
+        <translation>tu cambio</translation>
+    </message>
+    <message>
+        <source>You change {name}</source>
+        <translation>Cambias {name}</translation>
+    </message>
+    <message>
+        <source>[You] change the {kind} {name}.</source>
+        <translation>[Tú] cambias el objeto {kind} {name}.</translation>
+    </message>
+    <message>
+        <source>{count} machines lose power</source>
+        <translation>{count} máquinas se quedan sin corriente</translation>
+    </message>
+    <message>
+        <source>[You] cut the power of {count} machines at once.</source>
+        <translation>[Tú] cortas la corriente de {count} máquinas a la vez.</translation>
+    </message>
+    <message>
+        <source>Every program on them stops. The other machines notice only their silence.</source>
+        <translation>Todos sus programas se paran. Las demás máquinas solo notan su silencio.</translation>
+    </message>
+    <message>
+        <source>{count} machines are cut off</source>
+        <translation>{count} máquinas quedan aisladas</translation>
+    </message>
+    <message>
+        <source>[You] pull the cables of {count} machines at once.</source>
+        <translation>[Tú] desconectas los cables de {count} máquinas a la vez.</translation>
+    </message>
+    <message>
+        <source>All their programs keep running, but nobody hears from them.</source>
+        <translation>Todos sus programas siguen en marcha, pero nadie los oye.</translation>
+    </message>
+    <message>
+        <source>{count} machines have power</source>
+        <translation>{count} máquinas tienen corriente</translation>
+    </message>
+    <message>
+        <source>[You] switch {count} machines on.</source>
+        <translation>[Tú] enciendes {count} máquinas.</translation>
+    </message>
+    <message>
+        <source>Their programs start again, with what is on their disks.</source>
+        <translation>Sus programas arrancan de nuevo, con lo que hay en sus discos.</translation>
+    </message>
+    <message>
+        <source>{count} machines are connected</source>
+        <translation>{count} máquinas quedan conectadas</translation>
+    </message>
+    <message>
+        <source>[You] plug {count} machines in again.</source>
+        <translation>[Tú] vuelves a conectar {count} máquinas.</translation>
+    </message>
+    <message>
+        <source>Their programs can now catch up on what they missed.</source>
+        <translation>Sus programas ya pueden ponerse al día de lo que se perdieron.</translation>
+    </message>
+    <message>
+        <source>But your kubectl is cut off from the load balancer, so you can ask for nothing.</source>
+        <translation>Pero tu kubectl está aislado del balanceador de carga, así que no puedes pedir nada.</translation>
+    </message>
+    <message>
+        <source>Uncordon a node.</source>
+        <translation>Quita el cordón a un nodo.</translation>
+    </message>
+    <message>
+        <source>The network is still split.</source>
+        <translation>La red sigue partida.</translation>
+    </message>
+    <message>
+        <source>{node} is cordoned, and has no pod to evict.</source>
+        <translation>{node} está acordonado y no tiene ningún pod que desalojar.</translation>
+    </message>
+    <message>
+        <source>The pod is still terminating.</source>
+        <translation>El pod sigue terminando.</translation>
+    </message>
+    <message>
+        <source>The pod is gone.</source>
+        <translation>El pod ya no está.</translation>
+    </message>
+    <message>
+        <source>The pod&apos;s record is changed.</source>
+        <translation>El registro del pod ha cambiado.</translation>
     </message>
 </context>
 <context>
@@ -23540,6 +23748,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Real time %1×</source>
         <translation>Tiempo real %1×</translation>
+    </message>
+    <message>
+        <source>More speeds</source>
+        <translation>Más velocidades</translation>
     </message>
 </context>
 <context>

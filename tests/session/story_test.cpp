@@ -92,6 +92,42 @@ private Q_SLOTS:
         QVERIFY2(said.endsWith("At least 3 were available all the time."), qPrintable(said));
     }
 
+    void anUndoIsToldAsAnUndo() {
+        app::Player player = running();
+        act(player, cluster::SetImage{.name = "web", .container = {}, .image = "nginx:1.28"});
+        concluded(player, 120);
+        act(player, cluster::UndoRollout{.name = "web"});
+        concluded(player, 200);
+        begins(listed(player).front(), "You ask for an earlier version of web.");
+    }
+
+    void switchesOfOneInstantAreOneStory() {
+        app::Player player = running();
+        act(player, cluster::PowerOff{leader(player)});
+        act(player, cluster::PowerOff{"worker-1"});
+        QVERIFY(concluded(player, 500).contains("replaced after"));
+        const QStringList steps = listed(player);
+        begins(steps[0], "You cut the power of 2 machines at once.");
+        QCOMPARE(player.moment()->story->steps[0]->subjects.size(), 2);
+        QVERIFY(steps[1].contains("wins the election") &&
+                steps[2].contains("worker-1 as NotReady"));
+    }
+
+    void anOlderStoryWaitsUntilTheNewerOneHasConcluded() {
+        app::Player player = running();
+        act(player, cluster::PowerOff{"worker-1"});
+        concluded(player, 75);
+        act(player, cluster::Cordon{"worker-2"});
+        player.setSpeed(diagram::Pacing::Story, 1);
+        player.play();
+        int shownMs = 0;
+        while (player.history().now() < at(110)) {
+            player.tick(100);
+            if (player.moment()->frame.caption.bold == "worker-2 is cordoned.") shownMs += 100;
+        }
+        QVERIFY2(shownMs >= 3000, qPrintable(QString::number(shownMs)));
+    }
+
     void aChangeOfANodeSaysWhatItMeansForPods() {
         app::Player player = running();
         act(player, cluster::Cordon{"worker-2"});

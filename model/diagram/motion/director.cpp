@@ -70,6 +70,7 @@ void Director::watch(const cluster::Beat& beat, double shown) {
         cast->see(beat);
         cast_ = std::move(cast);
     }
+    const std::shared_ptr<const story::Story> before = teller_.story();
     const story::Teller::News news = teller_.see(beat);
     if (news != story::Teller::News::None) {
         tellers_.emplace_back(beat.seq, std::make_shared<const story::Teller>(teller_));
@@ -86,6 +87,8 @@ void Director::watch(const cluster::Beat& beat, double shown) {
     } else {
         if (step) film.captionCharacters = story::readingLength(*teller_.story()->steps.back());
         film.afterReading = beat.at > film_.simulatedAt(film_.fixedEnd());
+        film.interrupts = step && before && before->action->seq > teller_.story()->action->seq &&
+                          !told_.empty() && beat.at - told_.back().beat.at > sim::seconds(1);
         film.brisk = !step && beat.kind != cluster::BeatKind::RequestStep;
     }
     film_.add(film, shown);

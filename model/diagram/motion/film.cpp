@@ -145,6 +145,9 @@ double MovieMap::storyGap(const FilmBeat& beat, double waiting) const {
         gap = std::max(gap, waiting + hopMs * static_cast<double>(beat.hops.size()));
     if (beat.captionCharacters > 0 || beat.afterReading)
         gap = std::max(gap, captionUntil_ - last.movie);
+    constexpr double conclusionMs = 3500;
+    if (beat.interrupts)
+        gap = std::max(gap, std::max(0.0, captionUntil_ - last.movie) + conclusionMs);
     return gap;
 }
 

@@ -32,6 +32,7 @@ struct FilmBeat {
     int captionCharacters = 0;  // 0 = it has no caption
     bool afterReading = false;  // waits for the caption before even without one of its own
     bool brisk = false;         // No story tells it, so it takes no least time.
+    bool interrupts = false;    // People first read the conclusion of another story.
     sim::Duration wait = {};    // the named wait in force before it; zero = none
     std::vector<Hop> hops = {}; // the drawn messages that led to it, in their order
 };

@@ -13,6 +13,7 @@
 #include "api/names.h"
 #include "api/system_objects.h"
 #include "base/strings.h"
+#include "controllers/workload/rollout.h"
 
 #include <algorithm>
 #include <array>
@@ -124,6 +125,22 @@ void addLimits(Fields& fields, const api::Deployment& d) {
                                  {field::most, d.replicas + slack.above}});
 }
 
+// What a change means for the rollout. The request itself does not say: each is only a patch.
+const char* rolloutChange(const api::ClusterView& view, const api::Deployment& before,
+                          const api::Deployment& now) {
+    if (before.paused != now.paused) return now.paused ? "pause" : "resume";
+    if (controllers::sameTemplate(*before.podTemplate, *now.podTemplate)) return "";
+    for (const auto* set : view.all<api::ReplicaSet>(now.meta.ns, now.meta.name))
+        if (const api::OwnerReference* owner = set->meta.controller();
+            owner && owner->uid == now.meta.uid &&
+            controllers::sameTemplate(*set->podTemplate, *now.podTemplate))
+            return "undo";
+    constexpr std::string_view mark = "kubectl.kubernetes.io/restartedAt";
+    const base::Text* earlier = before.podTemplate->annotations.find(mark);
+    const base::Text* later = now.podTemplate->annotations.find(mark);
+    return later && (!earlier || *earlier != *later) ? "restart" : "template";
+}
+
 Change deploymentWritten(const api::Deployment* before, const api::Deployment& now) {
     if (!before) return {BeatKind::ObjectCreated, "is created", {}, true};
     if (before->replicas != now.replicas)
@@ -155,11 +172,14 @@ Change deploymentWritten(const api::Deployment* before, const api::Deployment& n
             true};
 }
 
-Change deploymentChange(const api::Deployment* before, const api::Deployment& now) {
+Change deploymentChange(const Machines& world, const api::Deployment* before,
+                        const api::Deployment& now) {
     Change c = deploymentWritten(before, now);
     if (!c.worthABeat) return c;
     c.fields.emplace_back(field::image, firstImage(*now.podTemplate->spec));
     addLimits(c.fields, now);
+    if (c.kind == BeatKind::ObjectChanged)
+        c.fields.emplace_back(field::how, rolloutChange(world.storeRoot(), *before, now));
     return c;
 }
 
@@ -211,7 +231,7 @@ Change changeOf(const Machines& world, const api::ObjectWritten& written) {
     if (const auto* pod = api::objectCast<api::Pod>(&now))
         return podChange(world, api::objectCast<api::Pod>(written.before.object), *pod);
     if (const auto* deployment = api::objectCast<api::Deployment>(&now))
-        return deploymentChange(api::objectCast<api::Deployment>(written.before.object),
+        return deploymentChange(world, api::objectCast<api::Deployment>(written.before.object),
                                 *deployment);
     if (written.before && now.kind == api::Kind::Job) return jobChange(*written.before.object, now);
     if (written.before && api::info(now.kind).workload.scales() && !api::hasStruct(now.kind))

@@ -218,7 +218,7 @@ QList<TileSign> tileSigns() {
             {&TileState::troubled, &FleetCount::troubled, CanvasText::tr("a pod has a problem")},
             {&TileState::cordoned, &FleetCount::cordoned, CanvasText::tr("cordoned")},
             {&TileState::tainted, nullptr, CanvasText::tr("has a taint")},
-            {&TileState::joining, nullptr, CanvasText::tr("joining")},
+            {&TileState::joining, nullptr, CanvasText::tr("no Node")},
             {&TileState::tookOver, nullptr, CanvasText::tr("taken over")}};
 }
 

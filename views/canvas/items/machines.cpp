@@ -144,7 +144,7 @@ QString MachineItem::badge(Tone& tone, bool brief) const {
     }
     if (!m.registered) {
         tone = Tone::Pending;
-        return m.on ? CanvasText::tr("joining") : QString();
+        return m.on ? CanvasText::tr("no Node") : QString();
     }
     if (!m.ready) {
         tone = isStarting() ? Tone::Pending : Tone::NotReady;
