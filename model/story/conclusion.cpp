@@ -72,8 +72,8 @@ Conclusion withoutRecord(const Story& story, const Picture& now, const Named& na
         return {
             Outcome::Met,
             {MAQUETA_TEXT("Story", "The record of {name} is gone, and its pods run on."), named},
-            {MAQUETA_TEXT("Story", "What it owned was orphaned, not deleted. A ReplicaSet among "
-                                   "that still replaces pods.")}};
+            {MAQUETA_TEXT("Story", "They were orphaned, not deleted. A ReplicaSet that is left "
+                                   "still replaces pods.")}};
     return {Outcome::Met,
             {MAQUETA_TEXT("Story", "{name} is gone."), named},
             {story.goal == Goal::Shrink
@@ -114,6 +114,13 @@ Conclusion whenWhole(const Story& story, const Pods& pods) {
     const Tally& tally = story.tally;
     base::SentenceFields fields = countsOf(pods);
     const Sentence runs{MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."), fields};
+    if (story.goal != Goal::Program && tally.restarted > 0)
+        return {Outcome::Partly,
+                {MAQUETA_TEXT(
+                     "Story",
+                     "{name} runs for now, but has been restarted {times} {times|time|times}."),
+                 {fields.front(), number("times", tally.restarted)}},
+                {MAQUETA_TEXT("Story", "The pod's logs may say why.")}};
     if (story.goal == Goal::Update && tally.created + tally.deleted > 0) {
         fields.emplace_back("image", pods.workload->image);
         fields.push_back(number("least", tally.leastAvailable.value_or(0)));
@@ -259,14 +266,24 @@ Conclusion afterDrain(const Story& story, const Picture& now) {
         return {Outcome::Met,
                 {MAQUETA_TEXT("Story", "{node} is cordoned."), fields},
                 {MAQUETA_TEXT("Story", "It gets no new pods. Those that are on it keep running.")}};
-    if (Conclusion pods = afterWorkloads(story, now, story.workloads); pods.outcome != Outcome::Met)
+    // A Job that fails, or a pod without an owner, is not the drain's failure.
+    std::vector<Named> lasting = story.workloads;
+    std::erase_if(lasting, [&](const Named& name) {
+        const cluster::WorkloadPicture* workload = podsOf(now, name).workload;
+        return !workload || !workload->lasts();
+    });
+    if (Conclusion pods = afterWorkloads(story, now, lasting);
+        !lasting.empty() && pods.outcome != Outcome::Met) {
+        if (pods.outcome != Outcome::Open)
+            pods.says = Sentence{MAQUETA_TEXT("Story", "{node} is drained."), fields} + pods.says;
         return pods;
+    }
     const Sentence replaced{MAQUETA_TEXT("Story", "{n} new {n|pod runs|pods run} elsewhere."),
                             {number("n", story.tally.created)}};
     return {
         Outcome::Met,
         {MAQUETA_TEXT("Story", "{node} is drained: {n} {n|pod was|pods were} evicted."), fields},
-        (story.tally.created > 0 ? replaced : Sentence{}) +
+        (story.tally.created > 0 ? replaced : Sentence{}) + ownerlessIn(story) +
             Sentence{MAQUETA_TEXT("Story", "The node stays cordoned until you uncordon it.")}};
 }
 
@@ -383,9 +400,11 @@ Conclusion conclusionOf(const Story& story, const Picture& now) {
     if (asks && !story.answer && story.goal != Goal::Drain) {
         const Obstacle store = storeObstacle(now);
         return {Outcome::Open,
-                {MAQUETA_TEXT("Story", "You ask the cluster: {act}."),
-                 {},
-                 {{"act", sentenceIn(*story.action)}}},
+                story.action->get(field::sentence).starts_with("{client}")
+                    ? Sentence{MAQUETA_TEXT("Story", "Your request is on its way.")}
+                    : Sentence{MAQUETA_TEXT("Story", "You ask the cluster: {act}."),
+                               {},
+                               {{"act", sentenceIn(*story.action)}}},
                 Sentence{MAQUETA_TEXT("Story", "kubectl waits for the answer.")} +
                     (store ? store->says : Sentence{})};
     }

@@ -66,6 +66,8 @@ std::optional<Goal> goalOfWrite(const Story& story, const Beat& beat) {
 
 // A refusal stands until the same object is accepted after all.
 void noteAnswer(Story& story, const Beat& beat) {
+    constexpr int notFound = 404; // A drain wants its pods gone, and one is gone already.
+    if (story.goal == Goal::Drain && beat.get(field::code) == notFound) return;
     const bool refused = story.answer && !story.answer->get(field::ok);
     const bool remarks = story.answer && (story.answer->field(field::warnings.name) ||
                                           story.answer->field(field::lacks.name));
@@ -139,10 +141,18 @@ void count(Story& story, const Beat& beat) {
         if (!conditions::isCollected(beat) && !conditions::byPerson(beat)) break;
         [[fallthrough]];
     case BeatKind::PodDeleted:
+        // Without a grace period the record goes at once, and is counted then.
+        if (beat.get(field::grace) == 0 &&
+            (conditions::isCollected(beat) || conditions::byPerson(beat)))
+            break;
         ++tally.deleted;
+        if (beat.get(field::owner).empty()) tally.ownerless = namedIn(beat.object);
         if (!ofWorkloads.has(story.goal)) addWorkload(story, workloadOfPod(beat));
         break;
     case BeatKind::ContainerStarted: tally.restarted += beat.get(field::restarts) > 0; break;
+    case BeatKind::NodeRegistered:
+        if (!beat.get(field::existed)) tally.registered = cluster::objectName(beat);
+        break;
     case BeatKind::PodReady: tally.lastPodReady = beat.at; break;
     case BeatKind::OrphanEnded:
         if (tally.orphan.empty()) tally.orphan = workloadOfPod(beat);
@@ -190,6 +200,8 @@ bool supersedes(const Story& newer, const Story& older) {
         return now.get(field::machine).empty() ||
                now.get(field::machine) == before.get(field::machine);
     if (newer.goal == Goal::Fault && older.goal == Goal::Repair) return true;
+    if (now.kind == BeatKind::ObjectDeleted && cluster::objectKind(now) == "Node")
+        return older.goal == Goal::Fault && cluster::objectName(now) == before.get(field::machine);
     return newer.goal == older.goal && Goals(Goal::Fault, Goal::Grow).has(newer.goal) &&
            now.kind == before.kind && now.get(field::role) == before.get(field::role);
 }

@@ -80,7 +80,7 @@ Conclusion afterReplacement(const Story& story, const Picture& now) {
             {MAQUETA_TEXT("Story", "{n} {n|pod was|pods were} replaced after {span}."),
              {number("n", story.tally.created)},
              {{"span", spanOf(story.tally.lastPodReady.value_or(now.now) - story.action->at)}}},
-            why};
+            story.tally.ownerless.empty() ? why : ownerlessIn(story)};
 }
 
 Conclusion afterCut(const Story& story, const Picture& now) {
@@ -134,6 +134,16 @@ Obstacle lackAmong(const Picture& now, const std::vector<Named>& workloads) {
 Obstacle anyLack(const Picture& now) {
     const auto lacking = firstLacking(now);
     return lacking ? lackAmong(now, {*lacking}) : Obstacle();
+}
+
+// It has none of the pods that podsOn() counts.
+Sentence whyEmpty(const Picture& now, const MachinePicture& machine) {
+    const bool bare =
+        cluster::podTableOf(now)->on(std::size_t(&machine - now.machines.data())).empty();
+    return {bare ? MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")
+                 : MAQUETA_TEXT(
+                       "Story",
+                       "It has only the pods of DaemonSets, or pods that end. Pods never move.")};
 }
 
 // Other faults are left.
@@ -232,14 +242,18 @@ Conclusion afterRepair(const Story& story, const Picture& now) {
     if (Obstacle node = now.faults.empty() ? nodeObstacle(now) : Obstacle()) return *node;
     if (!now.faults.empty() && story.goal == Goal::Maintenance) return stateOf(now);
     if (!now.faults.empty()) return afterOneRepair(story, now);
-    if (Obstacle lack = anyLack(now)) return *lack;
+    if (Obstacle lack = anyLack(now)) {
+        if (lack->outcome != Outcome::Open && story.goal == Goal::Repair)
+            lack->says = Sentence{MAQUETA_TEXT("Story", "No fault is left.")} + lack->says;
+        return *lack;
+    }
     if (back && back->spec.role == cluster::Role::Worker && !cause.get(field::role).empty()) {
         const int pods = podsOn(now, *back);
         if (pods == 0)
             return {Outcome::Met,
-                    {MAQUETA_TEXT("Story", "{machine} is back, and empty."),
+                    {MAQUETA_TEXT("Story", "{machine} is back, and gets no pod back."),
                      {{"machine", back->spec.name}}},
-                    {MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")}};
+                    whyEmpty(now, *back)};
         return {Outcome::Met,
                 {MAQUETA_TEXT("Story", "{machine} is back, with {n} {n|pod|pods}."),
                  {{"machine", back->spec.name}, number("n", pods)}},
@@ -284,11 +298,9 @@ Conclusion afterNewMachine(const Story& story, const Picture& now) {
                 lack ? lack->says
                      : Sentence{MAQUETA_TEXT("Story", "The Scheduler gave it pods that had no "
                                                       "node. Those that ran did not move.")}};
-    return {
-        Outcome::Met,
-        {MAQUETA_TEXT("Story", "{machine} is Ready, and empty."), named},
-        lack ? lack->says + lack->why
-             : Sentence{MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")}};
+    return {Outcome::Met,
+            {MAQUETA_TEXT("Story", "{machine} is Ready, and takes no pod from others."), named},
+            lack ? lack->says + lack->why : whyEmpty(now, *added)};
 }
 
 Conclusion afterSnapshot(const Story& story, const Picture& now) {
@@ -344,6 +356,9 @@ Conclusion afterRestore(const Story& story, const Picture& now) {
     if (!orphan.empty() && !podsOf(now, orphan).workload)
         why = {MAQUETA_TEXT("Story", "{name} was not in the snapshot, and is gone."),
                {{"name", orphan.name}}};
+    else if (!story.tally.registered.empty())
+        why = {MAQUETA_TEXT("Story", "{node} was not in the snapshot, and has registered again."),
+               {{"node", story.tally.registered}}};
     return {Outcome::Met, says,
             why + Sentence{MAQUETA_TEXT(
                       "Story", "Only records came back. Files in volumes were not restored.")}};

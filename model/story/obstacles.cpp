@@ -108,7 +108,30 @@ std::optional<std::int64_t> patienceOf(const cluster::PodPicture& pod) {
     return 0;
 }
 
+// The node controller then suspects the network, and marks no further node for eviction.
+bool holdsEvictionsBack(const Picture& now, const MachinePicture& node) {
+    constexpr int unhealthyPercent = 55;
+    if (std::ranges::any_of(node.taints, [](const auto& taint) {
+            return taint.ends_with("unreachable:NoExecute");
+        }))
+        return false;
+    int inZone = 0, unready = 0;
+    for (const MachinePicture& other : now.machines) {
+        const bool counts = other.registered && other.spec.zone == node.spec.zone;
+        inZone += counts;
+        unready += counts && !other.ready;
+    }
+    if (unready == inZone) return std::ranges::none_of(now.machines, &MachinePicture::ready);
+    return unready > 2 && 100 * unready >= unhealthyPercent * inZone;
+}
+
 Sentence remedyFor(const Picture& now, const Pods& pods, const cluster::Trouble& trouble) {
+    // A StatefulSet updates a pod only while the others are Ready, and never one that is not.
+    for (const std::uint32_t index : pods.all)
+        if (const cluster::PodPicture& pod = now.pods[index];
+            cluster::hasOrdinals(pod.workloadKind) && !pod.isFine() && now.isOld(pod))
+            return {MAQUETA_TEXT("Story", "{pod} still has the earlier template. Delete that pod."),
+                    {{"pod", pod.name}}};
     if (base::contains(trouble.word, "Image"))
         return {MAQUETA_TEXT("Story", "Check the image's name.")};
     if (base::contains(pods.workload->complaint.message, "exceeded quota"))
@@ -167,6 +190,12 @@ int podsOn(const Picture& now, const MachinePicture& machine) {
             return !cluster::runsOnEachNode(pod.workloadKind) && pod.phase != "Succeeded" &&
                    pod.phase != "Failed" && pod.look != PodLook::Terminating;
         }));
+}
+
+Sentence ownerlessIn(const Story& story) {
+    if (story.tally.ownerless.empty()) return {};
+    return {MAQUETA_TEXT("Story", "{name} had no owner, and is gone for good."),
+            {{"name", story.tally.ownerless.name}}};
 }
 
 std::optional<Named> firstLacking(const Picture& now) {
@@ -240,9 +269,9 @@ Obstacle storeObstacle(const Picture& now) {
                        MAQUETA_TEXT("Story", "Only an API server may read and write etcd."));
     if (!reached)
         return stopped(
-            {MAQUETA_TEXT("Story",
-                          "No working API server can be reached through the load balancer.")},
-            MAQUETA_TEXT("Story", "kubectl and every kubelet depend on that way."));
+            {MAQUETA_TEXT("Story", "The load balancer reaches no working API server.")},
+            MAQUETA_TEXT("Story",
+                         "kubectl and every kubelet depend on that way. Repair the fault."));
     if (now.etcdLeader < 0 || !hasMajority(now, now.processes[std::size_t(now.etcdLeader)]))
         return Conclusion{Outcome::Open,
                           {MAQUETA_TEXT("Story", "Not over yet: etcd has no leader.")},
@@ -291,12 +320,14 @@ Obstacle workerObstacle(const Picture& now) {
                  "The Controller Manager waits until it has missed the heartbeats for {n} s."),
              {number("n", now.timeouts.nodeGrace.wholeSeconds())}}};
     const auto table = cluster::podTableOf(now);
+    Obstacle held;
     for (const std::uint32_t index : table->unwell()) {
         const cluster::PodPicture& pod = now.pods[index];
-        if (pod.look != PodLook::Unknown || pod.onlyRunning) continue;
         const MachinePicture* node = now.machineAt(pod.machine);
+        const bool lostItsNode = node && !node->registered && !node->on;
+        if ((pod.look != PodLook::Unknown && !lostItsNode) || pod.onlyRunning) continue;
         const auto patience = patienceOf(pod);
-        if (!node || !node->exists)
+        if (!node || !node->exists || lostItsNode)
             return Conclusion{
                 Outcome::Open,
                 {MAQUETA_TEXT("Story",
@@ -308,6 +339,15 @@ Obstacle workerObstacle(const Picture& now) {
                              now.processOn(node, ProcessKind::Kubelet));
         };
         if (!patience || heardAgain()) continue;
+        if (holdsEvictionsBack(now, *node)) {
+            held = {Outcome::Partly,
+                    {MAQUETA_TEXT("Story",
+                                  "The pods of {node} are not evicted: too many nodes are silent."),
+                     {{"node", node->spec.name}}},
+                    {MAQUETA_TEXT("Story", "The Controller Manager then suspects the network, and "
+                                           "stops evicting. Repair the fault.")}};
+            continue;
+        }
         return Conclusion{
             Outcome::Open,
             {MAQUETA_TEXT("Story", "Not over yet: the pods of {node} wait to be evicted."),
@@ -318,7 +358,7 @@ Obstacle workerObstacle(const Picture& now) {
              {},
              {{"span", spanOf(sim::seconds(*patience))}}}};
     }
-    return {};
+    return held;
 }
 
 Obstacle nodeObstacle(const MachinePicture& machine) {
@@ -353,7 +393,11 @@ Conclusion lackOf(const Picture& now, const Pods& pods) {
                 {MAQUETA_TEXT("Story", "A StatefulSet replaces {pod} only when {node} confirms its "
                                        "end. Bring it back, or delete its Node."),
                  {{"pod", pods.ending->name}, {"node", node->spec.name}}}};
-    const cluster::Trouble trouble = troubleOfWorkload(now, workload, pods.all);
+    cluster::Trouble trouble = troubleOfWorkload(now, workload, pods.all);
+    // That a rollout has passed its deadline says less than what stops its pods.
+    if (const cluster::Trouble own = troubleAmong(now, pods.all, true);
+        trouble.word == "ProgressDeadlineExceeded" && cluster::isFailure(own))
+        trouble = own;
     const bool starts = std::ranges::any_of(pods.all, [&](std::uint32_t index) {
         const cluster::PodPicture& pod = now.pods[index];
         return (pod.look == PodLook::Assigned || pod.look == PodLook::Starting) &&
@@ -364,7 +408,9 @@ Conclusion lackOf(const Picture& now, const Pods& pods) {
             return {outcome, {}, {MAQUETA_TEXT("Story", "Its rollout is paused. Resume it.")}};
         return {
             Outcome::Open,
-            {MAQUETA_TEXT("Story", "Not over yet: {name} runs {n} of {all} pods."), counts},
+            {MAQUETA_TEXT("Story",
+                          "Not over yet: {n} of {all} {name} {all|pod|pods} {n|is|are} Ready."),
+             counts},
             {MAQUETA_TEXT("Story", "The cluster is still reconciling it with the desired state.")}};
     }
     return {outcome,

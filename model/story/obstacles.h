@@ -25,6 +25,8 @@ Pods podsOf(const cluster::Picture& now, const Named& workload);
 int servingPods(const cluster::Picture& now);
 // Without those that every node has, and those that end.
 int podsOn(const cluster::Picture& now, const cluster::MachinePicture& machine);
+// "solo had no owner, and is gone.", or nothing.
+base::Sentence ownerlessIn(const Story& story);
 // The first workload that lacks pods.
 std::optional<Named> firstLacking(const cluster::Picture& now);
 // The most voting members of etcd that reach each other.

@@ -72,6 +72,13 @@ inline bool isEvicted(const Beat& b) {
 inline bool isCollected(const Beat& b) {
     return b.part == "pod-garbage-collector" && !b.get(field::node).empty();
 }
+inline bool isCollectedReplica(const Beat& b) {
+    return isCollected(b) && !b.get(field::owner).empty() &&
+           !b.get(field::owner).starts_with("DaemonSet");
+}
+inline bool ofDaemonSet(const Beat& b) {
+    return b.get(field::owner).starts_with("DaemonSet");
+}
 inline bool isFailure(const Beat& b) {
     return b.get(field::code) != 0;
 }

@@ -187,6 +187,11 @@ constexpr Plot plots[] = {
      MAQUETA_TEXT("Story", "A program crashes"),
      MAQUETA_TEXT("Story", "[You] crash a program of {workload}."),
      MAQUETA_TEXT("Story", "Its container ends with it. The pod's record is not touched.")},
+    {BeatKind::Acted, When(field::sentence, "heal everything"), all, Milestone::Action, Move::Hand,
+     MAQUETA_TEXT("Story", "You repair everything"),
+     MAQUETA_TEXT("Story", "[You] repair everything."),
+     MAQUETA_TEXT("Story",
+                  "Every machine has its power and its cable again, and no fault is left.")},
     {BeatKind::Acted, hasNoOwnBeat, all, Milestone::Action, Move::Hand,
      MAQUETA_TEXT("Story", "You: {text}"), MAQUETA_TEXT("Story", "[You] did this: {text}."), ""},
     {BeatKind::Maintenance, nullptr, all, Milestone::Action, Move::Hand,
@@ -312,8 +317,8 @@ constexpr Plot plots[] = {
     {BeatKind::LeaderElected, nullptr, machines, Milestone::Leader, Move::Wins,
      MAQUETA_TEXT("Story", "A new leader is elected"),
      MAQUETA_TEXT("Story", "[etcd] on {machine} wins the election with {votes} votes."),
-     MAQUETA_TEXT("Story", "With its own vote that is a majority (quorum). Records can change only "
-                           "while there is a leader."),
+     MAQUETA_TEXT("Story", "One of them is its own. That is a majority (quorum). Records can "
+                           "change only while there is a leader."),
      MAQUETA_TEXT("Story", "gives its vote")},
     {BeatKind::LeaderStoodDown, When(field::nextLeader, ""), harms, Milestone::StoodDown,
      Move::Alone, MAQUETA_TEXT("Story", "The leader steps down"),
@@ -398,12 +403,12 @@ constexpr Plot plots[] = {
     {BeatKind::PodDeleted, isEvicted, Goals(harms, Request), Milestone::Deleted, Move::Writes,
      MAQUETA_TEXT("Story", "A pod is evicted"),
      MAQUETA_TEXT("Story", "The [Controller Manager] evicts a pod of {workload} from {node}."),
-     MAQUETA_TEXT("Story", "The node has a taint that the pod tolerates no longer. To evict is to "
+     MAQUETA_TEXT("Story", "The pod may not stay under the node's NoExecute taint. To evict is to "
                            "delete: pods never move."),
      MAQUETA_TEXT("Story", "marks its record"),
      MAQUETA_TEXT("Story", "{workload} pod: Terminating")},
-    {BeatKind::PodEnded, isCollected, harms, Milestone::Deleted, Move::Writes,
-     MAQUETA_TEXT("Story", "A lost pod is deleted"),
+    {BeatKind::PodEnded, isCollectedReplica, Goals(harms, Request), Milestone::Deleted,
+     Move::Writes, MAQUETA_TEXT("Story", "A lost pod is deleted"),
      MAQUETA_TEXT("Story", "The [Controller Manager] deletes the record of a pod of {workload}."),
      MAQUETA_TEXT("Story", "Its node {node} no longer exists."),
      MAQUETA_TEXT("Story", "deletes a record")},
@@ -441,10 +446,17 @@ constexpr Plot plots[] = {
      MAQUETA_TEXT("Story", "creates a record"), MAQUETA_TEXT("Story", "new pod: no node")},
     {BeatKind::PodCreated, When(field::count, "*"), placing, Milestone::Created, Move::Writes,
      MAQUETA_TEXT("Story", "A new pod gets a record"),
-     MAQUETA_TEXT("Story", "The [Controller Manager] counts {count} of {replicas} {workload} pods "
-                           "and creates the rest."),
+     MAQUETA_TEXT(
+         "Story",
+         "The [Controller Manager] counts {count} of {replicas} {workload} pods and creates more."),
      MAQUETA_TEXT("Story", "Its ReplicaSet controller reconciles with the desired state. It writes "
                            "only records; we follow one."),
+     MAQUETA_TEXT("Story", "creates a record"), MAQUETA_TEXT("Story", "new pod: no node")},
+    {BeatKind::PodCreated, ofDaemonSet, placing, Milestone::Created, Move::Writes,
+     MAQUETA_TEXT("Story", "A new pod gets a record"),
+     MAQUETA_TEXT("Story", "The [Controller Manager] creates a pod of {workload}."),
+     MAQUETA_TEXT("Story", "A DaemonSet asks for one pod on each node. The controller writes only "
+                           "records; we follow one."),
      MAQUETA_TEXT("Story", "creates a record"), MAQUETA_TEXT("Story", "new pod: no node")},
     {BeatKind::PodCreated, byController, placing, Milestone::Created, Move::Writes,
      MAQUETA_TEXT("Story", "A new pod gets a record"),

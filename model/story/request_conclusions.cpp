@@ -19,12 +19,13 @@ namespace field = cluster::field;
 Sentence podsAfter(const Story& story, const Picture& now, const Conclusion& state) {
     const Tally& tally = story.tally;
     if (tally.created + tally.deleted == 0)
-        return state.outcome == Outcome::Failed ? state.says : podsThatRun(now);
+        return state.outcome == Outcome::Failed || firstLacking(now) ? state.says
+                                                                     : podsThatRun(now);
     return Sentence{MAQUETA_TEXT(
                         "Story",
                         "As a result, {gone} {gone|pod was|pods were} deleted and {made} created."),
                     {number("gone", tally.deleted), number("made", tally.created)}} +
-           (state.outcome == Outcome::Met ? Sentence{} : state.says);
+           ownerlessIn(story) + (state.outcome == Outcome::Met ? Sentence{} : state.says);
 }
 
 // A Service is there to lead to pods. `service` is null when the picture does not have it.

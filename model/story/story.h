@@ -128,7 +128,9 @@ struct Tally {
     // When these happened first.
     std::optional<sim::Time> leader = {}, scheduler = {}, controllerManager = {}, processBack = {};
     std::optional<sim::Time> lastPodReady = {};
-    Named orphan = {}; // A workload whose containers were stopped for lack of a record.
+    Named ownerless = {};        // A pod that was deleted, and that nobody replaces.
+    std::string registered = {}; // A node that had no record.
+    Named orphan = {};           // A workload whose containers were stopped for lack of a record.
 };
 
 struct Story {

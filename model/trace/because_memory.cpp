@@ -12,7 +12,7 @@ namespace {
 namespace topic {
 constexpr std::string_view acted = "acted", election = "election", load = "load",
                            process = "process", removal = "removal", request = "request",
-                           repair = "repair", restore = "restore", room = "room",
+                           repair = "repair", restore = "restore", room = "room", member = "member",
                            waiting = "waiting", writes = "writes";
 } // namespace topic
 
@@ -81,7 +81,9 @@ BecauseMemory::Link BecauseMemory::controlPlaneCause(const Beat& beat) const {
             {doneTo(holder(beat.part), beat.part), last(keyOf("Lease", ' ', beat.part)), repair});
     case LeaderStoodDown:
     case LeaseLost:
-    case ProcessExited: return newest({doneTo(machine, beat.part), lately(last(topic::writes))});
+    case ProcessExited:
+        return newest(
+            {doneTo(machine, beat.part), lately(last(topic::writes)), lately(last(topic::member))});
     case ProcessCrashed:
     case ProcessStarted:
     case MemberRejoined:
@@ -168,6 +170,10 @@ void BecauseMemory::changedBy(std::int64_t act, std::string_view object) {
     if (const Link* request = requests_.find(act)) last_.set(object, *request);
 }
 
+void BecauseMemory::lostWith(std::string_view node, std::string_view owner) {
+    if (const Link cause = doneTo(node, "kubelet"); cause.seq != 0) last_.set(owner, cause);
+}
+
 void BecauseMemory::rememberMachines(const Beat& beat, const Link& link) {
     using enum BeatKind;
     const std::string_view machine = beat.get(field::machine);
@@ -183,6 +189,8 @@ void BecauseMemory::rememberMachines(const Beat& beat, const Link& link) {
         if (beat.get(field::role) == text(Role::LoadBalancer)) balancer_ = machine;
     } else if (beat.kind == ProcessCrashed || (starts && !machine.empty())) {
         machines_.set(keyOf(machine, '/', beat.get(field::process)), link);
+    } else if (beat.kind == ObjectDeleted && objectKind(beat) == "Node") {
+        machines_.set(keyOf(objectName(beat), '/', "kubelet"), link);
     } else if (is(beat, {FaultInjected, FaultHealed, Maintenance})) {
         disturb(machine);
     } else if (beat.kind == NetworkCut) {
@@ -219,6 +227,9 @@ void BecauseMemory::remember(const Beat& beat) {
     note(topic::writes, is(beat, {WritesStopped, WritesResumed}));
     note(topic::process, is(beat, {ProcessCrashed, ProcessExited, ProcessStarted}));
     note(topic::request, beat.kind == RequestStep);
+    // An API server may wait for a lost member of an external etcd, while a Lease runs out.
+    note(topic::member,
+         is(beat, {PowerLost, CablePulled}) && beat.get(field::role) == text(Role::Etcd));
     if (is(beat, {LeaseTaken, LeaseLost})) note(keyOf("Lease", ' ', beat.part), true);
     if (beat.kind == LeaderElected) leader_ = beat.get(field::machine);
     if (beat.kind == LeaseTaken) holders_.set(beat.part, base::Text(beat.get(field::machine)));

@@ -17,6 +17,8 @@ public:
     void link(Beat& beat);
     // A request of that act has changed the object in a way that makes no beat.
     void changedBy(std::int64_t act, std::string_view object);
+    // A pod of a lost node is marked as failed before it is deleted, and its owner answers to that.
+    void lostWith(std::string_view node, std::string_view owner);
     // The machine of a Lease's last holder; empty when nobody held it yet.
     base::Text holder(std::string_view lease) const;
     // Whether any beat was about the object.

@@ -13987,10 +13987,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Los visitantes no perdieron nada.</translation>
     </message>
     <message>
-        <source>You ask the cluster: {act}.</source>
-        <translation>Pides al clúster: {act}.</translation>
-    </message>
-    <message>
         <source>kubectl waits for the answer.</source>
         <translation>kubectl espera la respuesta.</translation>
     </message>
@@ -14123,10 +14119,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>{machine} ha vuelto.</translation>
     </message>
     <message>
-        <source>{machine} is back, and empty.</source>
-        <translation>{machine} ha vuelto, y está vacío.</translation>
-    </message>
-    <message>
         <source>Pods never move. Only new pods will come here.</source>
         <translation>Los pods nunca se mueven. Aquí solo vendrán pods nuevos.</translation>
     </message>
@@ -14169,10 +14161,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>The Scheduler gave it pods that had no node. Those that ran did not move.</source>
         <translation>El Scheduler le dio pods que no tenían nodo. Los que ya funcionaban no se movieron.</translation>
-    </message>
-    <message>
-        <source>{machine} is Ready, and empty.</source>
-        <translation>{machine} está Ready, y vacío.</translation>
     </message>
     <message>
         <source>Snapshot {n} holds etcd&apos;s records, and no containers.</source>
@@ -14287,14 +14275,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Solo un API server puede leer y escribir en etcd.</translation>
     </message>
     <message>
-        <source>No working API server can be reached through the load balancer.</source>
-        <translation>Por el balanceador no se llega a ningún API server que funcione.</translation>
-    </message>
-    <message>
-        <source>kubectl and every kubelet depend on that way.</source>
-        <translation>kubectl y todos los kubelets dependen de ese camino.</translation>
-    </message>
-    <message>
         <source>Not over yet: etcd has no leader.</source>
         <translation>Aún no ha terminado: etcd no tiene líder.</translation>
     </message>
@@ -14341,10 +14321,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Its rollout is paused. Resume it.</source>
         <translation>Su rollout está en pausa. Reanúdalo.</translation>
-    </message>
-    <message>
-        <source>Not over yet: {name} runs {n} of {all} pods.</source>
-        <translation>Aún no ha terminado: {name} ejecuta {n} de {all} pods.</translation>
     </message>
     <message>
         <source>The cluster is still reconciling it with the desired state.</source>
@@ -14779,10 +14755,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>[etcd] en {machine} gana la elección con {votes} votos.</translation>
     </message>
     <message>
-        <source>With its own vote that is a majority (quorum). Records can change only while there is a leader.</source>
-        <translation>Con su propio voto, es mayoría (quórum). Los registros solo pueden cambiar mientras hay líder.</translation>
-    </message>
-    <message>
         <source>gives its vote</source>
         <translation>da su voto</translation>
     </message>
@@ -14977,10 +14949,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>The [Controller Manager] evicts a pod of {workload} from {node}.</source>
         <translation>El [Controller Manager] desaloja de {node} un pod de {workload}.</translation>
-    </message>
-    <message>
-        <source>The node has a taint that the pod tolerates no longer. To evict is to delete: pods never move.</source>
-        <translation>El nodo tiene un taint que el pod ya no tolera. Desalojar es borrar: los pods nunca se mueven.</translation>
     </message>
     <message>
         <source>marks its record</source>
@@ -15355,10 +15323,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>El registro de {name} ya no está, y sus pods siguen en marcha.</translation>
     </message>
     <message>
-        <source>What it owned was orphaned, not deleted. A ReplicaSet among that still replaces pods.</source>
-        <translation>Lo que poseía quedó huérfano, sin borrarse. Si hay un ReplicaSet, sigue reemplazando pods.</translation>
-    </message>
-    <message>
         <source>{name} is rolled back: {n} {n|pod runs|pods run} {image}.</source>
         <translation>{name} ha vuelto atrás: {n} {n|pod ejecuta|pods ejecutan} {image}.</translation>
     </message>
@@ -15469,10 +15433,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>The [Controller Manager] creates a pod of {workload} in the desired version.</source>
         <translation>El [Controller Manager] crea un pod de {workload} con la versión deseada.</translation>
-    </message>
-    <message>
-        <source>The [Controller Manager] counts {count} of {replicas} {workload} pods and creates the rest.</source>
-        <translation>El [Controller Manager] cuenta {count} de {replicas} pods de {workload} y crea el resto.</translation>
     </message>
     <message>
         <source>Its ReplicaSet controller reconciles with the desired state. It writes only records; we follow one.</source>
@@ -15745,6 +15705,102 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>The pod&apos;s record is changed.</source>
         <translation>El registro del pod ha cambiado.</translation>
+    </message>
+    <message>
+        <source>They were orphaned, not deleted. A ReplicaSet that is left still replaces pods.</source>
+        <translation>Han quedado huérfanos, no borrados. Un ReplicaSet que quede sigue reemplazando pods.</translation>
+    </message>
+    <message>
+        <source>{name} runs for now, but has been restarted {times} {times|time|times}.</source>
+        <translation>{name} corre por ahora, pero se ha reiniciado {times} {times|vez|veces}.</translation>
+    </message>
+    <message>
+        <source>{node} is drained.</source>
+        <translation>{node} está vaciado.</translation>
+    </message>
+    <message>
+        <source>Your request is on its way.</source>
+        <translation>Tu petición está en camino.</translation>
+    </message>
+    <message>
+        <source>It has only the pods of DaemonSets, or pods that end. Pods never move.</source>
+        <translation>Solo tiene pods de DaemonSets, o pods que terminan. Un pod nunca se mueve.</translation>
+    </message>
+    <message>
+        <source>No fault is left.</source>
+        <translation>No queda ningún fallo.</translation>
+    </message>
+    <message>
+        <source>{machine} is back, and gets no pod back.</source>
+        <translation>{machine} ha vuelto, y no recupera ningún pod.</translation>
+    </message>
+    <message>
+        <source>{machine} is Ready, and takes no pod from others.</source>
+        <translation>{machine} está Ready, y no quita pods a los demás.</translation>
+    </message>
+    <message>
+        <source>{node} was not in the snapshot, and has registered again.</source>
+        <translation>{node} no estaba en el snapshot, y se ha vuelto a registrar.</translation>
+    </message>
+    <message>
+        <source>{pod} still has the earlier template. Delete that pod.</source>
+        <translation>{pod} aún tiene la plantilla anterior. Borra ese pod.</translation>
+    </message>
+    <message>
+        <source>{name} had no owner, and is gone for good.</source>
+        <translation>{name} no tenía dueño, y se ha perdido.</translation>
+    </message>
+    <message>
+        <source>The load balancer reaches no working API server.</source>
+        <translation>El balanceador no alcanza ningún API server que funcione.</translation>
+    </message>
+    <message>
+        <source>kubectl and every kubelet depend on that way. Repair the fault.</source>
+        <translation>kubectl y todos los kubelets dependen de ese camino. Repara el fallo.</translation>
+    </message>
+    <message>
+        <source>The pods of {node} are not evicted: too many nodes are silent.</source>
+        <translation>Los pods de {node} no se desalojan: callan demasiados nodos.</translation>
+    </message>
+    <message>
+        <source>The Controller Manager then suspects the network, and stops evicting. Repair the fault.</source>
+        <translation>El Controller Manager sospecha entonces de la red, y deja de desalojar. Repara el fallo.</translation>
+    </message>
+    <message>
+        <source>Not over yet: {n} of {all} {name} {all|pod|pods} {n|is|are} Ready.</source>
+        <translation>Aún no ha terminado: {n} de {all} {all|pod|pods} de {name} {n|está|están} Ready.</translation>
+    </message>
+    <message>
+        <source>You repair everything</source>
+        <translation>Lo reparas todo</translation>
+    </message>
+    <message>
+        <source>[You] repair everything.</source>
+        <translation>[Tú] lo reparas todo.</translation>
+    </message>
+    <message>
+        <source>Every machine has its power and its cable again, and no fault is left.</source>
+        <translation>Cada máquina vuelve a tener corriente y cable, y no queda ningún fallo.</translation>
+    </message>
+    <message>
+        <source>One of them is its own. That is a majority (quorum). Records can change only while there is a leader.</source>
+        <translation>Uno es el suyo. Es una mayoría (quórum). Los registros solo cambian mientras hay un líder.</translation>
+    </message>
+    <message>
+        <source>The pod may not stay under the node&apos;s NoExecute taint. To evict is to delete: pods never move.</source>
+        <translation>El pod no puede seguir bajo el taint NoExecute del nodo. Desalojar es borrar: un pod nunca se mueve.</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] counts {count} of {replicas} {workload} pods and creates more.</source>
+        <translation>El [Controller Manager] cuenta {count} de {replicas} pods de {workload} y crea más.</translation>
+    </message>
+    <message>
+        <source>A DaemonSet asks for one pod on each node. The controller writes only records; we follow one.</source>
+        <translation>Un DaemonSet pide un pod en cada nodo. El controlador solo escribe registros; seguimos uno.</translation>
+    </message>
+    <message>
+        <source>You ask the cluster: {act}.</source>
+        <translation>Pides al clúster: {act}.</translation>
     </message>
 </context>
 <context>

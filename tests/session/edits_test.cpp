@@ -282,7 +282,7 @@ private Q_SLOTS:
         // At that very moment another one: nothing has happened in between.
         QVERIFY(player.actions().act(powerCut("worker-2"), player.displayed()).ok);
         QVERIFY(standsStill());
-        QVERIFY2(player.moment()->frame.caption.bold.contains(QLatin1String("worker-2")),
+        QVERIFY2(player.moment()->frame.caption.bold.contains(QLatin1String("2 machines")),
                  qPrintable(player.moment()->frame.caption.bold));
         QCOMPARE(now(player), acted);
         // What is asked of the API is told as it sets out.

@@ -54,7 +54,7 @@ private Q_SLOTS:
         const QStringList said = watched(player, 50);
         QCOMPARE(said.size(), 4);
         QCOMPARE(said[0], "You ask for 5 web pods.");
-        QCOMPARE(said[1], "The Controller Manager counts 3 of 5 web pods and creates the rest.");
+        QCOMPARE(said[1], "The Controller Manager counts 3 of 5 web pods and creates more.");
         const QString node = said[2].section(' ', 3, 3);
         QCOMPARE(said[3], "The kubelet of " + node + " starts a container of web.");
         QCOMPARE(player.moment()->frame.caption.bold, "web runs 5 of 5 pods.");
@@ -126,6 +126,30 @@ private Q_SLOTS:
             if (player.moment()->frame.caption.bold == "worker-2 is cordoned.") shownMs += 100;
         }
         QVERIFY2(shownMs >= 3000, qPrintable(QString::number(shownMs)));
+    }
+
+    void aDeletedNodeGetsTheStoryOfItsPods() {
+        app::Player player = running();
+        act(player, cluster::PowerOff{"worker-1"});
+        concluded(player, 120);
+        act(player, cluster::DeleteObject{"Node", "", "worker-1", {}});
+        begins(concluded(player, 125), "Not over yet: pods of a machine that is gone");
+        begins(concluded(player, 300),
+               "Node worker-1 is deleted. As a result, 1 pod was deleted and 1 created.");
+        QVERIFY(listed(player).back().contains("starts a container of web"));
+    }
+
+    void aContainerThatKeepsCrashingIsNeverCalledWell() {
+        app::Player player = running();
+        base::Json boom = tests::Story::deployment("boom", 1, "10m", "8Mi");
+        base::Json& container = boom["spec"]["template"]["spec"]["containers"][0];
+        container["image"] = "busybox";
+        container["command"] = {"sh", "-c", "sleep 20; exit 1"};
+        act(player, cluster::ApplyObjects{.objects = {boom}, .title = "boom"});
+        for (int at = 80; at < 200; at += 5) {
+            concluded(player, at);
+            QVERIFY(player.moment()->conclusion.outcome != story::Outcome::Met);
+        }
     }
 
     void aChangeOfANodeSaysWhatItMeansForPods() {
@@ -272,7 +296,7 @@ private Q_SLOTS:
         act(player, powerCut());
         concluded(player, 500);
         act(player, cluster::PowerOn{"worker-1"});
-        begins(concluded(player, 600), "worker-1 is back, and empty.");
+        begins(concluded(player, 600), "worker-1 is back, and gets no pod back.");
     }
 
     void aRestoreOpensWithItsSnapshotAndTheChangeSince() {

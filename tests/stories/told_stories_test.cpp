@@ -242,6 +242,33 @@ class ToldStoriesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void noTimerIsNamedWhileEvictionsAreHeldBack() {
+        cluster::World world(cluster::makeTopology(1, 8, 0), {}, 1);
+        told_stories::Listener heard;
+        const auto run = [&](int seconds) {
+            world.runUntil(world.now() + sim::seconds(seconds), heard);
+        };
+        run(40);
+        QVERIFY(
+            world
+                .apply(cluster::ApplyObjects{{tests::Story::deployment("web", 8, "500m", "64Mi")},
+                                             "web"},
+                       1, heard)
+                .ok());
+        run(30);
+        // Three of the four workers of zone a.
+        QVERIFY(world
+                    .apply(cluster::CutNetwork{{"worker-1", "worker-3", "worker-5"},
+                                               {"load-balancer", "control-plane-1"}},
+                           2, heard)
+                    .ok());
+        run(900);
+        const auto story = heard.teller.story();
+        QVERIFY(story::conclusionOf(*story, cluster::pictureOf(world))
+                    .says.text()
+                    .ends_with("too many nodes are silent."));
+    }
+
     // MAQUETA_STORY_SEEDS tries more of them.
     void everyActionGetsOneTrueStory() {
         const auto seeds =

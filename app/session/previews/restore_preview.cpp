@@ -31,9 +31,9 @@ ObjectsByUid objectsIn(const store::Root& root) {
 // The cluster makes the others by itself, and a kubelet registers its Node again.
 bool isPeoples(const api::Object& object) {
     using enum api::Kind;
-    return !object.meta.controller() && !api::authentication::isUntouched(object) &&
-           object.kind != Lease && object.kind != Event && object.kind != Node &&
-           object.kind != Endpoints;
+    return !object.meta.name.empty() && !object.meta.controller() &&
+           !api::authentication::isUntouched(object) && object.kind != Lease &&
+           object.kind != Event && object.kind != Node && object.kind != Endpoints;
 }
 
 // Kinds without a spec have no generation.

@@ -222,7 +222,9 @@ private:
         const ProcessPicture* from = before && !dropped
                                          ? processOn(before->get(field::machine), ProcessKind::Etcd)
                                          : nullptr;
-        place(HeadGlyph::Kind::Crown, head, from, elected ? age(*elected) : 1e12);
+        // A Lease outlives its holder, but a member that stops leads no more.
+        if (head && head->running)
+            place(HeadGlyph::Kind::Crown, head, from, elected ? age(*elected) : 1e12);
         believers(HeadGlyph::Kind::Crown, ProcessKind::Etcd);
     }
 

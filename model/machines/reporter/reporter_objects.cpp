@@ -264,6 +264,11 @@ void Reporter::note(network::ProcessId self, const api::Note& note) {
                 owner && now.kind == api::Kind::Pod)
                 step_.because().changedBy(act, objectText(owner->kind, now.meta.ns, owner->name));
         }
+        if (const auto* pod = api::objectCast<api::Pod>(&now);
+            pod && !c.worthABeat && written->userAgent == "pod-garbage-collector")
+            if (const api::OwnerReference* owner = now.meta.controller())
+                step_.because().lostWith(pod->nodeName,
+                                         objectText(owner->kind, now.meta.ns, owner->name));
         if (!c.worthABeat || (written->userAgent != "kubectl" && api::isSystemObject(now))) return;
         Beat b = partBeat(self, c.kind, written->userAgent.str(), objectText(now),
                           std::move(c.text), std::move(c.fields));
