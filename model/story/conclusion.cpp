@@ -378,7 +378,7 @@ Sentence visitorsSince(const Story& story, const Picture& now) {
     for (const cluster::VisitorsPicture& group : now.visitors)
         lost += group.timedOut + group.refused;
     if (lost <= 0) return {MAQUETA_TEXT("Story", "Visitors lost nothing.")};
-    return {MAQUETA_TEXT("Story", "Since then, in the whole cluster, {n} {n|visit|visits} failed."),
+    return {MAQUETA_TEXT("Story", "Since your action, {n} {n|visit|visits} failed in all."),
             {number("n", lost)}};
 }
 

@@ -99,6 +99,27 @@ Conclusion afterCut(const Story& story, const Picture& now) {
             bridged.empty() ? costOf(story, now) : bridged};
 }
 
+// "web runs 3 of 5 pods.", and how many more are missing.
+Sentence shortageAmong(const Picture& now, const std::vector<Named>& workloads, const Pods& first) {
+    int missing = 0, lacking = 0;
+    for (const Named& each : workloads)
+        if (const Pods pods = podsOf(now, each); pods.lacks()) {
+            missing += pods.workload->wanted - pods.serving;
+            ++lacking;
+        }
+    return {
+        lacking > 1
+            ? MAQUETA_TEXT(
+                  "Story",
+                  "{missing} pods of {lacking} workloads are missing; {name} runs {n} of {all}.")
+            : MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
+        {{"name", first.workload->name},
+         number("n", first.serving),
+         number("all", first.workload->wanted),
+         number("missing", missing),
+         number("lacking", lacking)}};
+}
+
 // The first of these workloads that lacks pods.
 Obstacle lackAmong(const Picture& now, const std::vector<Named>& workloads) {
     for (const Named& each : workloads) {
@@ -121,11 +142,7 @@ Obstacle lackAmong(const Picture& now, const std::vector<Named>& workloads) {
                   number("run", pods.running)}},
                 {MAQUETA_TEXT("Story", "It does not hear of the others, and cannot replace them "
                                        "all. Repair the fault.")}};
-        if (lack.says.empty())
-            lack.says = {MAQUETA_TEXT("Story", "{name} runs only {n} of {all} pods."),
-                         {{"name", each.name},
-                          number("n", pods.serving),
-                          number("all", pods.workload->wanted)}};
+        if (lack.says.empty()) lack.says = shortageAmong(now, workloads, pods);
         return lack;
     }
     return {};
@@ -345,12 +362,17 @@ Conclusion afterRestore(const Story& story, const Picture& now) {
     }
     Sentence says{MAQUETA_TEXT("Story", "The cluster is back at Snapshot {n}."),
                   {number("n", causeOf(story).get(field::number).value_or(0))}};
-    if (const Pods pods = podsOf(now, {story.followed.ns, story.workload});
-        !story.followed.empty() && pods.workload && pods.workload->lasts())
-        says = says + Sentence{MAQUETA_TEXT("Story", "{name} runs {n} of {all}."),
-                               {{"name", story.workload},
-                                number("n", pods.serving),
-                                number("all", pods.workload->wanted)}};
+    // What the person had changed matters more than the pod that happened to start first.
+    std::vector<Named> named = story.workloads;
+    if (!story.followed.empty()) named.push_back({story.followed.ns, story.workload});
+    for (const Named& each : named)
+        if (const Pods pods = podsOf(now, each); pods.workload && pods.workload->lasts()) {
+            says = says + Sentence{MAQUETA_TEXT("Story", "{name} runs {n} of {all}."),
+                                   {{"name", each.name},
+                                    number("n", pods.serving),
+                                    number("all", pods.workload->wanted)}};
+            break;
+        }
     const Named& orphan = story.tally.orphan;
     Sentence why;
     if (!orphan.empty() && !podsOf(now, orphan).workload)

@@ -145,11 +145,15 @@ Sentence remedyFor(const Picture& now, const Pods& pods, const cluster::Trouble&
             return m.allocatableCpuMilli >= pod.cpuMilli && m.allocatableMemory >= pod.memory;
         });
         if (!fitsAnEmptyNode) return {MAQUETA_TEXT("Story", "Let the pod request less.")};
+        const bool cordoned = base::contains(pod.message, "were unschedulable");
+        if (base::contains(pod.message, "node.kubernetes.io/unreachable"))
+            return {cordoned
+                        ? MAQUETA_TEXT("Story", "Bring a worker back, uncordon one, or add one.")
+                        : MAQUETA_TEXT("Story", "Bring a worker back, or add one.")};
+        if (cordoned) return {MAQUETA_TEXT("Story", "Uncordon a worker, or add one.")};
         if (base::contains(pod.message, "Insufficient") ||
             base::contains(pod.message, "Too many pods"))
             return {MAQUETA_TEXT("Story", "Add a worker, or ask for fewer pods.")};
-        if (base::contains(pod.message, "were unschedulable"))
-            return {MAQUETA_TEXT("Story", "Uncordon a node.")};
     }
     return {};
 }
@@ -304,6 +308,9 @@ Obstacle workerObstacle(const Picture& now) {
         anyHeard = anyHeard || heard || machine.on;
         if (!heard && machine.ready && !silent) silent = &machine;
     }
+    for (const MachinePicture& machine : now.machines)
+        if (!silent && !machine.exists && machine.ready && podsOn(now, machine) > 0)
+            silent = &machine;
     if (anyWorker && !anyHeard && !now.workloads.empty())
         return Conclusion{
             Outcome::Failed,
@@ -327,7 +334,7 @@ Obstacle workerObstacle(const Picture& now) {
         const bool lostItsNode = node && !node->registered && !node->on;
         if ((pod.look != PodLook::Unknown && !lostItsNode) || pod.onlyRunning) continue;
         const auto patience = patienceOf(pod);
-        if (!node || !node->exists || lostItsNode)
+        if (!node || lostItsNode)
             return Conclusion{
                 Outcome::Open,
                 {MAQUETA_TEXT("Story",
@@ -390,8 +397,12 @@ Conclusion lackOf(const Picture& now, const Pods& pods) {
     if (node && !node->ready && cluster::hasOrdinals(workload.kind))
         return {outcome,
                 {},
-                {MAQUETA_TEXT("Story", "A StatefulSet replaces {pod} only when {node} confirms its "
-                                       "end. Bring it back, or delete its Node."),
+                {node->exists
+                     ? MAQUETA_TEXT("Story",
+                                    "A StatefulSet replaces {pod} only when {node} confirms its "
+                                    "end. Bring it back, or delete its Node.")
+                     : MAQUETA_TEXT("Story", "A StatefulSet replaces {pod} only when its record is "
+                                             "gone. Delete the Node {node}."),
                  {{"pod", pods.ending->name}, {"node", node->spec.name}}}};
     cluster::Trouble trouble = troubleOfWorkload(now, workload, pods.all);
     // That a rollout has passed its deadline says less than what stops its pods.

@@ -62,8 +62,9 @@ inline bool ofReadyWorker(const Beat& b) {
     return b.get(field::role) == "worker" && b.get(field::ready);
 }
 inline bool isSilentWorker(const Beat& b) {
-    return b.get(field::role) == "worker" && b.get(field::reason) == "NodeStatusUnknown" &&
-           b.get(field::silence).has_value();
+    // The Node of a machine that was removed has no role.
+    return base::isAmong(b.get(field::role), {"worker", ""}) &&
+           b.get(field::reason) == "NodeStatusUnknown" && b.get(field::silence).has_value();
 }
 // A ReplicaSet replaces its pod at once, so that is the one to follow.
 inline bool isEvicted(const Beat& b) {

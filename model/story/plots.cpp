@@ -372,8 +372,8 @@ constexpr Plot plots[] = {
     {BeatKind::NodeNotReady, isSilentWorker, harms, Milestone::NodeLost, Move::Writes,
      MAQUETA_TEXT("Story", "{name} is marked NotReady"),
      MAQUETA_TEXT("Story", "The [Controller Manager] marks {name} as NotReady."),
-     MAQUETA_TEXT("Story", "Its last heartbeat was {silence} s ago. Its pods are not replaced yet, "
-                           "because it might come back."),
+     MAQUETA_TEXT("Story", "Its last heartbeat was {silence} s ago. That alone replaces no pod: a "
+                           "silent node may still run them."),
      MAQUETA_TEXT("Story", "writes “NotReady”"), "{name}: NotReady"},
     {BeatKind::NodeReady, When(field::role, "worker"), Goals(Grow, Repair, Maintenance),
      Milestone::NodeReady, Move::Writes, MAQUETA_TEXT("Story", "{name} is Ready"),

@@ -19,7 +19,7 @@ namespace field = cluster::field;
 constexpr std::size_t mostOpen = 8;
 constexpr std::size_t mostActions = 64; // of one story
 constexpr std::size_t mostSnapshots = 32;
-constexpr std::size_t mostChanges = 2;
+constexpr std::size_t mostChanges = 16;
 
 template <class T>
 void keepLast(std::vector<T>& list, T item, std::size_t most) {
@@ -192,10 +192,14 @@ void Teller::recall(Story& restore) const {
     if (changes_.empty() || changes_.back()->beat->seq < (*snapshot)->beat->seq) return;
     Step changed = *changes_.back();
     changed.milestone = Milestone::Changes;
-    if (changes_.size() > 1 && changes_.front()->beat->seq > (*snapshot)->beat->seq)
-        changed.title = {"{first}; {second}",
-                         {},
-                         {{"first", changes_.front()->title}, {"second", changed.title}}};
+    for (const auto& change : changes_)
+        if (const Named& workload = change->ways.front().back().workload;
+            change->beat->seq > (*snapshot)->beat->seq && !workload.empty())
+            restore.workloads.push_back(workload);
+    if (const auto before = std::next(changes_.rbegin());
+        before != changes_.rend() && (*before)->beat->seq > (*snapshot)->beat->seq)
+        changed.title = {
+            "{first}; {second}", {}, {{"first", (*before)->title}, {"second", changed.title}}};
     changed.why = {MAQUETA_TEXT("Story", "The records change, and the containers follow. The "
                                          "snapshot stays as it was.")};
     restore.steps.push_back(std::make_shared<const Step>(std::move(changed)));

@@ -14063,10 +14063,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Sigue el lado con {n} de {all} miembros de etcd.</translation>
     </message>
     <message>
-        <source>{name} runs only {n} of {all} pods.</source>
-        <translation>{name} solo ejecuta {n} de {all} pods.</translation>
-    </message>
-    <message>
         <source>Not over yet: the {process} on {machine} waits for its restart.</source>
         <translation>Aún no ha terminado: el {process} de {machine} espera su reinicio.</translation>
     </message>
@@ -14879,10 +14875,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>El [Controller Manager] marca {name} como NotReady.</translation>
     </message>
     <message>
-        <source>Its last heartbeat was {silence} s ago. Its pods are not replaced yet, because it might come back.</source>
-        <translation>Su último latido fue hace {silence} s. Sus pods aún no se sustituyen, porque podría volver.</translation>
-    </message>
-    <message>
         <source>writes “NotReady”</source>
         <translation>escribe «NotReady»</translation>
     </message>
@@ -15475,10 +15467,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Pods suyos que han fallado: {n}. Se rinde al llegar a su backoffLimit.</translation>
     </message>
     <message>
-        <source>Since then, in the whole cluster, {n} {n|visit|visits} failed.</source>
-        <translation>Desde entonces, en todo el clúster, {n|falló|fallaron} {n} {n|visita|visitas}.</translation>
-    </message>
-    <message>
         <source>No visitor gets an answer.</source>
         <translation>Ningún visitante recibe respuesta.</translation>
     </message>
@@ -15683,10 +15671,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Pero tu kubectl está aislado del balanceador de carga, así que no puedes pedir nada.</translation>
     </message>
     <message>
-        <source>Uncordon a node.</source>
-        <translation>Quita el cordón a un nodo.</translation>
-    </message>
-    <message>
         <source>The network is still split.</source>
         <translation>La red sigue partida.</translation>
     </message>
@@ -15801,6 +15785,34 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>You ask the cluster: {act}.</source>
         <translation>Pides al clúster: {act}.</translation>
+    </message>
+    <message>
+        <source>Since your action, {n} {n|visit|visits} failed in all.</source>
+        <translation>Desde tu acción, {n|ha|han} fallado {n} {n|visita|visitas} en total.</translation>
+    </message>
+    <message>
+        <source>{missing} pods of {lacking} workloads are missing; {name} runs {n} of {all}.</source>
+        <translation>Faltan {missing} pods de {lacking} cargas; {name} tiene {n} de {all}.</translation>
+    </message>
+    <message>
+        <source>Bring a worker back, uncordon one, or add one.</source>
+        <translation>Recupera un worker, quita el cordón a otro, o añade uno.</translation>
+    </message>
+    <message>
+        <source>Bring a worker back, or add one.</source>
+        <translation>Recupera un worker, o añade uno.</translation>
+    </message>
+    <message>
+        <source>Uncordon a worker, or add one.</source>
+        <translation>Quita el cordón a un worker, o añade uno.</translation>
+    </message>
+    <message>
+        <source>A StatefulSet replaces {pod} only when its record is gone. Delete the Node {node}.</source>
+        <translation>Un StatefulSet solo reemplaza {pod} cuando su registro desaparece. Borra el Node {node}.</translation>
+    </message>
+    <message>
+        <source>Its last heartbeat was {silence} s ago. That alone replaces no pod: a silent node may still run them.</source>
+        <translation>Su último latido fue hace {silence} s. Eso aún no reemplaza nada: un nodo callado puede seguir en marcha.</translation>
     </message>
 </context>
 <context>

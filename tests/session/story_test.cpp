@@ -128,6 +128,15 @@ private Q_SLOTS:
         QVERIFY2(shownMs >= 3000, qPrintable(QString::number(shownMs)));
     }
 
+    void theNodeOfARemovedWorkerStaysAndItsPodsAreEvicted() {
+        app::Player player = running();
+        act(player, cluster::RemoveMachine{"worker-1"});
+        begins(concluded(player, 60), "Not over yet: worker-1 is silent");
+        begins(concluded(player, 200), "Not over yet: the pods of worker-1 wait to be evicted.");
+        begins(concluded(player, 600), "1 pod was replaced after 6 min.");
+        QVERIFY(listed(player).at(1).contains("marks worker-1 as NotReady"));
+    }
+
     void aDeletedNodeGetsTheStoryOfItsPods() {
         app::Player player = running();
         act(player, cluster::PowerOff{"worker-1"});
@@ -287,7 +296,7 @@ private Q_SLOTS:
         const QString said = concluded(player, 600);
         const cluster::VisitorsPicture visitors = player.moment()->frame.picture->visitors[0];
         const std::int64_t lost = visitors.refused + visitors.timedOut - before;
-        QVERIFY2(lost > 100 && said.endsWith(QString::number(lost) + " visits failed."),
+        QVERIFY2(lost > 100 && said.endsWith(QString::number(lost) + " visits failed in all."),
                  qPrintable(said));
     }
 

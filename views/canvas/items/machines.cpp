@@ -159,7 +159,11 @@ QString MachineItem::badge(Tone& tone, bool brief) const {
     if (m.on && m.plugged && silence.value_or(sim::Duration{}) < newsLate) return {};
     if (waitStandsForBadge(canvas(), index())) return {};
     const auto* kubelet = findKubelet();
-    const bool unanswered = m.on && m.plugged && kubelet && kubelet->running && !kubelet->paused;
+    // An API server answers while etcd is full, but stores no heartbeat.
+    const bool refused = base::findBy(canvas().picture().faults, &cluster::FaultPicture::kind,
+                                      std::optional(cluster::FaultKind::FullStore));
+    const bool unanswered =
+        m.on && m.plugged && kubelet && kubelet->running && !kubelet->paused && !refused;
     // A restore brings back old Leases, which say nothing of the kubelets.
     if (unanswered && (canvas().picture().restoring || silence < apiLate)) return {};
     if (!silence || brief || *silence < newsLate)
