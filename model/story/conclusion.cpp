@@ -297,7 +297,8 @@ Conclusion afterLoad(const Story& story, const Picture& now) {
         const auto* group = base::findBy(now.visitors, &cluster::VisitorsPicture::name,
                                          story.action->get(field::name));
         if (!group) return stateOf(now);
-        if (!group->answeredOfThousand) return {};
+        constexpr sim::Duration settling = sim::seconds(10); // Queues take a while to fill.
+        if (!group->answeredOfThousand || now.now - story.action->at < settling) return {};
         const std::int64_t answered = *group->answeredOfThousand;
         const Conclusion state = stateOf(now);
         return {answered == 1000 ? Outcome::Met
@@ -307,12 +308,12 @@ Conclusion afterLoad(const Story& story, const Picture& now) {
                  : answered == 0  ? MAQUETA_TEXT("Story", "No visitor of {name} gets an answer.")
                                   : MAQUETA_TEXT("Story", "Some visitors of {name} get no answer."),
                  {{"name", group->name}}},
-                answered == 1000 ? Sentence{MAQUETA_TEXT("Story", "{n} come each second."),
+                answered == 1000    ? Sentence{MAQUETA_TEXT("Story", "{n} come each second."),
                                             {number("n", group->perSecond)}}
-                : state.outcome == Outcome::Met
-                    ? Sentence{MAQUETA_TEXT(
-                          "Story", "Follow one of them in the Traffic view to see where it fails.")}
-                    : state.says};
+                : firstLacking(now) ? state.says
+                                    : Sentence{MAQUETA_TEXT(
+                                          "Story", "Its pods may be too few, or out of reach. The "
+                                                   "Traffic view shows where a visit fails.")}};
     }
     const Named name = aimOf(*story.action);
     Conclusion out = afterWorkloads(story, now, {name});

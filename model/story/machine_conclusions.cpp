@@ -99,55 +99,6 @@ Conclusion afterCut(const Story& story, const Picture& now) {
             bridged.empty() ? costOf(story, now) : bridged};
 }
 
-// "web runs 3 of 5 pods.", and how many more are missing.
-Sentence shortageAmong(const Picture& now, const std::vector<Named>& workloads, const Pods& first) {
-    int missing = 0, lacking = 0;
-    for (const Named& each : workloads)
-        if (const Pods pods = podsOf(now, each); pods.lacks()) {
-            missing += pods.workload->wanted - pods.serving;
-            ++lacking;
-        }
-    return {
-        lacking > 1
-            ? MAQUETA_TEXT(
-                  "Story",
-                  "{missing} pods of {lacking} workloads are missing; {name} runs {n} of {all}.")
-            : MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
-        {{"name", first.workload->name},
-         number("n", first.serving),
-         number("all", first.workload->wanted),
-         number("missing", missing),
-         number("lacking", lacking)}};
-}
-
-// The first of these workloads that lacks pods.
-Obstacle lackAmong(const Picture& now, const std::vector<Named>& workloads) {
-    for (const Named& each : workloads) {
-        const Pods pods = podsOf(now, each);
-        if (!pods.lacks()) continue;
-        Conclusion lack = lackOf(now, pods);
-        const bool unheard = std::ranges::any_of(pods.all, [&](std::uint32_t index) {
-            const MachinePicture* node = now.machineAt(now.pods[index].machine);
-            return now.pods[index].running && node && !node->ready;
-        });
-        if (lack.says.empty() && unheard)
-            return Conclusion{
-                lack.outcome,
-                {MAQUETA_TEXT(
-                     "Story",
-                     "The cluster counts {n} of {all} {name} pods, though {run} {run|runs|run}."),
-                 {{"name", each.name},
-                  number("n", pods.serving),
-                  number("all", pods.workload->wanted),
-                  number("run", pods.running)}},
-                {MAQUETA_TEXT("Story", "It does not hear of the others, and cannot replace them "
-                                       "all. Repair the fault.")}};
-        if (lack.says.empty()) lack.says = shortageAmong(now, workloads, pods);
-        return lack;
-    }
-    return {};
-}
-
 Obstacle anyLack(const Picture& now) {
     const auto lacking = firstLacking(now);
     return lacking ? lackAmong(now, {*lacking}) : Obstacle();
@@ -209,7 +160,15 @@ Conclusion afterFault(const Story& story, const Picture& now) {
         return {Outcome::Open,
                 {MAQUETA_TEXT("Story", "Not over yet: the member of {machine} is leaving etcd."),
                  {{"machine", machine}}}};
-    if (Obstacle lack = lackAmong(now, story.workloads)) return *lack;
+    // An earlier fault of this machine may have evicted its pods.
+    std::vector<Named> workloads = story.workloads;
+    if (hit && !hit->ready)
+        for (const std::uint32_t pod :
+             cluster::podTableOf(now)->on(std::size_t(hit - now.machines.data())))
+            if (const Named name{now.pods[pod].ns, now.pods[pod].workload};
+                !base::isAmong(name, workloads))
+                workloads.push_back(name);
+    if (Obstacle lack = lackAmong(now, workloads)) return *lack;
     if (story.tally.created > 0) return afterReplacement(story, now);
     if (cause.kind == BeatKind::NetworkCut) return afterCut(story, now);
     if (hit && hit->spec.role == cluster::Role::Client)

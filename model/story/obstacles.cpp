@@ -158,6 +158,27 @@ Sentence remedyFor(const Picture& now, const Pods& pods, const cluster::Trouble&
     return {};
 }
 
+// "web runs 3 of 5 pods.", and how many more are missing.
+Sentence shortageAmong(const Picture& now, const std::vector<Named>& workloads, const Pods& first) {
+    int missing = 0, lacking = 0;
+    for (const Named& each : workloads)
+        if (const Pods pods = podsOf(now, each); pods.lacks()) {
+            missing += pods.workload->wanted - pods.serving;
+            ++lacking;
+        }
+    return {
+        lacking > 1
+            ? MAQUETA_TEXT(
+                  "Story",
+                  "{missing} pods of {lacking} workloads are missing; {name} runs {n} of {all}.")
+            : MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
+        {{"name", first.workload->name},
+         number("n", first.serving),
+         number("all", first.workload->wanted),
+         number("missing", missing),
+         number("lacking", lacking)}};
+}
+
 } // namespace
 
 Pods podsOf(const Picture& now, const Named& workload) {
@@ -428,6 +449,33 @@ Conclusion lackOf(const Picture& now, const Pods& pods) {
             {},
             Sentence{MAQUETA_TEXT("Story", "The obstacle: {why}."), {}, {{"why", trouble.plain}}} +
                 remedyFor(now, pods, trouble)};
+}
+
+Obstacle lackAmong(const Picture& now, const std::vector<Named>& workloads) {
+    for (const Named& each : workloads) {
+        const Pods pods = podsOf(now, each);
+        if (!pods.lacks()) continue;
+        Conclusion lack = lackOf(now, pods);
+        const bool unheard = std::ranges::any_of(pods.all, [&](std::uint32_t index) {
+            const MachinePicture* node = now.machineAt(now.pods[index].machine);
+            return now.pods[index].running && node && !node->ready;
+        });
+        if (lack.says.empty() && unheard && !cluster::hasOrdinals(pods.workload->kind))
+            return Conclusion{
+                lack.outcome,
+                {MAQUETA_TEXT(
+                     "Story",
+                     "The cluster counts {n} of {all} {name} pods, though {run} {run|runs|run}."),
+                 {{"name", each.name},
+                  number("n", pods.serving),
+                  number("all", pods.workload->wanted),
+                  number("run", pods.running)}},
+                {MAQUETA_TEXT("Story", "It does not hear of the others, and cannot replace them "
+                                       "all. Repair the fault.")}};
+        if (lack.says.empty()) lack.says = shortageAmong(now, workloads, pods);
+        return lack;
+    }
+    return {};
 }
 
 } // namespace maqueta::story

@@ -48,6 +48,8 @@ Obstacle nodeObstacle(const cluster::MachinePicture& machine);
 Obstacle nodeObstacle(const cluster::Picture& now);
 // Why the workload lacks pods, and what helps. `says` is left to the caller unless it is open.
 Conclusion lackOf(const cluster::Picture& now, const Pods& pods);
+// The same for the first of these workloads that lacks pods, with `says`.
+Obstacle lackAmong(const cluster::Picture& now, const std::vector<Named>& workloads);
 
 inline std::pair<std::string, std::string> number(const char* name, auto value) {
     return {name, std::to_string(value)};

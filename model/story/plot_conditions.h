@@ -22,7 +22,7 @@ inline bool byPerson(const Beat& b) {
     return b.get(field::act).has_value();
 }
 inline bool byController(const Beat& b) {
-    return b.part.ends_with("-controller") || b.part.ends_with("-collector");
+    return b.part.ends_with("-controller") || b.part == "generic-garbage-collector";
 }
 inline bool byAutoscaler(const Beat& b) {
     return b.part == "horizontal-pod-autoscaler";

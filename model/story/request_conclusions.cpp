@@ -123,9 +123,10 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
                                : MAQUETA_TEXT("Story", "{object} is stored in etcd."),
          named},
         podsAfter(story, now, state)};
-    if (gone && kind == "Node" && firstLacking(now)) {
-        out = {Outcome::Partly, out.says + state.says, state.why};
-    } else if (change == cluster::BeatKind::NodeChanged) {
+    if (const Obstacle lack =
+            story.tally.deleted > 0 ? lackAmong(now, story.workloads) : Obstacle())
+        return *lack;
+    if (change == cluster::BeatKind::NodeChanged) {
         out.says = {MAQUETA_TEXT("Story", "{name} takes new pods again."), named};
         if (story.tally.created == 0 && state.outcome == Outcome::Met)
             out.why = {MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")};

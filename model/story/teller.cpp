@@ -32,6 +32,13 @@ bool hasTold(const Story& story, Milestone milestone) {
                                [&](const auto& step) { return step->milestone == milestone; });
 }
 
+// The pods of a Job come and go by themselves, and show nothing of what a fault has done.
+bool isRetryOfJob(const Story& story, const Beat& beat) {
+    using enum Goal;
+    return beat.get(field::owner).starts_with("Job ") &&
+           Goals(Request, Fault, Repair).has(story.goal) && !beat.get(field::act);
+}
+
 // A zone's switch acts on each of its machines. So does a person while time stands still.
 bool switchesMore(const Story& story, const Beat& beat) {
     using enum BeatKind;
@@ -84,7 +91,9 @@ bool takeUp(Story& story, Milestone milestone, const Beat& beat) {
     const std::string_view workload = beat.get(field::workload);
     // After a restore one workload returns and another goes.
     const bool related =
-        story.workload.empty() || story.workload == workload || story.goal == Goal::Restore;
+        story.goal == Goal::Restore
+            ? goes || story.workloads.empty() || story.workloads.front().name == workload
+            : story.workload.empty() || story.workload == workload;
     if (!related || !mayJoinAt(milestone, story.goal)) return false;
     role = pod;
     if (story.workload.empty() || !goes) story.workload = workload;
@@ -192,10 +201,15 @@ void Teller::recall(Story& restore) const {
     if (changes_.empty() || changes_.back()->beat->seq < (*snapshot)->beat->seq) return;
     Step changed = *changes_.back();
     changed.milestone = Milestone::Changes;
+    // What was deleted comes first, because its return is what people look for.
     for (const auto& change : changes_)
         if (const Named& workload = change->ways.front().back().workload;
-            change->beat->seq > (*snapshot)->beat->seq && !workload.empty())
-            restore.workloads.push_back(workload);
+            change->beat->seq > (*snapshot)->beat->seq && !workload.empty() &&
+            change->beat->kind != BeatKind::ObjectCreated)
+            restore.workloads.insert(change->beat->kind == BeatKind::ObjectDeleted
+                                         ? restore.workloads.begin()
+                                         : restore.workloads.end(),
+                                     workload);
     if (const auto before = std::next(changes_.rbegin());
         before != changes_.rend() && (*before)->beat->seq > (*snapshot)->beat->seq)
         changed.title = {
@@ -267,7 +281,7 @@ Teller::News Teller::see(const Beat& beat) {
     const auto open = std::ranges::find_if(
         open_, [&](const Open& each) { return base::isAmong(beat.action, each.actions); });
     bool told = false;
-    if (open != open_.end() && (acts || matters(beat))) {
+    if (open != open_.end() && (acts || matters(beat)) && !isRetryOfJob(*open->story, beat)) {
         Story story = *open->story;
         const Goal before = story.goal;
         const auto own = open->actions.begin() + std::ptrdiff_t(open->ownActions);

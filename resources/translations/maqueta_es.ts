@@ -13951,10 +13951,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Llegan {n} cada segundo.</translation>
     </message>
     <message>
-        <source>Follow one of them in the Traffic view to see where it fails.</source>
-        <translation>Sigue a uno en la vista Tráfico para ver dónde falla.</translation>
-    </message>
-    <message>
         <source>It has no autoscaler, so its load does not change that number.</source>
         <translation>No tiene autoescalador, así que su carga no cambia ese número.</translation>
     </message>
@@ -14992,7 +14988,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>A kubelet reconciles its node: it stops what has no record.</source>
-        <translation>Un kubelet reconcilia su nodo: para lo que no tiene registro.</translation>
+        <translation>Un kubelet reconcilia su nodo: detiene lo que no tiene registro.</translation>
     </message>
     <message>
         <source>no record of it</source>
@@ -15396,7 +15392,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>[You] create the {kind} {name}.</source>
-        <translation>[Tú] creas {kind} {name}.</translation>
+        <translation>[Tú] creas el objeto {kind} {name}.</translation>
     </message>
     <message>
         <source>a new record</source>
@@ -15813,6 +15809,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Its last heartbeat was {silence} s ago. That alone replaces no pod: a silent node may still run them.</source>
         <translation>Su último latido fue hace {silence} s. Eso aún no reemplaza nada: un nodo callado puede seguir en marcha.</translation>
+    </message>
+    <message>
+        <source>Its pods may be too few, or out of reach. The Traffic view shows where a visit fails.</source>
+        <translation>Puede que sus pods sean pocos, o inalcanzables. La vista Tráfico muestra dónde falla una visita.</translation>
     </message>
 </context>
 <context>

@@ -137,6 +137,17 @@ private Q_SLOTS:
         QVERIFY(listed(player).at(1).contains("marks worker-1 as NotReady"));
     }
 
+    void aTaintThatLeavesPodsWithoutRoomIsNoSuccess() {
+        app::Player player = running();
+        act(player, cluster::Cordon{"worker-2"});
+        concluded(player, 50);
+        const base::Json tainted = base::Json::parse(R"({"apiVersion": "v1", "kind": "Node",
+            "metadata": {"name": "worker-1"},
+            "spec": {"taints": [{"key": "a", "effect": "NoExecute"}]}})");
+        act(player, cluster::ApplyObjects{.objects = {tainted}, .title = "taint"});
+        begins(concluded(player, 120), "web runs 2 of 3 pods. The obstacle: ");
+    }
+
     void aDeletedNodeGetsTheStoryOfItsPods() {
         app::Player player = running();
         act(player, cluster::PowerOff{"worker-1"});

@@ -1,5 +1,6 @@
 #include "diagram/motion/cast.h"
 
+#include "api/kind.h"
 #include "trace/beat_object.h"
 
 #include <algorithm>
@@ -7,11 +8,21 @@
 namespace maqueta::diagram {
 namespace {
 
+// A workload gets its colour with its record, so that its card need not move when its pods come.
+std::string_view broughtBy(const cluster::Beat& beat) {
+    if (beat.kind == cluster::BeatKind::PodCreated) return beat.get(cluster::field::workload);
+    const bool workload = beat.kind == cluster::BeatKind::ObjectCreated &&
+                          beat.get(cluster::field::owner).empty() &&
+                          api::info(cluster::objectKind(beat)).hasPods();
+    return workload ? cluster::objectName(beat) : std::string_view();
+}
+
 // "api" of a pod "api-2" that has no owner; else the name of the pod's workload.
 std::string_view familyOf(const cluster::Beat& created) {
-    const std::string_view name = created.get(cluster::field::workload);
+    const std::string_view name = broughtBy(created);
     const std::size_t hyphen = name.find_last_not_of("0123456789");
-    const bool alone = created.object.ends_with("/" + std::string(name));
+    const bool alone = created.kind == cluster::BeatKind::PodCreated &&
+                       created.object.ends_with("/" + std::string(name));
     return alone && hyphen != std::string_view::npos && name[hyphen] == '-' ? name.substr(0, hyphen)
                                                                             : name;
 }
@@ -25,9 +36,8 @@ std::string castKey(const cluster::Beat& created, std::string_view workload) {
 } // namespace
 
 bool Cast::brings(const cluster::Beat& beat) const {
-    if (beat.kind != cluster::BeatKind::PodCreated || entries_.size() >= most) return false;
-    const std::string_view name = beat.get(cluster::field::workload);
-    return !name.empty() && !entries_.contains(castKey(beat, name));
+    const std::string_view name = broughtBy(beat);
+    return !name.empty() && entries_.size() < most && !entries_.contains(castKey(beat, name));
 }
 
 void Cast::see(const cluster::Beat& beat) {
@@ -36,8 +46,7 @@ void Cast::see(const cluster::Beat& beat) {
     for (const auto& [name, entry] : entries_) next = std::max(next, entry.place + 1);
     const Entry family{.place = next, .since = beat.seq};
     const int place = entries_.emplace(castKey(beat, familyOf(beat)), family).first->second.place;
-    entries_.emplace(castKey(beat, beat.get(cluster::field::workload)),
-                     Entry{.place = place, .since = beat.seq});
+    entries_.emplace(castKey(beat, broughtBy(beat)), Entry{.place = place, .since = beat.seq});
     newest_ = beat.seq;
 }
 

@@ -175,7 +175,7 @@ QString MachineItem::badge(Tone& tone, bool brief) const {
 QString MachineItem::badgeBeside(Drawing& d, double room, Tone& tone) const {
     const QString says = badge(tone);
     const Words words{.px = 12, .weight = semiBold, .ink = {}};
-    return d.fits(says, words, room - nodeBadgeRoom) ? says : badge(tone, true);
+    return d.fits(withWideDigits(says), words, room - nodeBadgeRoom) ? says : badge(tone, true);
 }
 
 double MachineItem::drawPageHead(Drawing& d, double line, double& right) {
