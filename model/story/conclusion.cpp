@@ -136,7 +136,10 @@ Conclusion whenWhole(const Story& story, const Pods& pods) {
                  ? MAQUETA_TEXT("Story", "{name} is updated: {n} new {n|pod runs|pods run}.")
                  : MAQUETA_TEXT("Story", "{name} is updated: {n} {n|pod runs|pods run} {image}."),
              fields},
-            {tally.leastAvailable > 0
+            {tally.created == 0
+                 ? MAQUETA_TEXT("Story",
+                                "No pod was created. Only those of the other version were deleted.")
+             : tally.leastAvailable > 0
                  ? MAQUETA_TEXT("Story",
                                 "At least {least} {least|was|were} available all the time.")
                  : MAQUETA_TEXT("Story", "New pods have replaced the old ones."),
@@ -200,11 +203,12 @@ Conclusion ofWorkload(const Story& story, const Picture& now, const Named& name)
                  fields},
                 lack.why + Sentence{MAQUETA_TEXT("Story", "Or undo the rollout.")}};
     else if (lack.outcome != Outcome::Open)
-        lack.says = {story.goal == Goal::Deploy && pods.serving > 0
-                         ? MAQUETA_TEXT("Story", "You asked for {all} {name} pods: {n} "
-                                                 "{n|runs|run}, and {rest} {rest|does|do} not.")
-                         : MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
-                     fields};
+        lack.says =
+            story.goal == Goal::Deploy && pods.serving > 0 && !pods.unheard
+                ? Sentence{MAQUETA_TEXT("Story", "You asked for {all} {name} pods: {n} "
+                                                 "{n|runs|run}, and {rest} {rest|does|do} not."),
+                           fields}
+                : shortageOf(pods);
     return lack;
 }
 
@@ -274,6 +278,7 @@ Conclusion afterDrain(const Story& story, const Picture& now) {
     });
     if (Conclusion pods = afterWorkloads(story, now, lasting);
         !lasting.empty() && pods.outcome != Outcome::Met) {
+        if (pods.outcome != Outcome::Open) pods = lackAmong(now, lasting).value_or(pods);
         if (pods.outcome != Outcome::Open)
             pods.says = Sentence{MAQUETA_TEXT("Story", "{node} is drained."), fields} + pods.says;
         return pods;
@@ -432,9 +437,7 @@ Conclusion stateOf(const Picture& now) {
     if (const auto name = firstLacking(now)) {
         const Pods pods = podsOf(now, *name);
         Conclusion lack = lackOf(now, pods);
-        if (lack.says.empty())
-            lack.says = {MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
-                         countsOf(pods)};
+        if (lack.says.empty()) lack.says = shortageOf(pods);
         return lack;
     }
     const Sentence pods = podsThatRun(now);

@@ -120,9 +120,11 @@ Conclusion afterOneRepair(const Story& story, const Picture& now) {
     Sentence says{cause.kind == BeatKind::NetworkHealed
                       ? MAQUETA_TEXT("Story", "That cut is repaired.")
                       : MAQUETA_TEXT("Story", "That fault is repaired.")};
-    if (const auto count = cause.get(field::count))
+    const MachinePicture* back = now.machine(cause.get(field::machine));
+    const bool isBack = back && back->on && back->plugged && (back->ready || !back->spec.isNode());
+    if (const auto count = cause.get(field::count); count && isBack)
         says = {MAQUETA_TEXT("Story", "{n} machines are back."), {number("n", *count)}};
-    else if (!cause.get(field::role).empty())
+    else if (isBack && !cause.get(field::role).empty())
         says = {MAQUETA_TEXT("Story", "{machine} is back."),
                 {{"machine", std::string(cause.get(field::machine))}}};
     if (story.tally.leader)
@@ -235,8 +237,12 @@ Conclusion afterRepair(const Story& story, const Picture& now) {
                  {{"machine", back->spec.name}, number("n", pods)}},
                 {MAQUETA_TEXT("Story", "Its kubelet runs what the records give to its node.")}};
     }
+    const bool jobsFail = std::ranges::any_of(now.workloads, [](const auto& workload) {
+        return !workload.lasts() && workload.failed > 0;
+    });
     return {Outcome::Met,
-            {MAQUETA_TEXT("Story", "Everything works.")},
+            {jobsFail ? MAQUETA_TEXT("Story", "No fault is left.")
+                      : MAQUETA_TEXT("Story", "Everything works.")},
             Sentence{MAQUETA_TEXT("Story", "etcd has {n} of {all} {all|member|members}."),
                      {number("n", largestSide(now)), number("all", now.etcdMembers)}} +
                 howPodsAre(story, now)};

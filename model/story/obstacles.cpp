@@ -30,12 +30,6 @@ bool isAlive(const ProcessPicture& process) {
     return process.running && !process.paused;
 }
 
-bool reaches(const Picture& now, std::uint32_t from, const ProcessPicture& to) {
-    return isAlive(to) &&
-           (from == to.machine || (now.machines[from].plugged && now.machines[to.machine].plugged &&
-                                   !areCutApart(now, from, to.machine)));
-}
-
 std::size_t votersReachedFrom(const Picture& now, std::uint32_t machine) {
     return static_cast<std::size_t>(std::ranges::count_if(now.processes, [&](const auto& other) {
         return other.membership == cluster::Membership::Voter && reaches(now, machine, other);
@@ -166,20 +160,24 @@ Sentence shortageAmong(const Picture& now, const std::vector<Named>& workloads, 
             missing += pods.workload->wanted - pods.serving;
             ++lacking;
         }
-    return {
-        lacking > 1
-            ? MAQUETA_TEXT(
-                  "Story",
-                  "{missing} pods of {lacking} workloads are missing; {name} runs {n} of {all}.")
-            : MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
-        {{"name", first.workload->name},
-         number("n", first.serving),
-         number("all", first.workload->wanted),
-         number("missing", missing),
-         number("lacking", lacking)}};
+    if (lacking <= 1 || first.unheard) return shortageOf(first);
+    return {MAQUETA_TEXT(
+                "Story",
+                "{missing} pods of {lacking} workloads are missing; {name} runs {n} of {all}."),
+            {{"name", first.workload->name},
+             number("n", first.serving),
+             number("all", first.workload->wanted),
+             number("missing", missing),
+             number("lacking", lacking)}};
 }
 
 } // namespace
+
+bool reaches(const Picture& now, std::uint32_t from, const ProcessPicture& to) {
+    return isAlive(to) &&
+           (from == to.machine || (now.machines[from].plugged && now.machines[to.machine].plugged &&
+                                   !areCutApart(now, from, to.machine)));
+}
 
 Pods podsOf(const Picture& now, const Named& workload) {
     Pods out;
@@ -197,10 +195,25 @@ Pods podsOf(const Picture& now, const Named& workload) {
             out.serving += serves(pod);
             out.old += serves(pod) && old;
             out.running += pod.running;
-            if (pod.look == PodLook::Terminating) out.ending = &now.pods[i];
+            if (pod.look == PodLook::Terminating && !out.ending) out.ending = &now.pods[i];
+            if (pod.running && !serves(pod))
+                if (const MachinePicture* node = now.machineAt(now.pods[i].machine))
+                    out.unheard = out.unheard || !node->ready;
         }
     }
     return out;
+}
+
+Sentence shortageOf(const Pods& pods) {
+    return {pods.unheard
+                ? MAQUETA_TEXT(
+                      "Story",
+                      "The cluster counts {n} of {all} {name} pods, though {run} {run|runs|run}.")
+                : MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
+            {{"name", pods.workload->name},
+             number("n", pods.serving),
+             number("all", pods.workload->wanted),
+             number("run", pods.running)}};
 }
 
 int servingPods(const Picture& now) {
@@ -415,7 +428,11 @@ Conclusion lackOf(const Picture& now, const Pods& pods) {
         {"name", workload.name}, number("n", pods.serving), number("all", workload.wanted)};
     const Outcome outcome = pods.serving == 0 ? Outcome::Failed : Outcome::Partly;
     const MachinePicture* node = pods.ending ? now.machineAt(pods.ending->machine) : nullptr;
-    if (node && !node->ready && cluster::hasOrdinals(workload.kind))
+    // A StatefulSet takes its pods in order, so an earlier one that waits for a node comes first.
+    const bool earlierWaits = std::ranges::any_of(pods.all, [&](std::uint32_t index) {
+        return now.pods[index].look == PodLook::Waiting && &now.pods[index] < pods.ending;
+    });
+    if (node && !node->ready && cluster::hasOrdinals(workload.kind) && !earlierWaits)
         return {outcome,
                 {},
                 {node->exists
@@ -456,22 +473,10 @@ Obstacle lackAmong(const Picture& now, const std::vector<Named>& workloads) {
         const Pods pods = podsOf(now, each);
         if (!pods.lacks()) continue;
         Conclusion lack = lackOf(now, pods);
-        const bool unheard = std::ranges::any_of(pods.all, [&](std::uint32_t index) {
-            const MachinePicture* node = now.machineAt(now.pods[index].machine);
-            return now.pods[index].running && node && !node->ready;
-        });
-        if (lack.says.empty() && unheard && !cluster::hasOrdinals(pods.workload->kind))
-            return Conclusion{
-                lack.outcome,
-                {MAQUETA_TEXT(
-                     "Story",
-                     "The cluster counts {n} of {all} {name} pods, though {run} {run|runs|run}."),
-                 {{"name", each.name},
-                  number("n", pods.serving),
-                  number("all", pods.workload->wanted),
-                  number("run", pods.running)}},
-                {MAQUETA_TEXT("Story", "It does not hear of the others, and cannot replace them "
-                                       "all. Repair the fault.")}};
+        if (lack.says.empty() && pods.unheard && !cluster::hasOrdinals(pods.workload->kind))
+            lack.why = {MAQUETA_TEXT("Story",
+                                     "It does not hear of the others, and cannot replace them "
+                                     "all. Repair the fault.")};
         if (lack.says.empty()) lack.says = shortageAmong(now, workloads, pods);
         return lack;
     }

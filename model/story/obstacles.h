@@ -16,11 +16,14 @@ struct Pods {
     int serving = 0;                                    // They run, and are Ready.
     int old = 0;                                        // Of these, with a replaced template.
     int running = 0;                                    // Also those that the API does not count.
-    const cluster::PodPicture* ending = nullptr;        // One that is Terminating.
+    bool unheard = false;                               // Some run on a node that is not Ready.
+    const cluster::PodPicture* ending = nullptr;        // The first that is Terminating.
 
     bool lacks() const { return workload && workload->lasts() && serving < workload->wanted; }
 };
 Pods podsOf(const cluster::Picture& now, const Named& workload);
+// "web runs 3 of 5 pods.", or that the cluster counts fewer than run.
+base::Sentence shortageOf(const Pods& pods);
 // Counts the pods of all workloads that run and are Ready.
 int servingPods(const cluster::Picture& now);
 // Without those that every node has, and those that end.
@@ -29,6 +32,8 @@ int podsOn(const cluster::Picture& now, const cluster::MachinePicture& machine);
 base::Sentence ownerlessIn(const Story& story);
 // The first workload that lacks pods.
 std::optional<Named> firstLacking(const cluster::Picture& now);
+// Whether the process runs, and gets the messages of that machine.
+bool reaches(const cluster::Picture& now, std::uint32_t from, const cluster::ProcessPicture& to);
 // The most voting members of etcd that reach each other.
 std::size_t largestSide(const cluster::Picture& now);
 
