@@ -24,6 +24,7 @@ maqueta_unit(simulation shell_rare  cold   model/shell/applets/awk model/shell/a
                                            model/shell/net model/images/programs model/base/terminal)
 
 maqueta_unit(model      diagram     hot    model/diagram)
+maqueta_unit(model      figure      hot    model/diagram/figure model/diagram/layered)
 maqueta_unit(model      story       hot    model/story)
 maqueta_unit(model      questions   hot    model/application model/dump model/whatif model/expectations)
 maqueta_unit(model      lessons     cold   model/lessons model/whatif/weak_spots model/application/editing

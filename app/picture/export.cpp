@@ -57,7 +57,9 @@ Draws a cluster at one moment of its run, or the application that its manifests 
 Appearance (--subject and --only also apply to the text formats, except .yaml):
 
   --theme T       light or dark (default: light)
-  --subject S     the view: control-plane (the default), workloads, traffic or application
+  --subject S     a view: control-plane (the default), workloads, traffic or application. Or a
+                  figure: architecture (who talks to whom) or storyboard (the last action, in
+                  three or four panels)
   --only NAME     draw only this machine or pod (NAMESPACE/NAME); can be repeated
   --view X,Y,W,H  draw only this rectangle, measured in pixels at 100 %
   --size WxH      the size in pixels (default: 1600x1000, or 960x600 for an animation; with --only
@@ -72,6 +74,9 @@ Animations:
   --film LENGTH   the length of the animation, up to 2m, or 60m for an .html (default: 8s)
   --fps N         frames per second, up to 25 (default: 10)
 
+An animation that would open on an action begins a moment before it. A script's actions may lie
+after --at, within the animation.
+
 An .html file is self-contained and prints as a worksheet. Its pictures have 1120x640 pixels. To
 stay under 3 MB, some steps may reuse the previous picture. It accepts --title. Without --theme, it
 follows the light or dark setting of the reader's system.
@@ -79,30 +84,35 @@ follows the light or dark setting of the reader's system.
   --language L    the language of the web page: en or es (default: en)
 
 A print layout has a title, a legend, a footer and no text under 8 pt; as a .png it has 300 dpi.
-The application view always uses it. The other views use it when you give --title or --page:
+The application and the two figures always use it. The other views use it when you give one of:
 
-  --title TEXT    the title (default: the name of the namespace, the file or the view)
+  --title TEXT    the title (default: the name of the file, the application or the view)
   --page P        a4 (the default: 170 mm wide, as tall as needed), a4-landscape (257 mm wide) or
-                  slide (16:9)
+                  slide (16:9, filled, without a footer, and without a title unless you give one)
+  --no-title      omit the title
+  --no-footer     omit the footer
 
 For the application view only:
 
   --namespace NAME  draw only this namespace; can be repeated
-  --group-by G      draw a frame for each value of the label G (default: for each namespace, or by
-                    the app.kubernetes.io labels where one namespace has few calls)
+  --group-by G      draw a frame for each value of the label G (default: for each namespace; on
+                    several pages, by the app.kubernetes.io labels where there are few calls)
   --no-state        draw the manifests as written, without a run or counts of ready pods
-  --detail D        overview (names and calls), normal (the default) or full (every object)
+  --detail D        overview (names and calls), normal (the default: also ports and what is
+                    unusual) or full (a card with every object)
+  --split           use several pages, where one is too small. --detail full always does
   --no-problems     omit broken references, grey hints and the reasons why pods do not run
   --side-file FILE  add, hide or name calls and groups, in YAML:
                       calls: [{from: web, to: api, label: REST}, {from: web, to: db, hide: true}]
                       groups: {Storage: [db, cache]}
                       hide: [load-test]
 
-An application that is taller than its page is split into an overview and one page for each group.
-In an .svg or .png, the pages are stacked. The diagram is drawn even if the manifests lack a
-namespace, a ServiceAccount or a CustomResourceDefinition. Without FILE, --script and --at, the run
-ends when all pods are ready, and workers are added if the pods need them. If some still do not get
-ready, the manifests are drawn as written.
+An application that is too large for its page loses its details, and then its groups are folded.
+With --split, it gets an overview and one page for each group. In an .svg or .png, these are
+stacked. The diagram is drawn even if the manifests lack a namespace, a ServiceAccount or a
+CustomResourceDefinition. Without FILE, --script and --at, the run ends when all pods are ready, and
+workers are added if the pods need them. If some still do not get ready, the manifests are drawn as
+written.
 
 An .svg or .png of a run contains the simulation file, so Maqueta can open it again:
 
@@ -172,6 +182,15 @@ void tellOfPicture(const views::Frame& frame, const ExportWish& wish) {
     const views::Sheets sheets(frame, wish.options);
     tellLines(sheets.remark());
     if (sheets.wantsOverview()) tellLines("It does not fit one page. Try --detail overview.");
+    if (sheets.wantsSplit())
+        tellLines("Try --split, or draw less with --namespace or --side-file.");
+    const auto& graph = frame.application;
+    if (wish.options.isPaperBoard() && !wish.sideFile && graph &&
+        std::ranges::count(graph->edges, application::EdgeType::Calls, &application::Edge::type) ==
+            0 &&
+        std::ranges::count_if(graph->nodes, [](const auto& node) { return node.podLabels(); }) > 1)
+        tellLines("The manifests have no address of a call. Add the calls that you know with "
+                  "--side-file.");
 }
 
 views::ExportOutcome exportAsPage(Player& player, const views::ExportSource& source,
@@ -245,14 +264,23 @@ views::ExportSource sourceOf(const document::Document& document, history::Histor
 }
 
 // A player runs the cluster a second time, for the film that the frame belongs to.
-views::Frame frameOfPlayer(document::Document document, const HeadlessPlan& plan,
-                           history::History history) {
+base::Status addFrame(document::Document document, const HeadlessPlan& plan,
+                      history::History history, views::ExportSource& source, ExportWish& wish) {
     ProgressLine line("preparing the picture");
-    views::Frame frame =
-        Player(std::move(document), plan.configuration, std::move(history), std::ref(line))
-            .moment()
-            ->frame;
-    return frame;
+    Player player(std::move(document), plan.configuration, std::move(history), std::ref(line));
+    source.frame = player.moment()->frame;
+    if (!wish.options.figure || wish.options.figure->kind != views::Figure::Storyboard) return {};
+    wish.options.figure->storyboard = storyboardOf(player.history(), source.frame);
+    if (wish.options.figure->storyboard) return {};
+    return base::Error{.message = "a storyboard needs an action before --at, such as one of "
+                                  "--script, in a cluster of at most 100 machines"};
+}
+
+// The actions of a script may lie within an animation, so the run goes on to the last of them.
+sim::Duration lengthToRun(const HeadlessPlan& plan, const ExportWish& wish, sim::Duration length) {
+    if (views::infoOf(wish.format).nature != views::Nature::Film) return length;
+    for (const ScriptEntry& entry : plan.script.entries) length = std::max(length, entry.until());
+    return length;
 }
 
 // `length` is empty when the person has not said how long to run.
@@ -269,6 +297,7 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
     tellReview(plan.review, history.world());
     const sim::Time from = history.now();
     std::vector<Checked> checks;
+    std::optional<sim::Time> cursor;
     if (design && plan.file.empty() && !scripted && !length) {
         const auto added = runUntilSettled(history, plan);
         if (!added) return complain(added.error(), workFailed);
@@ -279,18 +308,23 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
                       "the model:\n  " +
                       waiting.join("\n  "));
         else if (*added > 0)
+            tellLines(moreWorkersText(*added));
+        if (waiting.isEmpty() && *added > 0 &&
+            wish.options.figure->detail == application::Detail::Full)
             wish.options.figure->remarks << moreWorkersText(*added);
-        tellLines(wish.options.figure->remarks.join('\n'));
+        // An example of the program is a running cluster, as in the window.
+        wish.options.figure->hues = wish.options.figure->source.startsWith("example:");
     } else if (plan.file.empty() || !plan.title.empty() || scripted || length) {
-        auto run = runPlan(history, plan, length.value_or(usualRun));
+        auto run = runPlan(history, plan, lengthToRun(plan, wish, length.value_or(usualRun)));
         if (!run) return complain(run.error(), workFailed);
         checks = *std::move(run);
+        cursor = from + length.value_or(usualRun);
     }
 
     const OffscreenApplication application(wish.language);
     document::Document document = plan.document;
     document.journal = history.journal();
-    document.cursor = history.now();
+    document.cursor = std::min(history.now(), cursor.value_or(history.now()));
     views::ExportSource source = sourceOf(document, history, wish);
     tellOtherCourse(history);
     tellApiWarnings(history, from);
@@ -301,8 +335,9 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
     if (design && plan.file.empty())
         source.frame.picture =
             std::make_shared<const cluster::Picture>(cluster::pictureOf(history.world()));
-    else
-        source.frame = frameOfPlayer(document, plan, std::move(history));
+    else if (const base::Status added = addFrame(document, plan, std::move(history), source, wish);
+             !added)
+        return complain(added.error(), workFailed);
     if (drawn) {
         // The problems that only the run has shown stay, such as a full quota.
         if (plan.file.empty()) drawn->running = wish.options.figure->state;
@@ -341,7 +376,9 @@ int exportCommand(const std::vector<std::string>& words) {
                               .partOfWhole = wish->options.isPaperBoard(),
                               .options = input});
     if (!plan) return complain(plan.error(), workFailed);
-    if (base::Status fits = plan->script.fitsInto(length.value_or(usualRun), "--at"); !fits)
+    if (base::Status fits =
+            plan->script.fitsInto(lengthToRun(*plan, *wish, length.value_or(usualRun)), "--at");
+        !fits)
         return complain(fits.error(), workFailed);
     if (file.empty() && arguments->has("--no-state")) return exportAsWritten(*plan, *wish);
     return exportRun(*plan, *wish, length);

@@ -55,13 +55,15 @@ const char* uselessFor(const views::FormatInfo& info, const Arguments& arguments
     const bool film = info.nature == views::Nature::Film;
     if (info.format == views::PictureFormat::Html)
         return given({"--fps", "--page", "--namespace", "--group-by", "--no-state", "--detail",
-                      "--no-problems", "--side-file", "--transparent", "--no-caption"});
+                      "--no-problems", "--side-file", "--transparent", "--no-caption", "--no-title",
+                      "--no-footer", "--split"});
     if (const char* name = given({"--language", "--with-document"})) return name;
     if (!film)
         if (const char* name = given({"--film", "--fps"})) return name;
     if (film || info.nature == views::Nature::Objects)
-        if (const char* name = given({"--title", "--page", "--namespace", "--group-by",
-                                      "--no-state", "--detail", "--no-problems", "--side-file"}))
+        if (const char* name =
+                given({"--title", "--page", "--namespace", "--group-by", "--no-state", "--detail",
+                       "--no-problems", "--side-file", "--no-title", "--no-footer", "--split"}))
             return name;
     if (film && arguments.has("--transparent")) return "--transparent";
     if (!info.opens)
@@ -85,19 +87,27 @@ QString sourceText(const Arguments& arguments) {
 }
 
 // Returns why the options of a figure do not go with the others, or nothing when they do.
-std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& info,
-                        bool application) {
+std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& info, bool application,
+                        views::Figure kind) {
+    if (kind != views::Figure::View && info.nature != views::Nature::Drawn &&
+        (info.nature != views::Nature::Outline ||
+         (kind == views::Figure::Storyboard && info.format != views::PictureFormat::DrawIo)))
+        return "this --subject is a still figure, so it cannot be a ." + std::string(info.name) +
+               " file";
     if (info.format == views::PictureFormat::Html) return {};
     if (!application) {
         if (info.format == views::PictureFormat::Json)
             return "a .json file describes the application, so it needs --subject application";
-        if (const char* name = firstGiven(arguments, {"--namespace", "--group-by", "--no-state",
-                                                      "--detail", "--no-problems", "--side-file"}))
+        if (const char* name =
+                firstGiven(arguments, {"--namespace", "--group-by", "--no-state", "--detail",
+                                       "--no-problems", "--side-file", "--split"}))
             return std::string(name) + " needs --subject application";
     }
-    const char* cause = application && info.nature != views::Nature::Film
-                            ? "--subject application"
-                            : firstGiven(arguments, {"--title", "--page"});
+    const char* cause =
+        application && info.nature != views::Nature::Film ? "--subject application"
+        : kind != views::Figure::View
+            ? "this --subject"
+            : firstGiven(arguments, {"--title", "--page", "--no-title", "--no-footer"});
     if (!cause) return {};
     const auto against = [&](const char* name, const char* because) {
         return std::string(name) + " cannot be used with " + cause + ": " + because;
@@ -132,6 +142,9 @@ base::Result<views::FigureOptions> figureWish(const Arguments& arguments) {
     if (level < 0)
         return Error{.message = "--detail is overview, normal or full, not \"" + detail + "\""};
     figure.detail = static_cast<application::Detail>(level);
+    figure.titled = !arguments.has("--no-title") && arguments.value("--title") != "";
+    figure.foot = !arguments.has("--no-footer");
+    figure.split = arguments.has("--split");
     figure.problems = !arguments.has("--no-problems");
     if (figure.groupBy == "")
         return Error{.message = "--group-by is namespace, or the key of a label"};
@@ -151,6 +164,9 @@ base::Result<Arguments> exportArguments(const std::vector<std::string>& words) {
                              {"--subject"},
                              {"--title"},
                              {"--page"},
+                             {"--no-title", false},
+                             {"--no-footer", false},
+                             {"--split", false},
                              {"--namespace"},
                              {"--group-by"},
                              {"--no-state", false},
@@ -199,23 +215,29 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     if (wish.language != "en" && wish.language != "es")
         return Error{.message = "--language is en or es, not \"" + wish.language + "\""};
     const std::string subject = arguments.value("--subject").value_or("control-plane");
-    const auto named = cluster::subjectNamed(subject);
+    const views::Figure kind = subject == "architecture" ? views::Figure::Architecture
+                               : subject == "storyboard" ? views::Figure::Storyboard
+                                                         : views::Figure::View;
+    const auto named = kind == views::Figure::View ? cluster::subjectNamed(subject)
+                                                   : cluster::Subject::ControlPlane;
     if (!named)
-        return Error{.message =
-                         "--subject is control-plane, workloads, traffic or application, not \"" +
-                         subject + "\""};
+        return Error{.message = "--subject is control-plane, workloads, traffic, application, "
+                                "architecture or storyboard, not \"" +
+                                subject + "\""};
     options.subject = *named;
     const bool application = *named == cluster::Subject::Application;
-    if (const std::string why = whyNoFigure(arguments, *info, application); !why.empty())
+    if (const std::string why = whyNoFigure(arguments, *info, application, kind); !why.empty())
         return Error{.message = why};
     const bool web = info->format == views::PictureFormat::Html;
     if (web) {
         wish.film.title = views::toQString(arguments.value("--title").value_or(""));
     } else if ((application && info->nature != views::Nature::Film) ||
-               firstGiven(arguments, {"--title", "--page"})) {
+               kind != views::Figure::View ||
+               firstGiven(arguments, {"--title", "--page", "--no-title", "--no-footer"})) {
         auto figure = figureWish(arguments);
         if (!figure) return figure.error();
         options.figure = *std::move(figure);
+        options.figure->kind = kind;
     }
     options.transparent = arguments.has("--transparent");
     options.legend = !arguments.has("--no-legend");

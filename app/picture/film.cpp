@@ -3,6 +3,7 @@
 #include "app/platform/files.h"
 #include "app/playback/open_player.h"
 #include "cluster/defaults.h"
+#include "story/storyboard.h"
 #include "views/export/film_writer.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -19,7 +20,30 @@ namespace {
 constexpr sim::Duration stride = sim::seconds(10);
 constexpr sim::Duration longestSearch = sim::minutes(120); // of a cluster in which nothing happens
 
+// Returns the movie time at which the animation begins.
+double calmBegin(Player& player, bool fromLastAction) {
+    constexpr double calmMs = 1500;
+    const auto [cursor, at] = player.displayed();
+    const auto moment = player.moment();
+    const auto& story = moment->frame.story;
+    if (!story || (!fromLastAction && story->action->at != at)) return cursor;
+    return std::max(0.0, moment->frame.film->movieOf(story->action->seq).value_or(cursor) - calmMs);
+}
+
 } // namespace
+
+std::shared_ptr<const story::Storyboard> storyboardOf(const history::History& history,
+                                                      const views::Frame& frame) {
+    constexpr std::size_t mostMachines = 100;
+    if (!frame.story || frame.story->steps.empty() || frame.picture->machines.size() > mostMachines)
+        return nullptr;
+    return std::make_shared<const story::Storyboard>(
+        story::storyboardOf(frame.story, frame.picture->now, [&](sim::Time at) {
+            if (at >= frame.picture->now) return frame.picture;
+            return std::make_shared<const cluster::Picture>(
+                cluster::pictureOf(history.worldAt(std::max(at, history.begin()))));
+        }));
+}
 
 base::Result<std::unique_ptr<Player>>
 filmPlayer(document::Document document, const FilmOptions& film, const std::atomic<bool>* stop) {
@@ -28,7 +52,8 @@ filmPlayer(document::Document document, const FilmOptions& film, const std::atom
     const auto wanted = [stop](sim::Duration, sim::Duration) { return !stop || !*stop; };
     auto player = openPlayer(std::move(document), *configuration, wanted);
     if (!player) return player;
-    const auto [begin, at] = player->displayed();
+    const sim::Time at = player->displayed().at;
+    const double begin = calmBegin(*player, film.fromLastAction);
     const double end = begin + film.seconds * 1000;
     const sim::Time farthest = at + longestSearch;
     sim::Time known = at;
@@ -51,7 +76,7 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
     const double begin = player.displayed().movie;
     views::PictureOptions options = wanted;
     options.transparent = false;
-    options.keepStrip = options.caption;
+    options.film = true;
     std::unique_ptr<views::FilmWriter> writer;
     QImage last;
     const int frames = std::max(1, int(std::lround(film.seconds * film.framesPerSecond)));

@@ -1,9 +1,10 @@
-// Exports a stretch of playback as an animation. It starts at the document's cursor, and is paced
-// and captioned by the general rules at 1x, never by a lesson's script. The same bytes under every
-// load: no clock takes part.
+// Exports a stretch of playback as an animation. It starts at the document's cursor, or a calm
+// moment before an action that lies there. It is paced and captioned by the general rules at 1x,
+// never by a lesson's script. The same bytes under every load: no clock takes part.
 #pragma once
 
 #include "document/document.h"
+#include "history/history.h"
 #include "views/export/picture_export.h"
 
 #include <atomic>
@@ -20,7 +21,8 @@ struct FilmOptions {
 
     double seconds = 8;
     int framesPerSecond = 10;
-    QString title = {}; // Only a web page has one.
+    QString title = {};          // Only a web page has one.
+    bool fromLastAction = false; // Otherwise only an action at the cursor is seen from before.
 };
 
 // A player that knows all of the stretch before its first picture is asked for. The long part of
@@ -28,6 +30,10 @@ struct FilmOptions {
 base::Result<std::unique_ptr<Player>> filmPlayer(document::Document document,
                                                  const FilmOptions& film,
                                                  const std::atomic<bool>* stop = nullptr);
+
+// Of the story that the frame has. Null when there is none, or the cluster has over 100 machines.
+std::shared_ptr<const story::Storyboard> storyboardOf(const history::History& history,
+                                                      const views::Frame& frame);
 
 // Draws and writes it, on the window's thread. Every frame has the size that the options say, or
 // that the first one has; one without anything of what was chosen shows what the last one did.

@@ -1,5 +1,6 @@
 #include "app/session/questions.h"
 
+#include "app/picture/film.h"
 #include "app/picture/picture_document.h"
 #include "document/manifests.h"
 #include "manifest/image_remarks.h"
@@ -60,6 +61,7 @@ std::shared_ptr<const views::ExportSource> exportSourceOf(ClusterThread& thread)
     Player& player = *thread.player();
     auto source = std::make_shared<views::ExportSource>();
     source->frame = thread.moment()->frame;
+    source->storyboard = storyboardOf(player.history(), source->frame);
     source->objects = document::manifestsOf(player.history()).text;
     putDocument(*source, player.documentToKeep());
     return source;

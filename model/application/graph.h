@@ -161,6 +161,7 @@ enum class EdgeOrigin : std::uint8_t {
     Variable,
     Argument,
     ConfigMap,
+    Secret,
     Environment, // The object is used through env or envFrom.
     Files,
     PullSecret,

@@ -323,6 +323,10 @@
         <source>lets out to {names}</source>
         <translation>deja salir hacia {names}</translation>
     </message>
+    <message>
+        <source>in the key {key} of the Secret {name}</source>
+        <translation>en la clave {key} del Secret {name}</translation>
+    </message>
 </context>
 <context>
     <name>Beats</name>
@@ -818,10 +822,6 @@
         <translation>Arrastra hasta aquí un Deployment de la paleta, o abre manifiestos con Ctrl+O.</translation>
     </message>
     <message>
-        <source>every path</source>
-        <translation>cualquier ruta</translation>
-    </message>
-    <message>
         <source>asks</source>
         <translation>pide</translation>
     </message>
@@ -974,12 +974,228 @@
         <translation>externo</translation>
     </message>
     <message>
-        <source>and {n} more</source>
-        <translation>y {n} más</translation>
-    </message>
-    <message>
         <source>{n} calls are blocked</source>
         <translation>{n} llamadas bloqueadas</translation>
+    </message>
+    <message>
+        <source>No known call</source>
+        <translation>Sin llamadas conocidas</translation>
+    </message>
+    <message>
+        <source>The manifests name no call between these parts.</source>
+        <translation>Los manifiestos no nombran ninguna llamada entre estas partes.</translation>
+    </message>
+    <message>
+        <source>each calls each</source>
+        <translation>cada uno llama a cada uno</translation>
+    </message>
+    <message>
+        <source>from {one} and {other}</source>
+        <translation>de {one} y {other}</translation>
+    </message>
+    <message>
+        <source>calls</source>
+        <translation>llama a</translation>
+    </message>
+    <message>
+        <source>calls, at this port</source>
+        <translation>llama a este puerto</translation>
+    </message>
+    <message>
+        <source>guessed</source>
+        <translation>supuesta</translation>
+    </message>
+    <message>
+        <source>fails</source>
+        <translation>falla</translation>
+    </message>
+    <message>
+        <source>pod</source>
+        <translation>pod</translation>
+    </message>
+    <message>
+        <source>not ready</source>
+        <translation>no está listo</translation>
+    </message>
+    <message>
+        <source>entry</source>
+        <translation>entrada</translation>
+    </message>
+    <message>
+        <source>store</source>
+        <translation>almacén</translation>
+    </message>
+    <message>
+        <source>queue</source>
+        <translation>cola</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s leader</source>
+        <translation>líder de etcd</translation>
+    </message>
+    <message>
+        <source>holds the Lease; the others stand by</source>
+        <translation>tiene el Lease; los demás esperan</translation>
+    </message>
+    <message>
+        <source>does not run</source>
+        <translation>no se ejecuta</translation>
+    </message>
+    <message>
+        <source>the leader copies every change</source>
+        <translation>el líder copia cada cambio</translation>
+    </message>
+    <message>
+        <source>sends requests</source>
+        <translation>envía peticiones</translation>
+    </message>
+    <message>
+        <source>Virtual network</source>
+        <translation>Red virtual</translation>
+    </message>
+    <message>
+        <source>kubelets watch and report</source>
+        <translation>los kubelets vigilan e informan</translation>
+    </message>
+    <message>
+        <source>pods</source>
+        <translation>pods</translation>
+    </message>
+    <message>
+        <source>{n} more workers</source>
+        <translation>{n} workers más</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <translation>apagada</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <translation>ya no está</translation>
+    </message>
+    <message>
+        <source>no cable</source>
+        <translation>sin cable</translation>
+    </message>
+    <message>
+        <source>cordoned</source>
+        <translation>acordonado</translation>
+    </message>
+    <message>
+        <source>Entry</source>
+        <translation>Entrada</translation>
+    </message>
+    <message>
+        <source>Inside</source>
+        <translation>Interior</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>Datos</translation>
+    </message>
+    <message>
+        <source>Names are shown without “{prefix}”.</source>
+        <translation>Los nombres se muestran sin «{prefix}».</translation>
+    </message>
+    <message>
+        <source>Names are shown without the ending “{ending}”.</source>
+        <translation>Los nombres se muestran sin el final «{ending}».</translation>
+    </message>
+    <message>
+        <source>Names are shown without “{prefix}” and “{ending}”.</source>
+        <translation>Los nombres se muestran sin «{prefix}» ni «{ending}».</translation>
+    </message>
+    <message>
+        <source>no Service</source>
+        <translation>sin Service</translation>
+    </message>
+    <message>
+        <source>Unless marked, each part is a {kind} of one pod, behind a Service.</source>
+        <translation>Salvo indicación, cada parte es un {kind} de un pod, tras un Service.</translation>
+    </message>
+    <message>
+        <source>Unless marked, each part is a {kind} of one pod.</source>
+        <translation>Salvo indicación, cada parte es un {kind} de un pod.</translation>
+    </message>
+    <message>
+        <source>Unless marked, each part is a {kind} behind a Service.</source>
+        <translation>Salvo indicación, cada parte es un {kind} tras un Service.</translation>
+    </message>
+    <message>
+        <source>Unless marked, each part is a {kind}.</source>
+        <translation>Salvo indicación, cada parte es un {kind}.</translation>
+    </message>
+    <message>
+        <source>The usual image tag is {tag}.</source>
+        <translation>La etiqueta habitual de imagen es {tag}.</translation>
+    </message>
+    <message>
+        <source>called by every</source>
+        <translation>lo llama cada</translation>
+    </message>
+    <message>
+        <source>volume</source>
+        <translation>volumen</translation>
+    </message>
+    <message>
+        <source>{least} to {most} pods</source>
+        <translation>de {least} a {most} pods</translation>
+    </message>
+    <message>
+        <source>every host</source>
+        <translation>cualquier host</translation>
+    </message>
+    <message>
+        <source>no such Service</source>
+        <translation>no existe tal Service</translation>
+    </message>
+    <message>
+        <source>not in the manifests</source>
+        <translation>no está en los manifiestos</translation>
+    </message>
+    <message>
+        <source>{n} part</source>
+        <translation>{n} parte</translation>
+    </message>
+    <message>
+        <source>{n} parts</source>
+        <translation>{n} partes</translation>
+    </message>
+    <message>
+        <source>holds the Lease</source>
+        <translation>tiene el Lease</translation>
+    </message>
+    <message>
+        <source>stands by</source>
+        <translation>en espera</translation>
+    </message>
+    <message>
+        <source>works</source>
+        <translation>funciona</translation>
+    </message>
+    <message>
+        <source>only its record</source>
+        <translation>solo su registro</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s records</source>
+        <translation>registros de etcd</translation>
+    </message>
+    <message>
+        <source>no record</source>
+        <translation>sin registro</translation>
+    </message>
+    <message>
+        <source>no node:</source>
+        <translation>sin nodo:</translation>
+    </message>
+    <message>
+        <source>Each panel marks what has changed. The rest is pale.</source>
+        <translation>Cada viñeta marca lo que ha cambiado. El resto está atenuado.</translation>
+    </message>
+    <message>
+        <source>run by an operator</source>
+        <translation>lo ejecuta un operador</translation>
     </message>
 </context>
 <context>
@@ -3434,14 +3650,6 @@
         <translation>Omitido, porque se simula solo en parte o no se simula: %1</translation>
     </message>
     <message>
-        <source>What is wrong</source>
-        <translation>Qué va mal</translation>
-    </message>
-    <message>
-        <source>How to read it</source>
-        <translation>Cómo se lee</translation>
-    </message>
-    <message>
         <source>A4, 170 mm wide</source>
         <translation>A4, 170 mm de ancho</translation>
     </message>
@@ -3808,20 +4016,24 @@
         <translation>Las llamadas discontinuas se deducen de NetworkPolicies, ConfigMaps compartidos o nombres.</translation>
     </message>
     <message>
-        <source>Names are shown without “%1”.</source>
-        <translation>Los nombres se muestran sin «%1».</translation>
-    </message>
-    <message>
-        <source>overview</source>
-        <translation>vista general</translation>
-    </message>
-    <message>
         <source>1 is only counted</source>
         <translation>1 solo se cuenta</translation>
     </message>
     <message>
         <source>%1 are only counted</source>
         <translation>%1 solo se cuentan</translation>
+    </message>
+    <message>
+        <source>Not drawn: %1</source>
+        <translation>Sin dibujar: %1</translation>
+    </message>
+    <message>
+        <source>The architecture of the cluster</source>
+        <translation>La arquitectura del clúster</translation>
+    </message>
+    <message>
+        <source>The smallest text of this slide has only %1 pt.</source>
+        <translation>El texto más pequeño de esta diapositiva solo tiene %1 pt.</translation>
     </message>
 </context>
 <context>
@@ -13441,10 +13653,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Concede un rol en todos los namespaces.</translation>
     </message>
     <message>
-        <source>workload with its Services</source>
-        <translation>carga de trabajo con sus Services</translation>
-    </message>
-    <message>
         <source>An outline is a pod&apos;s record without a container. It waits for a node, or for its kubelet.</source>
         <translation>Un contorno es el registro de un pod sin contenedor. Espera un nodo, o a su kubelet.</translation>
     </message>
@@ -14539,10 +14747,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>[Tú] desenchufas el cable de {machine}.</translation>
     </message>
     <message>
-        <source>All its programs keep running, but nobody hears from them.</source>
-        <translation>Todos sus programas siguen en marcha, pero nadie sabe de ellos.</translation>
-    </message>
-    <message>
         <source>The network is split</source>
         <translation>La red se divide</translation>
     </message>
@@ -14973,10 +15177,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>The [kubelet] of {node} stops a container of {workload}.</source>
         <translation>El [kubelet] de {node} para un contenedor de {workload}.</translation>
-    </message>
-    <message>
-        <source>The pod&apos;s record says that it must go. The program gets a signal (SIGTERM) and time to finish.</source>
-        <translation>El registro del pod dice que debe irse. El programa recibe una señal (SIGTERM) y tiempo para acabar.</translation>
     </message>
     <message>
         <source>stop this pod</source>
@@ -15635,10 +15835,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>[Tú] desconectas los cables de {count} máquinas a la vez.</translation>
     </message>
     <message>
-        <source>All their programs keep running, but nobody hears from them.</source>
-        <translation>Todos sus programas siguen en marcha, pero nadie los oye.</translation>
-    </message>
-    <message>
         <source>{count} machines have power</source>
         <translation>{count} máquinas tienen corriente</translation>
     </message>
@@ -15813,6 +16009,38 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Its pods may be too few, or out of reach. The Traffic view shows where a visit fails.</source>
         <translation>Puede que sus pods sean pocos, o inalcanzables. La vista Tráfico muestra dónde falla una visita.</translation>
+    </message>
+    <message>
+        <source>So far</source>
+        <translation>Hasta ahora</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>Después</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>Antes</translation>
+    </message>
+    <message>
+        <source>{machine} leads etcd.</source>
+        <translation>{machine} es el líder de etcd.</translation>
+    </message>
+    <message>
+        <source>No pod was created. Only those of the other version were deleted.</source>
+        <translation>No se creó ningún pod. Solo se borraron los de la otra versión.</translation>
+    </message>
+    <message>
+        <source>That stops no program, but nobody hears from these machines.</source>
+        <translation>Eso no detiene ningún programa, pero nadie oye a estas máquinas.</translation>
+    </message>
+    <message>
+        <source>That stops no program, but nobody hears from this machine.</source>
+        <translation>Eso no detiene ningún programa, pero nadie oye a esta máquina.</translation>
+    </message>
+    <message>
+        <source>The pod was deleted. The program gets a signal (SIGTERM) and time to finish.</source>
+        <translation>El pod fue borrado. El programa recibe una señal (SIGTERM) y tiempo para terminar.</translation>
     </message>
 </context>
 <context>
@@ -19001,6 +19229,30 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>A YAML file that adds, hides or names calls and groups</source>
         <translation>Un archivo YAML que añade, oculta o nombra llamadas y grupos</translation>
+    </message>
+    <message>
+        <source>With the title</source>
+        <translation>Con el título</translation>
+    </message>
+    <message>
+        <source>With the footer</source>
+        <translation>Con el pie</translation>
+    </message>
+    <message>
+        <source>Several pages, if one is too small</source>
+        <translation>Varias páginas, si una no basta</translation>
+    </message>
+    <message>
+        <source>Begin before the last action</source>
+        <translation>Empezar antes de la última acción</translation>
+    </message>
+    <message>
+        <source>Architecture: who talks to whom</source>
+        <translation>Arquitectura: quién habla con quién</translation>
+    </message>
+    <message>
+        <source>Storyboard of the last action</source>
+        <translation>Viñetas de la última acción</translation>
     </message>
 </context>
 <context>
@@ -23897,6 +24149,14 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Close</source>
         <translation>Cerrar</translation>
+    </message>
+    <message>
+        <source>Storyboard…</source>
+        <translation>Viñetas…</translation>
+    </message>
+    <message>
+        <source>Export this story as panels for a handout</source>
+        <translation>Exportar esta historia en viñetas para repartir</translation>
     </message>
 </context>
 <context>

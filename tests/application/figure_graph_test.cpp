@@ -94,9 +94,14 @@ private Q_SLOTS:
         const Graph graph = figure(yaml);
         QVERIFY(!graph.problems.empty());
         QCOMPARE(std::ranges::count_if(
-                     page(graph).elements,
+                     page(graph, Detail::Full).elements,
                      [](const auto& each) { return each.form == Form::Dangling && !each.hollow; }),
                  red);
+        const diagram::Board brief = page(graph);
+        QCOMPARE(std::ranges::any_of(brief.elements, &diagram::Element::broken) ||
+                     std::ranges::any_of(brief.connectors,
+                                         [](const auto& line) { return line.problem.has_value(); }),
+                 red > 0);
         QVERIFY(application::figureGraph(graph, Detail::Normal, false, {}).problems.empty());
     }
 
@@ -114,14 +119,47 @@ private Q_SLOTS:
         QCOMPARE(edges(figure(one + unit("b", whole))), "a?c b?c");
     }
 
+    void addressesAreReadFromLookupsSecretsAndNamedConfigMaps() {
+        QCOMPARE(
+            edges(figure(unit("a", "args: ['--to=dnssrv+_http._tcp.b.default.svc.cluster.local']") +
+                         unit("b"))),
+            "a>b");
+        QCOMPARE(edges(figure(unit("a", "args: [--configmap, own]") + unit("b") +
+                              object("v1", "ConfigMap", "own", "data: {url: 'http://b:80'}"))),
+                 "a>b");
+        const Graph secret =
+            figure(unit("a", "envFrom: [{secretRef: {name: own}}]") + unit("b") +
+                   object("v1", "Secret", "own",
+                          "stringData: {B_URL: 'http://me:pw@b:80', C_URL: 'http://hunter2:80'}"));
+        QCOMPARE(edges(secret), "a>b");
+        QVERIFY(secret.problems.empty()); // It would repeat what the Secret holds.
+    }
+
+    void noGuessOpposesAKnownCallOrAPolicy() {
+        QCOMPARE(edges(figure(unit("c") + unit("c-db", calls("c")))), "c-db>c");
+        QCOMPARE(edges(figure(unit("c") + unit("c-db") + admits("c-db", "nobody"))), "");
+    }
+
+    void whatMostPartsShareIsSaidOnce() {
+        const diagram::Board board =
+            page(figure(unit("shop-web", calls("shop-cart")) +
+                        unit("shop-cart", calls("shop-mysql")) + unit("shop-mysql")));
+        QVERIFY(board.common.find("without “shop-”") != std::string::npos);
+        QCOMPARE(base::findBy(board.elements, &diagram::Element::form, Form::Store)->name, "mysql");
+        for (const diagram::Element& element : board.elements)
+            for (const diagram::Label& label : element.labels)
+                QVERIFY(label.text != "Deployment" && !label.text.starts_with("shop-"));
+    }
+
     void aPageBeginsAtTheEntryAndEndsWithData() {
         const diagram::Board board =
             page(figure(unit("mysql") + unit("rules") + unit("zoo") +
                         service("door", "app: zoo", "type: LoadBalancer")));
-        const auto x = [&](const std::string& name) {
-            return board.places.at("Deployment/default/" + name).x;
+        const auto y = [&](const std::string& name) {
+            return board.places.at("Deployment/default/" + name).y;
         };
-        QVERIFY(x("zoo") < x("rules") && x("rules") < x("mysql"));
+        QVERIFY(y("zoo") < y("rules") && y("rules") < y("mysql"));
+        QVERIFY(board.common.starts_with("The manifests name no call"));
         QCOMPARE(std::ranges::count(board.elements, Form::Visitors, &diagram::Element::form), 1);
     }
 

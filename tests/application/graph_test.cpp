@@ -178,7 +178,7 @@ private Q_SLOTS:
         row("certificate", "args: ['--host=db,db.default.svc']", "");
         row("the API", variable("X", "https://kubernetes.default.svc"), "");
         row("unknown reference", variable("X_URL", "http://$(HOST):80"), "");
-        row("Secret", "envFrom: [{secretRef: {name: hidden}}]", "");
+        row("Secret", "envFrom: [{secretRef: {name: hidden}}]", "web>db:5432");
         row("optional", "envFrom: [{secretRef: {name: absent, optional: true}}]", "");
     }
     void anAddressIsACall() {

@@ -91,6 +91,7 @@ class BoardTest : public QObject {
                                              double wider = 1) {
         diagram::LayoutOptions options;
         options.pageWidth = pageWidth;
+        options.detail = application::Detail::Full;
         options.larger = larger;
         options.wider = wider;
         return options;

@@ -31,7 +31,7 @@ class LayeredTest : public QObject {
     static void link(Input& input, std::size_t from, std::size_t to) {
         const diagram::layered::Block& caller = input.blocks[from];
         input.links.push_back(
-            {from, to, {caller.width, caller.height - 15}, {0, 14}, 20, to % 4 == 1 ? 0.0 : 28.0});
+            {from, to, {caller.width, caller.height - 15}, {0, 14}, 20, to % 4 == 1 ? 1 : 0});
     }
 
     // A shop has a front that asks nearly everybody, and a checkout that asks many of the same.
@@ -59,7 +59,8 @@ class LayeredTest : public QObject {
         for (std::uint64_t i = 0; i < count; ++i) {
             const std::uint64_t group = rng.below(groups + 1);
             block(input, "unit-" + std::to_string(i),
-                  group == 0 ? "" : "group-" + std::to_string(group), double(rng.between(120, 300)),
+                  group == 0 ? "" : "group-" + std::to_string(group),
+                  double(rng.between(120, input.pageWidth > 0 ? 196 : 300)),
                   double(rng.between(48, 220)));
         }
         for (std::uint64_t group = 1; group <= groups; ++group)
@@ -71,6 +72,11 @@ class LayeredTest : public QObject {
         }
         for (const auto& [from, to] : links) link(input, from, to);
         return input;
+    }
+
+    // More lines may need more lanes than a page has, and then the page grows.
+    static bool keepsWidth(const Input& input) {
+        return input.pageWidth > 0 && input.links.size() <= 30;
     }
 
     static void remember(Input& input, const Placement& placement) {
@@ -89,7 +95,8 @@ class LayeredTest : public QObject {
             for (const auto& frame : placement.frames)
                 if (frame.box.intersects(boxes[a]) != (frame.group == input.blocks[a].group))
                     return key + " is on the wrong side of " + frame.group;
-            if (input.pageWidth > 0 && (boxes[a].x < 0 || boxes[a].right() > input.pageWidth))
+            if (keepsWidth(input) &&
+                (boxes[a].x < -0.01 || boxes[a].right() > input.pageWidth + 0.1))
                 return key + " leaves the page";
         }
         for (const auto& a : placement.frames)
@@ -106,21 +113,22 @@ class LayeredTest : public QObject {
             const std::vector<Point>& p = routes[l].road.points;
             const Box &from = placement.boxes[input.links[l].from],
                       &to = placement.boxes[input.links[l].to];
-            if (!from.contains(p.front()) || !to.contains(p.back()))
+            if (p.empty() && input.pageWidth > 0 && &from == &to) continue;
+            if (!grown(from, 0.01).contains(p.front()) || !grown(to, 0.01).contains(p.back()))
                 return "a line ends in the air";
             for (std::size_t i = 1; i < p.size(); ++i) {
                 if (p[i].x != p[i - 1].x && p[i].y != p[i - 1].y) return "a line is slanted";
-                if (input.pageWidth > 0 && (p[i].x < 0 || p[i].x > input.pageWidth))
+                if (keepsWidth(input) && (p[i].x < -0.01 || p[i].x > input.pageWidth + 0.1))
                     return "a line leaves the page";
                 const Box stretch{std::min(p[i].x, p[i - 1].x), std::min(p[i].y, p[i - 1].y),
                                   std::abs(p[i].x - p[i - 1].x), std::abs(p[i].y - p[i - 1].y)};
                 for (const Box& box : placement.boxes)
-                    if (stretch.intersects(box)) return "a line crosses a block";
+                    if (stretch.intersects(grown(box, -0.01))) return "a line crosses a block";
             }
         }
-        Placement grown = placement;
-        for (auto& frame : grown.frames) frame.box = frameAroundLines(frame, input, routes);
-        return overlapIn(input, grown);
+        Placement wider = placement;
+        for (auto& frame : wider.frames) frame.box = frameAroundLines(frame, input, routes);
+        return overlapIn(input, wider);
     }
 
     // A frame is walled in when it cannot grow by a block to any side.
@@ -153,21 +161,27 @@ private Q_SLOTS:
             QVERIFY(placement.boxes[one.from].right() < placement.boxes[one.to].x);
     }
 
-    void aShopFoldsIntoThreeColumnsWithFewCrossings() {
-        const Input input = shop(page);
-        const Placement placement = place(input);
-        std::set<double> columns;
-        for (const Box& box : placement.boxes) columns.insert(box.x);
-        QCOMPARE(columns.size(), std::size_t{3});
-        std::set<std::pair<double, double>> crossings;
-        for (const auto& one : route(input, placement))
-            for (const Point gap : one.gaps) crossings.emplace(gap.x, gap.y);
-        QVERIFY(!crossings.empty()); // Two callers cannot reach three shared callees without one.
-        QVERIFY(crossings.size() <= 4);
+    void equalCalleesStandSideBySide() {
+        for (const double width : {0.0, 1200.0}) {
+            Input input{.pageWidth = width};
+            for (const char* callee : {"a", "b", "c", "d", "e"}) {
+                const std::size_t from = block(input, "entry");
+                link(input, from, block(input, callee));
+            }
+            const std::vector<Box> boxes = place(input).boxes;
+            for (std::size_t b = 2; b < boxes.size(); ++b)
+                QVERIFY(width > 0 ? boxes[b].y == boxes[1].y : boxes[b].x == boxes[1].x);
+        }
     }
 
-    void eachCallerHasItsOwnArrowhead() {
-        const Input input = shop(page);
+    void callersWithTheSameTargetsShareATrunkAndDoNotCross() {
+        Input input = shop(2000);
+        for (auto& one : input.links) one.style = 0;
+        QCOMPARE(crossingsOf(route(input, place(input))), 0U);
+    }
+
+    void inAWindowEachCallerHasItsOwnArrowhead() {
+        const Input input = shop(0);
         std::set<std::pair<double, double>> heads;
         for (const auto& one : route(input, place(input)))
             heads.emplace(one.road.points.back().x, std::round(one.road.points.back().y / 4));

@@ -140,14 +140,13 @@ private Q_SLOTS:
         QVERIFY(set.at_(1).hourglasses.empty());
     }
 
-    void aDarkMachineKeepsAGreyCrownUntilAnotherIsElected() {
+    void aMemberThatHasStoppedWearsNoCrown() {
         Set set;
         set.happens(BeatKind::LeaderElected, 0.5, {{cluster::field::machine, "cp-1"}});
         set.picture.processes[0].running = false;
         set.picture.etcdLeader = -1;
         const Pose pose = set.at_(4.0);
-        QCOMPARE(pose.glyphs.front().kind, HeadGlyph::Kind::Crown);
-        QVERIFY(pose.glyphs.front().grey);
+        QCOMPARE(std::ranges::count(pose.glyphs, HeadGlyph::Kind::Crown, &HeadGlyph::kind), 0);
     }
 
     void membersRaceForTheCrownAndHoldWhatTheyCannotAnswer() {

@@ -140,6 +140,7 @@ diagram::LayoutOptions pageOfApplication() {
     diagram::LayoutOptions options;
     options.subject = cluster::Subject::Application;
     options.pageWidth = 760;
+    options.detail = application::Detail::Full;
     return options;
 }
 
@@ -454,11 +455,14 @@ private Q_SLOTS:
             options.subject = subject;
             const diagram::Outline outline =
                 outlineWith(picture, options, std::make_shared<const application::Graph>(graph));
-            const auto cells = cellsOf(diagram::writeDrawIo(outline));
-            QVERIFY(hasArrow(cells, "plate/Service/default/db", "plate/StatefulSet/default/db"));
-            QVERIFY(hasArrow(cells, "pod/default/db-0", "claim/default/data-db-0"));
-            QCOMPARE(cells["plate/CronJob/default/backup"].value, "CronJob backup\n0 3 * * *");
             const std::string dot = diagram::writeDot(outline);
+            for (const char* part :
+                 {R"("plate/Service/default/db" -- "plate/StatefulSet/default/db")",
+                  R"("pod/default/db-0" -- "claim/default/data-db-0")", "CronJob backup"})
+                QVERIFY2(dot.find(part) != dot.npos, part);
+            // draw.io has the layout of the picture, where these have no place.
+            QVERIFY(
+                !cellsOf(diagram::writeDrawIo(outline)).contains("plate/CronJob/default/backup"));
             QVERIFY(dot.find("\"pod/default/db-0\" -- \"plate/StatefulSet/default/db\"") !=
                     dot.npos);
             QVERIFY(graphvizReads(dot));

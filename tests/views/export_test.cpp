@@ -123,7 +123,7 @@ private Q_SLOTS:
         silent.caption = {};
         PictureOptions options;
         QVERIFY(views::sizeOf(silent, options) != views::sizeOf(frame_, options));
-        options.keepStrip = true;
+        options.film = true;
         QCOMPARE(views::sizeOf(silent, options), views::sizeOf(frame_, options));
     }
 

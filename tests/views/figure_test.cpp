@@ -2,6 +2,8 @@
 #include "application/graph_maker.h"
 #include "manifest/manifest.h"
 #include "stage.h"
+#include "story/storyboard.h"
+#include "story/teller.h"
 #include "test_program.h"
 #include "views/export/picture_export.h"
 #include "views/export/sheets.h"
@@ -112,10 +114,10 @@ private Q_SLOTS:
             QCOMPARE(figure.flaws(), QString());
             QCOMPARE(figure.millimetres.width(), width);
             QCOMPARE(figure.pages, std::size_t(1));
-            QVERIFY(figure.texts.contains("Shop") &&
-                    figure.texts.contains("recommendationservice"));
-            QVERIFY(figure.says("Namespace shop · 7 Services · 7 workloads"));
-            QVERIFY(figure.says("all 14 objects are drawn"));
+            QVERIFY(figure.texts.contains("recommendationservice"));
+            QCOMPARE(figure.texts.contains("Shop"), page != views::Page::Slide);
+            QCOMPARE(figure.says("each part is a Deployment behind a Service"),
+                     page != views::Page::Slide);
         }
         QVERIFY(DrawnFigure(frame, cluster::Subject::Application).svg.contains(R"(width="170mm")"));
         QVERIFY(DrawnFigure(frame, cluster::Subject::Application, {.page = views::Page::Slide})
@@ -129,15 +131,41 @@ private Q_SLOTS:
         QCOMPARE(svg.count("textLength="), svg.count("<text "));
     }
 
-    void theOverviewFitsWhereTheNormalDetailDoesNot() {
-        const views::Frame frame = frameOfManifests(figureChain("shop", 50));
-        QVERIFY(views::Sheets(frame, {.subject = cluster::Subject::Application,
-                                      .figure = views::FigureOptions()})
-                    .wantsOverview());
-        const DrawnFigure figure(frame, cluster::Subject::Application,
-                                 {.detail = application::Detail::Overview});
-        QCOMPARE(figure.flaws(), QString());
-        QVERIFY(figure.pages == 1 && figure.millimetres.height() <= 257);
+    void aSlideIsFilledWithTextOfEighteenPoints() {
+        QString yaml = figureUnit("shop", "store");
+        for (const char* caller : {"cart", "search", "mail"})
+            yaml += figureUnit("shop", caller, "store:80");
+        const DrawnFigure figure(frameOfManifests(yaml), cluster::Subject::Application,
+                                 {.page = views::Page::Slide});
+        QRectF all;
+        for (const views::Written& word : figure.words) {
+            QVERIFY2(word.px / views::unitsAMillimetre / 25.4 * 72 >= 18, qPrintable(word.shown));
+            all |= word.ink;
+        }
+        // The boxes reach beyond their words.
+        QVERIFY2(all.width() > 0.75 * 1520 && all.height() > 0.65 * 855,
+                 qPrintable(QString("%1 %2").arg(all.width()).arg(all.height())));
+    }
+
+    void whatIsTooLargeLosesDetailsAndIsSplitOnlyOnRequest() {
+        const DrawnFigure plain(frameOfManifests(figureChain("shop", 17)),
+                                cluster::Subject::Application);
+        QVERIFY(plain.pages == 1 && plain.millimetres.height() <= 245 && !plain.says(":80"));
+        const views::Frame frame =
+            frameOfManifests(figureChain("north", 30) + figureChain("south", 30));
+        const DrawnFigure folded(frame, cluster::Subject::Application);
+        QVERIFY(folded.pages == 1 && folded.texts.count("30 parts") == 2);
+        QCOMPARE(DrawnFigure(frame, cluster::Subject::Application, {.split = true}).pages, 3U);
+    }
+
+    void titleAndFootCanBeTurnedOff() {
+        const views::Frame frame = frameOfManifests(
+            shop_ + "---\n{apiVersion: v1, kind: Secret, metadata: {name: key, namespace: shop}}");
+        const DrawnFigure whole(frame, cluster::Subject::Application);
+        QVERIFY(whole.texts.contains("Shop") && whole.says("Not drawn: 1 Secret"));
+        const DrawnFigure bare(frame, cluster::Subject::Application,
+                               {.titled = false, .foot = false});
+        QVERIFY(!bare.says("Shop") && !bare.says("Not drawn") && bare.texts.contains("web"));
     }
 
     void placesThatAPersonChoseAreKeptWhereTheyFit() {
@@ -169,8 +197,12 @@ private Q_SLOTS:
     }
 
     void theLegendHasOnlyWhatIsThere() {
+        const DrawnFigure brief(frameOfManifests(shop_), cluster::Subject::Application);
+        QVERIFY(brief.says("calls, at this port") && !brief.says("store") &&
+                !brief.says("guessed"));
         const DrawnFigure plain(frameOfManifests(figureUnit("shop", "web")),
-                                cluster::Subject::Application);
+                                cluster::Subject::Application,
+                                {.detail = application::Detail::Full});
         QVERIFY(plain.says("Service, port"));
         for (const char* absent :
              {"sends requests to", "broken reference", "Secret", "ready", "Calls are read"})
@@ -179,7 +211,7 @@ private Q_SLOTS:
             frameOfManifests(
                 shop_ + figureUnit("shop", "lost", "webb:80") +
                 "---\n{apiVersion: v1, kind: Secret, metadata: {name: key, namespace: shop}}"),
-            cluster::Subject::Application);
+            cluster::Subject::Application, {.detail = application::Detail::Full});
         for (const char* there :
              {"sends requests to", "broken reference", "Secret", "Calls are read"})
             QVERIFY2(more.says(there), there);
@@ -192,13 +224,12 @@ private Q_SLOTS:
 ---
 {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: b}}
 )";
-        QVERIFY(
-            DrawnFigure(frameOfManifests(shop_ + roles), cluster::Subject::Application,
-                        {.source = "shop.yaml"})
-                .says("shop.yaml · 4 of 6 objects are drawn · 2 roles and bindings are not drawn"));
+        QVERIFY(DrawnFigure(frameOfManifests(shop_ + roles), cluster::Subject::Application,
+                            {.source = "shop.yaml"})
+                    .says("Not drawn: 1 ClusterRole, 1 Role"));
         const DrawnFigure one(frameOfManifests(shop_ + figureUnit("bank", "till")),
                               cluster::Subject::Application, {.namespaces = {"bank"}});
-        QVERIFY(one.says("4 objects of other namespaces are not drawn"));
+        QVERIFY(one.says("Not drawn: 2 Deployments, 2 Services"));
         QVERIFY(one.says("till") && !one.says("web"));
     }
 
@@ -242,27 +273,98 @@ private Q_SLOTS:
                          .text = "Mind this",
                          .from = {.thing = "Deployment/south/south-part-3"}}};
         frame.layout = std::make_shared<const diagram::LayoutOptions>(layout);
-        const DrawnFigure figure(frame, cluster::Subject::Application, {.title = "Realm"});
+        const DrawnFigure figure(frame, cluster::Subject::Application,
+                                 {.title = "Realm", .split = true});
         QCOMPARE(figure.flaws(), QString());
         QCOMPARE(figure.pages, std::size_t(4));
         QVERIFY(figure.says("Each box is a group") && figure.says("4 / 4"));
-        QCOMPARE(figure.texts.count("north-part-0"), 2); // The page of west has its sign, too.
+        QVERIFY(figure.texts.contains("north-part-0")); // The page of west has its sign.
         QCOMPARE(figure.texts.count("Mind this"), 1);
         const qsizetype note = figure.texts.indexOf("Mind this");
         QVERIFY(figure.texts.indexOf("Realm · south") < note &&
                 note < figure.texts.indexOf("Realm · west"));
-        const QByteArray pdf = views::renderPdf(
-            frame, {.subject = cluster::Subject::Application, .figure = views::FigureOptions{}});
+        const QByteArray pdf =
+            views::renderPdf(frame, {.subject = cluster::Subject::Application,
+                                     .figure = views::FigureOptions{.split = true}});
         QCOMPARE(pdf.count("/Type /Page\n"), 4);
     }
 
     void aGroupThatIsTooLargeIsDealtOutToSlides() {
         const DrawnFigure figure(frameOfManifests(figureChain("shop", 60)),
-                                 cluster::Subject::Application, {.page = views::Page::Slide});
+                                 cluster::Subject::Application,
+                                 {.page = views::Page::Slide, .split = true});
         QVERIFY(figure.pages > 1);
         QCOMPARE(figure.millimetres, QSize(340, 191));
         QCOMPARE(figure.flaws(), QString());
-        QCOMPARE(figure.texts.count("Deployment"), 60);
+        for (int i = 0; i < 60; ++i)
+            QVERIFY(figure.texts.contains(QString::number(i)) ||
+                    figure.says(QString("part-%1").arg(i)));
+    }
+
+    void theArchitectureSaysWhoTalksToWhom_data() { theOtherSubjectsAreFiguresToo_data(); }
+    void theArchitectureSaysWhoTalksToWhom() {
+        QFETCH(int, planes);
+        QFETCH(int, workers);
+        QFETCH(int, etcd);
+        tests::Stage stage(cluster::makeTopology(planes, workers, etcd));
+        stage.story().boot();
+        stage.act(cluster::PowerOff{"worker-2"});
+        stage.run(sim::seconds(1));
+        const views::FigureOptions wanted{.kind = views::Figure::Architecture};
+        QCOMPARE(DrawnFigure(stage.here(), cluster::Subject::ControlPlane, wanted).flaws(),
+                 QString());
+        const diagram::Outline outline = views::renderOutline(stage.here(), {.figure = wanted});
+        std::map<std::string, int> arrows;
+        for (const diagram::Line& line : outline.lines)
+            ++arrows[outline.shapes[line.from].name + '>' + outline.shapes[line.to].name];
+        const int kubelets = std::min(workers, 4) - 1;
+        const std::map<std::string, int> expected{{"API server>etcd", planes * std::max(etcd, 1)},
+                                                  {"Controller Manager>API server", planes},
+                                                  {"Scheduler>API server", planes},
+                                                  {"etcd>etcd", (etcd > 0 ? etcd : planes) - 1},
+                                                  {"kubectl>load balancer", 1},
+                                                  {"kubelet>load balancer", kubelets},
+                                                  {"kubelet>pods", kubelets},
+                                                  {"load balancer>API server", planes}};
+        QVERIFY(arrows == expected);
+    }
+
+    void aStoryboardKeepsItsPlacesAndTakesItsTimesFromTheModel() {
+        struct Listener final : cluster::Observer {
+            void onBeat(const cluster::Beat& beat) override { teller.see(beat); }
+            story::Teller teller;
+        } heard;
+        cluster::World world(cluster::makeTopology(3, 4, 0), {}, 1);
+        world.runUntil(sim::Time{} + sim::seconds(59), heard);
+        const cluster::World before = world;
+        const cluster::Picture calm = cluster::pictureOf(world);
+        const cluster::PowerOff cut{
+            calm.machines[calm.processes[std::size_t(calm.etcdLeader)].machine].spec.name};
+        const sim::Time acted = sim::Time{} + sim::seconds(60);
+        const auto runTo = [&](sim::Time at, cluster::Observer& observer) {
+            world = before;
+            world.runUntil(std::min(at, acted), observer);
+            if (at >= acted && world.apply(cut, 1, observer).ok()) world.runUntil(at, observer);
+            return std::make_shared<const cluster::Picture>(cluster::pictureOf(world));
+        };
+        views::Frame frame;
+        frame.picture = runTo(acted + sim::seconds(120), heard);
+        cluster::BlindObserver nobody;
+        const auto board = std::make_shared<const story::Storyboard>(
+            story::storyboardOf(heard.teller.story(), frame.picture->now,
+                                [&](sim::Time at) { return runTo(at, nobody); }));
+        QCOMPARE(board->panels.size(), 4U);
+        QCOMPARE(board->panels[2].step->milestone, story::Milestone::Leader);
+        QCOMPARE(board->panels[2].picture->now, *board->story->tally.leader);
+        const DrawnFigure figure(frame, cluster::Subject::ControlPlane,
+                                 {.kind = views::Figure::Storyboard, .storyboard = board});
+        QCOMPARE(figure.flaws(), QString());
+        QVERIFY(figure.millimetres.height() <= 245 && figure.says("01:00.0") &&
+                figure.says("gives its vote"));
+        std::multiset<int> lefts;
+        for (const views::Written& word : figure.words)
+            if (word.shown == "worker-3") lefts.insert(qRound(word.ink.left() / 4));
+        QCOMPARE(lefts.count(*lefts.begin()), 4U);
     }
 
     void theOtherSubjectsAreFiguresToo_data() {
@@ -296,7 +398,8 @@ private Q_SLOTS:
                 const DrawnFigure figure(frame, subject, {.page = page});
                 QCOMPARE(figure.flaws(), QString());
                 QCOMPARE(figure.millimetres.width(), page == views::Page::A4 ? 170 : 340);
-                QVERIFY(figure.says("recommendationservice") && figure.says("What is wrong"));
+                QVERIFY(figure.says("recommendationservice") &&
+                        figure.says("worker-2 has no power"));
                 QVERIFY(figure.texts.contains(QStringLiteral("worker-%1").arg(workers)));
                 for (const char* absent :
                      {"kubectl", "Snapshots", "Waiting", "The last thing", "10."})

@@ -117,7 +117,8 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
     options.wider *= wider();
     if (!room_.empty()) options.room = room();
     if (!options.local) options.local = modelText;
-    if (!options.hueOf) options.hueOf = std::bind_front(&CanvasScene::hueOf, this);
+    if (!options.hueOf && options.pageWidth == 0)
+        options.hueOf = std::bind_front(&CanvasScene::hueOf, this);
     if (options.subject != cluster::Subject::Application || options.pageWidth > 0) return options;
     options.larger = boardZoom_.larger();
     if (marks_.selected.isEmpty()) return options;

@@ -7,6 +7,7 @@
 #include "views/export/screen_sheet.h"
 #include "views/export/sheets.h"
 #include "views/style/file_names.h"
+#include "views/style/glyphs.h"
 #include "views/style/kind_glyphs.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -40,7 +41,13 @@ std::string outlinePattern(const char* pattern) {
 
 // Returns the glyph of a kind as the data of an SVG path.
 std::string glyphPathData(const std::string& kind) {
-    const QPainterPath path = kindGlyph(kind);
+    if (kind == "Works" || kind == "Spare" || kind == "Badge")
+        return kind == "Badge" ? "M-9 0a9 9 0 1 0 18 0a9 9 0 1 0-18 0"
+                               : "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0";
+    const QPainterPath path = kind == "Crown"     ? crownGlyph()
+                              : kind == "Key"     ? keyGlyph()
+                              : kind == "Stopped" ? crossGlyph(4)
+                                                  : kindGlyph(kind);
     QString data;
     for (int i = 0; i < path.elementCount(); ++i) {
         const QPainterPath::Element point = path.elementAt(i);
@@ -105,6 +112,9 @@ Encoded renderPng(const Frame& frame, const PictureOptions& options, const Progr
 
 diagram::Outline renderOutline(const Frame& frame, const PictureOptions& options) {
     if (!frame.picture) return {};
+    if (options.isOwnFigure())
+        return diagram::outlineOf(ownFigure(figureFrame(frame, options), *options.figure),
+                                  {.only = {}, .local = {}, .glyph = glyphPathData});
     // In a text format only the application has the layout of a page.
     Frame shown = frame;
     if (options.isPaperBoard())
@@ -163,7 +173,8 @@ QString addDocument(QByteArray& bytes, PictureFormat format, const std::string& 
 }
 
 QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFormat format) {
-    if (infoOf(format).nature == Nature::Objects || !frame.picture) return {};
+    if (infoOf(format).nature == Nature::Objects || !frame.picture || options.isOwnFigure())
+        return {};
     if (options.isPaperBoard()) {
         QStringList told{notDrawnText(*figureFrame(frame, options).application, *options.figure)};
         if (frame.application) told << crossingCallsText(*frame.application, *options.figure);

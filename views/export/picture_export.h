@@ -26,8 +26,9 @@ namespace maqueta::views {
 // What there is to export, of one moment.
 struct ExportSource {
     Frame frame;
-    std::string objects = {};        // what was deployed, as YAML; empty = nothing
-    std::string document = {};       // its text, for pictures that can be opened again
+    std::string objects = {};  // what was deployed, as YAML; empty = nothing
+    std::string document = {}; // its text, for pictures that can be opened again
+    std::shared_ptr<const story::Storyboard> storyboard = {}; // of the last action; may be none
     std::string withoutSecrets = {}; // the same without the values of Secrets; empty = it has none
 
     const std::string& documentText(bool withSecrets) const {

@@ -30,17 +30,19 @@ struct PictureOptions {
         1; // of PNG and films: 2 = twice as many pixels each way, up to largestScale
     bool transparent = false; // no ground below the parts
     cluster::Subject subject = cluster::Subject::ControlPlane;
-    bool legend = true;     // where the whole cluster is drawn
-    bool caption = true;    // the strip below, when the frame has a caption
-    bool keepStrip = false; // also when it has none: in a film it does not come and go
-    bool document = true;   // inside the picture, where there is room for one
-    bool secrets = false;   // that document has the values of Secrets
+    bool legend = true;   // where the whole cluster is drawn
+    bool caption = true;  // the strip below, when the frame has a caption
+    bool film = false;    // It is a frame of an animation: with a clock, and without controls.
+    bool document = true; // inside the picture, where there is room for one
+    bool secrets = false; // that document has the values of Secrets
     // With these it is a figure for a document. Its page then decides the size and what is drawn.
     std::optional<FigureOptions> figure = {};
     std::vector<Written>* words =
         nullptr; // It collects the texts of a figure, as Look::words does.
 
     bool isPaperBoard() const { return figure && subject == cluster::Subject::Application; }
+    // It is drawn for the page alone, and is no view of the window.
+    bool isOwnFigure() const { return figure && figure->kind != Figure::View; }
 };
 
 } // namespace maqueta::views

@@ -5,7 +5,10 @@
 #include "views/canvas/words.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
+
+#include <QScopeGuard>
 
 #include <cmath>
 
@@ -27,14 +30,14 @@ public:
         frame_.layout =
             std::make_shared<const diagram::LayoutOptions>(screenLayout(frame, options));
         scene_.setFrame(frame_);
-        scene_.setLook({.theme = options.theme, .scale = options.zoom});
+        scene_.setLook({.theme = options.theme, .scale = options.zoom, .controls = !options.film});
         scene_.showOnly(options.only);
         source_ = wanted();
         if (source_.isEmpty()) return;
         const double wide =
             options.size.isEmpty() ? source_.width() * options.zoom : double(options.size.width());
         hasStrip_ = options.caption && wide >= narrowestStrip &&
-                    (options.keepStrip || !frame.caption.bold.isEmpty());
+                    (options.film || !frame.caption.bold.isEmpty());
         const double strip = hasStrip_ ? stripHeight : 0;
         size_ = options.size;
         if (size_.isEmpty()) {
@@ -54,7 +57,7 @@ public:
         const QSizeF seen = page_.size() / scale_;
         source_ = QRectF(source_.center().x() - seen.width() / 2,
                          source_.center().y() - seen.height() / 2, seen.width(), seen.height());
-        scene_.setLook({.theme = options.theme, .scale = scale_});
+        scene_.setLook({.theme = options.theme, .scale = scale_, .controls = !options.film});
     }
     QSizeF size() const override { return size_; }
 
@@ -65,13 +68,22 @@ public:
         const bool all = scene_.paintInto(painter, source_, !options_.transparent, progress);
         painter.restore();
         if (!all) return false;
-        if (!hasStrip_) return true;
         const Look look{.theme = options_.theme};
         Drawing d(painter, look);
+        // An animation runs at changing speeds, so it shows the model's time.
+        constexpr double clockRoom = 72;
+        const Words clock{.px = 14, .ink = d(Tone::InkSoft), .align = Qt::AlignRight, .mono = true};
+        const QPointF clockAt(size_.width() - 12,
+                              size_.height() - (hasStrip_ ? stripHeight / 2 : 12));
+        const auto drawClock = qScopeGuard([&] {
+            if (options_.film) d.label(clockAt, clockLabel(frame_.picture->now, 1), clock);
+        });
+        if (!hasStrip_) return true;
         const QRectF strip(0, page_.bottom(), size_.width(), size_.height() - page_.bottom());
         d.box(strip, 0, d(Tone::Panel));
         d.stroke(polyline({strip.topLeft(), strip.topRight()}), d(Tone::Line), 1);
-        drawCaption(d, frame_.caption, strip.adjusted(22, 0, -22, -3));
+        drawCaption(d, frame_.caption,
+                    strip.adjusted(22, 0, options_.film ? -clockRoom - 8 : -22, -3));
         return true;
     }
 
@@ -147,7 +159,7 @@ diagram::LayoutOptions screenLayout(const Frame& frame, const PictureOptions& op
         layout.room = options.room;
     }
     // A view and a film show what the window shows.
-    layout.onPaper = options.view.isNull() && !options.keepStrip;
+    layout.onPaper = options.view.isNull() && !options.film;
     return layout;
 }
 

@@ -24,6 +24,8 @@ public:
     virtual ~Sheet() = default;
     // Empty when nothing of what was asked for is there.
     virtual QSizeF size() const = 0;
+    // In its own units. Only a slide may have to go below its limit.
+    virtual double smallestText() const { return 0; }
     // Draws from the origin on. Returns false when `progress` cancelled it.
     virtual bool draw(QPainter& painter, const Progress& progress) = 0;
     // Returns the parts in the order in which one reads them. Only a sheet of the screen has any.

@@ -29,6 +29,7 @@ constexpr int longestImageSide = 65'536;
 constexpr int screenDotsAnInch = 96; // A pixel is 1/96 inch, as in CSS.
 constexpr double millimetresAnInch = 25.4;
 constexpr double pointsAnInch = 72;
+constexpr int leastSlideText = 18; // pt
 
 // A reader may lack the program's fonts. Any other font is then set to the same width.
 QByteArray withTextLengths(const QByteArray& bytes) {
@@ -93,6 +94,8 @@ QByteArray withoutTimeStamps(QByteArray pdf) {
 Sheets::Sheets(const Frame& frame, const PictureOptions& options, const Progress& progress)
     : options_(options), title_(ExportText::tr("A Kubernetes cluster")) {
     if (!frame.picture) return;
+    if (options.figure && options.figure->kind == Figure::Storyboard && !options.figure->storyboard)
+        return;
     if (options.figure) {
         const Frame still = figureFrame(frame, options);
         title_ = toQString(diagram::plainText(figureTitle(still, *options.figure).toStdString()));
@@ -152,12 +155,27 @@ QString Sheets::remark() const {
                      .arg(needed.height())
                      .arg(wanted.width())
                      .arg(wanted.height());
+    if (const int points = slideText(); points < leastSlideText)
+        lines << ExportText::tr("The smallest text of this slide has only %1 pt.").arg(points);
     return lines.join('\n');
 }
 
 bool Sheets::wantsOverview() const {
     return options_.isPaperBoard() && options_.figure->detail != application::Detail::Overview &&
+           options_.figure->splits() &&
            (!complete_ || size().height() > infoOf(options_.figure->page).height + 1);
+}
+
+int Sheets::slideText() const {
+    double least = 2 * leastSlideText;
+    for (const auto& page : pages_)
+        if (infoOf(options_.figure->page).filled)
+            least = std::min(least, page->smallestText() / unitsAnInch() * pointsAnInch);
+    return int(least);
+}
+
+bool Sheets::wantsSplit() const {
+    return options_.isPaperBoard() && !options_.figure->splits() && !remark().isEmpty();
 }
 
 QSize Sheets::pixels(double pixelRatio) const {

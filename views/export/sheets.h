@@ -32,6 +32,8 @@ public:
     QString remark() const;
     // Whether an application does not fit its page, and could be drawn with less detail.
     bool wantsOverview() const;
+    // Whether it does not fit even with the least detail.
+    bool wantsSplit() const;
     // A figure has the resolution of a print at a ratio of 1.
     QSize pixels(double pixelRatio) const;
     static bool fitsImage(QSize pixels);
@@ -45,6 +47,7 @@ private:
     QSizeF size() const;
     double unitsAnInch() const;
     double dotsAnInch() const;
+    int slideText() const; // The smallest, in points.
     bool drawPage(std::size_t page, QPainter& painter, const Progress& progress);
     bool drawAll(QPainter& painter, const Progress& progress);
 

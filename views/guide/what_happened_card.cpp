@@ -29,7 +29,8 @@ WhatHappenedCard::WhatHappenedCard(QWidget* parent)
     : QFrame(parent)
     , title_(newNamed<QLabel>("heading", this))
     , close_(newButton("cross", this))
-    , list_(newNamed<QListWidget>("story", this)) {
+    , list_(newNamed<QListWidget>("story", this))
+    , storyboard_(newButton("storyboard", this)) {
     setObjectName("whatHappenedCard");
     QSizePolicy room(QSizePolicy::Ignored, QSizePolicy::Expanding);
     room.setVerticalStretch(1);
@@ -45,7 +46,8 @@ WhatHappenedCard::WhatHappenedCard(QWidget* parent)
     list_->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     list_->setMinimumHeight(scaled(40));
     auto* head = newRow(nullptr, {5, 0, 0, 1}, 4, {{title_, 1}, close_});
-    newColumn(this, {3, 4, 3, 3}, 0, {head, {list_, 1}});
+    newColumn(this, {3, 4, 3, 3}, 0, {head, {list_, 1}, storyboard_});
+    connect(storyboard_, &QToolButton::clicked, this, &WhatHappenedCard::storyboardWanted);
     connect(list_, &QListWidget::currentRowChanged, this, &WhatHappenedCard::rowWanted);
     connect(list_, &QListWidget::itemClicked, this,
             [this] { Q_EMIT rowWanted(list_->currentRow()); });
@@ -76,6 +78,9 @@ void WhatHappenedCard::fill() {
     title_->setText(accessibleName());
     list_->setAccessibleName(accessibleName());
     close_->setAccessibleName(tr("Close"));
+    storyboard_->setText(tr("Storyboard…"));
+    storyboard_->setToolTip(tr("Export this story as panels for a handout"));
+    storyboard_->setVisible(!steps_.isEmpty() && !conclusion_.bold.isEmpty());
     const QSignalBlocker quiet(list_);
     list_->setIconSize(QSize(scaled(20), scaled(20)));
     const int rows = int(steps_.size()) + (conclusion_.bold.isEmpty() ? 0 : 1);

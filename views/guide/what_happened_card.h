@@ -24,6 +24,7 @@ public:
 Q_SIGNALS:
     void rowWanted(int row);
     void closeWanted();
+    void storyboardWanted();
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -34,6 +35,7 @@ private:
     QLabel* title_;
     QToolButton* close_;
     QListWidget* list_;
+    QToolButton* storyboard_;
     QStringList steps_;
     Caption conclusion_;
     int current_ = 0;

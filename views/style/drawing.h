@@ -44,6 +44,7 @@ struct Look {
     std::vector<Written>* words = nullptr; // collects what is written; null = nobody asks
     Stock* stock = nullptr;                // of the window; null = all is drawn anew
     bool paper = false;                    // A figure has a white ground and larger words.
+    bool controls = true;                  // An animation has no switches, buttons or bars.
 
     QColor operator()(Tone tone) const {
         const bool white = paper && tone == Tone::Canvas && theme == Theme::Light;

@@ -1,11 +1,13 @@
 #include "app/window/dialogs/export_dialog.h"
 
 #include "app/picture/design.h"
+#include "story/storyboard.h"
 #include "views/canvas/wiring/moved_places.h"
 #include "views/chrome/widgets.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/sheets.h"
 #include "views/export/web/web_page.h"
+#include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
 #include <QFileDialog>
@@ -58,6 +60,10 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     , sideFileButton_(new QPushButton(tr("Choose…"), this))
     , overview_(new QPushButton(tr("It does not fit one page. Use the overview"), this))
     , problems_(new QCheckBox(tr("Problems and hints"), this))
+    , titled_(new QCheckBox(tr("With the title"), this))
+    , foot_(new QCheckBox(tr("With the footer"), this))
+    , split_(new QCheckBox(tr("Several pages, if one is too small"), this))
+    , fromAction_(new QCheckBox(tr("Begin before the last action"), this))
     , namespaces_(new QListWidget(this))
     , theme_(new QComboBox(this))
     , scale_(new QComboBox(this))
@@ -81,7 +87,7 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     auto* left = new QVBoxLayout;
     left->setSpacing(10);
     form_->setHorizontalSpacing(18);
-    form_->setVerticalSpacing(10);
+    form_->setVerticalSpacing(7);
     left->addLayout(form_);
     addField(tr("Format"), format_);
     addField(tr("View"), subject_);
@@ -97,8 +103,8 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     namespaces_->setFixedHeight(namespaceRows * namespaces_->fontMetrics().height() * 3 / 2);
     length_->setRange(1, int(FilmOptions::longestPage));
     length_->setSuffix(tr(" s of animation"));
-    for (QCheckBox* box :
-         {stateless_, problems_, transparent_, legend_, caption_, document_, secrets_})
+    for (QCheckBox* box : {stateless_, problems_, split_, fromAction_, transparent_, titled_,
+                           legend_, foot_, caption_, document_, secrets_})
         form_->addRow(QString(), box);
     left->addStretch();
     if (const QString lacks = views::filmsLeftOutText(); !lacks.isEmpty())
@@ -179,7 +185,8 @@ void ExportDialog::fill() {
     for (const views::FormatInfo& info : views::pictureFormats())
         format_->addItem(views::ExportText::tr(info.says), int(info.format));
     subject_->addItems({tr("Control plane"), tr("Workloads"), tr("Traffic"), tr("Application")});
-    subject_->setCurrentIndex(int(scene_.subject));
+    subject_->setCurrentIndex(scene_.wantsStoryboard ? 0 : int(scene_.subject));
+    fromAction_->setChecked(true);
     for (const views::PageInfo& info : views::figurePageTable)
         page_->addItem(views::ExportText::tr(info.says));
     if (const auto& graph = scene_.source->frame.application)
@@ -197,10 +204,16 @@ void ExportDialog::recall() {
     const auto choose = [](QComboBox* box, int row) { box->setCurrentIndex(std::max(0, row)); };
     const auto name = kept.value(keyOf("format"), QStringLiteral("svg")).toString();
     for (const views::FormatInfo& info : views::pictureFormats())
-        if (name == QLatin1String(info.name)) choose(format_, format_->findData(int(info.format)));
+        if (name == QLatin1String(info.name) &&
+            (!scene_.wantsStoryboard || info.nature == views::Nature::Drawn))
+            choose(format_, format_->findData(int(info.format)));
     offerWhat();
     if (!wantsLesson())
-        choose(what_, what_->findData(kept.value(keyOf("form"), int(What::Figure)).toInt()));
+        choose(what_,
+               what_->findData(scene_.wantsStoryboard ? int(What::Storyboard)
+                                                      : kept.value(keyOf("form"), -1).toInt()));
+    titled_->setChecked(kept.value(keyOf("titled"), true).toBool());
+    foot_->setChecked(kept.value(keyOf("foot"), true).toBool());
     page_->setCurrentIndex(int(lastPage(kept)));
     choose(theme_, theme_->findData(kept.value(keyOf("theme")).toString()));
     transparent_->setChecked(kept.value(keyOf("transparent"), false).toBool());
@@ -227,8 +240,12 @@ void ExportDialog::accept() {
     QSettings& kept = preferences_.settings();
     kept.setValue(keyOf("format"), QLatin1String(views::infoOf(format()).name));
     // Other formats have no choice of a figure, and so say nothing of what the person prefers.
-    if (views::infoOf(format()).nature == views::Nature::Drawn)
-        kept.setValue(keyOf("form"), what_->currentData());
+    // The first choice stands for the first of every view.
+    if (views::infoOf(format()).nature == views::Nature::Drawn && what() != What::Storyboard)
+        kept.setValue(keyOf("form"),
+                      what_->currentIndex() == 0 ? QVariant(-1) : what_->currentData());
+    kept.setValue(keyOf("titled"), titled_->isChecked());
+    kept.setValue(keyOf("foot"), foot_->isChecked());
     kept.setValue(keyOf("page"), QLatin1String(views::infoOf(figure().page).name));
     kept.setValue(keyOf("theme"), theme_->currentData());
     if (views::infoOf(format()).nature == views::Nature::Drawn)
@@ -243,8 +260,11 @@ void ExportDialog::accept() {
 
 std::optional<views::FigureOptions> ExportDialog::lastFigure(Preferences& preferences) {
     const QSettings& kept = preferences.settings();
-    if (kept.value(keyOf("form"), int(What::Figure)).toInt() != int(What::Figure)) return {};
-    return views::FigureOptions{.page = lastPage(kept)};
+    const int form = kept.value(keyOf("form"), -1).toInt();
+    if (form >= 0 && form != int(What::Figure)) return {};
+    return views::FigureOptions{.page = lastPage(kept),
+                                .titled = kept.value(keyOf("titled"), true).toBool(),
+                                .foot = kept.value(keyOf("foot"), true).toBool()};
 }
 
 views::PictureFormat ExportDialog::format() const {
@@ -261,6 +281,8 @@ views::PictureOptions ExportDialog::options() const {
     switch (what()) {
     case What::Everything:
     case What::Lesson: break;
+    case What::Architecture:
+    case What::Storyboard:
     case What::Figure:
         options.figure = figure();
         options.theme = views::Theme::Light; // Paper is white, whatever the window is.
@@ -277,6 +299,7 @@ views::PictureOptions ExportDialog::options() const {
         options.pixelRatio = scale_->currentData().toInt();
     options.transparent =
         transparent_->isChecked() && views::infoOf(format()).nature == views::Nature::Drawn;
+    options.film = views::infoOf(format()).nature == views::Nature::Film && !isWebPage();
     options.legend = legend_->isChecked();
     options.caption = caption_->isChecked() && !isWebPage();
     if (wantsLesson() || (isWebPage() && what() == What::Everything))
@@ -290,6 +313,10 @@ ExportDialog::What ExportDialog::what() const {
     return static_cast<What>(what_->currentData().toInt());
 }
 
+bool ExportDialog::isFigure() const {
+    return what() == What::Figure || what() == What::Architecture || what() == What::Storyboard;
+}
+
 cluster::Subject ExportDialog::subject() const {
     return static_cast<cluster::Subject>(subject_->currentIndex());
 }
@@ -297,12 +324,19 @@ cluster::Subject ExportDialog::subject() const {
 views::FigureOptions ExportDialog::figure() const {
     views::FigureOptions chosen{.page = static_cast<views::Page>(page_->currentIndex()),
                                 .title = title(),
-                                .source = scene_.name};
+                                .source = scene_.name,
+                                .titled = titled_->isChecked(),
+                                .foot = foot_->isChecked(),
+                                .storyboard = scene_.source->storyboard};
+    if (what() == What::Architecture) chosen.kind = views::Figure::Architecture;
+    if (what() == What::Storyboard)
+        chosen.kind = views::Figure::Storyboard, chosen.page = views::Page::A4;
     if (subject() != cluster::Subject::Application) return chosen;
     chosen.state = !stateless_->isChecked();
     chosen.detail = static_cast<application::Detail>(detail_->currentIndex());
     chosen.problems = problems_->isChecked();
     chosen.sideFile = sideFile_;
+    chosen.split = split_->isChecked();
     for (int row = 0; row < namespaces_->count(); ++row)
         if (namespaces_->item(row)->checkState() == Qt::Checked)
             chosen.namespaces.push_back(namespaces_->item(row)->text().toStdString());
@@ -319,6 +353,7 @@ void ExportDialog::offerWhat() {
     const bool couldChoose = what_->findData(int(What::Figure)) >= 0;
     const bool hadLesson = what_->findData(int(What::Lesson)) >= 0;
     const QVariant before = what_->currentData();
+    const bool wasFirst = what_->currentIndex() == 0;
     what_->clear();
     const views::Nature nature = views::infoOf(format()).nature;
     const bool board = subject() == cluster::Subject::Application;
@@ -326,13 +361,19 @@ void ExportDialog::offerWhat() {
     const bool seen = subject() == scene_.subject && nature != views::Nature::Objects;
     const bool lesson = isWebPage() && scene_.hasLesson;
     if (lesson) what_->addItem(tr("The lesson, with its sentences"), int(What::Lesson));
+    const bool still = nature == views::Nature::Drawn || format() == views::PictureFormat::DrawIo;
+    const bool plane = subject() == cluster::Subject::ControlPlane;
+    if (still && plane)
+        what_->addItem(tr("Architecture: who talks to whom"), int(What::Architecture));
     if (nature == views::Nature::Drawn || (text && board))
         what_->addItem(tr("Print layout"), int(What::Figure));
+    if (still && plane && scene_.source->storyboard)
+        what_->addItem(tr("Storyboard of the last action"), int(What::Storyboard));
     if (!text || !board) what_->addItem(tr("The whole diagram"), int(What::Everything));
     if (seen && !board && !scene_.selected.isEmpty())
         what_->addItem(tr("What is selected"), int(What::Selected));
     if (seen && !text) what_->addItem(tr("The view as it is"), int(What::View));
-    if (lesson ? hadLesson : couldChoose || before != int(What::Everything))
+    if (lesson ? hadLesson : !wasFirst && (couldChoose || before != int(What::Everything)))
         what_->setCurrentIndex(std::max(0, what_->findData(before)));
 }
 
@@ -340,6 +381,7 @@ FilmOptions ExportDialog::film() const {
     FilmOptions film;
     film.seconds = length_->value();
     film.title = title();
+    film.fromLastAction = fromAction_->isChecked() && scene_.source->storyboard;
     return film;
 }
 
@@ -356,13 +398,18 @@ void ExportDialog::showRows() {
     // A lesson brings its own title, subjects and length.
     const bool film = info.nature == views::Nature::Film && !wantsLesson();
     const bool drawn = film || info.nature == views::Nature::Drawn;
-    const bool paper = what() == What::Figure;
+    const bool paper = isFigure();
     const bool board = paper && subject() == cluster::Subject::Application;
     form_->setRowVisible(subject_, info.nature != views::Nature::Objects && !wantsLesson());
     subject_->setEnabled(info.format != views::PictureFormat::Json);
     form_->setRowVisible(what_, info.nature != views::Nature::Objects);
     form_->setRowVisible(title_, (paper && drawn) || (film && isWebPage()));
-    form_->setRowVisible(page_, paper);
+    form_->setRowVisible(page_, paper && what() != What::Storyboard);
+    const bool slide = paper && figure().page == views::Page::Slide;
+    form_->setRowVisible(titled_, paper && drawn && !slide);
+    form_->setRowVisible(foot_, what() == What::Figure && drawn && !slide);
+    form_->setRowVisible(split_, board && drawn && figure().detail != application::Detail::Full);
+    form_->setRowVisible(fromAction_, film && scene_.source->storyboard);
     form_->setRowVisible(namespaces_, board && namespaces_->count() > 1);
     for (QWidget* row : QWidgetList{detail_, sideFileButton_, stateless_, problems_})
         form_->setRowVisible(row, board);
@@ -440,8 +487,13 @@ void ExportDialog::showPicture() {
     const views::PictureOptions shown = options();
     // A preview shows the first page, so it does not wait for all the others.
     const QDeadlineTimer patience(longestPreview);
-    views::Sheets sheets(scene_.source->frame, shown,
-                         [&](double) { return !patience.hasExpired(); });
+    views::Frame frame = scene_.source->frame;
+    if (shown.film && film().fromLastAction) { // The animation opens on the cluster as it was.
+        frame.picture = scene_.source->storyboard->panels.front().picture;
+        frame.caption = {};
+        frame.step = nullptr;
+    }
+    views::Sheets sheets(frame, shown, [&](double) { return !patience.hasExpired(); });
     if (sheets.count() == 0) {
         size_->clear();
         preview_->setText(tr("Nothing that is selected is in the diagram."));

@@ -42,6 +42,7 @@ struct ExportScene {
     QString name = {};      // The document is called so.
     QString title = {};     // The person gave it to the last figure.
     bool hasLesson = false; // A lesson is shown or being recorded.
+    bool wantsStoryboard = false;
 };
 
 class ExportDialog : public QDialog {
@@ -65,7 +66,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    enum class What { Everything, Selected, View, Figure, Lesson };
+    enum class What { Everything, Selected, View, Figure, Lesson, Architecture, Storyboard };
 
     void addField(const QString& name, QWidget* field);
     void addPreviews();
@@ -75,6 +76,7 @@ private:
     void recallForFormat();
     bool isWebPage() const { return format() == views::PictureFormat::Html; }
     What what() const;
+    bool isFigure() const;
     cluster::Subject subject() const;
     views::FigureOptions figure() const;
     void changed();
@@ -97,6 +99,10 @@ private:
     QPushButton* sideFileButton_;
     QPushButton* overview_;
     QCheckBox* problems_;
+    QCheckBox* titled_;
+    QCheckBox* foot_;
+    QCheckBox* split_;
+    QCheckBox* fromAction_;
     QListWidget* namespaces_;
     QComboBox* theme_;
     QComboBox* scale_;

@@ -132,9 +132,9 @@ LessonToExport LessonToExport::named(const QString& name) {
     return {QFileInfo(name).completeBaseName(), [name] { return loadLesson(name.toStdString()); }};
 }
 
-void PictureSaver::exportPicture() {
+void PictureSaver::exportPicture(bool storyboard) {
     session().ask([&thread = session().clusterThread()](Player&) { return exportSourceOf(thread); },
-                  this, std::bind_front(&PictureSaver::ask, this));
+                  this, std::bind_front(&PictureSaver::ask, this, storyboard));
 }
 
 void PictureSaver::setName(const QString& name) {
@@ -143,7 +143,7 @@ void PictureSaver::setName(const QString& name) {
     name_ = name;
 }
 
-void PictureSaver::ask(std::shared_ptr<const views::ExportSource> source) {
+void PictureSaver::ask(bool storyboard, std::shared_ptr<const views::ExportSource> source) {
     if (std::ranges::any_of(workspace_.window->findChildren<ExportDialog*>(), &QWidget::isVisible))
         return; // asked twice
     const auto lesson = findLesson ? findLesson() : std::nullopt;
@@ -158,7 +158,8 @@ void PictureSaver::ask(std::shared_ptr<const views::ExportSource> source) {
                                      .subject = canvas_->subject(),
                                      .name = name_,
                                      .title = title_,
-                                     .hasLesson = lesson.has_value()},
+                                     .hasLesson = lesson.has_value(),
+                                     .wantsStoryboard = storyboard},
                                     workspace_.window);
     // The dialog is deleted last, because the boxes that follow run their own event loops.
     connect(dialog, &QDialog::finished, this, [this, dialog, source, lesson](int result) {

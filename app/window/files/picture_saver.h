@@ -31,7 +31,7 @@ public:
 
     // What the file is called when nobody says otherwise, without an ending.
     void setName(const QString& name);
-    void exportPicture();
+    void exportPicture(bool storyboard = false);
     // The clipboard gets a figure, unless the last export was a picture of the screen.
     void copy();
     // Asks for a file, and writes the lesson there as a web page.
@@ -43,7 +43,7 @@ Q_SIGNALS:
     void exported();
 
 private:
-    void ask(std::shared_ptr<const views::ExportSource> source);
+    void ask(bool storyboard, std::shared_ptr<const views::ExportSource> source);
     void write(const views::ExportSource& source, const ExportDialog& wish);
     // Returns an empty path when the person cancelled.
     QString askForPath(const QString& title, const views::FormatInfo& info, const QString& name);

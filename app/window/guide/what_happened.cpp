@@ -1,5 +1,6 @@
 #include "app/window/guide/what_happened.h"
 
+#include "app/window/files/picture_saver.h"
 #include "app/window/preferences/preferences.h"
 #include "views/palette/palette_view.h"
 
@@ -18,6 +19,8 @@ WhatHappened::WhatHappened(Workspace& workspace)
     card_->hide();
     connect(workspace.caption, &views::CaptionStrip::clicked, this, [this] { setOpen(true); });
     connect(card_, &views::WhatHappenedCard::closeWanted, this, [this] { setOpen(false); });
+    connect(card_, &views::WhatHappenedCard::storyboardWanted, this,
+            [this] { workspace_.pictures->exportPicture(true); });
     connect(card_, &views::WhatHappenedCard::rowWanted, this, &WhatHappened::goTo);
 }
 

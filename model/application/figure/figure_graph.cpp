@@ -41,18 +41,6 @@ void hideProblems(Graph& graph) {
     graph.sort();
 }
 
-void keepOverview(Graph& graph) {
-    std::erase_if(graph.problems, [](const Problem& problem) {
-        return !problem.certain && problem.kind != Problem::Kind::Service;
-    });
-    std::set<ObjectId> wrong;
-    for (const Problem& problem : graph.problems) wrong.insert(problem.object);
-    graph.remove([&](const Node& node) {
-        return !node.as<Workload>() && !node.as<Service>() && !node.as<Router>() &&
-               !node.as<Other>() && !node.as<Namespace>() && !wrong.contains(node.id);
-    });
-}
-
 } // namespace
 
 Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& side) {
@@ -69,28 +57,8 @@ Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& sid
         return one.kind == Problem::Kind::Policy && !one.certain;
     });
     if (!problems) hideProblems(graph);
-    if (detail == Detail::Overview) keepOverview(graph);
     std::erase_if(graph.leftOut, [&](const ObjectId& id) { return graph.find(id); });
     return graph;
-}
-
-std::string commonPrefixOf(const Graph& graph) {
-    constexpr std::size_t shortest = 3;
-    std::map<std::string, int> counts;
-    int workloads = 0;
-    for (const Node& node : graph.nodes) {
-        if (!node.as<Workload>()) continue;
-        ++workloads;
-        for (std::size_t size = shortest; size < node.id.name.size(); ++size)
-            if (node.id.name[size - 1] == '-') ++counts[node.id.name.substr(0, size)];
-    }
-    std::string longest;
-    for (const auto& [prefix, count] : counts)
-        if (count * 10 >= workloads * 9 && count > 3) longest = prefix;
-    // Two boxes must not get the same name.
-    for (const Node& node : graph.nodes)
-        if (graph.find({node.id.kind, node.id.ns, longest + node.id.name})) return {};
-    return longest;
 }
 
 } // namespace maqueta::application

@@ -8,8 +8,4 @@ namespace maqueta::application {
 // Everything that is not a node of the result is in its leftOut.
 Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& side);
 
-// Returns a beginning such as "my-release-" that nearly all workloads' names share, or an empty
-// text.
-std::string commonPrefixOf(const Graph& graph);
-
 } // namespace maqueta::application

@@ -25,6 +25,8 @@ public:
             if (edge.type == EdgeType::Selects) services_[edge.to].push_back(edge.from);
             if (edge.type == EdgeType::Calls) callers_[edge.to].insert(edge.from);
         }
+        for (const Node& node : graph.nodes)
+            if (node.as<Policy>()) policies_[node.id.ns].push_back(&node);
     }
 
     void followPolicy(const Node& policy) {
@@ -47,21 +49,46 @@ public:
     }
 
 private:
+    bool takes(const api::Located& peer, const std::string& own, const Node& node) const {
+        const api::Located spaces = peer.at("namespaceSelector");
+        if (spaces.value.is_null() && node.id.ns != own) return false;
+        const Node* space = graph_.find({"Namespace", "", node.id.ns});
+        Labels labels = space ? space->labels : Labels();
+        labels["kubernetes.io/metadata.name"] = node.id.ns;
+        return selectorMatches(spaces, labels) &&
+               selectorMatches(peer.at("podSelector"), *node.podLabels());
+    }
+
     // A rule for all pods says nothing of who calls whom.
     std::vector<const Node*> podsOf(const api::Located& peer, const std::string& own) const {
         std::vector<const Node*> found;
-        const api::Located pods = peer.at("podSelector"), spaces = peer.at("namespaceSelector");
-        if (selectorMatches(pods, {})) return found;
-        for (const auto& [ns, nodes] : byNamespace_) {
-            if (spaces.value.is_null() && ns != own) continue;
-            const Node* space = graph_.find({"Namespace", "", ns});
-            Labels labels = space ? space->labels : Labels();
-            labels["kubernetes.io/metadata.name"] = ns;
-            if (!selectorMatches(spaces, labels)) continue;
+        if (selectorMatches(peer.at("podSelector"), {})) return found;
+        for (const auto& [ns, nodes] : byNamespace_)
             for (const Node* node : nodes)
-                if (selectorMatches(pods, *node->podLabels())) found.push_back(node);
-        }
+                if ((ns == own || !peer.at("namespaceSelector").value.is_null()) &&
+                    takes(peer, own, *node))
+                    found.push_back(node);
         return found;
+    }
+
+    // Whether the policies of `own` let `other` in, or let `own` out to it, at any port.
+    bool allows(const Node& own, const Node& other, bool in) {
+        bool judged = false;
+        for (const Node* policy : policies_[own.id.ns]) {
+            const api::Located spec = api::Located{*policy->manifest}.at("spec");
+            if (!(in ? policy->as<Policy>()->ingress : policy->as<Policy>()->egress) ||
+                !takes(spec, own.id.ns, own))
+                continue;
+            judged = true;
+            for (const api::Located& rule : spec.all(in ? "ingress" : "egress")) {
+                const auto peers = rule.all(in ? "from" : "to");
+                if (peers.empty() || std::ranges::any_of(peers, [&](const api::Located& peer) {
+                        return peer.at("ipBlock").value.is_null() && takes(peer, own.id.ns, other);
+                    }))
+                    return true;
+            }
+        }
+        return !judged;
     }
 
     std::set<ObjectId> callersOf(const Node& node) {
@@ -78,7 +105,9 @@ private:
     }
 
     void add(const Node& from, const Node& to) {
-        if (&from == &to || callersOf(to).contains(from.id)) return;
+        if (&from == &to || callersOf(to).contains(from.id) || callersOf(from).contains(to.id) ||
+            !allows(to, from, true) || !allows(from, to, false))
+            return;
         const ObjectId& target = services_[to.id].empty() ? to.id : services_[to.id].front();
         callers_[target].insert(from.id);
         graph_.edges.push_back({.type = EdgeType::Calls,
@@ -90,13 +119,36 @@ private:
 
     Graph& graph_;
     std::map<std::string, std::vector<const Node*>> byNamespace_; // What runs pods.
+    std::map<std::string, std::vector<const Node*>> policies_;
     std::map<ObjectId, std::vector<ObjectId>> services_;
     std::map<ObjectId, std::set<ObjectId>> callers_;
 };
 
+// Several workloads take a whole ConfigMap of addresses. One of them that has its own address in it
+// is a server, and mostly takes it for other keys. So the guesses are left to its clients.
+void dropGuessesOfServers(Graph& graph) {
+    const auto mapOf = [](const Edge& edge) {
+        const bool shared = edge.guessed && edge.origin == EdgeOrigin::ConfigMap;
+        return shared ? edge.from.ns + '/' + edge.found.fields.back().second : std::string();
+    };
+    std::map<std::string, std::set<ObjectId>> readers, named;
+    for (const Edge& call : graph.edges) {
+        if (mapOf(call).empty()) continue;
+        readers[mapOf(call)].insert(call.from);
+        for (const Edge& edge : graph.edges)
+            if (edge.type == EdgeType::Selects && edge.from == call.to)
+                named[mapOf(call)].insert(edge.to);
+    }
+    std::erase_if(graph.edges, [&](const Edge& call) {
+        const std::string map = mapOf(call);
+        return named[map].contains(call.from) && !std::ranges::includes(named[map], readers[map]);
+    });
+}
+
 } // namespace
 
 void addGuessedCalls(Graph& graph) {
+    dropGuessesOfServers(graph);
     CallGuesser guesser(graph);
     for (const Node& node : graph.nodes)
         if (node.as<Policy>()) guesser.followPolicy(node);

@@ -8,7 +8,8 @@ namespace {
 constexpr std::string_view storageWords =
     "activemq cache cassandra clickhouse cockroach couchdb database db elasticsearch etcd influxdb "
     "kafka mariadb memcached minio mongo mongodb mosquitto mssql mysql nats neo4j opensearch "
-    "postgis postgres postgresql qdrant rabbitmq redis solr valkey zookeeper";
+    "postgis postgres postgresql qdrant rabbitmq redis solr valkey weaviate zookeeper";
+constexpr std::string_view queueWords = "activemq kafka mosquitto nats rabbitmq";
 constexpr std::string_view frontWords =
     "caddy dashboard envoy front frontend frontendproxy gateway grafana haproxy httpd kong nginx "
     "portal "
@@ -22,19 +23,23 @@ bool hasWordOf(std::string_view text, std::string_view list) {
                                [&](std::string_view word) { return base::isListed(word, list); });
 }
 
-Tier tierOfWorkload(const Node& node, const Workload& workload) {
+std::optional<Tier> tierByWords(const Node& node, const Workload& workload) {
     if (node.id.kind.ends_with("Job")) return Tier::Rest;
     std::vector<std::string> clues;
     for (const char* key : {"app.kubernetes.io/component", "tier"})
         for (const Labels* labels : {&node.labels, &workload.podLabels})
             if (labels->contains(key)) clues.push_back(labels->at(key));
+    // The component "query-cache" may be a front end, so a label must name a store and no more.
+    const std::size_t labels = clues.size();
     clues.insert(clues.end(), {imageNameOf(workload), node.id.name});
-    for (const std::string& clue : clues) {
+    for (std::size_t i = 0; i < clues.size(); ++i) {
+        const std::string& clue = clues[i];
         if (hasWordOf(clue, helperWords) || hasWordOf(clue, "backend")) return Tier::Backend;
         if (hasWordOf(clue, frontWords)) return Tier::FrontEnd;
-        if (hasWordOf(clue, storageWords)) return Tier::Storage;
+        if (i < labels ? base::isListed(clue, storageWords) : hasWordOf(clue, storageWords))
+            return Tier::Storage;
     }
-    return workload.claimTemplates.empty() ? Tier::Backend : Tier::Storage;
+    return {};
 }
 
 } // namespace
@@ -44,8 +49,22 @@ std::string imageNameOf(const Workload& workload) {
     return name.substr(0, name.find_first_of(":@"));
 }
 
+bool isKnownStore(const Node& node) {
+    const auto* workload = node.as<Workload>();
+    return (workload ? tierByWords(node, *workload) : tierOf(node)) == Tier::Storage;
+}
+
+bool isQueue(const Node& node) {
+    const auto* workload = node.as<Workload>();
+    return isKnownStore(node) &&
+           hasWordOf(node.id.name + ' ' + (workload ? imageNameOf(*workload) : node.id.group),
+                     queueWords);
+}
+
 Tier tierOf(const Node& node) {
-    if (const auto* workload = node.as<Workload>()) return tierOfWorkload(node, *workload);
+    if (const auto* workload = node.as<Workload>())
+        return tierByWords(node, *workload)
+            .value_or(workload->claimTemplates.empty() ? Tier::Backend : Tier::Storage);
     if (const auto* service = node.as<Service>())
         return base::isListed(service->type, "LoadBalancer NodePort") ? Tier::Entry : Tier::Backend;
     if (const auto* other = node.as<Other>()) {

@@ -10,6 +10,10 @@ enum class Tier : std::uint8_t { Entry, FrontEnd, Backend, Storage, Rest };
 // Judges an object by itself: by its kind, image, name and labels.
 Tier tierOf(const Node& node);
 
+// Whether its image or its name is that of a database, a cache or a message broker.
+bool isKnownStore(const Node& node);
+bool isQueue(const Node& node);
+
 // Returns the image without registry, tag and digest.
 std::string imageNameOf(const Workload& workload);
 

@@ -107,6 +107,8 @@ std::optional<Spelling> readSpelling(std::string_view word, std::size_t offset) 
     Spelling read;
     const char* const begin = word.data();
     std::string scheme;
+    for (const std::string_view lookup : {"dns+", "dnssrv+", "dnssrvnoa+"})
+        if (word.starts_with(lookup)) word.remove_prefix(lookup.size());
     if (const std::size_t at = word.find("://"); at != nowhere) {
         read.url = true;
         scheme = base::lowerCase(word.substr(0, at));
@@ -123,6 +125,11 @@ std::optional<Spelling> readSpelling(std::string_view word, std::size_t offset) 
     word = word.substr(0, end);
     const std::size_t user = word.rfind('@');
     if (user != nowhere) word.remove_prefix(user + 1);
+    for (const std::string_view protocol : {"._tcp.", "._udp."})
+        if (const std::size_t at = word.find(protocol); at != nowhere && word.starts_with('_')) {
+            read.address.portName = word.substr(1, at - 1);
+            word.remove_prefix(at + protocol.size());
+        }
     const std::size_t colon = word.find(':');
     std::string_view host = word.substr(0, colon);
     if (host.ends_with('.')) host.remove_suffix(1);
@@ -139,7 +146,7 @@ std::optional<Spelling> readSpelling(std::string_view word, std::size_t offset) 
         return read;
     }
     for (const auto& [name, port] : schemePorts)
-        if (name == scheme) read.address.port = port;
+        if (name == scheme && read.address.portName.empty()) read.address.port = port;
     read.address.portImplied = read.address.port != 0;
     return read;
 }
@@ -184,7 +191,7 @@ private:
 
     void judge(Spelling spelling, bool listed) {
         Address& address = spelling.address;
-        const bool server = hint_ == Hint::Server || client_;
+        const bool server = hint_ == Hint::Server || client_ || !address.portName.empty();
         const bool qualified =
             address.host.ends_with(".svc") || address.host.ends_with(".svc.cluster.local");
         if (spelling.bare()) {

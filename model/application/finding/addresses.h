@@ -26,7 +26,8 @@ struct Address {
     // The text can only be an address, so a missing Service is a problem. Any other text counts
     // only when a Service has this name and port.
     bool sure = false;
-    std::size_t offset = 0; // Where the host begins in the text.
+    std::size_t offset = 0;    // Where the host begins in the text.
+    std::string portName = {}; // An SRV record names its port.
 };
 
 enum class TextSort : std::uint8_t { Value, Command, File };

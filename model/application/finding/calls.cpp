@@ -149,17 +149,18 @@ public:
         : findings_(findings), mentions_(mentions), policies_(policyTableOf(findings)) {
         for (const auto& [id, entry] : findings.entries())
             for (const api::Reference& reference : entry.references)
-                if (reference.target.kind == "ConfigMap" && reference.keys.empty())
+                if (base::isListed(reference.target.kind, "ConfigMap Secret") &&
+                    reference.keys.empty())
                     wholeReaders_[reference.target].insert(id);
     }
 
     void follow(const Entry& caller, const Mention& mention) {
         const std::optional<ObjectId> id = serviceOf(caller, mention.address.host);
         if (!id) return;
-        if (const Entry* service = findings_.find(*id))
-            call(caller, mention, *service);
-        else if (mention.address.sure && !api::isAddOn(id->kind, id->ns, id->name) &&
-                 !namesItself(caller, mention))
+        if (const Entry* service = findings_.find(*id)) call(caller, mention, *service);
+        // What a Secret holds is never repeated, unless it is the name of a Service.
+        else if (mention.address.sure && mention.origin != EdgeOrigin::Secret &&
+                 !api::isAddOn(id->kind, id->ns, id->name) && !namesItself(caller, mention))
             addMissingService(caller, mention, *id);
     }
 
@@ -232,8 +233,9 @@ private:
     // named
     // after the Service is taken for the Service's sake.
     bool mayIgnore(const Entry& caller, const Mention& mention, const Entry& called) const {
-        if (mention.origin != EdgeOrigin::ConfigMap) return false;
-        const auto found = wholeReaders_.find(mention.host.firstRange().holder);
+        if (mention.origin != EdgeOrigin::ConfigMap && mention.origin != EdgeOrigin::Secret)
+            return false;
+        const auto found = wholeReaders_.find(mention.source);
         return found != wholeReaders_.end() && found->second.size() > 1 &&
                found->second.contains(caller.node.id) &&
                !found->first.name.starts_with(called.node.id.name + '-');
@@ -248,14 +250,17 @@ private:
         const Service& service = *called.node.as<Service>();
         const Address& address = mention.address;
         const std::vector<const Entry*>& behind = findings_.selectedBy(called);
-        const ServicePort* port = portOf(service, std::to_string(address.port));
+        const ServicePort* port = portOf(
+            service, address.portName.empty() ? std::to_string(address.port) : address.portName);
+        const bool secret = mention.origin == EdgeOrigin::Secret;
         const bool anyPort = service.headless || service.type == "ExternalName";
         const bool web = address.port == 80 || address.port == 443;
         const bool open = address.port == 0 || (address.portImplied && !web);
         if (!port && open && !service.ports.empty()) port = &service.ports.front();
-        if (!port && !open && !address.sure) return;
-        findings_.factsOf<Service>(called).mentions.insert(
-            nameIn(mention, called.node.id).firstRange());
+        if (!port && !open && (!address.sure || secret)) return;
+        if (!secret)
+            findings_.factsOf<Service>(called).mentions.insert(
+                nameIn(mention, called.node.id).firstRange());
         // A program is told its own address so that it can give it to others.
         if (mention.origin != EdgeOrigin::Annotation && base::isAmong(&caller, behind)) return;
         if (!port && !open && !anyPort) return addMissingPort(caller, mention, called);
@@ -375,7 +380,7 @@ private:
     MentionCache& mentions_;
     traffic::Policies policies_;
     std::set<std::pair<ObjectId, ObjectId>> asked_;
-    std::map<ObjectId, std::set<ObjectId>> wholeReaders_; // Keyed by ConfigMap.
+    std::map<ObjectId, std::set<ObjectId>> wholeReaders_; // Keyed by ConfigMap or Secret.
     std::map<std::string, bool> judgedIngresses_;         // Keyed by namespace.
 };
 

@@ -1,6 +1,7 @@
 #include "application/finding/mentions.h"
 
 #include "api/codec/parts.h"
+#include "base/bytes/base64.h"
 #include "base/strings.h"
 #include "visits/visitors.h"
 
@@ -42,7 +43,9 @@ ExpandedText expanded(const ExpandedText& written, const Variables& variables) {
         const std::size_t end = std::min(text.find_first_not_of(nameSigns, open), text.size());
         const bool closed = !open || (end < text.size() && (text[end] == ')' || text[end] == '}'));
         const auto known = variables.find(text.substr(open, end - open));
+        // A Secret's value must not reach a message by way of another text.
         const bool fits = closed && known != variables.end() &&
+                          known->second.source.origin != EdgeOrigin::Secret &&
                           out.text().size() + known->second.value.text().size() <= longest;
         out.append(fits ? known->second.value : ExpandedText("$"));
         if (closed) text.remove_prefix(end + open);
@@ -93,7 +96,7 @@ public:
     MentionReader(const Entry& workload, const Entries& entries)
         : workload_(workload), entries_(entries) {}
 
-    std::vector<Mention> read() {
+    std::vector<Mention> read(const std::vector<ObjectId>& throughApi) {
         readAnnotation();
         for (const Located& container : api::containersOf(workload_.manifest())) {
             Variables variables = variablesOf(container);
@@ -104,8 +107,9 @@ public:
                 readCommand(container, {std::string(handler) + ".exec.command"}, variables);
         }
         for (const api::Reference& reference : workload_.references)
-            if (reference.target.kind == "ConfigMap" && reference.use == api::Reference::Use::Files)
-                readFiles(reference);
+            if (reference.use == api::Reference::Use::Files)
+                readFiles(reference.target, reference.keys);
+        for (const ObjectId& map : throughApi) readFiles(map, {});
         return std::move(mentions_);
     }
 
@@ -125,22 +129,29 @@ private:
         return ExpandedText(text.text(), workload_.node.id, text.pointer);
     }
 
-    const Json& dataOf(const std::string& configMap) const {
-        const auto found = entries_.find({"ConfigMap", workload_.node.id.ns, configMap});
+    const Json& dataOf(const ObjectId& source) const {
+        const auto found = entries_.find(source);
         static const Json nothing = Json::object();
         if (found == entries_.end()) return nothing;
         const Json& data = at(*found->second.node.manifest, "data");
         return data.is_object() ? data : nothing;
     }
 
-    Variable keyOfConfigMap(const std::string& name, const std::string& key) const {
-        return {ExpandedText(textAt(dataOf(name), key).str(),
-                             {"ConfigMap", workload_.node.id.ns, name},
-                             "/data" + pointerToken(key)),
+    // `source` is a ConfigMap or a Secret.
+    Variable keyOf(const ObjectId& source, const std::string& key) const {
+        const std::string text = textAt(dataOf(source), key).str();
+        const base::SentenceFields fields{{"key", key}, {"name", source.name}};
+        if (source.kind == "Secret")
+            return {ExpandedText(base::decodeBase64(text).value_or("")),
+                    {{},
+                     EdgeOrigin::Secret,
+                     {MAQUETA_TEXT("Application", "in the key {key} of the Secret {name}"), fields},
+                     source}};
+        return {ExpandedText(text, source, "/data" + pointerToken(key)),
                 {{},
                  EdgeOrigin::ConfigMap,
-                 {MAQUETA_TEXT("Application", "in the key {key} of the ConfigMap {name}"),
-                  {{"key", key}, {"name", name}}}}};
+                 {MAQUETA_TEXT("Application", "in the key {key} of the ConfigMap {name}"), fields},
+                 source}};
     }
 
     void readAnnotation() {
@@ -163,10 +174,12 @@ private:
 
     Variables variablesOf(const Located& container) const {
         Variables variables;
-        for (const Located& source : container.all("envFrom")) {
-            const std::string name = source.text("configMapRef.name");
-            for (const auto& item : dataOf(name).items())
-                variables[source.text("prefix") + item.key()] = keyOfConfigMap(name, item.key());
+        for (const Located& from : container.all("envFrom")) {
+            const std::string secret = from.text("secretRef.name");
+            const ObjectId source{secret.empty() ? "ConfigMap" : "Secret", workload_.node.id.ns,
+                                  secret.empty() ? from.text("configMapRef.name") : secret};
+            for (const auto& item : dataOf(source).items())
+                variables[from.text("prefix") + item.key()] = keyOf(source, item.key());
         }
         for (const Located& variable : container.all("env"))
             variables[variable.text("name")] = variableAt(variable, variables);
@@ -175,8 +188,10 @@ private:
 
     Variable variableAt(const Located& variable, const Variables& before) const {
         const Located from = variable.at("valueFrom");
-        if (const Located key = from.at("configMapKeyRef"); key.value.is_object())
-            return keyOfConfigMap(key.text("name"), key.text("key"));
+        for (const auto& [field, kind] :
+             {std::pair{"configMapKeyRef", "ConfigMap"}, {"secretKeyRef", "Secret"}})
+            if (const Located key = from.at(field); key.value.is_object())
+                return keyOf({kind, workload_.node.id.ns, key.text("name")}, key.text("key"));
         if (from.text("fieldRef.fieldPath") == "metadata.namespace")
             return {ExpandedText(workload_.node.id.ns)};
         if (from.value.is_object()) return {ExpandedText("$")};
@@ -196,7 +211,10 @@ private:
                 if (holdsOnlyHost(name, variable.value.text(), address))
                     mention.address.sure = true;
                 const Variable* beside = portBeside(name, variables);
-                const std::int32_t port = beside ? portNumberOf(beside->value.text()) : 0;
+                const std::int32_t port = beside && (beside->source.origin != EdgeOrigin::Secret ||
+                                                     variable.source.origin == EdgeOrigin::Secret)
+                                              ? portNumberOf(beside->value.text())
+                                              : 0;
                 if (port != 0 && (address.port == 0 || address.portImplied)) {
                     mention.address = {address.host, port, false, true};
                     mention.port = beside->value;
@@ -222,13 +240,14 @@ private:
             add(line, address);
     }
 
-    void readFiles(const api::Reference& reference) {
-        for (const auto& item : dataOf(reference.target.name).items()) {
-            if (!reference.keys.empty() &&
+    // No keys mean all.
+    void readFiles(const ObjectId& source, const std::vector<Located>& keys) {
+        for (const auto& item : dataOf(source).items()) {
+            if (!keys.empty() &&
                 !base::findBy(
-                    reference.keys, [](const Located& key) { return key.text(); }, item.key()))
+                    keys, [](const Located& key) { return key.text(); }, item.key()))
                 continue;
-            Variable file = keyOfConfigMap(reference.target.name, item.key());
+            Variable file = keyOf(source, item.key());
             // A key with one word is a setting, and its name says what the word means.
             const bool setting = file.value.text().find_first_of(" \n") == std::string::npos;
             file.value = expanded(file.value, {});
@@ -245,18 +264,53 @@ private:
     std::vector<Mention> mentions_;
 };
 
+// "--configmap NAME" names one, and the sidecar that Grafana's chart uses takes those with a LABEL.
+void findReadsThroughApi(const Json& workload, std::set<std::string>& names,
+                         std::set<std::string>& labels) {
+    for (const Located& container : api::containersOf(workload)) {
+        std::vector<std::string> words;
+        for (const Located& argument : container.all("args")) {
+            const std::string text = argument.text();
+            for (const std::string_view word : base::split(text, '=')) words.emplace_back(word);
+        }
+        for (const Located& variable : container.all("env")) {
+            words.insert(words.end(), {variable.text("name"), variable.text("value")});
+            if (variable.text("name") == "LABEL") labels.insert(words.back());
+        }
+        for (std::size_t i = 1; i < words.size(); ++i)
+            if (base::lowerCase(words[i - 1]).ends_with("configmap")) names.insert(words[i]);
+    }
+}
+
 } // namespace
 
 const std::vector<Mention>& MentionCache::of(const Entry& workload, const Entries& entries) {
+    Known& known = known_[workload.node.id];
+    if (known.sources.empty() || known.sources.front() != workload.node.manifest) {
+        known = {};
+        findReadsThroughApi(workload.manifest(), known.names, known.labels);
+    }
     std::vector<std::shared_ptr<const Json>> sources{workload.node.manifest};
     for (const api::Reference& reference : workload.references)
-        if (reference.target.kind == "ConfigMap") {
-            const auto map = entries.find(reference.target);
-            if (map != entries.end()) sources.push_back(map->second.node.manifest);
-        }
-    Known& known = known_[workload.node.id];
-    if (known.sources != sources)
-        known = {std::move(sources), MentionReader(workload, entries).read()};
+        if (const auto data = entries.find(reference.target);
+            data != entries.end() && data->second.node.as<Data>())
+            sources.push_back(data->second.node.manifest);
+    std::vector<ObjectId> throughApi;
+    if (!known.names.empty() || !known.labels.empty())
+        forEachIn(entries, "ConfigMap", workload.node.id.ns, [&](const Entry& map) {
+            const auto hasLabel = [&](const std::string& key) {
+                return map.node.labels.contains(key);
+            };
+            if (!known.names.contains(map.node.id.name) &&
+                std::ranges::none_of(known.labels, hasLabel))
+                return;
+            throughApi.push_back(map.node.id);
+            sources.push_back(map.node.manifest);
+        });
+    if (known.sources != sources) {
+        known.sources = std::move(sources);
+        known.mentions = MentionReader(workload, entries).read(throughApi);
+    }
     return known.mentions;
 }
 

@@ -1,6 +1,6 @@
 // A mention is an address that a workload gets from the annotation maqueta.dev/calls, a variable,
-// a command or a ConfigMap. References such as $(HOST) are expanded first. The values of Secrets
-// are never read, and an address that is built into an image cannot be found.
+// a command, a ConfigMap or a Secret. References such as $(HOST) are expanded first. No edit
+// rewrites a Secret's text, and an address that is built into an image cannot be found.
 #pragma once
 
 #include "application/finding/addresses.h"
@@ -13,11 +13,12 @@ struct Mention {
     Address address = {};
     EdgeOrigin origin = EdgeOrigin::Variable;
     base::Sentence found = {};
+    ObjectId source = {}; // The ConfigMap or Secret that has it.
     ExpandedText host = {};
     ExpandedText port = {}; // Empty unless the port is written.
 };
 
-// The cache reads a workload again only when it or one of its ConfigMaps has changed.
+// The cache reads a workload again only when it, or a ConfigMap or Secret of it, has changed.
 class MentionCache {
 public:
     // The annotation's mentions come first.
@@ -28,6 +29,8 @@ private:
     struct Known {
         std::vector<std::shared_ptr<const base::Json>> sources;
         std::vector<Mention> mentions;
+        // It reads ConfigMaps of these names, or with these labels, through the API.
+        std::set<std::string> names = {}, labels = {};
     };
     std::map<ObjectId, Known> known_;
 };

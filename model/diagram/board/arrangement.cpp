@@ -8,10 +8,9 @@ namespace maqueta::diagram {
 namespace {
 
 constexpr double widestUnit = 330;
-// Three columns of this width fit a page. Inside a frame they are a little narrower.
+// Three units of this width fit a page. Inside a frame they are a little narrower.
 constexpr double widthOnPaper = 196;
 constexpr double framedOnPaper = 186;
-constexpr double widthInOverview = 140; // Four columns.
 
 // Whole units have at least this much room to their right and below them.
 constexpr Point roomAround{64, 20};
@@ -21,6 +20,12 @@ constexpr Point leastRoomAround{30, 8};
 double usualWidth(const Plan& plan) {
     if (plan.visitors) return 86;
     return plan.main && plan.main->as<application::Router>() ? 200 : 216;
+}
+
+layered::Stands standingOf(application::Tier tier) {
+    return tier == application::Tier::Entry     ? layered::Stands::First
+           : tier == application::Tier::Storage ? layered::Stands::Last
+                                                : layered::Stands::Anywhere;
 }
 
 class Arranger {
@@ -35,10 +40,8 @@ public:
         for (const Plan& plan : plans_) {
             const double onPage = plan.group.empty() ? widthOnPaper : framedOnPaper;
             out_.pieces.push_back(
-                survey_.shows(application::Detail::Overview)
-                    ? compose(survey_, plan, now_.fold, widthInOverview, widthInOverview)
-                : paper ? compose(survey_, plan, now_.fold, onPage, onPage)
-                        : compose(survey_, plan, now_.fold, usualWidth(plan), widestUnit));
+                paper ? compose(survey_, plan, now_.fold, onPage, onPage)
+                      : compose(survey_, plan, now_.fold, usualWidth(plan), widestUnit));
         }
         tie();
         now_.whole.input = inputOfPlans();
@@ -105,24 +108,28 @@ private:
                 graph.problems[index].target == call.to)
                 made.exit.problem = index;
         made.entry = callee.fence.value_or(made.entry);
-        made.exit.mayDrop = false;
         return made;
     }
 
     layered::Input inputOfPlans() {
-        constexpr double drop = 24, dropWithWords = 42;
-        layered::Input input{.pageWidth = options_.pageWidth, .pageHeight = options_.pageHeight};
+        layered::Input input{.pageWidth = options_.pageWidth};
         for (std::size_t i = 0; i < plans_.size(); ++i)
-            input.blocks.push_back({plans_[i].key, plans_[i].group, out_.pieces[i].width,
-                                    out_.pieces[i].height, int(plans_[i].tier)});
+            input.blocks.push_back(
+                {plans_[i].key, plans_[i].group, out_.pieces[i].width, out_.pieces[i].height,
+                 survey_.onPaper() ? standingOf(plans_[i].tier) : layered::Stands::Anywhere});
         for (const Arranged::Tie& line : out_.ties) {
-            const Plan& callee = plans_[line.to];
-            const bool drops =
-                survey_.onPaper() && line.exit.mayDrop && callee.main && line.entry.element == 0;
-            input.links.push_back({line.from, line.to, line.exit.at, line.entry.at, line.entry.room,
-                                   !drops                  ? 0
-                                   : line.exit.says != "/" ? drop
-                                                           : dropWithWords});
+            const bool guessed = line.exit.edge && survey_.graph().edges[*line.exit.edge].guessed;
+            const bool named = !line.exit.says.empty();
+            input.links.push_back({line.from,
+                                   line.to,
+                                   line.exit.at,
+                                   line.entry.at,
+                                   line.entry.room,
+                                   line.exit.problem ? 1
+                                   : guessed         ? 2
+                                   : named           ? 3 + int(line.from)
+                                                     : 0,
+                                   {0, named ? 18.0 : 0}});
         }
         for (const auto& [key, group] : survey_.groups()) {
             const Piece& head = out_.frames[key] = composeFrame(survey_, key, now_.fold);

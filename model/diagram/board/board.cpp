@@ -3,6 +3,8 @@
 #include "diagram/board/arrangement.h"
 #include "diagram/board/survey.h"
 #include "diagram/board/text_layout.h"
+#include "diagram/figure/application_figure.h"
+#include "diagram/figure/line_words.h"
 
 namespace maqueta::diagram {
 namespace {
@@ -28,6 +30,7 @@ public:
             if (hint) each.problem.reset();
             each.dashed = hint || (each.edge && board_.graph->edges[*each.edge].guessed);
         }
+        if (board_.onPaper) sayPaths();
         if (board_.elements.empty()) {
             remark({0, 0}, 18, MAQUETA_TEXT("Board", "There is no application yet."));
             if (!board_.onPaper)
@@ -64,6 +67,10 @@ private:
             board_.bounds = united(board_.bounds, frame.box);
             Piece& head = arranged_.frames.at(frame.group);
             head.elements.front().box = {0, 0, frame.box.w, frame.box.h};
+            for (Label& label : head.elements.front().labels) label.at.x += frame.titleX;
+            for (Icon& icon : head.elements.front().icons) icon.at.x += frame.titleX;
+            for (std::size_t i = 1; i < head.elements.size(); ++i)
+                head.elements[i].box.x += frame.titleX;
             // An empty frame is moved as a unit is.
             std::optional<std::size_t> index;
             if (board_.places.contains(frame.group)) {
@@ -123,22 +130,25 @@ private:
         if (points.size() < 2) return;
         const application::Edge* edge = made.edge ? &board_.graph->edges[*made.edge] : nullptr;
         if (edge && edge->type == application::EdgeType::Calls) {
-            if (board_.onPaper)
-                made.hue = survey_.hueOf(edge->from);
-            else
-                sayAsks(made);
+            if (!board_.onPaper) sayAsks(made);
         } else if (edge && edge->type == application::EdgeType::Selects && edge->port > 0) {
             made.says = std::to_string(edge->port);
-        } else if (board_.onPaper && points[0].x == points[1].x && made.says == "/") {
-            made.label = Label{{11, 24},
-                               survey_.say({MAQUETA_TEXT("Board", "every path")}),
-                               {.px = 13, .soft = true}};
         }
         for (const Point point : points)
             board_.bounds =
                 united(board_.bounds, board_.onPaper ? Box{point.x, point.y - 1, 0.01, 2}
                                                      : squareAround(point, 1));
         board_.connectors.push_back(std::move(made));
+    }
+
+    // On a page a line leaves the foot of its card, and not the row of its rule.
+    void sayPaths() {
+        LineWords words(board_, survey_.options().pageWidth);
+        for (std::size_t i = 0; i < board_.connectors.size(); ++i)
+            if (const Connector& line = board_.connectors[i];
+                board_.elements[line.from].unit != board_.elements[line.to].unit &&
+                board_.elements[line.from].form != Element::Form::Sign)
+                words.atTail(i, {line.says});
     }
 
     // The word stands once for each caller: at the root of its trunk, or else before an arrowhead.
@@ -161,12 +171,7 @@ private:
 
     bool isFree(const Box& place) const {
         for (const layered::Route& route : arranged_.arrangement->routes)
-            for (std::size_t k = 1; k < route.road.points.size(); ++k) {
-                const Point a = route.road.points[k - 1], b = route.road.points[k];
-                if (place.intersects({std::min(a.x, b.x), std::min(a.y, b.y), std::abs(a.x - b.x),
-                                      std::abs(a.y - b.y)}))
-                    return false;
-            }
+            if (route.road.crosses(place)) return false;
         for (const layered::Frame& frame : shown_.placement.frames)
             for (const double x : {frame.box.x, frame.box.right()})
                 if (place.intersects({x, frame.box.y, 0, frame.box.h})) return false;
@@ -225,7 +230,10 @@ Board boardOf(const cluster::Picture* picture, const LayoutOptions& options,
     board.graph = graph ? std::move(graph) : std::make_shared<const application::Graph>();
     board.onPaper = options.pageWidth > 0;
     const Survey survey(*board.graph, picture, options);
-    BoardFiller(survey, arrange(survey, before ? before->arrangement.get() : nullptr), board).run();
+    if (board.onPaper && options.detail != application::Detail::Full) drawFigure(survey, board);
+    if (!board.isFigure)
+        BoardFiller(survey, arrange(survey, before ? before->arrangement.get() : nullptr), board)
+            .run();
     return board;
 }
 

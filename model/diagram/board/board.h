@@ -31,6 +31,9 @@ struct Unit {
     Box box = {};
 };
 
+// In a figure, words, icons and lines may have another ink than the usual one.
+enum class Tint : std::uint8_t { None, Inverse, Lead, Failed, Faint };
+
 // Labels, icons and rules are measured from the top left corner of their element, before
 // Board::larger enlarges them.
 struct Label {
@@ -39,6 +42,7 @@ struct Label {
         int weight = 400;
         bool soft = false; // In the secondary text colour.
         bool mono = false;
+        Tint tint = Tint::None;
     };
     enum class Align : std::uint8_t { Left, Middle, Right };
 
@@ -49,9 +53,12 @@ struct Label {
 };
 
 struct Icon {
-    std::string sign; // A kind, "Visitors", "Problem", "Refused", "Hint" or "Badge".
-    Point at;         // The centre.
+    // A kind, "Visitors", "Problem", "Refused", "Hint" or "Badge". A figure also has "Crown",
+    // "Key", "Works", "Spare" and "Stopped".
+    std::string sign;
+    Point at; // The centre.
     double size = 16;
+    Tint tint = Tint::None;
 };
 
 struct Element {
@@ -70,8 +77,12 @@ struct Element {
         Dangling, // A problem with its reason. Has the id of the object that holds the reference.
         Button,   // The fix of that problem.
         Pod,      // On paper it has no id.
-        Remark    // Text that belongs to no object.
+        Remark,   // Text that belongs to no object.
+        Store,    // A figure draws a database as a cylinder,
+        Queue     // and a message broker as a pipe.
     };
+    // How a figure fills it.
+    enum class Mark : std::uint8_t { None, Dark, Lead, Failed, Off, Pale, Row };
 
     Form form = Form::Card;
     application::ObjectId id = {}; // A shared object may have several elements.
@@ -91,6 +102,7 @@ struct Element {
     bool hollow = false;                   // Wanted, but absent or not ready.
     bool joined = false; // A Service's box lies on its workload's box; a fence is open at the top.
     bool folded = false; // Folded away; shares the box of the element that stands for it.
+    Mark mark = Mark::None;
 };
 
 inline constexpr double quotaBarWidth = 56;
@@ -104,8 +116,8 @@ struct Connector {
     std::vector<Point> gaps = {};
     std::string says = {};
     std::optional<Label> label = {}; // Measured from the first point of the road.
-    std::optional<int> hue = {};     // On paper a call has the hue of its caller.
     bool dashed = false;             // A guess, or the way to a hint.
+    Tint tint = Tint::None;
 };
 
 struct Board {
@@ -118,14 +130,24 @@ struct Board {
     // times LayoutOptions::wider.
     std::map<std::string, Point> places;
     bool onPaper = false;
-    double larger = 1; // The scale at which text and shapes are drawn.
-    Box whole;         // The bounds when nothing is folded.
-    std::shared_ptr<const Arrangement> arrangement;
+    double larger = 1;                              // The scale at which text and shapes are drawn.
+    Box whole;                                      // The bounds when nothing is folded.
+    std::shared_ptr<const Arrangement> arrangement; // A figure has none.
+
+    // A figure (figure/) says what is common once, and brings its own legend.
+    struct Sign {
+        std::string key; // As Icon::sign, or the name of a shape or a line.
+        std::string says;
+    };
+    bool isFigure = false;
+    std::string common = {};
+    std::vector<Sign> signs = {};
 };
 
 // Without a picture the board has no state, and without a graph it is empty. Where the board
 // `before` had the same boxes and lines to arrange, nothing is placed or routed again. On a page,
-// LayoutOptions::larger above 1 asks for an overview, in which each group is one card.
+// LayoutOptions::larger above 1 asks for an overview, in which each group is one card, and all but
+// the full detail is a figure.
 Board boardOf(const cluster::Picture* picture, const LayoutOptions& options,
               std::shared_ptr<const application::Graph> graph, const Board* before = nullptr);
 // Returns the layout that holds this board and the notes on it.

@@ -1,7 +1,5 @@
 // The parts of a unit that only a print layout has.
-#include "base/strings.h"
 #include "diagram/board/composer.h"
-#include "picture/words/workload_trouble.h"
 
 namespace maqueta::diagram {
 
@@ -16,45 +14,6 @@ void Composer::entrance() {
     textLayout(people, 12, 0, 18).icon("Visitors", 18).put(at(people).name, {14, 600});
     y_ = 37;
     connect(people, people + 1, {{21, 20}, {21, y_}});
-}
-
-void Composer::summary() {
-    constexpr double row = 26, nameInset = 26;
-    const Node& node = *plan_.main;
-    const auto* workload = node.as<application::Workload>();
-    const std::size_t body =
-        add(node.as<application::Service>() ? Form::Sign : Form::Card, node.id, {0, y_, width_, 0});
-    at(body).detail = node.id.kind;
-    TextLayout words = textLayout(body, workload ? nameInset : 9, 7 + badges(body, row / 2), row);
-    words.put(survey_.shortName(node.id.name), m_.strong);
-    if (!node.as<application::Service>() && !base::isListed(node.id.kind, "Deployment StatefulSet"))
-        words.newLine().put(kindText(node), m_.soft);
-    else if (node.id.kind == "Service" && plan_.tier == application::Tier::Entry)
-        words.newLine().put(node.as<application::Service>()->type, m_.soft);
-    if (const cluster::Trouble* wrong = survey_.troubleOf(node.id);
-        wrong && cluster::isFailure(*wrong))
-        words.newLine().put(wrong->word, m_.plain);
-    std::vector<const Node*> doors = plan_.signs;
-    doors.push_back(&node);
-    double forArrows = 0;
-    for (const Node* door : doors) forArrows += roomForArrows(door->id);
-    at(body).box.h = std::max(row + words.grown(), std::min(forArrows, 2 * row));
-    for (const Node* door : doors) enter(door->id.text(), body, at(body).box.h);
-    for (const Node* service : plan_.signs) foldAway(service->id, body);
-    if (workload) {
-        Element& pod = at(add(Form::Pod, {}, {7, y_ + 6, 14, 14}));
-        pod.name = node.id.name;
-        pod.detail = node.id.kind;
-        pod.hue = survey_.hueOf(node.id);
-    }
-    endCard(body);
-}
-
-double Composer::roomForArrows(const ObjectId& target) const {
-    constexpr double eachArrow = 11;
-    if (!survey_.badgeOf(target.text()).empty()) return 0;
-    return eachArrow * double(survey_.to(target, EdgeType::Calls).size() +
-                              survey_.to(target, EdgeType::Routes).size());
 }
 
 void Composer::badge(Element& host, Point centre, const std::string& letter) {
@@ -79,7 +38,6 @@ void Composer::hubCaption() {
     badge(at(caption), {14, 10}, survey_.badgeOf(plan_.key));
     textLayout(caption, 28, 0, 20).put(at(caption).name, m_.plain);
     y_ = at(caption).box.bottom();
-    for (Piece::Exit& exit : piece_.exits) exit.mayDrop = false;
 }
 
 // A call with a name leaves from a row that says it, because the gaps have no room for words.
@@ -105,8 +63,7 @@ std::string Composer::hintText(const application::Problem& hint) const {
     return (hint.kind == Kind::Service ? ""
             : hint.kind == Kind::Claim ? "PVC "
                                        : hint.target.kind + ' ') +
-           survey_.shortName(hint.target.name) +
-           (hint.target.ns == hint.object.ns ? "" : '.' + hint.target.ns);
+           hint.target.name + (hint.target.ns == hint.object.ns ? "" : '.' + hint.target.ns);
 }
 
 } // namespace maqueta::diagram

@@ -98,14 +98,11 @@ void Composer::router() {
     y_ = at(arch).box.bottom();
     leave(arch, {at(arch).box.right(), at(arch).box.centre().y});
     hang(arch);
-    // Only the line of the last rule can leave below.
-    if (paper_ && !piece_.exits.empty() && plan_.problems.empty())
-        piece_.exits.back().mayDrop = true;
 }
 
 // Each rule is a row, and its line leaves at the row's end. Rules with one target share a line.
 void Composer::rules(std::size_t arch) {
-    const std::size_t most = survey_.shows(application::Detail::Full) ? 1000 : 12;
+    const std::size_t most = paper_ ? 1000 : 12;
     const auto& facts = *plan_.main->as<application::Router>();
     const double row = paper_ ? 25 : m_.signHeight + (gaveWay(UnitFold::Volumes) ? -2 : 2);
     const Label::Style style{paper_ || !gaveWay(UnitFold::Volumes) ? 13.0 : 12.0, 600, false, true};
@@ -267,8 +264,6 @@ void Composer::endCard(std::size_t body) {
     namedCalls(body);
     y_ = at(body).box.bottom();
     leave(body, tail);
-    for (Piece::Exit& exit : piece_.exits)
-        exit.mayDrop = plan_.problems.empty() && exit.edge && exit.says.empty();
     problems(body, y_);
 }
 

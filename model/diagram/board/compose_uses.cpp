@@ -17,17 +17,6 @@ constexpr double ticketMargins = 22;
 constexpr double widestRow = 300;
 constexpr std::size_t mostTickets = 3; // So many claims of one template stand side by side.
 
-std::string capacityText(std::int64_t bytes) {
-    constexpr std::array units{" B", " KiB", " MiB", " GiB", " TiB", " PiB", " EiB"};
-    if (bytes <= 0) return {};
-    std::size_t unit = 0;
-    std::int64_t size = 1;
-    for (; bytes / size >= 1024; ++unit) size *= 1024;
-    const std::int64_t tenths = bytes % size / std::max<std::int64_t>(1, size / 10) % 10;
-    return std::to_string(bytes / size) + (tenths > 0 ? '.' + std::to_string(tenths) : "") +
-           units[unit];
-}
-
 const char* wordOn(application::EdgeOrigin origin) {
     switch (origin) {
     case application::EdgeOrigin::Environment: return MAQUETA_TEXT("Board", "env");
@@ -106,27 +95,13 @@ void Composer::usesAsLines(std::size_t body, Point& cursor) {
     if (gaveWay(UnitFold::Uses)) namesAsLines(body, cursor, uses());
 }
 
-// A page of normal detail names the first two of a long list, and counts the rest.
 void Composer::namesAsLines(std::size_t body, Point& cursor, const std::vector<Use>& all) {
-    constexpr std::ptrdiff_t mostNamed = 4, first = 2;
-    std::map<std::string, std::ptrdiff_t> counts, seen;
-    for (const Use& use : all) ++counts[use.kind];
-    std::size_t last = body;
     for (const Use& use : all) {
-        const bool counted = survey_.shows(application::Detail::Normal) &&
-                             counts[use.kind] > mostNamed && ++seen[use.kind] > first;
-        if (!counted)
-            last = line(body, cursor, use.id, use.kind, useText(use));
-        else if (seen[use.kind] == first + 1)
-            last = line(body, cursor, {}, use.kind,
-                        say(MAQUETA_TEXT("Board", "and {n} more"),
-                            {{"n", std::to_string(counts[use.kind] - first)}}));
-        foldUse(use, last);
+        foldUse(use, line(body, cursor, use.id, use.kind, useText(use)));
         std::vector<ObjectId> claims = use.claims;
         claims.push_back(use.id);
         for (const ObjectId& claim : claims)
-            if (const Node* bound = survey_.volumeOf(claim);
-                bound && !bound->generated && paper_ && !counted)
+            if (const Node* bound = survey_.volumeOf(claim); bound && !bound->generated && paper_)
                 line(body, cursor, bound->id, bound->id.kind, bound->id.name);
     }
 }

@@ -98,23 +98,13 @@ void Composer::workload() {
     at(body).joined = joined;
     const double middle = at(body).box.y + std::min(at(body).box.h / 2, 45.0);
     namedCalls(body);
-    if (paper_ && joined) { // Many arrowheads spread down along the card.
-        Piece::Entry& door = piece_.entries[plan_.signs.back()->id.text()];
-        const double more =
-            std::clamp(roomForArrows(plan_.signs.back()->id) - m_.signHeight, 0.0, 36.0);
-        door.at.y += more / 2;
-        door.room += more;
-    }
     y_ = at(body).box.bottom() + inset;
     if (fenced) at(fence).box.h = y_ - at(fence).box.y;
     if (!joined) posts(above, body, !fenced && !gaveWay(UnitFold::ArrowWords));
     piece_.entries[node.id.text()] = {body, {0, middle}, 14};
     if (fenced) piece_.fence = {fence, {0, middle}, 0};
     leave(body, {outer, middle});
-    const double bottom = y_;
     hang(fenced ? fence : body);
-    for (Piece::Exit& exit : piece_.exits)
-        exit.mayDrop = y_ == bottom && exit.edge && exit.says.empty();
 }
 
 void Composer::workloadInOneLine() {

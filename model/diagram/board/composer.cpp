@@ -81,8 +81,6 @@ Piece Composer::unit() {
         piece_.entries[plan_.key].room = 0;
     } else if (!plan_.listed.empty() && plan_.listed.front() == main) {
         list();
-    } else if (survey_.shows(application::Detail::Overview)) {
-        summary();
     } else if (main->as<application::Other>()) {
         otherKind();
     } else if (main->as<application::Workload>()) {

@@ -119,8 +119,6 @@ private:
 
     // compose_figure.cpp
     void entrance();
-    void summary(); // A unit of an overview.
-    double roomForArrows(const ObjectId& target) const;
     static void badge(Element& host, Point centre, const std::string& letter);
     double badges(std::size_t body, double middle); // Returns the width that they take.
     void hubCaption();

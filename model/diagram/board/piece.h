@@ -29,7 +29,6 @@ struct Piece {
         std::optional<std::size_t> edge = {};
         std::optional<std::size_t> problem = {};
         std::string says = {};
-        bool mayDrop = false; // On a page the line may run straight down instead.
     };
 
     double width = 0;

@@ -1,6 +1,6 @@
 #include "diagram/board/survey.h"
 
-#include "application/figure/figure_graph.h"
+#include "application/figure/side_file.h"
 #include "base/strings.h"
 #include "diagram/layout/calls.h"
 #include "picture/words/workload_trouble.h"
@@ -62,7 +62,6 @@ Survey::Survey(const application::Graph& graph, const cluster::Picture* picture,
     if (!onPaper()) return;
     planTiers();
     planHubs();
-    if (shows(application::Detail::Overview)) prefix_ = application::commonPrefixOf(graph);
 }
 
 std::string Survey::count(std::size_t n, const char* one, const char* several) const {
@@ -200,7 +199,7 @@ void Survey::planLists() {
             loose[{node.id.kind, node.id.ns}].push_back(&node);
     for (const auto& [key, nodes] : loose)
         for (std::size_t i = 0; i < nodes.size() && nodes.size() >= leastListed; ++i) {
-            if (i == 0 || (i % mostOnCard == 0 && !shows(application::Detail::Normal)))
+            if (i % mostOnCard == 0)
                 plans_.push_back({.key = nodes[i]->id.text(), .main = nodes[i]});
             plans_.back().listed.push_back(nodes[i]);
             homes_.emplace(nodes[i]->id, plans_.size() - 1);

@@ -79,7 +79,6 @@ public:
     int hueOf(const application::ObjectId& workload) const {
         return options_.hueOf ? options_.hueOf(workload.ns, workload.name) : 0;
     }
-    bool shows(application::Detail detail) const { return onPaper() && options_.detail == detail; }
     bool isHint(std::size_t problem) const {
         return onPaper() && !graph_.problems[problem].certain;
     }
@@ -88,10 +87,6 @@ public:
     // A hub is called by most workloads, and has a letter instead of arrows. Takes an entry's key.
     std::string badgeOf(const std::string& key) const {
         return badges_.contains(key) ? badges_.at(key) : "";
-    }
-    // An overview omits the beginning that all names share.
-    std::string shortName(const std::string& name) const {
-        return name.substr(name.starts_with(prefix_) ? prefix_.size() : 0);
     }
     // Returns the Service or router that these visitors ask, or an empty id.
     const application::ObjectId& aimOf(std::size_t visitors) const { return aims_[visitors]; }
@@ -120,7 +115,6 @@ private:
     std::map<application::ObjectId, Tally> tallies_;
     std::map<application::ObjectId, cluster::Trouble> troubles_;
     std::map<std::string, std::string> badges_;
-    std::string prefix_;
     std::map<application::ObjectId, std::size_t> homes_; // The first plan that shows each.
     std::vector<application::ObjectId> aims_;
     std::vector<Plan> plans_;

@@ -57,6 +57,17 @@ double labelWidth(std::string_view text, const Label::Style& style) {
     return sum * style.px / 100;
 }
 
+std::string capacityText(std::int64_t bytes) {
+    constexpr std::array units{" B", " KiB", " MiB", " GiB", " TiB", " PiB", " EiB"};
+    if (bytes <= 0) return {};
+    std::size_t unit = 0;
+    std::int64_t size = 1;
+    for (; bytes / size >= 1024; ++unit) size *= 1024;
+    const std::int64_t tenths = bytes % size / std::max<std::int64_t>(1, size / 10) % 10;
+    return std::to_string(bytes / size) + (tenths > 0 ? '.' + std::to_string(tenths) : "") +
+           units[unit];
+}
+
 TextLayout::TextLayout(Element& element, Shortfall& shortfall, Point start, double right,
                        double lineHeight)
     : element_(element)

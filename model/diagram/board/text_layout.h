@@ -12,6 +12,9 @@ namespace maqueta::diagram {
 // fonts, the same manifests would give different files on different computers.
 double labelWidth(std::string_view text, const Label::Style& style);
 
+// Returns "1.5 GiB", or nothing for 0.
+std::string capacityText(std::int64_t bytes);
+
 // How much wider an element has to be.
 struct Shortfall {
     double needed = 0; // Without this much, a word sticks out.

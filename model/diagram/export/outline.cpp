@@ -57,7 +57,10 @@ private:
         std::visit([this](const auto& subject) { outline(subject); }, layout_.subject);
         if (only_.empty()) signsAndNotes();
         for (const ControlPlaneCard& card : layout_.controlPlanes()) controlPlane(card);
-        if (const Tray* shown = layout_.tray()) tray(*shown);
+        if (const Tray* shown = layout_.tray();
+            shown &&
+            std::ranges::any_of(picture_.pods, [](const auto& pod) { return pod.machine < 0; }))
+            tray(*shown);
         for (const WorkerCard& card : layout_.workers) worker(card);
         if (only_.empty()) outlineStructure(draft_, picture_, options_);
     }

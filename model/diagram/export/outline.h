@@ -39,6 +39,10 @@ enum class ShapeKind : std::uint8_t {
     Words,
     Glyph,
     Rule,
+    // Figures.
+    Entry,
+    Store,
+    Queue,
     // The user's notes.
     NoteSheet,
     NoteFrame
@@ -79,6 +83,7 @@ struct Shape {
     std::string glyph = {}; // SVG path data.
     std::optional<int> hue = {};
     Shown shown = Shown::Always;
+    bool dark = false; // Its words are white.
 };
 
 struct Line {
@@ -90,9 +95,10 @@ struct Line {
     std::string says = {};
     LineKind kind = LineKind::Road;
     bool quiet = false; // There is no room to show `says`.
-    std::optional<int> hue = {};
     Shown shown = Shown::Always;
-    bool dashed = false; // A guess.
+    bool dashed = false;             // A guess.
+    bool leads = false;              // It comes from etcd's leader.
+    std::optional<Label> words = {}; // draw.io writes these, measured from the arrowhead.
 };
 
 struct Outline {
@@ -117,6 +123,8 @@ struct OutlineOptions {
 
 Outline outlineOf(const cluster::Picture& picture, const Layout& layout,
                   const OutlineOptions& options = {});
+
+Outline outlineOf(const Board& figure, const OutlineOptions& options);
 
 // Makes a text safe for a file: invalid UTF-8 and unprintable characters become U+FFFD, line breaks
 // become spaces.

@@ -36,7 +36,10 @@ private:
         switch (element.form) {
         case Form::Frame: return ShapeKind::Frame;
         case Form::Visitors: return ShapeKind::Pill;
-        case Form::Ingress: return ShapeKind::Ingress;
+        case Form::Ingress:
+            return element.mark == Element::Mark::Dark ? ShapeKind::Entry : ShapeKind::Ingress;
+        case Form::Store: return ShapeKind::Store;
+        case Form::Queue: return ShapeKind::Queue;
         case Form::Sign: return ShapeKind::Sign;
         case Form::Card: return ShapeKind::Card;
         case Form::Line: return ShapeKind::Words;
@@ -88,6 +91,8 @@ private:
     void element(std::size_t index) {
         const Element& element = board_.elements[index];
         const std::optional<ShapeKind> kind = kindOf(element);
+        if (board_.isFigure && element.folded)
+            objects_.try_emplace(element.id, cards_.at(*element.unit));
         if (!kind || element.folded) return;
         Shape shape{.id = idOf(element),
                     .kind = *kind,
@@ -97,11 +102,18 @@ private:
                     .parent = parentOf(element)};
         if (element.broken || element.form == Form::Dangling) shape.state = ShapeState::Trouble;
         if (element.hollow && element.form != Form::Sign) shape.state = ShapeState::Off;
+        if (element.mark == Element::Mark::Lead && element.form != Form::Remark)
+            shape.state = ShapeState::Leads;
+        if (element.mark == Element::Mark::Failed) shape.state = ShapeState::Trouble;
+        if (element.mark == Element::Mark::Off) shape.state = ShapeState::Off;
+        shape.dark = element.mark == Element::Mark::Dark;
+        if (element.form == Form::Remark && board_.isFigure)
+            shape.kind = ShapeKind::Words, shape.shown = Shown::WherePlaced;
         if (element.form == Form::Pod) shape.hue = element.hue;
         if (element.form == Form::Pod || element.form == Form::Fence || element.form == Form::Line)
             shape.shown = Shown::WherePlaced;
-        if (element.form == Form::Card) addCount(element, shape);
-        if (element.form == Form::Ingress || element.form == Form::Sheet)
+        if (element.form == Form::Card && !board_.isFigure) addCount(element, shape);
+        if (shape.kind == ShapeKind::Ingress || element.form == Form::Sheet)
             shape.detail = element.id.kind + (element.detail.empty() ? "" : " · " + element.detail);
         // A label that is the name is the shape's own; the others are shapes on it.
         const auto own = std::ranges::find(element.labels, element.name, &Label::text);
@@ -114,11 +126,12 @@ private:
         for (const double y : element.rules) rule(made, y * board_.larger);
 
         if (element.form == Form::Frame) frames_.push_back(made);
-        if (element.form == Form::Card || element.form == Form::Ingress) hosts_.push_back(made);
+        const bool body = board_.isFigure ? element.form != Form::Pod : element.form == Form::Card;
+        if (body || element.form == Form::Ingress) hosts_.push_back(made);
         if (element.form == Form::Line) addRow(element, made);
         if (shapeAt(made).shown == Shown::Always && element.form != Form::Dangling)
             objects_.try_emplace(element.id, made);
-        if (element.form == Form::Card && element.unit) cards_.try_emplace(*element.unit, made);
+        if (body && element.unit) cards_.try_emplace(*element.unit, made);
     }
 
     Label enlarged(Label label) const {
@@ -209,10 +222,14 @@ private:
         Line line = arrow(*from, *to);
         line.road = drawn.road;
         line.broken = drawn.problem.has_value();
-        line.hue = drawn.hue;
+        line.leads = drawn.tint == Tint::Lead;
         line.dashed = drawn.dashed;
         line.says = drawn.says;
         line.quiet = !drawn.label;
+        if ((line.words = drawn.label))
+            line.words->at = line.words->at * board_.larger + drawn.road.points.front() -
+                             drawn.road.points.back();
+        joined_.emplace(*from, *to);
         if (drawn.edge) {
             const application::Edge& edge = graph_.edges[*drawn.edge];
             drawnEdges_.emplace(edge.from, edge.to, edge.type);
@@ -227,6 +244,9 @@ private:
         const auto from = objects_.find(edge.from), to = objects_.find(edge.to);
         if (from == objects_.end() || to == objects_.end() ||
             !drawnEdges_.emplace(edge.from, edge.to, edge.type).second)
+            return;
+        if (board_.isFigure &&
+            (from->second == to->second || !joined_.emplace(from->second, to->second).second))
             return;
         Line line = arrow(from->second, to->second);
         line.broken = !edge.refusedBy.empty();
@@ -270,13 +290,21 @@ private:
     std::map<application::ObjectId, std::size_t> objects_;
     std::set<std::tuple<application::ObjectId, application::ObjectId, application::EdgeType>>
         drawnEdges_;
-    std::set<std::size_t> reached_; // A connector leads to these problems.
+    std::set<std::pair<std::size_t, std::size_t>> joined_; // Shapes.
+    std::set<std::size_t> reached_;                        // A connector leads to these problems.
 };
 
 } // namespace
 
 void outlineBoard(OutlineDraft& draft, const Board& board, const OutlineOptions& options) {
     BoardOutliner(draft, board, options).run();
+}
+
+Outline outlineOf(const Board& figure, const OutlineOptions& options) {
+    OutlineDraft draft;
+    draft.outline.bounds = figure.bounds;
+    outlineBoard(draft, figure, options);
+    return std::move(draft.outline);
 }
 
 } // namespace maqueta::diagram

@@ -1,5 +1,5 @@
-// The picture of the machines tells by colours, disks and clocks what belongs together. Text
-// formats have none of these, so their outline says it with lines.
+// The picture of the machines tells by colours, disks and clocks what belongs together. Mermaid
+// and DOT have none of these, so their outline says it with lines.
 #include "base/quantity.h"
 #include "diagram/export/outline_draft.h"
 
@@ -24,8 +24,7 @@ public:
         if (picture_.pods.size() <= mostTies)
             for (const cluster::PodPicture& pod : picture_.pods)
                 join(draft_.find("pod/" + pod.ns + '/' + pod.name),
-                     plateOf({pod.workloadKind, pod.ns, pod.workload}),
-                     {.kind = LineKind::Tie, .shown = Shown::WhereUnplaced});
+                     plateOf({pod.workloadKind, pod.ns, pod.workload}), {.kind = LineKind::Tie});
         for (const application::Edge& edge : graph_.edges) {
             if (edge.type == application::EdgeType::Selects)
                 join(plateOf(edge.from), plateOf(edge.to),
@@ -52,6 +51,7 @@ private:
         const auto columns = static_cast<std::size_t>(std::max(1.0, bounds.w / (width + gap)));
         const std::size_t row = added_ / columns, column = added_ % columns;
         ++added_;
+        shape.shown = Shown::WhereUnplaced;
         shape.box = {bounds.x + gap + static_cast<double>(column) * (width + gap),
                      top_ + gap + static_cast<double>(row) * (height + gap), width, height};
         bounds.h = shape.box.bottom() - bounds.y;
@@ -62,6 +62,7 @@ private:
         if (!from || !to || !joined_.emplace(*from, *to).second) return;
         const std::vector<Shape>& shapes = draft_.outline.shapes;
         line.id = "joins/" + shapes[*from].id + '/' + shapes[*to].id;
+        line.shown = Shown::WhereUnplaced; // In the layout of the picture it would have no way.
         line.from = *from;
         line.to = *to;
         draft_.add(std::move(line));

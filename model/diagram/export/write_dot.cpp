@@ -26,8 +26,11 @@ const char* dotLookOf(ShapeKind kind) {
         return ", style=\"rounded,filled\", fillcolor=\"#E6ECF6\", width=8, ordering=out";
     case ShapeKind::Note: return ", shape=plaintext";
     case ShapeKind::Sign: return ", shape=cds, style=filled, fillcolor=\"#E6ECF6\", margin=0.16";
+    case ShapeKind::Queue: return ", shape=box3d, style=solid";
+    case ShapeKind::Entry:
     case ShapeKind::Ingress: return ", shape=house, style=solid";
     case ShapeKind::Sheet: return ", shape=note, style=solid";
+    case ShapeKind::Store:
     case ShapeKind::Claim:
     case ShapeKind::Volume: return ", shape=cylinder, style=solid";
     case ShapeKind::Problem: return ", style=\"rounded,dashed\"";
@@ -101,10 +104,7 @@ private:
         if (!outline_.directed && (shown.kind == LineKind::Asks || shown.kind == LineKind::Arrow))
             add("dir=forward");
         if (shown.dashed && !shown.broken) add("style=dashed");
-        if (shown.broken)
-            add("style=dashed, color=\"#C0223B\"");
-        else if (shown.hue)
-            add(std::string("color=\"") + colourOfHue(*shown.hue) + '"');
+        if (shown.broken) add("style=dashed, color=\"#C0223B\"");
         if (!shown.says.empty()) add("label=" + dotLabel({' ' + shown.says}));
         out_ += "    " + link(family_.bottomOf(shown.from), family_.topOf(shown.to)) +
                 (how.empty() ? "" : " [" + how + "]") + ";\n";

@@ -57,11 +57,19 @@ std::string wordsStyleOf(const Label& words, const Box& box) {
                         ";fontSize=" + number(words.style.px) + ";";
     switch (words.align) {
     case Label::Align::Left: style += "align=left;spacingLeft=" + number(words.at.x); break;
-    case Label::Align::Middle: style += "align=center"; break;
+    case Label::Align::Middle: {
+        const double aside = 2 * words.at.x - box.w;
+        style += "align=center;spacingLeft=" + number(std::max(aside, 0.0)) +
+                 ";spacingRight=" + number(std::max(-aside, 0.0));
+        break;
+    }
     case Label::Align::Right: style += "align=right;spacingRight=" + number(box.w - words.at.x);
     }
     style += words.style.weight >= 600 ? ";fontStyle=1;" : ";";
     if (words.style.soft) style += "fontColor=#4A5565;";
+    if (words.style.tint == Tint::Inverse) style += "fontColor=#FFFFFF;";
+    if (words.style.tint == Tint::Lead) style += "fontColor=#0B62B0;";
+    if (words.style.tint == Tint::Failed) style += "fontColor=#C0223B;";
     if (words.style.mono) style += "fontFamily=JetBrains Mono,monospace;";
     return style;
 }
@@ -84,6 +92,10 @@ std::string drawnStyleOf(const Shape& shape) {
     case ShapeKind::Frame: return round + "arcSize=24;fillColor=#EEF2F8;container=1;collapsible=0;";
     case ShapeKind::Unit: return "group;strokeColor=none;fillColor=none;connectable=0;";
     case ShapeKind::Ingress: return round + "arcSize=36;fillColor=#FFFFFF;";
+    case ShapeKind::Entry: return round + "arcSize=24;";
+    case ShapeKind::Store: return "shape=cylinder3;size=6;boundedLbl=0;fillColor=#E6ECF6;";
+    case ShapeKind::Queue:
+        return "shape=cylinder3;direction=south;size=7;boundedLbl=0;fillColor=#E6ECF6;";
     case ShapeKind::Sign:
         return "shape=singleArrow;arrowWidth=1;arrowSize=" +
                number(8 / std::max(8.0, shape.box.w), 10'000) + ";fillColor=#E6ECF6;";
@@ -156,9 +168,9 @@ std::string styleOf(const Shape& shape, std::size_t hue) {
         break;
     default: style += drawnStyleOf(shape);
     }
+    if (shape.dark) style += "fillColor=#4A5565;strokeColor=#4A5565;";
     // The visitors of a page are a glyph and a word without an edge.
-    if (shape.kind == ShapeKind::Pill && shape.words && shape.words->align == Label::Align::Left)
-        style += "strokeColor=none;fillColor=none;";
+    if (shape.kind == ShapeKind::Pill && shape.words) style += "strokeColor=none;fillColor=none;";
     return shape.words ? style + wordsStyleOf(*shape.words, shape.box) : style;
 }
 
@@ -182,7 +194,7 @@ std::string styleOf(const Line& line) {
         style += line.road.points.empty() || line.road.length() > 0 ? "endArrow=block;"
                                                                     : "endArrow=none;";
         style.append("endSize=5;strokeWidth=1.5;jumpStyle=gap;strokeColor=")
-            .append(line.hue ? colourOfHue(*line.hue) : "#4A5565")
+            .append(line.leads ? colourOf(ShapeState::Leads) : "#4A5565")
             .append(";");
         if (line.road.points.size() > 2) style += "edgeStyle=orthogonalEdgeStyle;";
         break;
@@ -195,12 +207,16 @@ std::string styleOf(const Line& line) {
 }
 
 // Where on the edge of a box a road meets it, as parts of its width and height.
-std::string meets(const char* which, const Box& box, Point at) {
+std::string meets(const char* which, const Shape& shape, Point at) {
+    const Box& box = shape.box;
     const auto part = [](double x, double from, double length) {
         return number(std::clamp(length > 0 ? (x - from) / length : 0.5, 0.0, 1.0), 10'000);
     };
     const std::string name = which;
-    return name + "X=" + part(at.x, box.x, box.w) + ";" + name + "Y=" + part(at.y, box.y, box.h) +
+    // A pipe is a cylinder that is turned, and its points turn with it.
+    const bool turned = shape.kind == ShapeKind::Queue;
+    return name + "X=" + (turned ? part(at.y, box.y, box.h) : part(at.x, box.x, box.w)) + ";" +
+           name + "Y=" + (turned ? part(box.right() - at.x, 0, box.w) : part(at.y, box.y, box.h)) +
            ";" + name + "Perimeter=0;";
 }
 
@@ -235,6 +251,7 @@ public:
 private:
     void vertex(std::size_t index) {
         const Shape& shape = outline_.shapes[index];
+        if (shape.shown == Shown::WhereUnplaced) return;
         Box box = shape.box;
         std::string parent = "1";
         if (shape.parent) {
@@ -262,16 +279,24 @@ private:
                 line.kind != LineKind::Road || distance(points.front(), from.box.centre()) <=
                                                    distance(points.front(), to.box.centre());
             const std::vector<Point> walk = same ? points : line.road.reversed().points;
-            style += meets("exit", from.box, walk.front()) + meets("entry", to.box, walk.back());
+            style += meets("exit", from, walk.front()) + meets("entry", to, walk.back());
             for (std::size_t i = 1; i + 1 < walk.size(); ++i)
                 way += "<mxPoint x=\"" + number(walk[i].x) + "\" y=\"" + number(walk[i].y) + "\"/>";
         }
         if (!way.empty()) way = "<Array as=\"points\">" + way + "</Array>";
-        const std::string word =
-            line.says.empty() || line.quiet ? "" : "\" value=\"" + xml(line.says);
+        std::string word = line.quiet ? "" : line.says, place;
+        if (line.words) {
+            word = line.words->text;
+            place = " x=\"1\"";
+            style += "align=left;labelBackgroundColor=none;fontColor=#4A5565;spacing=0;fontSize=" +
+                     number(line.words->style.px) + ";";
+            way += "<mxPoint x=\"" + number(line.words->at.x) + "\" y=\"" +
+                   number(line.words->at.y + 3) + "\" as=\"offset\"/>";
+        }
+        if (!word.empty()) word = "\" value=\"" + xml(word);
         out_ += "        <mxCell id=\"" + xml(line.id) + word + "\" style=\"" + style +
                 "\" edge=\"1\" parent=\"1\" source=\"" + xml(from.id) + "\" target=\"" +
-                xml(to.id) + "\"><mxGeometry relative=\"1\" as=\"geometry\">" + way +
+                xml(to.id) + "\"><mxGeometry" + place + " relative=\"1\" as=\"geometry\">" + way +
                 "</mxGeometry></mxCell>\n";
     }
 

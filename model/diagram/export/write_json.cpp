@@ -35,8 +35,9 @@ OrderedJson jsonBoxOf(const Box& box) {
 bool hasOwnBox(const Element& element) {
     using Form = Element::Form;
     return !element.folded &&
-           base::isAmong(element.form, std::array{Form::Ingress, Form::Sign, Form::Card,
-                                                  Form::Sheet, Form::Claim, Form::Volume});
+           base::isAmong(element.form,
+                         std::array{Form::Ingress, Form::Sign, Form::Card, Form::Sheet, Form::Claim,
+                                    Form::Volume, Form::Store, Form::Queue});
 }
 
 // Each item has a line of its own, so that two files can be compared line by line.

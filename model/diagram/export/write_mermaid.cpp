@@ -54,7 +54,10 @@ std::string mermaidNode(const Shape& shape, std::size_t index) {
     case ShapeKind::Card:
     case ShapeKind::Problem: open = "(", close = ")"; break;
     case ShapeKind::Sign: open = ">"; break;
+    case ShapeKind::Queue: open = "[[", close = "]]"; break;
+    case ShapeKind::Entry:
     case ShapeKind::Ingress: open = "[/", close = "\\]"; break;
+    case ShapeKind::Store:
     case ShapeKind::Claim:
     case ShapeKind::Volume: open = "[(", close = ")]"; break;
     default: break;

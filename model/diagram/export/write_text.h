@@ -34,7 +34,7 @@ constexpr const char* colourOf(ShapeState state) {
     return "";
 }
 
-// Pods and calls have the hue of their workload. From the ninth on, hues come again.
+// Pods have the hue of their workload. From the ninth on, hues come again.
 constexpr const char* colourOfHue(int hue) {
     constexpr const char* colours[] = {"#3B6FB6", "#B5651D", "#7257AE", "#2E8B57",
                                        "#B23A6B", "#5E7D8A", "#8C7A1E", "#0A8F8F"};

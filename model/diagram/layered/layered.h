@@ -1,40 +1,46 @@
-// The layered layout places blocks in columns, callers before those that they ask, and runs lines
+// The layered layout places blocks in layers, callers before those that they ask, and runs lines
 // between them. It knows nothing of Kubernetes. The order of blocks and links changes nothing.
 //
-// The router sees only boxes and no columns, so it serves a fresh layout, a folded page and a
-// diagram that was arranged by hand.
+// On a page, the lines run in the channels between the layers. Where people may move blocks, there
+// are no channels, so those lines find their way through a maze of boxes.
 #pragma once
 
 #include "diagram/layout/geometry.h"
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <string>
 #include <vector>
 
 namespace maqueta::diagram::layered {
 
+// Visitors and entries come first, and stores last.
+enum class Stands : std::uint8_t { First, Anywhere, Last };
+
 struct Block {
     std::string key;        // Unique. The block's place is saved under it.
     std::string group = {}; // Blocks of one group share a frame. An empty group has no frame.
     double width = 0;
     double height = 0;
-    int tier = 2; // Its place in the reading order of a page: from 0, an entry, to 4.
+    Stands stands = Stands::Anywhere;
+    bool grows = false; // On a page it may get as thick as its layer.
+    bool round = false; // Lines end near the middle of its sides.
 
     friend bool operator==(const Block&, const Block&) = default;
 };
 
-// A line leaves its block to the right, and arrives from the left. Links that leave at the same
-// point share a trunk.
 struct Link {
     std::size_t from = 0; // Indices of blocks.
     std::size_t to = 0;
-    Point tail = {}; // Both points are measured from the top left corner of their block.
+    // In a maze a line leaves its block to the right, and arrives from the left. Both points are
+    // measured from the top left corner of their block. Links with one tail share a trunk.
+    Point tail = {};
     Point head = {};
     double headRoom = 0; // Arrowheads spread over this height, of which `head` is the middle.
-    // On a page a block with one caller may stand right below it. The line then runs straight down
-    // from the caller's lower edge, and needs this much height. 0 forbids it.
-    double dropLength = 0;
+    // In channels only links of one style share a trunk or an arrowhead.
+    int style = 0;
+    Point words = {}; // The size of the words before its arrowhead.
     friend bool operator==(const Link&, const Link&) = default;
 };
 
@@ -48,15 +54,17 @@ struct Group {
 struct Input {
     std::vector<Block> blocks = {};
     std::vector<Link> links = {};
-    // May omit a group that has blocks. A group without blocks gets an empty frame.
+    // May omit a group that has blocks. In a window, a group without blocks gets an empty frame.
     std::vector<Group> groups = {};
     // Blocks with a top left corner here keep it. One only yields downwards to a block that has
     // grown into it. The other blocks take free places, and move nobody unless other frames wall
     // theirs in. An empty frame is remembered under its group's key.
     std::map<std::string, Point> places = {};
-    // Width of a page, which grows in height as needed. 0 means a window.
+    // Width of a page, which grows in height as needed. 0 means a window, and the rest is unused.
     double pageWidth = 0;
-    double pageHeight = 0; // Worth longer lines to stay within. 0 means any.
+    double pageHeight = 0;   // A layer that runs down the page wraps at it. 0 means never.
+    bool rightwards = false; // Otherwise the layers follow from the top down.
+    Point stretch = {1, 1};  // Factors for the distances between blocks.
 
     friend bool operator==(const Input&, const Input&) = default;
 };
@@ -64,6 +72,7 @@ struct Input {
 struct Frame {
     std::string group;
     Box box;
+    double titleX = 0; // No line crosses the title when it stands so far from the left edge.
 };
 
 struct Route {
@@ -75,11 +84,16 @@ struct Placement {
     std::vector<Box> boxes; // One per block.
     std::vector<Frame> frames;
     Box bounds;
+    // One per link, where the lines run in channels. A link of a block to itself has no points.
+    std::vector<Road> roads = {};
+    bool wrapped = false; // Blocks of one layer stand in several rows.
 };
 
 Placement place(const Input& input);
 // Returns a route for each link, in their order. No route crosses a block or the title of a frame.
 std::vector<Route> route(const Input& input, const Placement& placement);
+// Counts the places where lines cross.
+std::size_t crossingsOf(const std::vector<Route>& routes);
 // Returns the frame's box, grown to hold the lines between its own blocks.
 Box frameAroundLines(const Frame& frame, const Input& input, const std::vector<Route>& routes);
 

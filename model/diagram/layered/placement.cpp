@@ -1,6 +1,6 @@
-// Places the blocks: each group alone and then the groups, or around the places that are
-// given.
-#include "diagram/layered/columns.h"
+// Places blocks that people may move: each group alone and then the groups, or around the places
+// that are given.
+#include "diagram/layered/cells.h"
 #include "picture/indices.h"
 
 #include <optional>
@@ -14,7 +14,27 @@ constexpr double leastApart = 8; // A line can pass between boxes that are so fa
 constexpr double emptyFrameWidth = 256;
 constexpr double emptyFrameHeight = 96;
 
-using Indices = std::vector<std::size_t>;
+// Layers are the columns of a window, so the vertices of `graph` are mirrored.
+std::vector<Box> arrangeInColumns(Digraph graph) {
+    constexpr double boardAspect = 2.2; // A window's board is about so much wider than high.
+    constexpr double sixCards = 560;
+    double area = 0;
+    for (Vertex& v : graph.vertices) {
+        area += (v.height + columnGap) * (v.width + rowGap);
+        v.width = upToGrid(v.width), v.height = upToGrid(v.height);
+    }
+    std::ranges::sort(graph.arcs);
+    const double even = std::sqrt(area / boardAspect);
+    // Sizes and gaps are whole steps of the grid, so rounding brings no two closer than a step.
+    std::vector<Box> boxes = drawInLayers(graph, {.between = gridStep,
+                                                  .leastChannel = columnGap,
+                                                  .widest = std::max(sixCards, 1.2 * even),
+                                                  .fill = even,
+                                                  .forWindow = true})
+                                 .boxes;
+    for (Box& box : boxes) box = {upToGrid(box.y), std::floor(box.x / gridStep + 0.5) * gridStep};
+    return boxes;
+}
 
 bool tooClose(const Box& a, const Box& b, double dx = leastApart, double dy = leastApart) {
     return Box{a.x - dx + 0.5, a.y - dy + 0.5, a.w + 2 * dx - 1, a.h + 2 * dy - 1}.intersects(b);
@@ -57,8 +77,8 @@ public:
         }
         const Indices loose = framed[""].blocks;
         framed.erase("");
-        // Blocks without a frame stand between the frames, where there is room for that.
-        if (in_.pageWidth > 0 || framed.empty()) {
+        // Blocks without a frame stand between the frames.
+        if (framed.empty()) {
             if (!loose.empty()) parties_.push_back({.blocks = loose});
         } else {
             for (const std::size_t b : loose) parties_.push_back({.blocks = {b}});
@@ -119,24 +139,18 @@ private:
     }
 
     // Lays these blocks out by themselves, at the origin. They are sorted by their keys.
-    void arrange(const Indices& blocks, double pageWidth) {
+    void arrange(const Indices& blocks) {
         Indices local(boxes_.size(), noIndex);
         for (std::size_t v = 0; v < blocks.size(); ++v) local[blocks[v]] = v;
         Digraph graph;
         for (const std::size_t b : blocks)
-            graph.vertices.push_back({boxes_[b].w, boxes_[b].h, in_.blocks[b].tier});
-        for (const Link& link : in_.links) {
-            const std::size_t from = local[link.from], to = local[link.to];
-            if (from != noIndex && to != noIndex)
-                graph.arcs.push_back({from, to, link.tail.y, link.head.y, link.dropLength});
-            else if (from != noIndex)
-                graph.vertices[from].callsOutside = true;
-            else if (to != noIndex)
-                graph.vertices[to].calledFromOutside = true;
-        }
-        std::ranges::sort(graph.arcs);
-        const std::vector<Box> boxes = arrangeInColumns(graph, pageWidth, in_.pageHeight);
-        for (std::size_t v = 0; v < blocks.size(); ++v) boxes_[blocks[v]] = boxes[v];
+            graph.vertices.push_back({boxes_[b].h, boxes_[b].w, in_.blocks[b].stands});
+        for (const Link& link : in_.links)
+            if (local[link.from] != noIndex && local[link.to] != noIndex)
+                graph.arcs.push_back({local[link.from], local[link.to], link.tail.y});
+        const std::vector<Box> boxes = arrangeInColumns(std::move(graph));
+        for (std::size_t v = 0; v < blocks.size(); ++v)
+            move({blocks[v]}, boxes[v].corner() - boxes_[blocks[v]].corner());
     }
 
     void markPlaced(const Indices& blocks) {
@@ -146,30 +160,21 @@ private:
     void placeAll() {
         Digraph graph;
         for (Party& party : parties_) {
-            const double inset = party.framed() && in_.pageWidth > 0 ? 2 * framePadding : 0;
-            arrange(party.blocks, in_.pageWidth > 0 ? std::max(1.0, in_.pageWidth - inset) : 0);
+            arrange(party.blocks);
             markPlaced(party.blocks);
             if (party.blocks.empty()) party.empty = emptyFrameAt(party, {});
         }
-        for (const Party& party : parties_)
-            graph.vertices.push_back({boxOf(party).w, boxOf(party).h});
-        for (const Link& link : in_.links) {
-            const std::size_t from = partyOf_[link.from], to = partyOf_[link.to];
-            if (from != to)
-                graph.arcs.push_back(
-                    {from, to, boxes_[link.from].y + link.tail.y, boxes_[link.to].y + link.head.y});
-        }
-        std::ranges::sort(graph.arcs);
-        if (in_.pageWidth > 0) return shelveOnPage(graph);
-
+        for (const Link& link : in_.links)
+            if (const std::size_t from = partyOf_[link.from], to = partyOf_[link.to]; from != to)
+                graph.arcs.push_back({from, to, boxes_[link.from].y + link.tail.y});
         // Frames keep their blocks on the grid, so they begin a whole number of steps before them.
         std::vector<Point> insets;
         for (std::size_t p = 0; p < parties_.size(); ++p) {
             const Box box = boxOf(parties_[p]);
             insets.push_back({upToGrid(-box.x), upToGrid(-box.y)});
-            graph.vertices[p] = {box.right() + insets[p].x, box.bottom() + insets[p].y};
+            graph.vertices.push_back({box.bottom() + insets[p].y, box.right() + insets[p].x});
         }
-        const std::vector<Box> boxes = arrangeInColumns(graph, 0);
+        const std::vector<Box> boxes = arrangeInColumns(std::move(graph));
         for (std::size_t p = 0; p < parties_.size(); ++p)
             move(parties_[p], boxes[p].corner() + insets[p]);
         levelWithCallees();
@@ -186,32 +191,6 @@ private:
             if (std::isinf(top)) continue;
             const Box wanted = boxes_[b].movedBy({0, top - boxes_[b].y});
             if (!hitsOthers(party, wanted)) boxes_[b] = wanted;
-        }
-    }
-
-    // Groups follow each other like words, callers first.
-    void shelveOnPage(const Digraph& graph) {
-        constexpr double apart = 2 * gridStep;
-        const Indices ranks = ranksOf(graph.vertices, withoutCircles(graph));
-        const std::vector<bool> linked = linkedOf(graph);
-        const Indices order = cluster::indicesBy(parties_.size(), [&](std::size_t p) {
-            int tier = std::numeric_limits<int>::max();
-            for (const std::size_t b : parties_[p].blocks)
-                tier = std::min(tier, in_.blocks[b].tier);
-            return std::tuple(tier > 0, !linked[p], ranks[p], tier);
-        });
-        Point at;
-        double bottom = -apart;
-        for (const std::size_t p : order) {
-            const Box box = boxOf(parties_[p]);
-            // Its columns have left room at both sides for the lines that pass there.
-            const double left = parties_[p].framed() && !parties_[p].empty ? -framePadding : 0;
-            const double width = box.right() - left;
-            if (at.x > 0 && at.x + width + (linked[p] ? apart : 0) > in_.pageWidth)
-                at = {0, bottom + apart};
-            move(parties_[p], {at.x - left, at.y - box.y});
-            bottom = std::max(bottom, at.y + box.h);
-            at.x += width + (linked[p] ? 1.5 * apart : apart);
         }
     }
 
@@ -286,7 +265,7 @@ private:
             pieces.push_back(fresh);
         }
         for (const Indices& piece : pieces) {
-            arrange(piece, 0);
+            arrange(piece);
             Box hull;
             for (const std::size_t b : piece) hull = united(hull, boxes_[b]);
             move(piece, freePlace(party, piece, hull));
@@ -389,7 +368,7 @@ private:
 } // namespace
 
 Placement place(const Input& input) {
-    return Placer(input).run();
+    return input.pageWidth > 0 && input.places.empty() ? placeOnPage(input) : Placer(input).run();
 }
 
 } // namespace maqueta::diagram::layered

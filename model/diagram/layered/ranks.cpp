@@ -1,20 +1,15 @@
-#include "diagram/layered/columns.h"
+// Chooses the layer of each vertex.
+#include "diagram/layered/cells.h"
 #include "picture/indices.h"
+
+#include <set>
 
 namespace maqueta::diagram::layered {
 namespace {
 
-std::vector<std::vector<std::size_t>> successorsOf(std::size_t count,
-                                                   const std::vector<Arc>& arcs) {
-    std::vector<std::vector<std::size_t>> next(count);
-    for (const Arc& arc : arcs) next[arc.from].push_back(arc.to);
-    return next;
-}
-
 // A depth-first walk leaves each vertex after all that it reaches, unless they close a circle.
-std::vector<std::size_t> postOrder(const std::vector<std::vector<std::size_t>>& next,
-                                   const std::vector<std::size_t>& starts) {
-    std::vector<std::size_t> order;
+Indices postOrder(const std::vector<Indices>& next, const Indices& starts) {
+    Indices order;
     std::vector<bool> seen(next.size());
     std::vector<std::pair<std::size_t, std::size_t>> path; // Vertex, successors visited.
     for (const std::size_t start : starts) {
@@ -38,66 +33,138 @@ std::vector<std::size_t> postOrder(const std::vector<std::vector<std::size_t>>& 
     return order;
 }
 
-} // namespace
-
-std::vector<Arc> withoutCircles(const Digraph& graph) {
+// Callers come first. A circle is entered where the visitors enter it, or at its busiest caller.
+Indices callOrder(const Digraph& graph) {
     const std::size_t count = graph.vertices.size();
+    std::vector<Indices> next(count);
     std::vector<int> in(count), out(count);
-    for (const Arc& arc : graph.arcs) ++in[arc.to], ++out[arc.from];
-    // A circle is entered where the visitors enter it, or else where it has its busiest caller.
-    const std::vector<std::size_t> starts = cluster::indicesBy(count, [&](std::size_t v) {
-        return std::tuple(graph.vertices[v].tier > 0, in[v] > 0,
-                          !graph.vertices[v].calledFromOutside, in[v] - out[v]);
-    });
-    std::vector<std::size_t> left(count);
-    std::size_t time = 0;
-    for (const std::size_t v : postOrder(successorsOf(count, graph.arcs), starts)) left[v] = time++;
-    std::vector<Arc> arcs;
     for (const Arc& arc : graph.arcs) {
-        if (left[arc.from] > left[arc.to]) arcs.push_back(arc);
-        if (left[arc.from] < left[arc.to]) arcs.push_back({arc.to, arc.from, arc.head, arc.tail});
+        next[arc.from].push_back(arc.to);
+        ++in[arc.to], ++out[arc.from];
     }
-    return arcs;
+    Indices order =
+        postOrder(next, cluster::indicesBy(count, [&](std::size_t v) {
+                      return std::tuple(graph.vertices[v].stands, in[v] > 0, in[v] - out[v]);
+                  }));
+    std::ranges::reverse(order);
+    return order;
 }
 
-std::vector<std::size_t> ranksOf(const std::vector<Vertex>& vertices, const std::vector<Arc>& arcs,
-                                 double highest) {
-    const std::size_t count = vertices.size();
-    const auto next = successorsOf(count, arcs);
-    std::vector<std::size_t> order = postOrder(next, cluster::allIndices(count));
-    std::vector<std::size_t> behind(count); // The longest path from a vertex has so many arcs.
-    for (const std::size_t v : order)
-        for (const std::size_t child : next[v]) behind[v] = std::max(behind[v], behind[child] + 1);
-    // Long paths choose first, so a full column passes on a vertex that ends one, with few lines.
-    std::vector<int> callers(count);
-    for (const Arc& arc : arcs) ++callers[arc.to];
-    order = cluster::indicesBy(
-        count, [&](std::size_t v) { return std::pair(behind[v], callers[v]); }, std::greater());
+// Numbers the layers from 0, in the order of their keys.
+template <class Key>
+void renumber(Indices& ranks, const Key& keyOf) {
+    std::map<decltype(keyOf(0)), std::size_t> numbers;
+    for (std::size_t v = 0; v < ranks.size(); ++v) numbers[keyOf(v)];
+    for (std::size_t next = 0; auto& [key, number] : numbers) number = next++;
+    Indices renumbered;
+    for (std::size_t v = 0; v < ranks.size(); ++v) renumbered.push_back(numbers[keyOf(v)]);
+    ranks = std::move(renumbered);
+}
 
-    std::vector<std::size_t> ranks(count);
-    std::vector<double> heights;
-    for (const std::size_t v : order) {
-        if (next[v].empty() && callers[v] == 0) continue;
-        const double height = vertices[v].height + rowGap;
-        while (ranks[v] < heights.size() && heights[ranks[v]] > 0 &&
-               heights[ranks[v]] + height > highest)
-            ++ranks[v];
-        heights.resize(std::max(heights.size(), ranks[v] + 1));
-        heights[ranks[v]] += height;
-        for (const std::size_t child : next[v]) ranks[child] = std::max(ranks[child], ranks[v] + 1);
+// Each goes to the first layer of its group that has room, or begins a new one.
+void addLoneVertices(const Digraph& graph, const Spacing& spacing, Indices& ranks) {
+    std::map<std::size_t, std::map<std::size_t, double>> widths; // By group and layer.
+    const auto add = [&](std::size_t v) {
+        widths[graph.vertices[v].group][ranks[v]] += graph.vertices[v].width + spacing.between;
+    };
+    for (std::size_t v = 0; v < ranks.size(); ++v)
+        if (ranks[v] != noIndex) add(v);
+    for (std::size_t v = 0; v < ranks.size(); ++v) {
+        if (ranks[v] != noIndex) continue;
+        const auto& layers = widths[graph.vertices[v].group];
+        double room = spacing.fill;
+        for (const auto& [layer, width] : layers) room = std::max(room, width - spacing.between);
+        const auto free = std::ranges::find_if(layers, [&](const auto& layer) {
+            return layer.second + graph.vertices[v].width <= room;
+        });
+        ranks[v] = free != layers.end() ? free->first
+                   : layers.empty()     ? 0
+                                        : layers.rbegin()->first + 1;
+        add(v);
     }
-    // What nobody calls moves up to what it calls, so that its lines are short.
-    for (const std::size_t v : order) {
-        if (callers[v] > 0 || next[v].empty() || vertices[v].calledFromOutside) continue;
-        std::size_t nearest = noIndex;
-        for (const std::size_t child : next[v]) nearest = std::min(nearest, ranks[child]);
-        const double height = vertices[v].height + rowGap;
-        if (heights[nearest - 1] + height > highest) continue;
-        heights[ranks[v]] -= height;
-        ranks[v] = nearest - 1;
-        heights[ranks[v]] += height;
+}
+
+} // namespace
+
+Indices ranksOf(const Digraph& graph, const Spacing& spacing) {
+    const Indices order = callOrder(graph);
+    const std::size_t count = order.size();
+    const Indices placeOf = cluster::indicesBy(count, [&](std::size_t i) { return order[i]; });
+    std::vector<Indices> next(count);
+    std::vector<bool> called(count);
+    for (const Arc& arc : graph.arcs) {
+        const auto [first, second] = std::minmax(placeOf[arc.from], placeOf[arc.to]);
+        if (first == second) continue;
+        next[order[first]].push_back(order[second]);
+        called[order[second]] = true;
     }
+    // The first layer is the visitors' alone.
+    Indices ranks(count, noIndex);
+    std::size_t last = 0;
+    for (const std::size_t v : order) {
+        if (!called[v] && next[v].empty()) continue;
+        if (!called[v]) ranks[v] = graph.vertices[v].stands == Stands::First ? 0 : 1;
+        last = std::max(last, ranks[v]);
+        for (const std::size_t child : next[v])
+            ranks[child] = std::max(ranks[child] == noIndex ? 0 : ranks[child], ranks[v] + 1);
+    }
+    for (const std::size_t v : order)
+        if (called[v] && next[v].empty() && graph.vertices[v].stands == Stands::Last)
+            ranks[v] = last;
+    for (const std::size_t v : order) {
+        if (called[v] || next[v].empty() || ranks[v] == 0) continue;
+        // What nobody calls moves on to what it calls, so that its lines are short.
+        ranks[v] =
+            ranks[std::ranges::min(next[v], {}, [&](std::size_t to) { return ranks[to]; })] - 1;
+    }
+    addLoneVertices(graph, spacing, ranks);
+    renumber(ranks, [&](std::size_t v) { return ranks[v]; });
     return ranks;
+}
+
+void stackGroups(const Digraph& graph, Indices& ranks) {
+    // A vertex without a group takes the place of its own layer among the groups' middles.
+    std::map<std::size_t, Point> sums; // The ranks, and how many they are.
+    for (std::size_t v = 0; v < ranks.size(); ++v)
+        sums[graph.vertices[v].group] = sums[graph.vertices[v].group] + Point{double(ranks[v]), 1};
+    renumber(ranks, [&](std::size_t v) {
+        const std::size_t group = graph.vertices[v].group;
+        return std::tuple(group == noIndex ? double(ranks[v]) : sums[group].x / sums[group].y,
+                          group, ranks[v]);
+    });
+}
+
+bool wrapLayers(const Digraph& graph, const Spacing& spacing, double widest, Indices& ranks) {
+    const Cells cells = cellsOf(graph, spacing, ranks, Lanes::MostShared);
+    std::vector<double> whole(cells.layers), boxes(cells.layers);
+    for (const Cell& cell : cells.all)
+        for (std::size_t layer = cell.first; layer <= cell.last; ++layer) {
+            const bool box = cell.kind == Cell::Kind::Vertex;
+            const double width = cell.before + cell.after + (box ? spacing.between : linePitch);
+            whole[layer] += width;
+            if (box) boxes[layer] += width;
+        }
+    // Callers go to the later rows, because their own lines would have to pass those.
+    const Indices order = cluster::indicesBy(ranks.size(), [&](std::size_t v) {
+        const Cell& cell = cells.all[v];
+        return std::tuple(cell.group, !cell.down.empty(),
+                          cell.up.empty() ? 0 : cell.up.front().other);
+    });
+    Indices rows(ranks.size());
+    std::vector<double> dealt(cells.layers);
+    for (const std::size_t v : order) {
+        const std::size_t layer = ranks[v];
+        if (whole[layer] - spacing.between <= widest) continue;
+        const double room =
+            std::max(widest / 3, widest - (whole[layer] - boxes[layer]) - linePitch);
+        const double width = graph.vertices[v].width + spacing.between;
+        const double share = boxes[layer] / std::max(2.0, std::ceil(boxes[layer] / room));
+        rows[v] = static_cast<std::size_t>((dealt[layer] + width / 2) / share);
+        dealt[layer] += width;
+    }
+    const Indices before = ranks;
+    renumber(ranks, [&](std::size_t v) { return std::pair(before[v], rows[v]); });
+    return ranks != before;
 }
 
 } // namespace maqueta::diagram::layered

@@ -1,24 +1,14 @@
-// Routes a line for each link: through the maze, then onto a track of its own.
+// Routes a line for each link that has none yet: through the maze, then onto a track of its own.
 #include "diagram/layered/layered.h"
 #include "diagram/layered/maze.h"
 #include "diagram/layered/tracks.h"
 
-#include <optional>
+#include <set>
 
 namespace maqueta::diagram::layered {
 namespace {
 
 constexpr double frameBesideLine = 7;
-
-// Returns the line of a callee that stands right below its caller.
-std::optional<Road> dropOf(const Input& input, const Placement& placement, const Link& link) {
-    constexpr double inset = 21;
-    const Box &from = placement.boxes[link.from], &to = placement.boxes[link.to];
-    if (input.pageWidth <= 0 || link.dropLength <= 0 || from.x != to.x ||
-        std::abs(from.bottom() + link.dropLength - to.y) > 0.01)
-        return std::nullopt;
-    return Road{{{from.x + inset, from.bottom()}, {from.x + inset, to.y}}};
-}
 
 std::vector<Box> wallsOf(const Input& input, const Placement& placement) {
     std::vector<Box> walls = placement.boxes;
@@ -54,30 +44,36 @@ Box roomForLines(const Box& frame, const Placement& placement, const Box& page) 
             frame.w + left + right - 2 * frameBesideLine, frame.h + down - 2 * frameBesideLine};
 }
 
-// An upright line leaves a gap where a level one of another trunk crosses it.
-std::vector<Point> gapsOf(const Wire& wire, const std::vector<Wire>& wires) {
-    std::vector<Point> gaps;
-    for (std::size_t i = 1; i + 1 < wire.points.size(); i += 2) {
-        const double x = wire.points[i].x;
-        const auto [top, bottom] = std::minmax(wire.points[i].y, wire.points[i + 1].y);
-        for (const Wire& other : wires)
-            for (std::size_t k = 0; other.trunk != wire.trunk && k + 1 < other.points.size();
-                 k += 2) {
-                const Point a = other.points[k], b = other.points[k + 1];
-                if (a.y > top && a.y < bottom && (a.x - x) * (b.x - x) < 0)
-                    gaps.push_back({x, a.y});
-            }
+// An upright line leaves a gap where a level one crosses it. Where any line turns, they are joined.
+std::vector<Route> withGaps(const std::vector<Road>& roads) {
+    std::set<std::pair<double, double>> corners;
+    std::set<std::array<double, 3>> levels; // Their y, and both ends.
+    for (const Road& road : roads)
+        for (std::size_t i = 1; i < road.points.size(); ++i) {
+            const Point a = road.points[i - 1], b = road.points[i];
+            corners.emplace(b.x, b.y);
+            if (a.y == b.y) levels.insert({a.y, std::min(a.x, b.x), std::max(a.x, b.x)});
+        }
+    std::vector<Route> routes;
+    for (const Road& road : roads) {
+        std::vector<Point>& gaps = routes.emplace_back(Route{road}).gaps;
+        for (std::size_t i = 1; i < road.points.size(); ++i) {
+            const double x = road.points[i].x;
+            const auto [top, bottom] = std::minmax(road.points[i - 1].y, road.points[i].y);
+            for (const auto& [y, left, right] : levels)
+                if (y > top && y < bottom && left < x && x < right && !corners.contains({x, y}) &&
+                    (gaps.empty() || gaps.back() != Point{x, y}))
+                    gaps.push_back({x, y});
+        }
     }
-    std::ranges::sort(gaps, {}, [](Point gap) { return std::pair(gap.x, gap.y); });
-    gaps.erase(std::unique(gaps.begin(), gaps.end()), gaps.end());
-    return gaps;
+    return routes;
 }
 
 } // namespace
 
 std::vector<Route> route(const Input& input, const Placement& placement) {
-    std::vector<Route> routes(input.links.size());
-    std::vector<Box> walls = wallsOf(input, placement);
+    if (input.links.empty() || !placement.roads.empty()) return withGaps(placement.roads);
+    const std::vector<Box> walls = wallsOf(input, placement);
     const auto on = [&](std::size_t block, Point offset) {
         return placement.boxes[block].corner() + offset;
     };
@@ -98,16 +94,9 @@ std::vector<Route> route(const Input& input, const Placement& placement) {
     std::vector<Point> ports;
     for (std::size_t l = 0; l < input.links.size(); ++l) {
         const Link& link = input.links[l];
-        if (const auto drop = dropOf(input, placement, link)) {
-            routes[l].road = *drop;
-            const Box& from = placement.boxes[link.from];
-            walls.push_back({from.x, from.bottom(), from.w, link.dropLength});
-            continue;
-        }
         trunks[{exitOf(link).x, exitOf(link).y}].push_back(l);
         ports.insert(ports.end(), {exitOf(link), entryOf(link)});
     }
-    if (trunks.empty()) return routes;
 
     constexpr double endless = 1e9;
     const Box anywhere{-endless, -endless, 2 * endless, 2 * endless};
@@ -150,9 +139,16 @@ std::vector<Route> route(const Input& input, const Placement& placement) {
     std::vector<Box> frames;
     for (const Frame& frame : placement.frames) frames.push_back(frame.box);
     spreadOnTracks(wires, walls, frames, page);
-    for (std::size_t w = 0; w < wires.size(); ++w)
-        routes[linkOf[w]] = {{wires[w].points}, gapsOf(wires[w], wires)};
-    return routes;
+    std::vector<Road> roads(input.links.size());
+    for (std::size_t w = 0; w < wires.size(); ++w) roads[linkOf[w]] = {wires[w].points};
+    return withGaps(roads);
+}
+
+std::size_t crossingsOf(const std::vector<Route>& routes) {
+    std::set<std::pair<double, double>> places;
+    for (const Route& each : routes)
+        for (const Point gap : each.gaps) places.emplace(gap.x, gap.y);
+    return places.size();
 }
 
 Box frameAroundLines(const Frame& frame, const Input& input, const std::vector<Route>& routes) {

@@ -1,16 +1,14 @@
 #include "diagram/layered/tracks.h"
 
 #include "base/strings.h"
-#include "diagram/layered/columns.h"
+#include "diagram/layered/layers.h"
 #include "diagram/layered/maze.h"
 
 namespace maqueta::diagram::layered {
 namespace {
 
 // The code speaks of upright stretches. Level ones are mirrored at the diagonal first.
-Box mirrored(const Box& box) {
-    return {box.y, box.x, box.h, box.w};
-}
+constexpr double trackPitch = 14;
 
 // A run is an upright stretch that one trunk's wires share. It moves as a whole.
 struct Run {

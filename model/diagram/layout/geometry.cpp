@@ -41,4 +41,14 @@ Road Road::reversed() const {
     return {{points.rbegin(), points.rend()}};
 }
 
+bool Road::crosses(const Box& box) const {
+    for (std::size_t i = 1; i < points.size(); ++i) {
+        const Point a = points[i - 1], b = points[i];
+        if (box.intersects(
+                {std::min(a.x, b.x), std::min(a.y, b.y), std::abs(a.x - b.x), std::abs(a.y - b.y)}))
+            return true;
+    }
+    return false;
+}
+
 } // namespace maqueta::diagram

@@ -88,6 +88,8 @@ struct Road {
     // The first `part` (0 to 1) of it.
     Road upTo(double part) const;
     Road reversed() const;
+    // It must run in right angles. Touching an edge does not count.
+    bool crosses(const Box& box) const;
 };
 
 } // namespace maqueta::diagram

@@ -374,7 +374,6 @@ SignBand placeSigns(FrameBuilder& frame, const Band& band) {
 }
 
 SignBand placeSignsOnPage(FrameBuilder& frame, const Band& band) {
-    constexpr double roomForHeads = 30;
     const SignForm& form = signForms[0];
     const SignSizes sizes(frame, form);
     const SignList& list = keptSignList(frame);
@@ -383,7 +382,7 @@ SignBand placeSignsOnPage(FrameBuilder& frame, const Band& band) {
     out.callEdges = list.calls;
     out.policies = list.policies;
     const double height = sizes.height(form.lines);
-    layered::Input input{.pageWidth = band.width};
+    layered::Input input{.pageWidth = band.width, .rightwards = true};
     for (Sign& sign : out.signs) {
         sign.lines = form.lines;
         sign.saysNamespace = list.namespaces > 1 && sign.kind != Sign::Kind::Visitors;
@@ -392,13 +391,12 @@ SignBand placeSignsOnPage(FrameBuilder& frame, const Band& band) {
                                 .height = height});
     }
     for (const CallEdge& edge : out.callEdges)
-        input.links.push_back({.from = edge.from,
-                               .to = edge.to,
-                               .tail = {input.blocks[edge.from].width, height / 2},
-                               .head = {0, height / 2},
-                               .headRoom = roomForHeads,
-                               .dropLength = roomForHeads});
-    const layered::Placement placement = layered::place(input);
+        input.links.push_back({.from = edge.from, .to = edge.to, .style = int(edge.refused)});
+    layered::Placement placement = layered::place(input);
+    if (placement.bounds.w > band.width) {
+        input.rightwards = false;
+        placement = layered::place(input);
+    }
     const std::vector<layered::Route> routes = layered::route(input, placement);
     Box all = placement.bounds;
     for (const layered::Route& route : routes)

@@ -244,7 +244,8 @@ private:
     }
 
     Point freeCornerOf(const Box& box) const {
-        Point corner{box.right(), box.y};
+        // On the application's page, the ports stand above a box.
+        Point corner{box.right(), page_ ? box.bottom() : box.y};
         for (const PlacedNote& other : placed_)
             if (other.number > 0 && other.leader.points.back() == corner) corner.x -= 1.5 * px_;
         return corner;
@@ -285,7 +286,9 @@ std::vector<PlacedNote> placeNotes(Things things, const LayoutOptions& options, 
 std::vector<PlacedNote> placeNotes(const cluster::Picture& picture, const Layout& layout,
                                    const LayoutOptions& options, double px) {
     if (!base::findBy(options.notes, &Note::subject, options.subject)) return {};
-    return placeNotes(thingsOf(picture, layout), options, px);
+    Things things = thingsOf(picture, layout);
+    things.room.w = std::max(things.room.w, options.pageWidth); // A figure may be narrow.
+    return placeNotes(std::move(things), options, px);
 }
 
 void makeRoomForNotes(const cluster::Picture& picture, const LayoutOptions& options,

@@ -99,7 +99,7 @@ void FleetPainter::drawHead(std::size_t zone) {
     const diagram::FleetCount& count = census_.zones[zone];
     const QRectF title = at(place.title);
     const double middle = title.center().y();
-    if (!place.power.empty() && !look_.paper && count.off + count.powered > 0) {
+    if (!place.power.empty() && !look_.paper && look_.controls && count.off + count.powered > 0) {
         const QRectF power = at(place.power);
         if (power.width() > 44)
             drawPowerSwitch(d_, {power.right() - 24, middle}, !count.dark());

@@ -118,7 +118,7 @@ void MachineItem::drawGround(Drawing& d) {
 }
 
 void MachineItem::drawSwitch(Drawing& d, QPointF at) {
-    if (!d.look().paper) drawPowerSwitch(d, at, machine().on);
+    if (!d.look().paper && d.look().controls) drawPowerSwitch(d, at, machine().on);
 }
 
 void drawPowerSwitch(Drawing& d, QPointF at, bool on) {

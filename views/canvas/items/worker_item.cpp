@@ -250,7 +250,7 @@ void WorkerItem::draw(Drawing& d) {
     d.look().paper ? drawHeaderOnPage(d, *card) : drawHeader(d, *card);
     const double px = d.look().px(12);
     if (px <= card->proxy.h) drawProxy(d, canvas(), index(), toQt(card->proxy));
-    if (!card->load.empty() && !loadCovered_) drawRequests(d, *card);
+    if (!card->load.empty() && !loadCovered_ && d.look().controls) drawRequests(d, *card);
     if (d.look().podNamesFit()) drawNotes(d, *card);
     drawTaints(d, toQt(card->taintBox), card->taints, selectedPodOf(canvas()));
     if (px <= card->more.h)

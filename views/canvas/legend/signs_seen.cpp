@@ -136,6 +136,11 @@ std::vector<std::string> keysSeen(const CanvasScene& scene) {
         });
         return keys;
     }
+    // The legend of an animation must not change from frame to frame.
+    if (!scene.look().controls)
+        return scene.layout().as<diagram::ControlPlaneLayout>()
+                   ? std::vector<std::string>{"Crown", "Key", "Waiting", "Ready"}
+                   : std::vector<std::string>{"Waiting", "Ready"};
     SeenKeys seen;
     seeSubject(seen, scene);
     if (!scene.layout().fleet) { // Tiles show no pods, and have a legend of their own.
@@ -201,16 +206,13 @@ const CanvasSign& signCalled(std::string_view key) {
 
 std::vector<CanvasSign> signsSeen(const CanvasScene& scene, const Look& look) {
     std::vector<CanvasSign> signs;
-    if (!look.paper) signs = faultSignsSeen(scene, look); // A figure lists what is wrong in words.
+    if (!look.paper && scene.look().controls)
+        signs = faultSignsSeen(scene, look); // A figure lists what is wrong in words.
     for (const std::string& key : keysSeen(scene)) {
         CanvasSign sign = signCalled(key);
         if (key == "Service" && !scene.board())
             sign.brief = SignText::tr("Service, its ports and ready pods");
         if (key == "Pod" && !scene.board()->graph->running) sign.brief = SignText::tr("pod");
-        if (scene.board() && scene.frame().options().detail == application::Detail::Overview) {
-            if (key == "Pod") sign.brief = SignText::tr("workload with its Services");
-            if (key == "Service") sign.brief = toQString(key);
-        }
         if (std::ranges::count(signs, sign.brief, &CanvasSign::brief) == 0) signs.push_back(sign);
     }
     // Everywhere else tiles have their legend at their foot.

@@ -21,7 +21,7 @@ bool hasMovedUnits(const Frame& frame) {
 
 std::map<std::string, diagram::Point> placesOnPage(const Frame& window, const Frame& print,
                                                    double pageHeight) {
-    constexpr double forLines = 24, forTitleAndLegend = 220;
+    constexpr double forLines = 24;
     diagram::LayoutOptions options = print.options();
     if (options.subject != cluster::Subject::Application ||
         options.groupBy != window.options().groupBy || !hasMovedUnits(window))
@@ -55,7 +55,7 @@ std::map<std::string, diagram::Point> placesOnPage(const Frame& window, const Fr
         options.positions[key] = {forLines + std::floor((box.x - all.x) * across), box.y - all.y};
     }
     const diagram::Box needed = layOut().bounds;
-    if (needed.w > options.pageWidth || needed.h > pageHeight - forTitleAndLegend) return {};
+    if (needed.w > options.pageWidth || needed.h > pageHeight) return {};
     return options.positions;
 }
 

@@ -4,6 +4,8 @@
 #include "application/figure/figure_graph.h"
 #include "application/figure/guesses.h"
 #include "application/graph_maker.h"
+#include "diagram/figure/architecture.h"
+#include "diagram/figure/storyboard_figure.h"
 #include "views/canvas/hues.h"
 #include "views/style/trace_words.h"
 
@@ -21,6 +23,21 @@ application::Graph graphAsWritten(const application::Graph& running) {
     written.leftOut = running.leftOut;
     written.others = running.others;
     return written;
+}
+
+// A view of the machines gets higher as it gets narrower. Returns the width that can grow most.
+double widthThatFills(diagram::Point room, const Frame& frame) {
+    diagram::LayoutOptions tried = frame.options();
+    double best = room.x, most = 1;
+    for (const double scale : {leastSlideScale, 1.9, 1.65, 1.45, 1.25}) {
+        tried.pageWidth = room.x / scale;
+        const diagram::Box all = diagram::layoutOf(*frame.picture, tried, frame.application).bounds;
+        const double grows = std::min(room.x / all.w, (room.y - slideLegend) / all.h);
+        if (grows <= most) continue;
+        most = grows;
+        best = tried.pageWidth;
+    }
+    return best;
 }
 
 } // namespace
@@ -51,17 +68,28 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
     layout->groupBy = figure.groupBy.value_or(frame.options().groupBy);
     if (!figure.groupBy && !figure.sideFile.members.empty())
         layout->groupBy = application::sideGroupLabel;
-    if (!figure.groupBy && layout->groupBy.empty())
+    if (!figure.groupBy && layout->groupBy.empty() && figure.splits())
         layout->groupBy = application::guessedGroupLabel(*graph);
     layout->detail = figure.detail;
     layout->troubles = figure.problems;
-    layout->hueOf = std::bind_front(hueIn, coloured);
-    constexpr double aroundDiagram = 260; // The title, a usual legend and the foot.
-    layout->pageHeight = infoOf(figure.page).height - aroundDiagram;
+    if (figure.hues && (graph->running || !options.isPaperBoard()))
+        layout->hueOf = std::bind_front(hueIn, coloured);
+    const PageInfo& page = infoOf(figure.page);
+    constexpr double aroundDiagram = 135; // The title, two lines below it, and two of the legend.
+    diagram::Point room{page.width - 2 * figureMargin, page.height - aroundDiagram};
+    layout->fillsPage = page.filled;
+    if (page.filled) {
+        constexpr double title = 90;
+        room = diagram::Point{page.width - 2 * slideMargin,
+                              page.height - 2 * slideMargin - slideLegend -
+                                  (figure.title.isEmpty() ? 0 : title)};
+        if (options.isOwnFigure() || options.isPaperBoard()) room = room * (1 / leastSlideScale);
+    }
+    layout->pageWidth = room.x;
+    layout->pageHeight = figure.splits() && !page.filled ? 0 : room.y;
     layout->legend = false; // The figure has its own.
     layout->subject = options.subject;
     layout->onPaper = true;
-    layout->pageWidth = infoOf(figure.page).width - 2 * figureMargin;
     layout->local = modelText;
 
     Frame still;
@@ -71,8 +99,17 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
     still.cast = coloured.cast;
     still.settled = true;
     still.verdicts = false;
-    layout->positions = placesOnPage(frame, still, infoOf(figure.page).height);
+    if (page.filled && !options.isOwnFigure() && !options.isPaperBoard())
+        layout->pageWidth = widthThatFills(room, still);
+    layout->positions = placesOnPage(frame, still, room.y);
     return still;
+}
+
+diagram::Board ownFigure(const Frame& frame, const FigureOptions& options) {
+    if (options.kind == Figure::Architecture)
+        return diagram::architectureOf(*frame.picture, frame.options());
+    return options.storyboard ? diagram::storyboardFigure(*options.storyboard, frame.options())
+                              : diagram::Board();
 }
 
 diagram::Layout frameLayout(const Frame& frame) {

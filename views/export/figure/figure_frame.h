@@ -3,6 +3,7 @@
 #pragma once
 
 #include "application/graph.h"
+#include "diagram/board/board.h"
 #include "views/canvas/frame.h"
 #include "views/export/picture_options.h"
 
@@ -10,6 +11,8 @@ namespace maqueta::views {
 
 // The options must have a figure. The result always has a picture, a graph and a layout.
 Frame figureFrame(const Frame& frame, const PictureOptions& options);
+// The architecture or the storyboard. The frame comes from figureFrame().
+diagram::Board ownFigure(const Frame& frame, const FigureOptions& options);
 diagram::Layout frameLayout(const Frame& frame);
 // Returns the namespaces in which the graph has objects, sorted by name.
 std::vector<std::string> namespacesIn(const application::Graph& graph);

@@ -1,5 +1,5 @@
-// The legend of a figure is one block: what is wrong, the signs with their meaning, and remarks. It
-// flows into any width.
+// The legend of a figure is one block: the signs with their meaning in a line, then what is wrong,
+// then remarks.
 #pragma once
 
 #include "views/canvas/legend/sign_table.h"
@@ -9,24 +9,22 @@ namespace maqueta::views {
 
 class FigureLegend {
 public:
-    FigureLegend(const Look& look, std::vector<CanvasSign> signs, const FigureWords& words);
+    FigureLegend(const Look& look, std::vector<CanvasSign> signs, const FigureWords& words,
+                 double width);
 
-    double leastWidth() const;
     // Returns 0 for an empty legend.
-    double heightIn(double width) const { return flow(nullptr, {}, width); }
-    void draw(Drawing& d, QPointF topLeft, double width) const { flow(&d, topLeft, width); }
+    double height() const { return flow(nullptr); }
+    // Its top left corner is the origin.
+    void draw(Drawing& d) const { flow(&d); }
 
 private:
-    // Each returns the height that it takes, and only measures when `d` is null.
-    double flow(Drawing* d, QPointF at, double width) const;
-    double flowSigns(Drawing* d, QPointF at, double width) const;
-    std::vector<double> columnWidths(std::size_t rows) const;
+    // Returns the height that it takes, and only measures when `d` is null.
+    double flow(Drawing* d) const;
 
     Look look_;
     std::vector<CanvasSign> signs_;
-    std::vector<double> widths_; // The width of each symbol with its text.
-    QStringList troubles_;
-    QStringList remarks_;
+    FigureWords words_;
+    double width_;
 };
 
 } // namespace maqueta::views

@@ -8,17 +8,17 @@
 namespace maqueta::views {
 namespace {
 
-constexpr double aboveFigureTitle = 8;
-constexpr double besideFigureRule = 9;
-constexpr double besideFigureLegend = 16;
-constexpr double figureMarkRoom = 130; // The page's number and the program's name stand there.
+constexpr double airOnPage = 8, mostSlideScale = 2 * leastSlideScale;
 
-// Puts the drawing in the middle of a page of that width, with some air above and below.
-FigureDrawing centredOnPage(FigureDrawing drawing, double width) {
-    constexpr double air = 6;
-    const double side = std::max(figureMargin, (width - drawing.bounds.width()) / 2);
-    drawing.bounds.adjust(-side, -air, side, air);
-    return drawing;
+double pageWidthFor(const QRectF& drawing, const PageInfo& page) {
+    return std::max(page.width, std::round(drawing.width() + 2 * figureMargin));
+}
+
+// The words around a slide's drawing do not grow more than the drawing can.
+double wordsScaleFor(const QRectF& drawing, const PageInfo& page) {
+    if (!page.filled || drawing.isEmpty()) return 1;
+    return std::clamp(std::min(page.width / drawing.width(), page.height / drawing.height()), 1.0,
+                      leastSlideScale);
 }
 
 } // namespace
@@ -27,84 +27,67 @@ FigurePage::FigurePage(const Look& look, FigureDrawing drawing, const FigureWord
                        const PictureOptions& options)
     : look_(look)
     , ground_(!options.transparent)
-    , drawing_(centredOnPage(std::move(drawing), infoOf(options.figure->page).width))
-    , size_(std::round(drawing_.bounds.width()), 0)
-    , title_(look, words.title, {.px = 24, .weight = semiBold, .ink = look(Tone::Ink)},
-             size_.width() - 2 * figureMargin)
-    , counts_(look, words.counts, {.px = 14, .ink = look(Tone::InkSoft)},
-              size_.width() - 2 * figureMargin)
-    , foot_(look, words.foot, {.ink = look(Tone::InkSoft)},
-            size_.width() - 2 * figureMargin - figureMarkRoom)
-    , legend_(look, options.legend ? drawing_.signs : std::vector<CanvasSign>(), words)
-    , legendBox_(legendPlace()) {
-    const PageInfo& page = infoOf(options.figure->page);
-    const double body =
-        std::max(drawing_.bounds.bottom(), legendBox_.bottom()) - drawing_.bounds.top();
-    const double needed = std::ceil(headHeight() + body + footHeight());
-    size_.setHeight(page.filled ? std::max(needed, page.height) : needed);
-    const double spare = size_.height() - needed;
-    origin_ = QPointF(0, headHeight() + std::floor(spare / 2)) - drawing_.bounds.topLeft();
-    legendBox_.translate(0, std::ceil(spare / 2));
-}
-
-// Tries both lower corners in several widths, and takes the place that adds the least height.
-QRectF FigurePage::legendPlace() const {
-    const QRectF& all = drawing_.bounds;
-    const double room = size_.width() - 2 * figureMargin;
-    std::optional<QRectF> best;
-    for (const double share : {1.0, 0.8, 0.62, 0.46, 0.32, 0.22}) {
-        const double width = std::floor(room * share);
-        if (best && width < legend_.leastWidth()) break;
-        const double height = legend_.heightIn(width);
-        if (height == 0) return {all.topLeft(), QSizeF(0, 0)};
-        for (const double indent : {0.0, room - width}) {
-            const double x = all.left() + figureMargin + indent;
-            double y = std::max(all.top(), all.bottom() - height);
-            for (const QRectF& box : drawing_.taken)
-                if (box.left() < x + width + besideFigureLegend &&
-                    box.right() > x - besideFigureLegend)
-                    y = std::max(y, box.bottom() + besideFigureLegend);
-            if (!best || y + height < best->bottom() - 1) best = QRectF(x, y, width, height);
-        }
-    }
-    return *best;
+    , slide_(infoOf(options.figure->page).filled)
+    , drawing_(std::move(drawing))
+    , margin_(slide_ ? slideMargin : figureMargin)
+    , wordsScale_(wordsScaleFor(drawing_.bounds, infoOf(options.figure->page)))
+    , size_(pageWidthFor(drawing_.bounds, infoOf(options.figure->page)),
+            infoOf(options.figure->page).height)
+    , title_(look, words.title, {.px = 20, .weight = semiBold, .ink = look(Tone::Ink)},
+             (size_.width() - 2 * margin_) / wordsScale_)
+    , counts_(look, options.legend ? words.counts : QString(), {.ink = look(Tone::InkSoft)},
+              (size_.width() - 2 * margin_) / wordsScale_)
+    , legend_(look, options.legend ? drawing_.signs : std::vector<CanvasSign>(), words,
+              (size_.width() - 2 * margin_) / wordsScale_) {
+    const double around = 2 * margin_ + headHeight() + legendHeight();
+    const QSizeF own = drawing_.bounds.size();
+    // No text may shrink below its size on paper, so then even a slide grows.
+    if (slide_)
+        scale_ = std::clamp(std::min((size_.width() - 2 * margin_) / own.width(),
+                                     (size_.height() - around) / own.height()),
+                            1.0, mostSlideScale);
+    if (!slide_ || around + own.height() > size_.height())
+        size_.setHeight(std::ceil(around + own.height()));
 }
 
 double FigurePage::headHeight() const {
-    return aboveFigureTitle + title_.height() + counts_.height() + 2 * besideFigureRule;
+    const double words = title_.height() + counts_.height();
+    return words > 0 ? (words + airOnPage) * wordsScale_ + airOnPage : 0;
 }
 
-double FigurePage::footHeight() const {
-    constexpr double oneLine = 18;
-    return 3 * besideFigureRule + std::max(oneLine, foot_.height());
+double FigurePage::legendHeight() const {
+    const double words = legend_.height();
+    return words > 0 ? words * wordsScale_ + (slide_ ? 0 : 2 * airOnPage + 4) : 0;
 }
 
 void FigurePage::setNumber(std::size_t number, std::size_t of) {
-    if (of > 1) mark_.prepend(QStringLiteral("%1 / %2 · ").arg(number).arg(of));
+    if (of > 1) number_ = QStringLiteral("%1 / %2").arg(number).arg(of);
 }
 
 bool FigurePage::draw(QPainter& painter, const Progress& progress) {
     if (ground_) painter.fillRect(QRectF({0, 0}, size_), look_(Tone::Panel));
     Drawing d(painter, look_);
-    const double right = size_.width() - figureMargin;
-    const auto rule = [&](double y, Tone tone, double width) {
-        d.stroke(polyline({{figureMargin, y}, {right, y}}), look_(tone), width);
+    const QTransform page = painter.worldTransform();
+    const auto moveTo = [&](QPointF origin, double scale) {
+        painter.setWorldTransform(
+            QTransform(page).translate(origin.x(), origin.y()).scale(scale, scale));
     };
-    title_.draw(d, {figureMargin, aboveFigureTitle});
-    counts_.draw(d, {figureMargin, aboveFigureTitle + title_.height()});
-    rule(headHeight() - besideFigureRule, Tone::Ink, 1.2);
+    const double top = margin_ + headHeight(), bottom = size_.height() - margin_ - legendHeight();
+    moveTo({margin_, margin_}, wordsScale_);
+    title_.draw(d, {0, 0});
+    counts_.draw(d, {0, title_.height()});
+    if (!number_.isEmpty())
+        d.text({(size_.width() - 2 * margin_) / wordsScale_, 13}, number_,
+               {.ink = look_(Tone::InkSoft), .align = Qt::AlignRight});
 
-    painter.save();
-    painter.translate(origin_);
+    moveTo(QPointF(size_.width(), top + bottom) / 2 - drawing_.bounds.center() * scale_, scale_);
     const bool whole = drawing_.draw(painter, progress);
-    legend_.draw(d, legendBox_.topLeft(), legendBox_.width());
-    painter.restore();
 
-    const double top = size_.height() - footHeight() + 2 * besideFigureRule;
-    rule(top - besideFigureRule, Tone::Border, 0.6);
-    foot_.draw(d, {figureMargin, top});
-    const Words mark{.weight = semiBold, .ink = look_(Tone::InkSoft), .align = Qt::AlignRight};
-    d.text({right, top + mark.px}, mark_, mark);
+    moveTo({margin_, size_.height() - margin_ - legend_.height() * wordsScale_}, wordsScale_);
+    if (legendHeight() > 0 && !slide_)
+        d.stroke(polyline({{0, -5}, {size_.width() - 2 * margin_, -5}}), look_(Tone::Border), 0.6);
+    legend_.draw(d);
+    painter.setWorldTransform(page);
     return whole;
 }
 

@@ -1,5 +1,5 @@
-// A figure page puts a head above a drawing, the legend into a free corner or below, and a foot
-// under both. It never scales the drawing: it grows where that needs more room.
+// A figure page puts a head above a drawing, and the legend below. A sheet of paper never scales
+// the drawing: it grows where that needs more room. A slide keeps its size, and is filled.
 #pragma once
 
 #include "views/export/figure/figure_legend.h"
@@ -11,9 +11,9 @@ namespace maqueta::views {
 
 struct FigureDrawing {
     QRectF bounds;
-    std::vector<QRectF> taken; // The legend keeps clear of these.
     std::vector<CanvasSign> signs;
     std::function<bool(QPainter&, const Progress&)> draw;
+    double smallestText = 13;
 };
 
 class FigurePage final : public Sheet {
@@ -23,24 +23,25 @@ public:
 
     void setNumber(std::size_t number, std::size_t of);
     QSizeF size() const override { return size_; }
+    double smallestText() const override { return drawing_.smallestText * scale_; }
     bool draw(QPainter& painter, const Progress& progress) override;
 
 private:
-    QRectF legendPlace() const;
     double headHeight() const;
-    double footHeight() const;
+    double legendHeight() const;
 
     Look look_;
     bool ground_;
+    bool slide_;
     FigureDrawing drawing_;
+    double margin_;
+    double wordsScale_; // Of the head and the legend.
     QSizeF size_;
     Paragraph title_;
     Paragraph counts_;
-    Paragraph foot_;
-    QString mark_ = QStringLiteral("Maqueta");
     FigureLegend legend_;
-    QRectF legendBox_; // In the drawing's coordinates.
-    QPointF origin_;   // The drawing's origin lies here on the page.
+    QString number_;
+    double scale_ = 1;
 };
 
 } // namespace maqueta::views

@@ -1,8 +1,9 @@
 #include "views/export/figure/figure_words.h"
 
-#include "application/figure/figure_graph.h"
+#include "base/strings.h"
 #include "diagram/board/board.h"
 #include "picture/words/workload_trouble.h"
+#include "story/storyboard.h"
 #include "views/canvas/words.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/style/texts.h"
@@ -121,8 +122,9 @@ QStringList podTroubles(const Frame& frame) {
     const bool board = frame.options().subject == cluster::Subject::Application;
     std::set<application::ObjectId> told;
     for (const application::Problem& problem : graph.problems)
-        if (problem.kind == application::Problem::Kind::Data ||
-            problem.kind == application::Problem::Kind::Claim)
+        if ((problem.certain || frame.options().detail == application::Detail::Full) &&
+            (problem.kind == application::Problem::Kind::Data ||
+             problem.kind == application::Problem::Kind::Claim))
             told.insert(problem.object);
     QStringList lines;
     for (const cluster::PodPicture& pod : frame.picture->pods) {
@@ -145,7 +147,7 @@ QStringList podTroubles(const Frame& frame) {
     return lines;
 }
 
-QStringList troublesIn(const Frame& frame) {
+QStringList troublesIn(const Frame& frame, const diagram::Board* board) {
     QStringList lines;
     if (frame.options().subject != cluster::Subject::Application) {
         const cluster::Picture& picture = *frame.picture;
@@ -155,6 +157,9 @@ QStringList troublesIn(const Frame& frame) {
                 lines << troubleOf(machine.spec.name, why);
         for (const application::Problem& problem : frame.application->problems)
             if (problem.certain || problem.stopsPods()) lines << sentenceText(problem.message);
+    } else if (board->isFigure) {
+        for (const application::Problem& problem : frame.application->problems)
+            if (problem.certain) lines << sentenceText(problem.message);
     }
     lines << podTroubles(frame);
     if (const qsizetype all = lines.size(); all > mostTroubles) {
@@ -178,7 +183,7 @@ QStringList applicationRemarks(const Frame& frame) {
         if (problem.target.kind == "Service" && graph.find(problem.object)->podLabels())
             origins.insert(EdgeOrigin::Variable);
     if (origins.contains(EdgeOrigin::Variable) || origins.contains(EdgeOrigin::Argument) ||
-        origins.contains(EdgeOrigin::ConfigMap))
+        origins.contains(EdgeOrigin::ConfigMap) || origins.contains(EdgeOrigin::Secret))
         lines << ExportText::tr("Calls are read from addresses in the pods’ configuration.");
     else if (!origins.contains(EdgeOrigin::Annotation) && !origins.contains(EdgeOrigin::SideFile) &&
              writtenNodes<application::Workload>(graph) > 1)
@@ -187,9 +192,6 @@ QStringList applicationRemarks(const Frame& frame) {
     if (guessed)
         lines << ExportText::tr(
             "Dashed calls are guessed from NetworkPolicies, shared ConfigMaps or names.");
-    if (const std::string prefix = application::commonPrefixOf(graph);
-        !prefix.empty() && frame.options().detail == application::Detail::Overview)
-        lines << ExportText::tr("Names are shown without “%1”.").arg(toQString(prefix));
     if (graph.running && writtenNodes<application::Workload>(graph) > 0)
         lines << ExportText::tr("The counts come from a model of the cluster.");
     return lines;
@@ -209,12 +211,78 @@ QString applicationFoot(const diagram::Board& board, const FigureOptions& option
         return howMany(drawn, ExportText::tr("1 object is drawn"),
                        ExportText::tr("all %1 objects are drawn"));
     const QString share = ExportText::tr("%1 of %2 objects are drawn").arg(drawn).arg(all);
-    if (options.detail == application::Detail::Overview)
-        return dotted({ExportText::tr("overview"), share});
     return dotted({share,
                    howMany(counted, ExportText::tr("1 is only counted"),
                            ExportText::tr("%1 are only counted")),
                    notDrawnText(graph, options)});
+}
+
+// Names the kinds of which most objects have no box and are in none.
+QString figureFoot(const diagram::Board& board) {
+    constexpr std::size_t mostKinds = 3;
+    std::set<application::ObjectId> shown;
+    for (const diagram::Element& element : board.elements) shown.insert(element.id);
+    std::map<std::string, qsizetype> kinds;
+    for (const application::Node& node : board.graph->nodes)
+        if (!node.generated && !shown.contains(node.id) && !node.as<application::Namespace>() &&
+            !node.as<application::Service>() && !node.as<application::Claim>() &&
+            !node.as<application::Autoscaler>())
+            ++kinds[node.id.kind];
+    for (const application::ObjectId& id : board.graph->leftOut) ++kinds[id.kind];
+    std::vector<std::pair<std::string, qsizetype>> sorted(kinds.begin(), kinds.end());
+    std::ranges::stable_sort(sorted, std::greater(), [](const auto& kind) {
+        return std::pair(base::isListed(kind.first, "ConfigMap Secret NetworkPolicy"), kind.second);
+    });
+    QStringList parts;
+    qsizetype others = 0;
+    for (const auto& [kind, count] : sorted)
+        if (std::size_t(parts.size()) < mostKinds - (sorted.size() > mostKinds ? 1 : 0))
+            parts << howManyOfKind(count, toQString(kind));
+        else
+            others += count;
+    if (others > 0) parts << ExportText::tr("%1 other objects").arg(others);
+    return parts.isEmpty() ? QString() : ExportText::tr("Not drawn: %1").arg(parts.join(", "));
+}
+
+// Returns what most workloads say they are part of, or else the beginning of most of their names.
+QString nameInLabels(const application::Graph& graph) {
+    std::map<std::string, qsizetype> labelled, prefixes;
+    for (const application::Node& node : graph.nodes) {
+        if (!node.as<application::Workload>()) continue;
+        if (const auto whole = node.labels.find("app.kubernetes.io/part-of");
+            whole != node.labels.end())
+            ++labelled[whole->second];
+        const std::string name = base::replaced(node.id.name, "release-name-", "");
+        for (std::size_t at = 3; at <= name.size(); ++at)
+            if (at == name.size() || name[at] == '-') ++prefixes[name.substr(0, at)];
+    }
+    // The name of a namespace says more than a longer beginning.
+    if (const auto names = namespacesIn(graph);
+        names.size() == 1 && prefixes.contains(names.front()))
+        prefixes.clear();
+    for (const auto* names : {&labelled, &prefixes})
+        for (auto name = names->rbegin(); name != names->rend(); ++name)
+            if (2 * name->second > writtenNodes<application::Workload>(graph))
+                return toQString(name->first);
+    return {};
+}
+
+QString applicationTitle(const application::Graph& graph, const QString& source) {
+    static const QRegularExpression anyFile(
+        QStringLiteral("^(k8s|kubernetes|manifest|deploy$|install$|all$|base$|release$|app$|-$)| "),
+        QRegularExpression::CaseInsensitiveOption);
+    // Such a name says nothing of the application, and neither does one of several.
+    QString name =
+        source.contains(", ") ? QString() : QFileInfo(source).completeBaseName().remove("example:");
+    if (name.isEmpty() || name.contains(anyFile)) name = nameInLabels(graph);
+    if (const auto names = namespacesIn(graph);
+        name.isEmpty() && names.size() == 1 && names.front() != "default")
+        name = toQString(names.front());
+    QStringList words = name.replace('_', '-').split('-', Qt::SkipEmptyParts);
+    for (QString& word : words)
+        if (&word == &words.first() || !QStringList{"of", "on", "and", "the"}.contains(word))
+            word = word.size() < 3 ? word.toUpper() : word[0].toUpper() + word.mid(1);
+    return words.isEmpty() ? ExportText::tr("Application") : words.join(' ');
 }
 
 QString clusterFoot(const Frame& frame) {
@@ -230,27 +298,21 @@ QString clusterFoot(const Frame& frame) {
 
 QString figureTitle(const Frame& frame, const FigureOptions& options) {
     if (!options.title.trimmed().isEmpty()) return options.title;
+    if (options.kind == Figure::Architecture)
+        return ExportText::tr("The architecture of the cluster");
+    if (options.storyboard && options.kind == Figure::Storyboard)
+        for (const auto& step : options.storyboard->story->steps)
+            if (step->milestone == story::Milestone::Action) return sentenceText(step->title);
     switch (frame.options().subject) {
     case cluster::Subject::ControlPlane: return ExportText::tr("Control plane");
     case cluster::Subject::Workloads: return ExportText::tr("Workloads");
     case cluster::Subject::Traffic: return ExportText::tr("Traffic");
     case cluster::Subject::Application: break;
     }
-    const std::vector<std::string> names = namespacesIn(*frame.application);
-    QString name = QFileInfo(options.source).completeBaseName().remove("example:");
-    static const QRegularExpression anyFile(
-        QStringLiteral("^(k8s|kubernetes|manifest|deploy$|install$|all$|base$|release$|-$)| "),
-        QRegularExpression::CaseInsensitiveOption);
-    if (name.contains(anyFile)) name.clear(); // Such a name says nothing of the application.
-    if (names.size() == 1 && names.front() != "default") name = toQString(names.front());
-    if (name.isEmpty()) return ExportText::tr("Application");
-    // A name of several words is spelled as its owners spell it.
-    if (!name.contains('-')) name[0] = name[0].toUpper();
-    return name;
+    return applicationTitle(*frame.application, options.source);
 }
 
 QString notDrawnText(const application::Graph& graph, const FigureOptions& options) {
-    if (options.detail == application::Detail::Overview) return {}; // Its foot has the count.
     const std::vector<std::string>& chosen = options.namespaces;
     std::map<std::string, qsizetype> kinds;
     qsizetype roles = 0, elsewhere = 0, others = 0;
@@ -300,12 +362,28 @@ QString crossingCallsText(const application::Graph& whole, const FigureOptions& 
 
 FigureWords figureWords(const Frame& frame, const diagram::Board* board,
                         const FigureOptions& options) {
-    return {.title = figureTitle(frame, options),
-            .counts = board ? applicationCounts(frame) : clusterCounts(frame),
-            .troubles = options.problems ? troublesIn(frame) : QStringList(),
-            .remarks = (board ? applicationRemarks(frame) : QStringList()) + options.remarks,
-            .foot = dotted(
-                {options.source, board ? applicationFoot(*board, options) : clusterFoot(frame)})};
+    FigureWords words{.title = figureTitle(frame, options),
+                      .counts = {},
+                      .troubles = {},
+                      .remarks = options.remarks,
+                      .foot = {}};
+    if (options.problems && options.kind == Figure::View) words.troubles = troublesIn(frame, board);
+    if (!board || options.kind == Figure::Architecture) {
+        words.counts = clusterCounts(frame);
+        words.foot = board ? QString() : dotted({options.source, clusterFoot(frame)});
+    } else if (board->isFigure) {
+        words.counts = toQString(board->common);
+        words.foot = figureFoot(*board);
+    } else {
+        words.counts = applicationCounts(frame);
+        words.remarks = applicationRemarks(frame) + options.remarks;
+        words.foot = dotted({options.source, applicationFoot(*board, options)});
+    }
+    const bool slide = infoOf(options.page).filled;
+    if (!options.titled || (slide && options.title.trimmed().isEmpty())) words.title.clear();
+    if (!options.foot || slide) words.foot.clear();
+    if (slide) words.counts.clear(), words.remarks.clear();
+    return words;
 }
 
 } // namespace maqueta::views

@@ -16,7 +16,7 @@ struct FigureWords {
     QString foot;
 };
 
-// The board is that of the whole application, and null for another view.
+// The board is that of the whole figure, and null for a view of the machines.
 FigureWords figureWords(const Frame& frame, const diagram::Board* board,
                         const FigureOptions& options);
 QString figureTitle(const Frame& frame, const FigureOptions& options);

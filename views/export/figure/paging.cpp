@@ -1,7 +1,9 @@
 #include "views/export/figure/paging.h"
 
 #include "diagram/board/board.h"
+#include "diagram/figure/sketch.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/items/application/board_painter.h"
 #include "views/canvas/legend/signs_seen.h"
 #include "views/canvas/words.h"
 #include "views/export/figure/figure_frame.h"
@@ -19,15 +21,25 @@ namespace {
 // A page that ends with its content may grow to so many times its height before a group is parted.
 constexpr double mostPageGrowth = 2;
 
-std::vector<QRectF> takenBy(const diagram::Board& board) {
-    std::vector<QRectF> taken;
-    for (const diagram::Element& element : board.elements) taken.push_back(toQt(element.box));
-    for (const diagram::Connector& connector : board.connectors) {
-        const std::vector<diagram::Point>& points = connector.road.points;
-        for (std::size_t i = 1; i < points.size(); ++i)
-            taken.push_back(QRectF(toQt(points[i - 1]), toQt(points[i])).normalized());
-    }
-    return taken;
+// A figure's own legend and its smallest text go in the place of a scene's.
+FigureDrawing withSignsOf(const diagram::Board& board, FigureDrawing drawing) {
+    for (const auto& [key, says] : board.signs)
+        drawing.signs.push_back(
+            {{},
+             {},
+             [sign = key](Drawing& d, QPointF at, double) { paintSign(d, sign, at); },
+             {},
+             toQString(says)});
+    const auto isSmall = [&](const diagram::Label& label) {
+        return label.style.px <= drawing.smallestText;
+    };
+    if (std::ranges::none_of(
+            board.elements,
+            [&](const auto& element) { return std::ranges::any_of(element.labels, isSmall); }) &&
+        std::ranges::none_of(board.connectors,
+                             [](const auto& line) { return line.label.has_value(); }))
+        drawing.smallestText = diagram::figureName.px;
+    return drawing;
 }
 
 // The part has these objects, and the Services that they ask as signs without anything behind them.
@@ -79,13 +91,17 @@ public:
         , look_{.theme = options.theme, .words = options.words, .paper = true} {}
 
     std::vector<std::unique_ptr<Sheet>> run() {
-        const auto scene = sceneOf(frame_);
-        board_ = scene->board();
-        words_ = figureWords(frame_, board_, *options_.figure);
-        auto whole = pageOf(scene, words_);
-        if (!scene->board() || whole->size().height() <= page_.height ||
-            !part(*scene->board(), *whole))
-            pages_.push_back(std::move(whole));
+        if (options_.isOwnFigure()) {
+            addOwnFigure();
+        } else {
+            const auto scene = sceneOf(frame_);
+            board_ = scene->board();
+            words_ = figureWords(frame_, board_, *options_.figure);
+            auto whole = pageOf(scene, words_);
+            if (!board_ || !options_.figure->splits() || excessOf(*whole, page_.height) <= 1 ||
+                !part(*board_, *whole))
+                pages_.push_back(std::move(whole));
+        }
         std::vector<std::unique_ptr<Sheet>> sheets;
         for (auto& page : pages_) {
             if (!cancelled_) page->setNumber(sheets.size() + 1, pages_.size());
@@ -97,8 +113,27 @@ public:
 private:
     using Ids = std::set<application::ObjectId>;
 
-    bool isOverview() const { return options_.figure->detail == application::Detail::Overview; }
     double tallest() const { return page_.height * (page_.filled ? 1 : mostPageGrowth); }
+
+    // Above 1, the page is higher than that, or a slide has had to shrink its text.
+    double excessOf(const FigurePage& page, double height) const {
+        constexpr double slideText = 13 * leastSlideScale - 0.1;
+        return std::max(page_.filled ? slideText / page.smallestText() : 0,
+                        page.size().height() / height);
+    }
+
+    void addOwnFigure() {
+        const auto board =
+            std::make_shared<const diagram::Board>(ownFigure(frame_, *options_.figure));
+        const auto draw = [board, look = look_](QPainter& painter, const Progress&) {
+            Drawing d(painter, look);
+            paintBoard(d, *board);
+            return true;
+        };
+        pages_.push_back(std::make_unique<FigurePage>(
+            look_, withSignsOf(*board, {toQt(board->bounds), {}, draw}),
+            figureWords(frame_, board.get(), *options_.figure), options_));
+    }
 
     std::shared_ptr<CanvasScene> sceneOf(const Frame& frame) const {
         auto scene = std::make_shared<CanvasScene>();
@@ -112,12 +147,10 @@ private:
         const diagram::Board* board = scene->board();
         FigureDrawing drawing;
         drawing.bounds = toQt(scene->layout().bounds);
-        drawing.taken = board ? takenBy(*board) : std::vector{drawing.bounds};
-        drawing.signs = signsSeen(*scene, look_);
-        for (const diagram::Note& note : scene->frame().options().notes)
-            if (const QRectF box = scene->boxOf({.kind = Part::Kind::Note, .note = note.id});
-                !box.isNull())
-                drawing.taken.push_back(box);
+        if (board && board->isFigure)
+            drawing = withSignsOf(*board, std::move(drawing));
+        else
+            drawing.signs = signsSeen(*scene, look_);
         drawing.draw = [scene, all = drawing.bounds](QPainter& painter, const Progress& progress) {
             return scene->paintInto(painter, all, false, progress);
         };
@@ -132,9 +165,8 @@ private:
         frame.layout = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
         FigureWords words = words_;
         words.troubles.clear();
-        if (isOverview())
-            words.foot = options_.figure->source;
-        else
+        words.counts.clear();
+        if (!page_.filled)
             words.remarks << ExportText::tr("Each box is a group, which has a page of its own.");
         pages_.push_back(pageOf(sceneOf(frame), words));
     }
@@ -153,11 +185,9 @@ private:
             if (group == groups.end()) group = groups.insert(groups.end(), {key, {}});
             group->second.push_back(ofUnit[unit]);
         }
-        if (groups.empty() || (groups.size() == 1 && whole.size().height() <= tallest()))
-            return false;
+        if (groups.empty() || (groups.size() == 1 && excessOf(whole, tallest()) <= 1)) return false;
         for (const application::Node& node : board.graph->nodes) things_.insert(node.id.text());
         if (groups.size() > 1) addOverview();
-        if (groups.size() > 1 && isOverview()) return true;
         // The key of a group has its name behind a slash.
         for (const auto& [key, units] : groups)
             deal(groups.size() > 1 ? key.substr(key.find('/') + 1) : "", units);
@@ -170,7 +200,7 @@ private:
         Ids own;
         for (const Ids& unit : units) own.insert(unit.begin(), unit.end());
         auto page = pageOfObjects(group, std::move(own));
-        const double excess = page->size().height() / tallest();
+        const double excess = excessOf(*page, tallest());
         if (excess <= 1 || units.size() == 1) {
             pages_.push_back(std::move(page));
             groundNotesPlaced_ = true;
@@ -196,7 +226,7 @@ private:
         frame.application = graphOfPage(graph, own, {});
         FigureWords words = figureWords(frame, board_, *options_.figure);
         words.title = words_.title;
-        if (!group.empty()) words.title += " · " + toQString(group);
+        if (!group.empty()) words.title += (words.title.isEmpty() ? "" : " · ") + toQString(group);
         words.foot = words_.foot;
         if (!pages_.empty()) words.remarks.clear(); // The first page has made them.
 
@@ -210,7 +240,10 @@ private:
             words.remarks << ExportText::tr("A Service without a box is on another page, too.");
         frame.application = graphOfPage(graph, own, asked);
         frame.layout = std::make_shared<const diagram::LayoutOptions>(layoutWithNotesOf(own));
-        return pageOf(sceneOf(frame), words);
+        const auto scene = sceneOf(frame);
+        if (scene->board()->isFigure && !page_.filled)
+            words.counts = toQString(scene->board()->common);
+        return pageOf(scene, words);
     }
 
     // A note goes to the page of the first object that it holds on to, and else to the first page.

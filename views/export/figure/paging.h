@@ -1,6 +1,7 @@
-// Paging decides which pages a figure has. An application that is higher than its page becomes an
-// overview of its groups, and a page for each group. A group that is still too high is dealt out to
-// several pages. The other subjects always have one page.
+// Paging decides which pages a figure has. Where FigureOptions::splits() says so, an application
+// that is higher than its page becomes an overview of its groups, and a page for each group. A
+// group that is still too high is dealt out to several pages. The other subjects always have one
+// page.
 //
 // Callers come first, and a call to another page ends at its Service. The drawing is never shrunk,
 // and never cut into strips, whose lines would end at the edge.

@@ -13,8 +13,10 @@ Paragraph::Paragraph(const Look& look, const QString& text, const Words& words, 
     const QString plain = toQString(diagram::plainText(text.toStdString()));
     const QString dot = QStringLiteral(" · ");
     for (const QString& phrase : plain.split(dot, Qt::SkipEmptyParts)) {
-        if (!lines_.isEmpty() && textWidth(look, lines_.last() + dot + phrase, words) <= width)
-            lines_.last() += dot + phrase;
+        const QString more =
+            (!lines_.isEmpty() && lines_.last().endsWith('.') ? " " : dot) + phrase;
+        if (!lines_.isEmpty() && textWidth(look, lines_.last() + more, words) <= width)
+            lines_.last() += more;
         else
             lines_ << wrapText(phrase, textFont(look.px(words.px), words.weight), width);
     }

@@ -1,5 +1,6 @@
 // A paragraph is a text that is broken into lines of a given width. Nothing of it is cut. Phrases
-// that are parted by " · " stay on one line where they can, and a line break replaces that dot.
+// that are parted by " · " stay on one line where they can, and a line break replaces that dot. So
+// does a full stop.
 #pragma once
 
 #include "views/style/drawing.h"

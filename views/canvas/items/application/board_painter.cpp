@@ -2,6 +2,7 @@
 #include "views/canvas/items/workloads/pod_signs.h"
 
 #include "base/strings.h"
+#include "views/canvas/items/application/figure_painter.h"
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/style/glyphs.h"
 #include "views/style/kind_glyphs.h"
@@ -73,6 +74,7 @@ void paintDrum(Drawing& d, QPointF top, double half, double high, bool hollow) {
 
 void paintIcon(Drawing& d, const diagram::Icon& icon, const QColor& ink) {
     const QPointF at = toQt(icon.at);
+    if (paintFigureSign(d, icon.sign, at, icon.tint)) return;
     if (icon.sign == "Refused") return drawNoEntry(d, at, icon.size / 2 - 0.5);
     if (icon.sign == "Badge") return d.dot(at, icon.size / 2, d(Tone::Road), d(Tone::InkSoft), 1);
     if (icon.sign == "Problem") {
@@ -88,7 +90,7 @@ void paintLabel(Drawing& d, const diagram::Label& label) {
     d.text(toQt(label.at), toQString(label.text),
            {.px = label.style.px,
             .weight = label.style.weight,
-            .ink = d(label.style.soft ? Tone::InkSoft : Tone::Ink),
+            .ink = inkOf(d, label.style.tint, d(label.style.soft ? Tone::InkSoft : Tone::Ink)),
             .align = label.align == Align::Left    ? Qt::AlignLeft
                      : label.align == Align::Right ? Qt::AlignRight
                                                    : Qt::AlignHCenter,
@@ -200,6 +202,27 @@ QPainterPath pathWithGaps(const diagram::Road& road, const std::vector<diagram::
     return path;
 }
 
+// Dashes lie on a grid of the board, so lines that have joined do not fill each other's gaps.
+QPainterPath dashesAlong(const diagram::Road& road, const std::vector<diagram::Point>& gaps,
+                         diagram::Point origin) {
+    constexpr int period = 8, dash = 4;
+    const QPainterPath whole = toQt(road, 8);
+    const double length = whole.length();
+    QPainterPath dashes;
+    bool down = false;
+    for (int step = 0; step <= int(length); ++step) {
+        const QPointF at = whole.pointAtPercent(whole.percentAtLength(step));
+        const int phase =
+            int(std::floor(at.x() + origin.x) + std::floor(at.y() + origin.y)) & (period - 1);
+        const bool drawn = phase < dash && std::ranges::none_of(gaps, [&](diagram::Point gap) {
+                               return diagram::distance(gap, {at.x(), at.y()}) < dash;
+                           });
+        if (drawn) down ? dashes.lineTo(at) : dashes.moveTo(at);
+        down = drawn;
+    }
+    return dashes;
+}
+
 } // namespace
 
 QPainterPath outlineOf(const diagram::Element& element, const QRectF& box, double larger) {
@@ -231,9 +254,10 @@ QPainterPath outlineOf(const diagram::Element& element, const QRectF& box, doubl
     }
 }
 
-void paintElement(Drawing& d, const diagram::Board& board, const diagram::Element& element,
-                  bool hovered) {
-    const QRectF box(0, 0, element.box.w / board.larger, element.box.h / board.larger);
+namespace {
+
+void paintShape(Drawing& d, const diagram::Board& board, const diagram::Element& element,
+                const QRectF& box, bool hovered) {
     const bool paper = board.onPaper;
     switch (element.form) {
     case BoardForm::Frame:
@@ -272,6 +296,18 @@ void paintElement(Drawing& d, const diagram::Board& board, const diagram::Elemen
     default: paintBody(d, element, box, paper, hovered);
     }
     if (element.share) paintQuotaBar(d, box, *element.share);
+}
+
+} // namespace
+
+void paintElement(Drawing& d, const diagram::Board& board, const diagram::Element& element,
+                  bool hovered) {
+    const QRectF box(0, 0, element.box.w / board.larger, element.box.h / board.larger);
+    const bool paper = board.onPaper;
+    if (board.isFigure)
+        paintFigureShape(d, element, box);
+    else
+        paintShape(d, board, element, box, hovered);
     for (const diagram::Icon& icon : element.icons)
         if (element.form != BoardForm::Volume)
             paintIcon(d, icon, d(paper && icon.sign != "Hint" ? Tone::Ink : Tone::InkSoft));
@@ -294,9 +330,7 @@ void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Conn
                       to.form == BoardForm::Volume || isReference(board, connector);
     const bool selects = from.form == BoardForm::Sign && !board.onPaper;
     QColor ink = d(uses ? Tone::RoadLine : selects ? Tone::Ink : Tone::InkSoft);
-    if (connector.hue) ink = workloadHue(*connector.hue, d.look().theme);
-    // A reddish dashed line would look broken.
-    if (connector.dashed && (ink.hue() < 35 || ink.hue() > 315)) ink = d(Tone::InkSoft);
+    ink = inkOf(d, connector.tint, ink);
     if (marked) ink = d(Tone::Ink);
     if (connector.problem) ink = d(Tone::Failed);
     const double width = (uses                           ? 1.3
@@ -308,13 +342,31 @@ void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Conn
     const diagram::Point way = (tip - last) * (1 / length);
     const bool dangles = to.form == BoardForm::Dangling;
     if (!dangles) road.points.back() = tip - way * std::min(length, arrowheadLength - 2);
-    d.stroke(pathWithGaps(road, gaps), ink, width,
-             connector.problem || connector.dashed ? QVector<double>{5, 4} : QVector<double>());
+    const bool dashed = connector.problem || connector.dashed;
+    if (dashed && board.onPaper)
+        d.stroke(dashesAlong(road, gaps, connector.road.points.front()), ink, width);
+    else
+        d.stroke(pathWithGaps(road, gaps), ink, width,
+                 dashed ? QVector<double>{5, 4} : QVector<double>());
     if (connector.problem && !dangles)
         drawNoEntry(d, toQt(tip - way * 5), 8.5);
     else if (!dangles)
         paintArrowhead(d, toQt(tip), toQt(way), ink);
     if (connector.label) paintLabel(d, *connector.label);
+}
+
+void paintBoard(Drawing& d, const diagram::Board& board) {
+    const auto at = [&](diagram::Point origin, const auto& paint) {
+        d.painter().save();
+        d.painter().translate(toQt(origin));
+        paint();
+        d.painter().restore();
+    };
+    for (const diagram::Element& element : board.elements)
+        if (!element.folded)
+            at(element.box.corner(), [&] { paintElement(d, board, element, false); });
+    for (const diagram::Connector& line : board.connectors)
+        at(line.road.points.front(), [&] { paintConnector(d, board, line, false); });
 }
 
 std::vector<std::string> signsOn(const diagram::Board& board) {
@@ -328,7 +380,8 @@ std::vector<std::string> signsOn(const diagram::Board& board) {
     for (const diagram::Connector& connector : board.connectors)
         if (connector.dashed && connector.edge)
             found.insert("Guess");
-        else if (connector.hue)
+        else if (board.onPaper && connector.edge &&
+                 board.graph->edges[*connector.edge].type == application::EdgeType::Calls)
             found.insert("Call");
         else if (isReference(board, connector))
             found.insert("Reference");

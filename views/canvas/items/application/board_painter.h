@@ -17,6 +17,9 @@ void paintElement(Drawing& d, const diagram::Board& board, const diagram::Elemen
 void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Connector& connector,
                     bool marked);
 
+// For a board that no scene shows. It must not be enlarged.
+void paintBoard(Drawing& d, const diagram::Board& board);
+
 QPainterPath outlineOf(const diagram::Element& element, const QRectF& box, double larger = 1);
 
 // Returns the signs that a legend has to explain: "Service", "Pod", "UnreadyPod", the lines,

@@ -1,0 +1,239 @@
+#include "diagram/figure/application_figure.h"
+
+#include "base/strings.h"
+#include "diagram/figure/arranged_parts.h"
+#include "diagram/figure/line_words.h"
+
+namespace maqueta::diagram {
+namespace {
+
+void frameLoneParts(FigureParts& figure, const Survey& survey) {
+    std::vector<bool> linked(figure.parts.size());
+    for (const FigureCall& call : figure.calls) linked[call.from] = linked[call.to] = true;
+    for (std::size_t p = 0; p < figure.parts.size(); ++p) {
+        FigurePart& part = figure.parts[p];
+        if (linked[p] || !part.group.empty() || !part.badges.empty() || !part.letter.empty())
+            continue;
+        figure.frames[part.group = noCallGroup] =
+            survey.say({MAQUETA_TEXT("Board", "No known call")});
+    }
+}
+
+class FigureDrawer {
+public:
+    FigureDrawer(const Survey& survey, const FigureParts& figure, const ArrangedParts& arranged,
+                 Board& board)
+        : survey_(survey)
+        , figure_(figure)
+        , arranged_(arranged)
+        , board_(board)
+        , sketch_(board, survey.options()) {}
+
+    void run() {
+        for (const layered::Frame& frame : arranged_.frames) addFrame(frame);
+        for (std::size_t p = 0; p < figure_.parts.size(); ++p) addPart(p);
+        for (std::size_t c = 0; c < figure_.calls.size(); ++c) addCall(c);
+        LineWords words(board_, survey_.options().pageWidth);
+        if (arranged_.says != Says::Names) {
+            addPorts(words);
+            addPaths(words);
+        }
+        nameSharedTrunks(words);
+        explainShapes();
+        std::vector<std::string> said{arranged_.says == Says::Names ? "" : figure_.usual,
+                                      figure_.shortenedNames};
+        if (!figure_.knowsCalls && std::ranges::count_if(figure_.parts, &FigurePart::pods) > 1)
+            said.insert(said.begin(),
+                        sketch_.say({MAQUETA_TEXT(
+                            "Board", "The manifests name no call between these parts.")}));
+        std::erase(said, "");
+        board_.common = base::joined(said, " · ");
+    }
+
+private:
+    void addFrame(const layered::Frame& frame) {
+        const auto known = figure_.frames.find(frame.group);
+        const std::string& title = known == figure_.frames.end() ? frame.group : known->second;
+        const std::size_t made = sketch_.box(Element::Form::Frame, frame.box, title);
+        const auto group = survey_.groups().find(frame.group);
+        const bool own = group != survey_.groups().end();
+        if (own) sketch_[made].id = group->second.id;
+        sketch_.write(made, frame.box.corner() + Point{frame.titleX + 11, 15}, title,
+                      own ? figureBold : figureSoft);
+    }
+
+    void addPart(std::size_t index) {
+        const FigurePart& part = figure_.parts[index];
+        const Box& box = arranged_.boxes[index];
+        const std::size_t first = board_.elements.size();
+        bodies_.push_back(Face(part, arranged_.says, survey_).draw(sketch_, box));
+        for (const application::Node* service : part.services) {
+            Element& folded = sketch_[sketch_.box(Element::Form::Line, box, service->id.name)];
+            folded.id = service->id;
+            folded.folded = true;
+        }
+        for (std::size_t i = first; i < board_.elements.size(); ++i)
+            sketch_[i].unit = board_.units.size();
+        board_.units.push_back({part.key, part.group == noCallGroup ? "" : part.group, box});
+        board_.places[part.key] = box.corner();
+    }
+
+    void addCall(std::size_t index) {
+        const FigureCall& call = figure_.calls[index];
+        Connector& line = sketch_.arrow(bodies_[call.from], bodies_[call.to],
+                                        arranged_.routes[index].road.points);
+        line.gaps = arranged_.routes[index].gaps;
+        line.edge = call.edge;
+        line.problem = call.problem;
+        line.dashed = call.dashed && !call.problem;
+        line.says = call.paths.empty() ? portsText(call.ports, 4) : base::joined(call.paths, ", ");
+    }
+
+    // A lone path that takes everything says nothing.
+    void addPaths(LineWords& words) const {
+        for (std::size_t c = 0; c < figure_.calls.size(); ++c) {
+            const FigureCall& call = figure_.calls[c];
+            if (call.paths != std::vector<std::string>{"/"} ||
+                std::ranges::count(figure_.calls, call.from, &FigureCall::from) > 1)
+                words.atTail(c, pathTexts(call));
+        }
+    }
+
+    // Lines that have joined share their words, and a box has the same words once.
+    void addPorts(LineWords& words) const {
+        std::map<std::tuple<std::size_t, double, double>,
+                 std::pair<std::size_t, std::set<std::int32_t>>>
+            heads;
+        for (std::size_t c = 0; c < figure_.calls.size(); ++c) {
+            const Point tip = board_.connectors[c].road.points.back();
+            auto& [line, ports] = heads[{figure_.calls[c].to, -tip.x, tip.y}];
+            line = c;
+            if (arranged_.says == Says::Ports &&
+                figure_.parts[figure_.calls[c].to].role != FigurePart::Role::Entry)
+                continue;
+            ports.insert(figure_.calls[c].ports.begin(), figure_.calls[c].ports.end());
+        }
+        std::set<std::pair<std::size_t, std::set<std::int32_t>>> written;
+        for (const auto& [tip, head] : heads)
+            if (const auto& [line, ports] = head;
+                !ports.empty() && !written.contains({figure_.calls[line].to, ports}) &&
+                words.atHead(line, {portsText(ports, 2), portsText(ports, 1)}))
+                written.emplace(figure_.calls[line].to, ports);
+    }
+
+    // Lines of several callers to several targets meet on one track only where each calls each.
+    void nameSharedTrunks(LineWords& words) {
+        struct Trunk {
+            Point from, to;
+            std::set<std::size_t> callers, targets;
+        };
+        std::vector<Trunk> tracks, trunks;
+        const auto before = [](Point a, Point b) {
+            return std::pair(a.x, a.y) < std::pair(b.x, b.y);
+        };
+        for (std::size_t c = 0; c < figure_.calls.size(); ++c)
+            if (const std::vector<Point>& p = board_.connectors[c].road.points; p.size() > 3) {
+                const auto [from, to] = std::minmax(p[p.size() - 3], p[p.size() - 2], before);
+                tracks.push_back({from, to, {figure_.calls[c].from}, {figure_.calls[c].to}});
+            }
+        std::ranges::stable_sort(tracks, before, &Trunk::from);
+        for (Trunk& track : tracks) {
+            const auto same = std::ranges::find_if(trunks, [&](const Trunk& trunk) {
+                return (trunk.from.x == trunk.to.x) == (track.from.x == track.to.x) &&
+                       Road{{trunk.from, trunk.to}}.crosses(squareAround(track.from, 0.1));
+            });
+            if (same == trunks.end()) {
+                trunks.push_back(std::move(track));
+                continue;
+            }
+            same->to = std::max(same->to, track.to, before);
+            same->callers.merge(track.callers);
+            same->targets.merge(track.targets);
+        }
+        for (const Trunk& trunk : trunks) {
+            // A line with two heads is two lines on one track, too.
+            if (trunk.callers.size() < 2 || trunk.targets.size() < 2 ||
+                trunk.callers == trunk.targets)
+                continue;
+            sketch_.explain("Trunk", MAQUETA_TEXT("Board", "each calls each"));
+            const base::SentenceFields names{
+                {"one", figure_.parts[*trunk.callers.begin()].name},
+                {"other", figure_.parts[*trunk.callers.rbegin()].name}};
+            if (trunk.callers.size() == 2 && arranged_.says != Says::Names)
+                words.along(
+                    trunk.from, trunk.to,
+                    {sketch_.say({MAQUETA_TEXT("Board", "from {one} and {other}"), names})});
+        }
+    }
+
+    // A slide explains only what nobody could guess.
+    void explainShapes() {
+        using Role = FigurePart::Role;
+        std::vector<Board::Sign> met = std::exchange(board_.signs, {});
+        const auto anyLine = [&](auto holds) {
+            return std::ranges::any_of(board_.connectors, holds);
+        };
+        const auto anyPod = [&](bool hollow) {
+            return std::ranges::any_of(board_.elements, [&](const Element& one) {
+                return one.form == Element::Form::Pod && one.hollow == hollow;
+            });
+        };
+        const auto has = [&](Role role) {
+            return base::findBy(figure_.parts, &FigurePart::role, role) != nullptr;
+        };
+        const bool all = !survey_.options().fillsPage;
+        if (all && figure_.knowsCalls &&
+            anyLine([](const Connector& line) { return !line.dashed; }))
+            sketch_.explain("Call", arranged_.says == Says::Names
+                                        ? MAQUETA_TEXT("Board", "calls")
+                                        : MAQUETA_TEXT("Board", "calls, at this port"));
+        if (anyLine([](const Connector& line) { return line.dashed && line.edge; }))
+            sketch_.explain("Guess", MAQUETA_TEXT("Board", "guessed"));
+        if (anyLine([](const Connector& line) { return line.problem.has_value(); }))
+            sketch_.explain("Refused", MAQUETA_TEXT("Board", "fails"));
+        if (all && anyPod(false)) sketch_.explain("FigurePod", MAQUETA_TEXT("Board", "pod"));
+        if (anyPod(true)) sketch_.explain("UnreadyPod", MAQUETA_TEXT("Board", "not ready"));
+        if (all && has(Role::Entry)) sketch_.explain("Entry", MAQUETA_TEXT("Board", "entry"));
+        if (all && has(Role::Store)) sketch_.explain("Store", MAQUETA_TEXT("Board", "store"));
+        if (all && has(Role::Queue)) sketch_.explain("Queue", MAQUETA_TEXT("Board", "queue"));
+        for (Board::Sign& sign : met)
+            if (all || sign.key == "Trunk") board_.signs.push_back(std::move(sign));
+    }
+
+    const Survey& survey_;
+    const FigureParts& figure_;
+    const ArrangedParts& arranged_;
+    Board& board_;
+    Sketch sketch_;
+    std::vector<std::size_t> bodies_; // The element of each part.
+};
+
+} // namespace
+
+void drawFigure(const Survey& survey, Board& board) {
+    constexpr std::size_t fewParts = 9;
+    const LayoutOptions& options = survey.options();
+    FigureParts figure = partsOf(survey);
+    if (figure.parts.empty()) return;
+    // Frames that somebody has asked for go before the bands.
+    const bool inBands = !figure.knowsCalls && figure.frames.empty();
+    FigureParts layered = figure;
+    layered.knowsCalls = !inBands;
+    if (figure.knowsCalls && options.positions.empty()) frameLoneParts(layered, survey);
+    std::vector<Says> levels{figure.knowsCalls ? Says::Exceptions : Says::Ports, Says::Names};
+    if (options.fillsPage && figure.parts.size() <= fewParts)
+        levels.insert(levels.begin(), Says::Images);
+    if (options.detail == application::Detail::Overview) levels = {Says::Names};
+    ArrangedParts arranged;
+    for (const Says says : levels)
+        if (!arranged.fits) arranged = arrangeParts(layered, says, survey);
+    if ((!arranged.fits || options.larger > 1) && !layered.frames.empty()) {
+        FigureParts folded = withGroupsFolded(layered, survey);
+        arranged = arrangeParts(folded, Says::Names, survey);
+        return FigureDrawer(survey, folded, arranged, board).run();
+    }
+    layered.knowsCalls = figure.knowsCalls;
+    FigureDrawer(survey, layered, arranged, board).run();
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,337 @@
+#include "diagram/figure/architecture.h"
+
+#include "base/strings.h"
+#include "diagram/board/text_layout.h"
+#include "diagram/figure/sketch.h"
+#include "picture/pod_table.h"
+#include "story/obstacles.h"
+#include "story/words.h"
+
+namespace maqueta::diagram {
+namespace {
+
+class Architect {
+public:
+    Architect(const cluster::Picture& picture, const LayoutOptions& options, Board& board)
+        : now_(picture), sketch_(board, options), width_(options.pageWidth) {
+        for (std::uint32_t m = 0; m < picture.machines.size(); ++m)
+            if (picture.machines[m].exists) roles_[picture.machines[m].spec.role].push_back(m);
+        for (const auto role : {cluster::Role::ControlPlane, cluster::Role::Etcd})
+            width_ = std::max(width_, double(roles_[role].size()) * (narrowestCard + gap) - gap);
+    }
+
+    void run() {
+        constexpr double aboveMembers = 28, belowMembers = 26;
+        double y = now_.etcdMembers > 1 ? aboveMembers : 8;
+        const double top = y;
+        if (!roles_[cluster::Role::Etcd].empty()) y = addRow(cluster::Role::Etcd, y) + belowMembers;
+        storeTrack_ = y - belowMembers / 2;
+        y = addRow(cluster::Role::ControlPlane, y);
+        addStoreArrows(top - 11);
+        y = addBalancer(y);
+        addWorkers(y);
+    }
+
+private:
+    using Form = Element::Form;
+    using Mark = Element::Mark;
+    using Kind = cluster::ProcessKind;
+    static constexpr double gap = 9, narrowestCard = 126, wideCard = 205;
+
+    struct Drawn {
+        const cluster::ProcessPicture* process = nullptr;
+        std::size_t element = 0;
+        double lane = 0; // The x at which arrows between API servers and etcd meet it.
+    };
+
+    const Box& boxOf(const Drawn& drawn) { return sketch_[drawn.element].box; }
+    bool talks(const Drawn& from, const Drawn& to) const {
+        return from.process->running && !from.process->paused &&
+               story::reaches(now_, from.process->machine, *to.process);
+    }
+
+    std::size_t addMachine(std::uint32_t index, const Box& box, double roomForName) {
+        const cluster::MachinePicture& machine = now_.machines[index];
+        const base::Sentence state = unusualStateOf(machine);
+        const bool failed = !state.empty() && (!machine.ready || !machine.on || !machine.plugged);
+        const std::size_t card =
+            sketch_.box(Form::Frame, box, machine.spec.name, failed ? Mark::Failed : Mark::Row);
+        sketch_.write(card, box.corner() + Point{8, 17},
+                      shortened(machine.spec.name, figureBold, roomForName), figureBold);
+        if (state.empty()) return card;
+        const std::string words = sketch_.say(state);
+        sketch_.name(sketch_.box(Form::Card,
+                                 {box.x + 6, box.y - 8, labelWidth(words, figureBold) + 14, 17},
+                                 words, failed ? Mark::Failed : Mark::None),
+                     tinted(figureBold, failed ? Tint::Failed : Tint::None));
+        return card;
+    }
+
+    // Its process is null where the machine has none of that kind.
+    Drawn addProcess(std::uint32_t machine, Kind kind, const Box& box) {
+        const cluster::ProcessPicture* process = now_.processOn(&now_.machines[machine], kind);
+        if (!process) return {};
+        const bool works = process->running && !process->paused, leads = works && process->leads;
+        const bool elected = kind == Kind::Scheduler || kind == Kind::ControllerManager;
+        const Mark mark = !works                    ? Mark::Off
+                          : leads                   ? Mark::Lead
+                          : kind == Kind::ApiServer ? Mark::Dark
+                          : elected                 ? Mark::Pale
+                                                    : Mark::None;
+        const std::string name = kind == Kind::Etcd ? "etcd" : sketch_.say(story::nameOf(kind));
+        const std::size_t made =
+            sketch_.box(kind == Kind::Etcd ? Form::Store : Form::Card, box, name, mark);
+        const Label::Style style =
+            mark == Mark::Off || mark == Mark::Pale
+                ? figureSoft
+                : tinted(figureBold, mark == Mark::Dark ? Tint::Inverse : Tint::None);
+        const Point middle = box.centre();
+        if (kind == Kind::ControllerManager) {
+            sketch_.write(made, middle - Point{0, 7.5}, "Controller", style, Label::Align::Middle);
+            sketch_.write(made, middle + Point{0, 7.5}, "Manager", style, Label::Align::Middle);
+        } else if (kind == Kind::Etcd) {
+            sketch_.write(made, middle + Point{leads ? -10.0 : 0, 5}, name, style,
+                          Label::Align::Middle);
+            if (leads) sketch_.icon(made, middle + Point{18, 5}, "Crown", Tint::Lead);
+        } else {
+            sketch_.name(made, style);
+        }
+        if (leads && kind == Kind::Etcd)
+            sketch_.explain("Crown", MAQUETA_TEXT("Board", "etcd's leader"));
+        if (leads && elected)
+            sketch_.explain("Lead", MAQUETA_TEXT("Board", "holds the Lease; the others stand by"));
+        if (!works) sketch_.explain("Off", MAQUETA_TEXT("Board", "does not run"));
+        return drawn_[kind].emplace_back(Drawn{process, made, box.right() - 12});
+    }
+
+    // A narrow card has its processes one below the other.
+    void addControlPlane(std::uint32_t machine, const Box& card) {
+        const bool wide = card.w >= wideCard;
+        const auto at = [&](double x, double y, double w, double h) {
+            return Box{card.x + x, card.y + y, w, h};
+        };
+        addMachine(machine, card, card.w - (wide ? 90 : 24));
+        const double half = (card.w - 42) / 2;
+        addProcess(machine, Kind::Etcd, at(card.w - 76, wide ? 7 : 27, 70, 33));
+        const Drawn server =
+            addProcess(machine, Kind::ApiServer, at(6, card.h - 27, card.w - 12, 21));
+        const Drawn scheduler =
+            addProcess(machine, Kind::Scheduler,
+                       wide ? at(6, 46, half, 35) : at(19, card.h - 107, card.w - 45, 22));
+        const Drawn manager =
+            addProcess(machine, Kind::ControllerManager,
+                       wide ? at(12 + half, 46, half, 35) : at(19, card.h - 79, card.w - 45, 35));
+        for (const Drawn& client : {scheduler, manager}) {
+            if (!client.process || !server.process || !talks(client, server)) continue;
+            const Box from = boxOf(client);
+            const double y = boxOf(server).y;
+            if (wide || client.element == manager.element)
+                sketch_.arrow(client.element, server.element,
+                              {{from.centre().x, from.bottom()}, {from.centre().x, y}});
+            else
+                sketch_.arrow(
+                    client.element, server.element,
+                    {{from.x, from.centre().y}, {from.x - 8, from.centre().y}, {from.x - 8, y}});
+        }
+    }
+
+    // Returns its lower edge.
+    double addRow(cluster::Role role, double y) {
+        constexpr double widestCard = 250;
+        const std::vector<std::uint32_t>& machines = roles_[role];
+        const auto count = double(machines.size());
+        const double w = std::min(widestCard, (width_ + gap) / count - gap);
+        const bool stacked = now_.etcdRole == role;
+        const double h = role == cluster::Role::Etcd ? 47
+                         : w >= wideCard             ? 124
+                         : stacked                   ? 174
+                                                     : 140;
+        double x = (width_ - count * (w + gap) + gap) / 2;
+        for (const std::uint32_t machine : machines) {
+            const Box card{x, y, w, h};
+            x += w + gap;
+            if (role == cluster::Role::ControlPlane) {
+                addControlPlane(machine, card);
+                continue;
+            }
+            addMachine(machine, card, w - 84);
+            addProcess(machine, Kind::Etcd, {card.right() - 76, y + 7, 70, 33});
+        }
+        return y + h;
+    }
+
+    void addStoreArrows(double track) {
+        const bool external = now_.etcdRole == cluster::Role::Etcd;
+        for (const Drawn& server : drawn_[Kind::ApiServer])
+            for (const Drawn& member : drawn_[Kind::Etcd]) {
+                if (!talks(server, member) ||
+                    (!external && server.process->machine != member.process->machine))
+                    continue;
+                const double x = external ? boxOf(member).centre().x : server.lane,
+                             y = external ? storeTrack_ : boxOf(server).y - 1;
+                sketch_.arrow(server.element, member.element,
+                              {{server.lane, boxOf(server).y},
+                               {server.lane, y},
+                               {x, y},
+                               {x, boxOf(member).bottom() - 1}});
+            }
+        bool copies = false;
+        for (const Drawn& leader : drawn_[Kind::Etcd])
+            for (const Drawn& member : drawn_[Kind::Etcd]) {
+                if (!leader.process->leads || leader.element == member.element ||
+                    !talks(leader, member))
+                    continue;
+                sketch_.arrow(leader.element, member.element,
+                              {{leader.lane, boxOf(leader).y + 1},
+                               {leader.lane, track},
+                               {member.lane, track},
+                               {member.lane, boxOf(member).y + 1}},
+                              Tint::Lead);
+                copies = true;
+            }
+        if (copies)
+            sketch_.remark({(drawn_[Kind::Etcd].front().lane + drawn_[Kind::Etcd].back().lane) / 2,
+                            track - 10},
+                           sketch_.say({MAQUETA_TEXT("Board", "the leader copies every change")}),
+                           tinted(figurePlain, Tint::Lead), Label::Align::Middle);
+    }
+
+    // Returns the top of the virtual network.
+    double addBalancer(double y) {
+        const Box pill{width_ / 2 - 62, y + 27, 124, 24};
+        for (const std::uint32_t machine : roles_[cluster::Role::LoadBalancer])
+            balancer_ = addProcess(machine, Kind::LoadBalancer, pill);
+        if (!balancer_.process) return pill.bottom();
+        const Point middle = pill.centre();
+        for (const Drawn& server : drawn_[Kind::ApiServer])
+            if (const Box to = boxOf(server); talks(balancer_, server)) {
+                const double x = std::abs(to.centre().x - middle.x) < 1 ? middle.x : to.centre().x;
+                sketch_.arrow(
+                    balancer_.element, server.element,
+                    {{middle.x, pill.y}, {middle.x, y + 15}, {x, y + 15}, {x, to.bottom()}});
+            }
+        const Box you{0, pill.y, 80, pill.h};
+        const Drawn client{
+            base::findBy(now_.processes, &cluster::ProcessPicture::kind, Kind::Client),
+            sketch_.box(Form::Visitors, you, "kubectl")};
+        sketch_.icon(client.element, {12, middle.y}, "Visitors");
+        sketch_.write(client.element, {27, middle.y}, "kubectl", figureBold);
+        if (client.process && story::reaches(now_, client.process->machine, *balancer_.process)) {
+            sketch_.arrow(client.element, balancer_.element,
+                          {{you.right(), middle.y}, {pill.x, middle.y}});
+            sketch_.remark({(you.right() + pill.x) / 2, middle.y - 10},
+                           sketch_.say({MAQUETA_TEXT("Board", "sends requests")}), figureSoft,
+                           Label::Align::Middle);
+        }
+        return pill.bottom() + 12;
+    }
+
+    // Pods have their names where all of those fit.
+    void addPods(std::uint32_t machine, const Box& room) {
+        constexpr double pitch = 18;
+        std::vector<const cluster::PodPicture*> pods;
+        const auto table = cluster::podTableOf(now_);
+        for (const std::uint32_t pod : table->on(machine))
+            if (now_.pods[pod].phase != "Succeeded") pods.push_back(&now_.pods[pod]);
+        const auto widthOf = [&](const cluster::PodPicture* pod) {
+            return std::max(pitch, labelWidth(pod->workload, figurePlain) + 3);
+        };
+        double named = 0;
+        for (const cluster::PodPicture* pod : pods) named += widthOf(pod);
+        const bool names = named <= room.w - 2;
+        const auto columns = std::size_t((room.w - 6) / pitch);
+        const std::size_t shown =
+            names || pods.size() <= 2 * columns ? pods.size() : 2 * columns - 2;
+        double x = room.x;
+        for (std::size_t i = 0; i < shown; ++i) {
+            const double cell = widthOf(pods[i]) + (room.w - named) / double(pods.size());
+            const std::size_t row = i / columns;
+            const Point at = names ? Point{x + cell / 2, room.y + 13}
+                                   : room.corner() + Point{12 + pitch * double(i % columns),
+                                                           11 + pitch * double(row)};
+            sketch_.pod(at, names ? 9 : 8, pods[i]->ns, pods[i]->workload, !pods[i]->running);
+            if (names)
+                sketch_.remark(at + Point{0, 18}, pods[i]->workload, figurePlain,
+                               Label::Align::Middle);
+            x += cell;
+        }
+        if (shown < pods.size())
+            sketch_.remark({room.right() - 4, room.y + 29},
+                           '+' + std::to_string(pods.size() - shown), figurePlain,
+                           Label::Align::Right);
+        if (!pods.empty()) sketch_.explain("Pod", MAQUETA_TEXT("Board", "pod"));
+    }
+
+    void addWorkers(double y) {
+        constexpr std::size_t mostCards = 5;
+        constexpr double widestCard = 210;
+        const std::size_t network =
+            sketch_.box(Form::Frame, {0, y, width_, 29},
+                        sketch_.say({MAQUETA_TEXT("Board", "Virtual network")}), Mark::Row);
+        sketch_.write(network, {11, y + 11}, sketch_[network].name, figureBold);
+        sketch_.write(network, {width_ - 11, y + 11},
+                      sketch_.say({MAQUETA_TEXT("Board", "kubelets watch and report")}), figureSoft,
+                      Label::Align::Right);
+        std::vector<std::uint32_t> workers = roles_[cluster::Role::Worker];
+        const std::size_t rest = workers.size() > mostCards ? workers.size() - mostCards + 1 : 0;
+        std::stable_partition(workers.begin(), workers.end(), [&](std::uint32_t m) {
+            return !unusualStateOf(now_.machines[m]).empty();
+        });
+        workers.resize(workers.size() - rest);
+        std::ranges::sort(workers);
+        const auto count = double(workers.size() + (rest > 0 ? 1 : 0));
+        const double w = std::min(widestCard, (width_ + gap) / count - gap);
+        Box card{(width_ - count * (w + gap) + gap) / 2, y + 39, w, 88};
+        for (const std::uint32_t machine : workers) {
+            addMachine(machine, card, w - 68);
+            const Box ear{card.right() - 60, card.y + 6, 55, 21},
+                room{card.x + 5, card.y + 41, w - 10, 42};
+            const Drawn kubelet = addProcess(machine, Kind::Kubelet, ear);
+            const std::size_t pods = sketch_.box(
+                Form::Card, room, sketch_.say({MAQUETA_TEXT("Board", "pods")}), Mark::Pale);
+            const double x = ear.centre().x,
+                         middle = std::abs(x - width_ / 2) < 12 ? x : width_ / 2;
+            if (kubelet.process && kubelet.process->running)
+                sketch_.arrow(kubelet.element, pods, {{x, ear.bottom()}, {x, room.y}});
+            if (kubelet.process && balancer_.process && talks(kubelet, balancer_))
+                sketch_.arrow(kubelet.element, balancer_.element,
+                              {{x, ear.y},
+                               {x, y + 22},
+                               {middle, y + 22},
+                               {middle, boxOf(balancer_).bottom()}});
+            addPods(machine, room);
+            card.x += w + gap;
+        }
+        if (rest == 0) return;
+        const std::string more =
+            sketch_.say({MAQUETA_TEXT("Board", "{n} more workers"), {{"n", std::to_string(rest)}}});
+        sketch_.name(sketch_.box(Form::Frame, card, more, Mark::Row), figurePlain);
+    }
+
+    const cluster::Picture& now_;
+    Sketch sketch_;
+    double width_;
+    double storeTrack_ = 0; // Arrows to an external etcd run at this height.
+    std::map<cluster::Role, std::vector<std::uint32_t>> roles_;
+    std::map<Kind, std::vector<Drawn>> drawn_;
+    Drawn balancer_;
+};
+
+} // namespace
+
+base::Sentence unusualStateOf(const cluster::MachinePicture& machine) {
+    if (!machine.on)
+        return {machine.exists ? MAQUETA_TEXT("Board", "off") : MAQUETA_TEXT("Board", "gone")};
+    if (!machine.plugged) return {MAQUETA_TEXT("Board", "no cable")};
+    if (machine.spec.isNode() && !machine.ready) return base::verbatim("NotReady");
+    return machine.unschedulable ? base::Sentence{MAQUETA_TEXT("Board", "cordoned")}
+                                 : base::Sentence();
+}
+
+Board architectureOf(const cluster::Picture& picture, const LayoutOptions& options) {
+    Board board;
+    Architect(picture, options, board).run();
+    return board;
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,19 @@
+// The cluster's architecture as a figure: who talks to whom, in the picture's moment.
+//
+// Every request ends at an API server, only API servers point at etcd, and etcd's leader points at
+// the other members. An arrow is drawn only where its messages can get through.
+#pragma once
+
+#include "diagram/board/board.h"
+#include "diagram/layout/layout.h"
+
+namespace maqueta::diagram {
+
+// It is as wide as LayoutOptions::pageWidth, or wider for more than five machines of the control
+// plane. Of more than five workers it draws four, those in trouble first, and counts the rest.
+Board architectureOf(const cluster::Picture& picture, const LayoutOptions& options);
+
+// Returns "off", "no cable", "NotReady" or "cordoned", or nothing for a machine that is well.
+base::Sentence unusualStateOf(const cluster::MachinePicture& machine);
+
+} // namespace maqueta::diagram

@@ -1,0 +1,149 @@
+// Finds what most workloads of a figure share: a part of their names, their kind, their number of
+// pods, a Service and the tag of their images.
+#include "base/strings.h"
+#include "diagram/figure/parts.h"
+
+namespace maqueta::diagram {
+namespace {
+
+using Workloads = std::vector<FigurePart*>;
+
+// Returns the value that more than half have, and two at least.
+template <class ValueOf>
+auto usualAmong(const Workloads& workloads, const ValueOf& valueOf) {
+    std::map<decltype(valueOf(*workloads.front())), std::size_t> counts;
+    std::optional<decltype(valueOf(*workloads.front()))> usual;
+    for (const FigurePart* part : workloads)
+        if (const std::size_t n = ++counts[valueOf(*part)]; n > 1 && 2 * n > workloads.size())
+            usual = valueOf(*part);
+    return usual;
+}
+
+// Of the pieces that most names have, returns the one that saves the most letters.
+template <class PiecesOf>
+std::string sharedPiece(const Workloads& workloads, const PiecesOf& piecesOf) {
+    constexpr std::size_t leastNames = 3;
+    std::map<std::string, std::size_t> counts;
+    for (const FigurePart* part : workloads)
+        for (const std::string& piece : piecesOf(part->node->id.name)) ++counts[piece];
+    std::string best;
+    std::size_t saved = 0;
+    for (const auto& [piece, n] : counts)
+        if (n >= leastNames && 2 * n > workloads.size() && n * piece.size() > saved)
+            best = piece, saved = n * piece.size();
+    return best;
+}
+
+std::vector<std::string> prefixesOf(const std::string& name) {
+    std::vector<std::string> prefixes;
+    for (std::size_t at = name.find('-', 2); at != std::string::npos; at = name.find('-', at + 1))
+        prefixes.push_back(name.substr(0, at + 1));
+    return prefixes;
+}
+
+// "-v1" is too short to be missed without harm: "reviews" would stand beside "reviews-v2".
+std::vector<std::string> endingsOf(const std::string& name) {
+    const std::size_t at = name.rfind('-');
+    if (at != std::string::npos && name.size() - at > 3) return {name.substr(at)};
+    return name.ends_with("service") ? std::vector<std::string>{"service"}
+                                     : std::vector<std::string>();
+}
+
+// A name stays whole where its short form would be another part's, too.
+std::string shortenNames(const Survey& survey, FigureParts& figure, const Workloads& workloads) {
+    const std::string prefix = sharedPiece(workloads, prefixesOf),
+                      ending = sharedPiece(workloads, endingsOf);
+    const auto shortOf = [&](std::string_view name) {
+        if (name.starts_with(prefix) && name.size() > prefix.size())
+            name.remove_prefix(prefix.size());
+        if (name.ends_with(ending) && name.size() > ending.size() + 1)
+            name.remove_suffix(ending.size());
+        return std::string(name.ends_with('-') ? name.substr(0, name.size() - 1) : name);
+    };
+    const auto nameOf = [](FigurePart& part) -> std::string& {
+        return part.role == FigurePart::Role::Entry ? part.facts.back() : part.name;
+    };
+    std::map<std::string, std::set<std::string>> longNames;
+    for (FigurePart& part : figure.parts) longNames[shortOf(nameOf(part))].insert(nameOf(part));
+    for (FigurePart& part : figure.parts)
+        if (std::string& name = nameOf(part);
+            longNames[shortOf(name)].size() == 1 && !base::contains(name, '.'))
+            name = shortOf(name);
+    if (prefix.empty() && ending.empty()) return {};
+    return survey.say(
+        {ending.empty() ? MAQUETA_TEXT("Board", "Names are shown without “{prefix}”.")
+         : prefix.empty()
+             ? MAQUETA_TEXT("Board", "Names are shown without the ending “{ending}”.")
+             : MAQUETA_TEXT("Board", "Names are shown without “{prefix}” and “{ending}”."),
+         {{"prefix", prefix}, {"ending", ending}}});
+}
+
+// Without its registry and its digest.
+std::string plainImageOf(const FigurePart& part) {
+    constexpr std::size_t longest = 26;
+    std::string image = part.node->as<application::Workload>()->mainImage;
+    image = image.substr(0, image.find('@'));
+    image.erase(0, image.rfind('/') + 1);
+    return image.size() > longest ? image.substr(0, image.find(':')) : image;
+}
+
+std::string tagOf(const FigurePart& part) {
+    const std::string& image = part.node->as<application::Workload>()->mainImage;
+    const std::string_view name =
+        base::cut(std::string_view(image).substr(image.rfind('/') + 1), '@').first;
+    return std::string(base::cut(name, ':').second);
+}
+
+} // namespace
+
+void sayCommonOnce(const Survey& survey, FigureParts& figure) {
+    Workloads workloads;
+    for (FigurePart& part : figure.parts)
+        if (part.node && part.node->as<application::Workload>()) workloads.push_back(&part);
+    if (workloads.empty()) return;
+    figure.shortenedNames = shortenNames(survey, figure, workloads);
+    const auto isServed = [&](const FigurePart& part) {
+        return !survey.to(part.node->id, application::EdgeType::Selects).empty();
+    };
+    const auto kindOf = [](const FigurePart& part) { return part.node->id.kind; };
+    auto kind = usualAmong(workloads, kindOf);
+    if (!kind && std::ranges::count_if(workloads, [&](const FigurePart* part) {
+                     return kindOf(*part) == "Deployment";
+                 }) > 1)
+        kind = "Deployment";
+    const auto pods = usualAmong(workloads, [](const FigurePart& part) { return part.pods; });
+    const bool served = usualAmong(workloads, isServed).value_or(false) && kind;
+    // A tag is worth saying where at most a few boxes must then name their own image.
+    std::string tag = usualAmong(workloads, tagOf).value_or("");
+    const auto others = std::ranges::count_if(
+        workloads, [&](const FigurePart* part) { return tagOf(*part) != tag; });
+    if (std::ranges::none_of(tag, base::isDigit) || 5 * others > std::ssize(workloads)) tag.clear();
+    for (FigurePart* part : workloads) {
+        const std::string& own = part->node->id.kind;
+        part->image = plainImageOf(*part);
+        if (own != kind) part->facts.insert(part->facts.begin() + (part->broken ? 1 : 0), own);
+        if (served && !isServed(*part) && !own.ends_with("Job"))
+            part->facts.push_back(survey.say({MAQUETA_TEXT("Board", "no Service")}));
+        if (!tag.empty() && tagOf(*part) != tag) part->facts.push_back(part->image);
+    }
+    std::vector<std::string> said;
+    const base::SentenceFields fields{
+        {"kind", kind.value_or("")}, {"n", std::to_string(pods.value_or(0))}, {"tag", tag}};
+    if (kind)
+        said.push_back(survey.say(
+            {pods == 1 && served
+                 ? MAQUETA_TEXT(
+                       "Board",
+                       "Unless marked, each part is a {kind} of one pod, behind a Service.")
+             : pods == 1 ? MAQUETA_TEXT("Board", "Unless marked, each part is a {kind} of one pod.")
+             : served
+                 ? MAQUETA_TEXT("Board", "Unless marked, each part is a {kind} behind a Service.")
+                 : MAQUETA_TEXT("Board", "Unless marked, each part is a {kind}."),
+             fields}));
+    if (!tag.empty())
+        said.push_back(
+            survey.say({MAQUETA_TEXT("Board", "The usual image tag is {tag}."), fields}));
+    figure.usual = base::joined(said, " · ");
+}
+
+} // namespace maqueta::diagram

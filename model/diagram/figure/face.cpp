@@ -1,0 +1,158 @@
+#include "diagram/figure/face.h"
+
+#include "base/strings.h"
+#include "diagram/board/text_layout.h"
+
+namespace maqueta::diagram {
+namespace {
+
+constexpr double faceRow = 17, betweenItems = 4, lidOfStore = 12, endOfQueue = 20;
+
+Element::Form formOf(const FigurePart& part) {
+    switch (part.role) {
+    case FigurePart::Role::Visitors: return Element::Form::Visitors;
+    case FigurePart::Role::Entry: return Element::Form::Ingress;
+    case FigurePart::Role::Store: return Element::Form::Store;
+    case FigurePart::Role::Queue: return Element::Form::Queue;
+    case FigurePart::Role::Service: return Element::Form::Sign;
+    default: return Element::Form::Card;
+    }
+}
+
+} // namespace
+
+std::string portsText(const std::set<std::int32_t>& ports, std::size_t most) {
+    if (ports.size() > most)
+        return ':' + std::to_string(*ports.begin()) + " +" + std::to_string(ports.size() - 1);
+    return base::joined(ports, " ", [](std::int32_t port) { return ':' + std::to_string(port); });
+}
+
+double Face::Item::width() const {
+    if (kind == Kind::Text) return labelWidth(text, style);
+    return text == "Visitors" ? 22 : kind == Kind::Icon || kind == Kind::Badge ? 18 : 14;
+}
+
+double Face::widthOf(const Row& row) {
+    double width = -betweenItems;
+    for (const Item& item : row) width += item.width() + betweenItems;
+    return width;
+}
+
+Face::Face(const FigurePart& part, Says says, const Survey& survey)
+    : part_(part), padding_(says == Says::Names ? 9 : 14) {
+    using Role = FigurePart::Role;
+    constexpr std::size_t mostBesideName = 2;
+    const bool apart = says != Says::Names && pods().size() > mostBesideName;
+    Row title = says == Says::Names || apart ? Row() : pods();
+    if (part.role == Role::Visitors) title.push_back({Item::Kind::Icon, "Visitors"});
+    title.push_back({Item::Kind::Text, part.name,
+                     part.role == Role::Missing ? Label::Style{15, 400, true} : figureName});
+    for (auto letter = part.badges.rbegin(); letter != part.badges.rend(); ++letter)
+        title.push_back({Item::Kind::Badge, *letter});
+    rows_.push_back(std::move(title));
+    if (apart) rows_.push_back(pods());
+    if (!part.letter.empty())
+        rows_.push_back({{Item::Kind::Text, survey.say({MAQUETA_TEXT("Board", "called by every")})},
+                         {Item::Kind::Badge, part.letter}});
+    if (says != Says::Names || part.broken || part.role == Role::Group ||
+        (part.role == Role::Entry && !survey.options().fillsPage))
+        addFacts(says);
+}
+
+Face::Row Face::pods() const {
+    constexpr std::int32_t most = 6;
+    Row row;
+    for (std::int32_t i = 0; i < (part_.pods > most ? 1 : part_.pods); ++i)
+        row.push_back({i < part_.pods - part_.unready ? Item::Kind::Pod : Item::Kind::UnreadyPod});
+    if (part_.pods > most)
+        row.push_back({Item::Kind::Text, "×" + std::to_string(part_.pods), figurePlain});
+    return row;
+}
+
+// At most two rows have them.
+void Face::addFacts(Says says) {
+    constexpr double usualRow = 140, longestFact = 220;
+    std::vector<Row> facts;
+    if (says == Says::Ports && !part_.ports.empty() && part_.role != FigurePart::Role::Entry)
+        facts.push_back({{Item::Kind::Text, portsText(part_.ports, 1), figureCode}});
+    for (const std::string& fact : part_.facts)
+        facts.push_back({{Item::Kind::Text, shortened(fact, figureSoft, longestFact)}});
+    if (says == Says::Images && !part_.image.empty() && !base::isAmong(part_.image, part_.facts))
+        facts.insert(facts.begin() + (part_.broken ? 1 : 0), {{Item::Kind::Text, part_.image}});
+    if (part_.bytes > 0)
+        facts.push_back({{Item::Kind::Icon, "PersistentVolumeClaim"},
+                         {Item::Kind::Text, capacityText(part_.bytes)}});
+    const std::size_t first = rows_.size();
+    const double room = std::max(usualRow, widthOf(rows_.front()));
+    for (Row& fact : facts) {
+        const bool icon = fact.front().kind == Item::Kind::Icon;
+        const bool full = rows_.size() == first + 2;
+        if (rows_.size() > first &&
+            widthOf(rows_.back()) + widthOf(fact) + 10 <= room * (full ? 1.4 : 1)) {
+            if (!icon) rows_.back().push_back({Item::Kind::Text, "·"});
+            rows_.back().insert(rows_.back().end(), fact.begin(), fact.end());
+        } else if (!full) {
+            rows_.push_back(std::move(fact));
+        }
+    }
+}
+
+Point Face::size() const {
+    using Role = FigurePart::Role;
+    constexpr double leastWidth = 62;
+    Point size{0, padding_ + faceRow * double(rows_.size())};
+    for (const Row& row : rows_) size.x = std::max(size.x, widthOf(row));
+    if (part_.role == Role::Visitors) return {size.x + 8, 26};
+    size.x += part_.role == Role::Entry                                  ? 36
+              : part_.role == Role::Queue || part_.role == Role::Service ? 16 + endOfQueue
+                                                                         : 17;
+    return {std::max(leastWidth, std::ceil(size.x)),
+            size.y + (part_.role == Role::Store ? lidOfStore : 0)};
+}
+
+std::size_t Face::draw(Sketch& sketch, const Box& box) const {
+    using Role = FigurePart::Role;
+    const bool dark = part_.role == Role::Entry;
+    const std::size_t body = sketch.box(formOf(part_), box, part_.name,
+                                        dark ? Element::Mark::Dark : Element::Mark::None);
+    const application::ObjectId id = part_.node ? part_.node->id : application::ObjectId();
+    sketch[body].id = id;
+    sketch[body].detail = base::joined(part_.facts, " · ");
+    sketch[body].problem = part_.problem;
+    sketch[body].broken = part_.broken;
+    sketch[body].hollow = part_.role == Role::Missing;
+    const Point middle = box.centre() + Point{part_.role == Role::Queue ? -endOfQueue / 3 : 0,
+                                              part_.role == Role::Store ? lidOfStore / 2 : 0};
+    double y = middle.y - faceRow * double(rows_.size() - 1) / 2;
+    for (const Row& row : rows_) {
+        double x = middle.x - widthOf(row) / 2;
+        for (const Item& item : row) {
+            const Point centre{x + item.width() / 2, y};
+            switch (item.kind) {
+            case Item::Kind::Text:
+                sketch.write(body, centre, item.text,
+                             tinted(item.style, dark ? Tint::Inverse : Tint::None),
+                             Label::Align::Middle);
+                break;
+            case Item::Kind::Icon:
+                sketch.icon(body, centre, item.text);
+                if (item.text != "Visitors")
+                    sketch.explain(item.text, MAQUETA_TEXT("Board", "volume"));
+                break;
+            case Item::Kind::Badge:
+                sketch.icon(body, centre, "Badge");
+                sketch.write(body, centre, item.text, {13, 500}, Label::Align::Middle);
+                break;
+            case Item::Kind::Pod:
+            case Item::Kind::UnreadyPod:
+                sketch.pod(centre, 7.8, id.ns, id.name, item.kind == Item::Kind::UnreadyPod);
+                break;
+            }
+            x += item.width() + betweenItems;
+        }
+        y += faceRow;
+    }
+    return body;
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,117 @@
+#include "diagram/figure/line_words.h"
+
+#include "diagram/board/text_layout.h"
+#include "diagram/figure/sketch.h"
+
+namespace maqueta::diagram {
+namespace {
+
+constexpr double heightOfWords = 13, wordsBaseline = 11;
+
+Point sizeOfWords(const std::string& text, const Label::Style& style) {
+    return {labelWidth(text, style), heightOfWords};
+}
+
+} // namespace
+
+LineWords::LineWords(Board& board, double pageWidth) : board_(board), pageWidth_(pageWidth) {
+    for (const Element& element : board.elements) {
+        const Box& box = element.box;
+        if (element.form != Element::Form::Frame) {
+            taken_.push_back(box);
+            continue;
+        }
+        for (const Label& title : element.labels)
+            taken_.push_back({box.x + title.at.x - 20, box.y + title.at.y - 14,
+                              labelWidth(title.text, title.style) + 24, 18});
+        taken_.insert(taken_.end(), {{box.x, box.y, box.w, 1},
+                                     {box.x, box.bottom(), box.w, 1},
+                                     {box.x, box.y, 1, box.h},
+                                     {box.right(), box.y, 1, box.h}});
+    }
+    for (const Connector& line : board.connectors)
+        taken_.push_back(squareAround(line.road.points.back(), 4));
+}
+
+bool LineWords::isFree(const Box& place) const {
+    const Box around{place.x - 3, place.y - 1, place.w + 6, place.h + 2};
+    return united(board_.bounds, place).w <= std::max(pageWidth_, board_.bounds.w) &&
+           std::ranges::none_of(taken_, [&](const Box& box) { return box.intersects(around); }) &&
+           std::ranges::none_of(board_.connectors,
+                                [&](const Connector& line) { return line.road.crosses(around); });
+}
+
+std::optional<Point> LineWords::placeBeside(Point from, Point to, Point size, double first,
+                                            double last, std::optional<std::size_t> alone) const {
+    constexpr double step = 4;
+    const bool upright = from.x == to.x;
+    const double length = distance(from, to), extent = upright ? size.y : size.x;
+    for (double at = first; at <= last && at + extent * 0.6 <= length; at += step) {
+        const Point middle = between(from, to, (at + extent / 2) / length);
+        const auto sharesIt = [&](const Connector& other) {
+            return &other != &board_.connectors[*alone] &&
+                   other.road.crosses(squareAround(middle, 1));
+        };
+        if (alone && std::ranges::any_of(board_.connectors, sharesIt)) continue;
+        const Point off = upright ? Point{size.x / 2 + 7.5, 0} : Point{0, -size.y / 2 - 5.5};
+        for (const Point centre : {middle + off, middle - off})
+            if (const Point corner = centre - size * 0.5;
+                isFree({corner.x, corner.y, size.x, size.y}))
+                return corner;
+    }
+    return {};
+}
+
+void LineWords::addRemark(const Box& place, const std::string& text, const Label::Style& style) {
+    board_.elements.push_back({.form = Element::Form::Remark,
+                               .box = place,
+                               .name = text,
+                               .labels = {{{0, wordsBaseline}, text, style}}});
+    board_.bounds = united(board_.bounds, taken_.emplace_back(place));
+}
+
+bool LineWords::atHead(std::size_t line, const std::vector<std::string>& texts) {
+    constexpr double farthest = 40;
+    Connector& own = board_.connectors[line];
+    const std::vector<Point>& points = own.road.points;
+    for (const std::string& text : texts) {
+        const Point size = sizeOfWords(text, figureCode);
+        const auto corner =
+            placeBeside(points.back(), points[points.size() - 2], size, 4, farthest);
+        if (!corner) continue;
+        own.label = Label{*corner + Point{0, wordsBaseline} - points.front(), text, figureCode};
+        board_.bounds =
+            united(board_.bounds, taken_.emplace_back(Box{corner->x, corner->y, size.x, size.y}));
+        return true;
+    }
+    return false;
+}
+
+bool LineWords::atTail(std::size_t line, const std::vector<std::string>& texts) {
+    constexpr Label::Style style{13, 400, false, true};
+    constexpr double endless = 1e4;
+    const std::vector<Point> points = board_.connectors[line].road.points;
+    for (const std::string& text : texts)
+        // Beside a track it would not be clear which of its branches is meant.
+        for (std::size_t i = 1; i < points.size() && !text.empty(); i += 2) {
+            const Point size = sizeOfWords(text, style);
+            if (const auto corner = placeBeside(points[i - 1], points[i], size, 4, endless, line)) {
+                addRemark({corner->x, corner->y, size.x, size.y}, text, style);
+                return true;
+            }
+        }
+    return false;
+}
+
+bool LineWords::along(Point from, Point to, const std::vector<std::string>& texts) {
+    for (const std::string& text : texts) {
+        const Point size = sizeOfWords(text, figureSoft);
+        if (const auto corner = placeBeside(from, to, size, 6, distance(from, to))) {
+            addRemark({corner->x, corner->y, size.x, size.y}, text, figureSoft);
+            return true;
+        }
+    }
+    return false;
+}
+
+} // namespace maqueta::diagram

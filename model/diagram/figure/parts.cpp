@@ -1,0 +1,338 @@
+#include "diagram/figure/parts.h"
+
+#include "base/strings.h"
+#include "picture/words/workload_trouble.h"
+
+namespace maqueta::diagram {
+namespace {
+
+using application::EdgeType;
+using application::ObjectId;
+using Role = FigurePart::Role;
+
+FigureCall& callBetween(FigureParts& figure, std::size_t from, std::size_t to) {
+    for (FigureCall& call : figure.calls)
+        if (call.from == from && call.to == to) return call;
+    return figure.calls.emplace_back(FigureCall{from, to});
+}
+
+// "/log" of the regular expression "/log/(.*)".
+std::string beginningOf(std::string path) {
+    if (const std::size_t group = path.find('('); group != std::string::npos)
+        path.erase(group > 1 && path[group - 1] == '/' ? group - 1 : group);
+    return path;
+}
+
+class PartFinder {
+public:
+    explicit PartFinder(const Survey& survey) : survey_(survey), graph_(survey.graph()) {}
+
+    FigureParts run() {
+        for (const Plan& plan : survey_.plans()) addPartOf(plan);
+        for (std::size_t edge = 0; edge < graph_.edges.size(); ++edge) addCall(edge);
+        for (std::size_t problem = 0; problem < graph_.problems.size(); ++problem)
+            addProblem(problem);
+        addVisitors();
+        for (const FigurePart& part : out_.parts)
+            if (!part.group.empty()) out_.frames[part.group] = survey_.groups().at(part.group).name;
+        // Namespaces without a part are not drawn, and a frame around all the rest says nothing.
+        if (out_.frames.size() == 1 && survey_.options().groupBy.empty()) {
+            out_.frames.clear();
+            for (FigurePart& part : out_.parts) part.group.clear();
+        }
+        sayCommonOnce(survey_, out_);
+        return std::move(out_);
+    }
+
+private:
+    FigurePart& add(FigurePart part) {
+        home_.emplace(part.key, out_.parts.size());
+        return out_.parts.emplace_back(std::move(part));
+    }
+
+    bool isAsked(const ObjectId& id) const {
+        return !survey_.to(id, EdgeType::Calls).empty() ||
+               !survey_.to(id, EdgeType::Routes).empty();
+    }
+
+    void addPartOf(const Plan& plan) {
+        if (!plan.main) return addMissing(plan);
+        const application::Node& node = *plan.main;
+        const auto* other = node.as<application::Other>();
+        const bool wrong =
+            std::ranges::any_of(plan.problems, [&](std::size_t i) { return !survey_.isHint(i); });
+        if (node.as<application::Router>()) return addRouter(plan);
+        if (node.as<application::Service>() &&
+            application::tierOf(node) == application::Tier::Entry)
+            return addDoor(node, plan.group);
+        const bool takesPart =
+            node.podLabels() || isAsked(node.id) || wrong ||
+            (other && (other->routes || !survey_.from(node.id, EdgeType::Calls).empty()));
+        if (!takesPart) return;
+        FigurePart& part = add({.key = plan.key,
+                                .node = &node,
+                                .services = plan.signs,
+                                .group = plan.group,
+                                .name = node.id.name});
+        part.badges = plan.badges;
+        part.letter = survey_.badgeOf(plan.key);
+        if (const auto* service = node.as<application::Service>()) {
+            part.role = Role::Service;
+            part.facts = {service->externalName.empty() ? "Service" : service->externalName};
+        } else if (other && other->routes && plan.tier == application::Tier::Entry) {
+            part.role = Role::Entry;
+            part.facts = {std::exchange(part.name, node.id.kind)};
+        } else if (other && other->runsPods) {
+            part.facts = {survey_.say({MAQUETA_TEXT("Board", "run by an operator")})};
+        } else if (!node.as<application::Workload>()) {
+            part.facts = {node.manifest
+                              ? base::replaced(node.id.kind, "WebhookConfiguration", " webhook")
+                              : survey_.say({MAQUETA_TEXT("Board", "external")})};
+        }
+        if (application::isKnownStore(node))
+            part.role = application::isQueue(node) ? Role::Queue : Role::Store;
+        if (node.podLabels()) describePods(part);
+        addServicesOf(plan);
+    }
+
+    // A node port of a database is for its administrators, and no way in.
+    void addServicesOf(const Plan& plan) {
+        const std::size_t own = out_.parts.size() - 1;
+        for (const application::Node* service : plan.signs) {
+            home_[service->id.text()] = own;
+            if (application::tierOf(*service) != application::Tier::Entry) continue;
+            if (application::isKnownStore(*plan.main)) {
+                out_.parts[own].facts.push_back(service->as<application::Service>()->type);
+                continue;
+            }
+            std::erase(out_.parts[own].services, service);
+            addDoor(*service, plan.group);
+            callBetween(out_, out_.parts.size() - 1, own).dashed = false;
+        }
+    }
+
+    void describePods(FigurePart& part) const {
+        const ObjectId& id = part.node->id;
+        const auto* workload = part.node->as<application::Workload>();
+        part.pods = workload ? workload->replicas.value_or(1) : 1;
+        for (const std::size_t edge : survey_.to(id, EdgeType::Scales)) {
+            const auto* scaler =
+                graph_.find(graph_.edges[edge].from)->as<application::Autoscaler>();
+            part.pods = std::max(part.pods, scaler->least);
+            part.facts.push_back(survey_.say({MAQUETA_TEXT("Board", "{least} to {most} pods"),
+                                              {{"least", std::to_string(scaler->least)},
+                                               {"most", std::to_string(scaler->most)}}}));
+        }
+        // A run that only tried the manifests out says nothing of how many nodes there are.
+        if (const auto tally = survey_.tallyOf(id)) {
+            if (survey_.options().hueOf) part.pods = tally->wanted;
+            part.unready = std::min(part.pods, tally->wanted - tally->ready);
+        }
+        if (const cluster::Trouble* trouble = survey_.troubleOf(id);
+            trouble && cluster::isFailure(*trouble)) {
+            part.broken = true;
+            part.facts.insert(part.facts.begin(), trouble->word);
+        }
+        for (const std::size_t edge : survey_.to(id, EdgeType::Selects))
+            if (const auto* service =
+                    graph_.find(graph_.edges[edge].from)->as<application::Service>())
+                for (const application::ServicePort& port : service->ports)
+                    part.ports.insert(port.port);
+        if (!workload) return;
+        for (const application::ClaimTemplate& claim : workload->claimTemplates)
+            part.bytes += claim.bytes;
+        std::set<ObjectId> counted(workload->madeClaims.begin(), workload->madeClaims.end());
+        for (const std::size_t edge : survey_.from(id, EdgeType::Uses))
+            if (const auto* claim = graph_.find(graph_.edges[edge].to)->as<application::Claim>();
+                claim && counted.insert(graph_.edges[edge].to).second)
+                part.bytes += claim->bytes;
+    }
+
+    void addDoor(const application::Node& node, const std::string& group) {
+        const auto& service = *node.as<application::Service>();
+        FigurePart& door = add({.key = node.id.text(),
+                                .role = Role::Entry,
+                                .node = &node,
+                                .group = group,
+                                .name = service.type,
+                                .facts = {node.id.name}});
+        for (const application::ServicePort& port : service.ports)
+            if (const std::int32_t open = service.type == "NodePort" ? port.nodePort : port.port;
+                open != 0)
+                door.ports.insert(open);
+    }
+
+    // Ingresses of the same hosts are one way in.
+    void addRouter(const Plan& plan) {
+        const application::Node& node = *plan.main;
+        const auto& router = *node.as<application::Router>();
+        auto same = std::ranges::find_if(out_.parts, [&](const FigurePart& part) {
+            return node.id.kind == "Ingress" && part.name == "Ingress" &&
+                   part.role == Role::Entry && part.group == plan.group &&
+                   part.node->as<application::Router>()->hosts == router.hosts;
+        });
+        if (same == out_.parts.end()) {
+            const std::string more =
+                router.hosts.size() > 1 ? " +" + std::to_string(router.hosts.size() - 1) : "";
+            const bool anyHost = router.hosts.empty() || router.hosts.front() == "*";
+            add({.key = plan.key,
+                 .role = Role::Entry,
+                 .node = &node,
+                 .group = plan.group,
+                 .name = node.id.kind,
+                 .facts = {anyHost ? node.id.name : router.hosts.front() + more}});
+            same = std::prev(out_.parts.end());
+        } else {
+            same->services.push_back(&node);
+            if (router.hosts.empty())
+                same->facts = {survey_.say({MAQUETA_TEXT("Board", "every host")})};
+            home_[plan.key] = std::size_t(same - out_.parts.begin());
+        }
+        if (node.id.kind == "Ingress") same->ports.insert(router.tls ? 443 : 80);
+        for (const application::RouterLine& listener : router.lines)
+            if (node.id.kind == "Gateway") same->ports.insert(listener.port);
+    }
+
+    void addMissing(const Plan& plan) {
+        const application::Problem& problem = graph_.problems[plan.problems.front()];
+        if (problem.kind != application::Problem::Kind::Service) return;
+        const bool abroad = problem.target.ns != problem.object.ns;
+        FigurePart& part =
+            add({.key = plan.key,
+                 .role = Role::Missing,
+                 .group = plan.group,
+                 .name = problem.target.name + (abroad ? '.' + problem.target.ns : ""),
+                 .facts = {survey_.say({problem.certain
+                                            ? MAQUETA_TEXT("Board", "no such Service")
+                                            : MAQUETA_TEXT("Board", "not in the manifests")})}});
+        part.letter = survey_.badgeOf(plan.key);
+        part.problem = plan.problems.front();
+        part.broken = problem.certain;
+    }
+
+    void addPaths(const ObjectId& from, const ObjectId& service, FigureCall& call) const {
+        const auto* router = graph_.find(from)->as<application::Router>();
+        if (!router) return;
+        for (const application::RouterLine& line : router->lines) {
+            std::string path = (router->hosts.size() > 1 ? line.host : "") +
+                               beginningOf(line.path) + (line.when.empty() ? "" : ' ' + line.when);
+            if (line.percent) path += ' ' + std::to_string(*line.percent) + " %";
+            if (application::serviceOf(line) == service && !path.empty() &&
+                !base::isAmong(path, call.paths))
+                call.paths.push_back(std::move(path));
+        }
+    }
+
+    // Returns null when the line is not drawn.
+    FigureCall* callOf(const std::string& from, const std::string& to) {
+        const auto tail = home_.find(from), head = home_.find(to);
+        if (tail == home_.end() || head == home_.end() || tail->second == head->second)
+            return nullptr;
+        return &callBetween(out_, tail->second, head->second);
+    }
+
+    bool goesToHub(const ObjectId& from, const std::string& to) const {
+        const auto caller = home_.find(from.text());
+        return caller != home_.end() &&
+               out_.parts[caller->second].badges.contains(survey_.badgeOf(to));
+    }
+
+    void addCall(std::size_t index) {
+        const application::Edge& edge = graph_.edges[index];
+        using enum EdgeType;
+        if (!base::isAmong(edge.type, std::array{Calls, Routes, Selects, Refers, Owns})) return;
+        out_.knowsCalls = out_.knowsCalls || edge.type == Calls;
+        if (edge.type == Calls && edge.refusedBy.empty() && edge.label.empty() &&
+            goesToHub(edge.from, edge.to.text()))
+            return;
+        FigureCall* call = callOf(edge.from.text(), edge.to.text());
+        if (!call) return;
+        if (!call->edge && edge.type != Refers && edge.type != Owns) call->edge = index;
+        call->dashed = call->dashed && edge.guessed;
+        if (edge.port != 0 && edge.type != Selects) call->ports.insert(edge.port);
+        if (!edge.label.empty()) call->paths.push_back(edge.label);
+        addPaths(edge.from, edge.to, *call);
+    }
+
+    void addProblem(std::size_t index) {
+        using Kind = application::Problem::Kind;
+        const application::Problem& problem = graph_.problems[index];
+        const bool missing = problem.kind == Kind::Service;
+        const std::string target = missing ? survey_.unitKeyOf(problem) : problem.target.text();
+        if (!missing && !problem.certain) return;
+        out_.knowsCalls = out_.knowsCalls || (missing && graph_.find(problem.object)->podLabels());
+        if (missing && goesToHub(problem.object, target)) return;
+        FigureCall* call =
+            problem.target.kind == "Service" ? callOf(problem.object.text(), target) : nullptr;
+        if (call) {
+            if (problem.certain) call->problem = index;
+            if (problem.port != 0) call->ports.insert(problem.port);
+            addPaths(problem.object, problem.target, *call);
+        } else if (const auto holder = home_.find(problem.object.text());
+                   holder != home_.end() && !missing) {
+            FigurePart& part = out_.parts[holder->second];
+            if (!std::exchange(part.problem, index))
+                part.facts.insert(part.facts.begin(), survey_.say(problem.title));
+            part.broken = true;
+        }
+    }
+
+    void addVisitors() {
+        const std::size_t visitors = out_.parts.size();
+        for (std::size_t entry = 0; entry < visitors; ++entry) {
+            const bool behind = std::ranges::any_of(out_.calls, [&](const FigureCall& call) {
+                return call.to == entry && out_.parts[call.from].role == Role::Entry;
+            });
+            if (out_.parts[entry].role != Role::Entry || behind) continue;
+            if (out_.parts.size() == visitors)
+                add({.key = "Visitors",
+                     .role = Role::Visitors,
+                     .name = survey_.say({MAQUETA_TEXT("Board", "Visitors")})});
+            out_.calls.push_back({visitors, entry, out_.parts[entry].ports, {}, false});
+        }
+    }
+
+    const Survey& survey_;
+    const application::Graph& graph_;
+    std::map<std::string, std::size_t> home_; // The part of each key, and of each id's text.
+    FigureParts out_;
+};
+
+} // namespace
+
+FigureParts partsOf(const Survey& survey) {
+    return PartFinder(survey).run();
+}
+
+FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey) {
+    FigureParts out{
+        .parts = {}, .calls = {}, .shortenedNames = whole.shortenedNames, .knowsCalls = true};
+    std::vector<std::size_t> into;
+    std::map<std::string, std::size_t> groups, sizes;
+    for (const FigurePart& part : whole.parts) {
+        if (part.group.empty()) {
+            into.push_back(out.parts.size());
+            out.parts.push_back(part);
+            continue;
+        }
+        if (groups.emplace(part.group, out.parts.size()).second)
+            out.parts.push_back(
+                {.key = part.group, .role = Role::Group, .name = whole.frames.at(part.group)});
+        FigurePart& group = out.parts[into.emplace_back(groups[part.group])];
+        group.facts = {survey.count(++sizes[part.group], MAQUETA_TEXT("Board", "{n} part"),
+                                    MAQUETA_TEXT("Board", "{n} parts"))};
+        if (part.node) group.services.push_back(part.node);
+        group.broken = group.broken || part.broken;
+        group.badges.insert(part.badges.begin(), part.badges.end());
+        if (!part.letter.empty()) group.letter = part.letter;
+    }
+    for (const FigureCall& call : whole.calls)
+        if (into[call.from] != into[call.to]) {
+            FigureCall& folded = callBetween(out, into[call.from], into[call.to]);
+            folded.dashed = folded.dashed && call.dashed;
+            if (call.problem) folded.problem = call.problem;
+        }
+    return out;
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,62 @@
+// What the figure of an application shows, before anything has a size or a place. A workload and
+// its Services are one part. ConfigMaps, Secrets, accounts and policies are none.
+#pragma once
+
+#include "diagram/board/survey.h"
+
+namespace maqueta::diagram {
+
+struct FigurePart {
+    enum class Role : std::uint8_t {
+        Visitors,
+        Entry,
+        Workload,
+        Store,
+        Queue,
+        Service,
+        Missing,
+        Group
+    };
+
+    std::string key; // As Unit::key.
+    Role role = Role::Workload;
+    const application::Node* node = nullptr;
+    std::vector<const application::Node*> services = {}; // And whatever else its box stands for.
+    std::string group = {};
+    std::string name = {};
+    std::vector<std::string> facts = {}; // What is unusual about it, the most important first.
+    std::string image = {};
+    std::set<std::int32_t> ports = {};
+    std::int64_t bytes = 0; // Of its volumes.
+    std::int32_t pods = 0, unready = 0;
+    std::optional<std::size_t> problem = {}; // Index into Graph::problems.
+    bool broken = false;
+    // Most parts call a hub, so they bear its letter in place of an arrow.
+    std::set<std::string, std::greater<>> badges = {};
+    std::string letter = {};
+};
+
+struct FigureCall {
+    std::size_t from = 0, to = 0; // Indices of parts.
+    std::set<std::int32_t> ports = {};
+    std::vector<std::string> paths = {}; // Or the name that a side file gives it.
+    bool dashed = true;                  // All that it stands for are guesses, or lead nowhere.
+    std::optional<std::size_t> edge = {}, problem = {};
+};
+
+struct FigureParts {
+    std::vector<FigurePart> parts;
+    std::vector<FigureCall> calls;
+    std::map<std::string, std::string> frames = {}; // The title of each group.
+    std::string usual = {}, shortenedNames = {};    // Sentences on what the parts do not say.
+    bool knowsCalls = false;
+};
+
+FigureParts partsOf(const Survey& survey);
+// Puts one part in the place of each group.
+FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey);
+
+// common.cpp. Takes what most workloads share out of their boxes, and says it once.
+void sayCommonOnce(const Survey& survey, FigureParts& figure);
+
+} // namespace maqueta::diagram

@@ -1,0 +1,421 @@
+#include "diagram/figure/storyboard_figure.h"
+
+#include "base/strings.h"
+#include "diagram/board/text_layout.h"
+#include "diagram/figure/architecture.h"
+#include "diagram/figure/sketch.h"
+#include "picture/pod_table.h"
+#include "story/obstacles.h"
+#include "story/words.h"
+
+namespace maqueta::diagram {
+namespace {
+
+constexpr double panelGap = 8, panelCard = 116, panelRow = 26;
+
+// Where each machine stands, from the top left corner of a panel.
+struct PanelPlaces {
+    std::vector<std::pair<std::string, Box>> cards, rows;
+    Box more; // It counts the workers that have no row.
+    std::size_t uncounted = 0;
+    double height = panelCard;
+    std::vector<story::Named> records;
+};
+
+// Tells two looks of a machine apart.
+std::string lookOf(const cluster::Picture& now, const std::string& name) {
+    const cluster::MachinePicture* machine = now.machine(name);
+    if (!machine) return {};
+    std::string look = ' ' + unusualStateOf(*machine).text();
+    for (const std::uint32_t pod :
+         cluster::podTableOf(now)->on(std::size_t(machine - now.machines.data())))
+        look += now.pods[pod].name + (now.pods[pod].running ? '+' : '-');
+    return look;
+}
+
+// The workloads whose records change come first. A story about machines alone has none.
+std::vector<story::Named> recordsOf(const story::Storyboard& board) {
+    constexpr std::size_t most = 4;
+    std::vector<story::Named> all;
+    for (const story::Panel& panel : board.panels)
+        for (const cluster::WorkloadPicture& w : panel.picture->workloads)
+            if (!base::isAmong(story::Named{w.ns, w.name}, all)) all.push_back({w.ns, w.name});
+    const auto changes = [&](const story::Named& name) {
+        std::set<std::int32_t> wanted;
+        for (const story::Panel& panel : board.panels) {
+            const cluster::WorkloadPicture* record = story::podsOf(*panel.picture, name).workload;
+            wanted.insert(record ? record->wanted : -1);
+        }
+        return wanted.size() > 1 || name.name == board.story->workload;
+    };
+    if (std::stable_partition(all.begin(), all.end(), changes) == all.begin() &&
+        board.story->goal != story::Goal::Snapshot)
+        return {};
+    all.resize(std::min(all.size(), most));
+    return all;
+}
+
+PanelPlaces placesOf(const story::Storyboard& board, double width) {
+    constexpr double rowWidth = 172, widestCard = 178, rowPitch = panelRow + 4;
+    std::vector<std::string> planes, others;
+    for (const story::Panel& panel : board.panels)
+        for (const cluster::MachinePicture& m : panel.picture->machines)
+            if ((m.spec.isNode() || m.spec.role == cluster::Role::Etcd) &&
+                !base::isAmong(m.spec.name, planes) && !base::isAmong(m.spec.name, others))
+                (m.spec.role == cluster::Role::ControlPlane ? planes : others)
+                    .push_back(m.spec.name);
+    PanelPlaces out;
+    const double card =
+        std::clamp((width + panelGap) / double(planes.size()) - panelGap, 138.0, widestCard);
+    double x = 0;
+    for (const std::string& name : planes) {
+        out.cards.emplace_back(name, Box{x, 0, card, panelCard});
+        x += card + panelGap;
+    }
+    // Rows fill the room beside the cards, and then one line below them.
+    std::vector<Box> free;
+    const int columns = int((width - x + panelGap) / (rowWidth + panelGap));
+    for (int i = 0; i < 4 * columns; ++i) {
+        const double w = (width - x + panelGap) / columns - panelGap;
+        free.push_back({x + (w + panelGap) * std::floor(i / 4.0), rowPitch * (i % 4), w, panelRow});
+    }
+    for (int i = 0; i < 4; ++i)
+        free.push_back({(width + panelGap) / 4 * i, panelCard + 5,
+                        (width + panelGap) / 4 - panelGap, panelRow});
+    std::vector<std::string> shown = others;
+    std::stable_partition(shown.begin(), shown.end(), [&](const std::string& name) {
+        return std::ranges::any_of(board.panels, [&](const story::Panel& panel) {
+            const cluster::MachinePicture* m = panel.picture->machine(name);
+            return (m && m->spec.role == cluster::Role::Etcd) ||
+                   lookOf(*panel.picture, name) != lookOf(*board.panels.front().picture, name);
+        });
+    });
+    if (shown.size() > free.size()) {
+        out.uncounted = shown.size() - free.size() + 1;
+        out.more = free.back();
+        shown.resize(free.size() - 1);
+    }
+    for (const std::string& name : others)
+        if (base::isAmong(name, shown)) out.rows.emplace_back(name, free[out.rows.size()]);
+    if (!out.rows.empty()) out.height = std::max(panelCard, out.rows.back().second.bottom());
+    out.records = recordsOf(board);
+    return out;
+}
+
+class PanelDrawer {
+public:
+    PanelDrawer(Sketch& sketch, const story::Storyboard& board, std::size_t index,
+                const LayoutOptions& options)
+        : sketch_(sketch)
+        , board_(board)
+        , index_(index)
+        , panel_(board.panels[index])
+        , now_(*panel_.picture)
+        , before_(index > 0 ? board.panels[index - 1].picture.get() : nullptr)
+        , options_(options) {}
+
+    // Returns its lower edge.
+    double draw(const PanelPlaces& places, double top) {
+        for (const auto& [name, box] : places.cards) addCard(name, box.movedBy({0, top}));
+        for (const auto& [name, box] : places.rows) addRow(name, box.movedBy({0, top}));
+        if (places.uncounted > 0)
+            sketch_.remark(places.more.centre() + Point{0, top},
+                           sketch_.say({MAQUETA_TEXT("Board", "{n} more workers"),
+                                        {{"n", std::to_string(places.uncounted)}}}),
+                           figureSoft, Label::Align::Middle);
+        double y = top + places.height;
+        const bool cardsAbove = places.height == panelCard;
+        if (panel_.step && !panel_.step->ways.empty())
+            y = cardsAbove && addArrows(y) ? y + 24 : addWay(y);
+        if (!places.records.empty()) y = addRecords(places.records, y + 6);
+        return addCaption(y + 8);
+    }
+
+private:
+    using Form = Element::Form;
+    using Mark = Element::Mark;
+    using Kind = cluster::ProcessKind;
+
+    bool acts(const std::string& machine, Kind kind) const {
+        return panel_.step && panel_.step->actor.machine == machine &&
+               panel_.step->actor.process == kind;
+    }
+
+    // Draws the ground and the name of a machine, and writes its state at the right.
+    std::size_t addMachine(const std::string& name, const Box& box, bool changed) {
+        const cluster::MachinePicture* machine = now_.machine(name);
+        const cluster::MachinePicture* earlier = before_ ? before_->machine(name) : nullptr;
+        const std::string state = machine ? sketch_.say(unusualStateOf(*machine)) : "";
+        const bool news =
+            !before_ || !earlier || !machine || sketch_.say(unusualStateOf(*earlier)) != state;
+        const bool failed =
+            !state.empty() && (!machine->on || !machine->plugged || !machine->ready);
+        const Mark mark = failed ? (news ? Mark::Failed : Mark::Off)
+                          : !machine || (before_ && !news && !changed) ? Mark::Pale
+                          : before_                                    ? Mark::Lead
+                                                                       : Mark::None;
+        const std::size_t made = sketch_.box(
+            Form::Card, box, name, box.h > panelRow && mark == Mark::Lead ? Mark::None : mark);
+        sketch_[made].hollow = !machine;
+        const Label::Style style =
+            mark == Mark::Pale || mark == Mark::Off ? figureSoft : figureBold;
+        const double y = box.y + panelRow / 2,
+                     taken = state.empty() ? 0 : labelWidth(state, figureBold) + 4;
+        sketch_.write(
+            made, {box.x + 8, y},
+            shortened(name, style, (box.h > panelRow ? box.w - 14 : box.w * 0.85) - taken), style);
+        if (!state.empty())
+            sketch_.write(made, {box.right() - 7, y}, state,
+                          tinted(figureBold, mark == Mark::Failed ? Tint::Failed : Tint::None),
+                          Label::Align::Right);
+        return made;
+    }
+
+    bool hasChanged(const std::string& machine, Kind kind) const {
+        const auto look = [&](const cluster::Picture& picture) {
+            const cluster::ProcessPicture* p = picture.processOn(picture.machine(machine), kind);
+            const bool works = p && p->running && !p->paused;
+            return std::pair(works, works && p->leads);
+        };
+        return acts(machine, kind) || (before_ ? look(*before_) != look(now_) : look(now_).second);
+    }
+
+    void addState(std::size_t element, const cluster::ProcessPicture& process, Point at,
+                  bool strong) {
+        const bool works = process.running && !process.paused;
+        const bool spare = !process.leads && (process.kind == Kind::Scheduler ||
+                                              process.kind == Kind::ControllerManager);
+        const char* sign = !works          ? "Stopped"
+                           : process.leads ? (process.kind == Kind::Etcd ? "Crown" : "Key")
+                           : spare         ? "Spare"
+                                           : "Works";
+        sketch_.icon(element, at, sign,
+                     !strong         ? Tint::Faint
+                     : !works        ? Tint::Failed
+                     : process.leads ? Tint::Lead
+                                     : Tint::None);
+        sketch_.explain(sign, !works          ? MAQUETA_TEXT("Board", "does not run")
+                              : process.leads ? (process.kind == Kind::Etcd
+                                                     ? MAQUETA_TEXT("Board", "etcd's leader")
+                                                     : MAQUETA_TEXT("Board", "holds the Lease"))
+                              : spare         ? MAQUETA_TEXT("Board", "stands by")
+                                              : MAQUETA_TEXT("Board", "works"));
+    }
+
+    void addCard(const std::string& name, const Box& box) {
+        constexpr double pitch = 22;
+        constexpr std::array kinds{Kind::ApiServer, Kind::Scheduler, Kind::ControllerManager,
+                                   Kind::Etcd};
+        addMachine(name, box,
+                   std::ranges::any_of(kinds, [&](Kind kind) { return hasChanged(name, kind); }));
+        Box row{box.x + 3, box.y + 25, box.w - 6, pitch - 2};
+        for (const Kind kind : kinds) {
+            const cluster::ProcessPicture* process = now_.processOn(now_.machine(name), kind);
+            if (!process) continue;
+            const bool changed = hasChanged(name, kind),
+                       works = process->running && !process->paused;
+            const std::string words =
+                kind == Kind::Etcd ? "etcd" : sketch_.say(story::nameOf(kind));
+            const std::size_t made =
+                sketch_.box(changed && works ? Form::Card : Form::Remark, row, words, Mark::Lead);
+            const Label::Style style = changed ? tinted(works ? figureBold : figurePlain,
+                                                        works ? Tint::None : Tint::Failed)
+                                       : before_ ? figureSoft
+                                                 : figurePlain;
+            addState(made, *process, {row.x + 12, row.centre().y}, changed || !before_);
+            const bool whole = labelWidth(words, style) <= row.w - 25;
+            sketch_.write(made, {row.x + 24, row.centre().y}, whole ? words : "Controllers", style);
+            if (kind == Kind::Etcd) members_[name] = made;
+            row.y += pitch;
+        }
+    }
+
+    // A worker, or a machine of an external etcd.
+    void addRow(const std::string& name, const Box& box) {
+        constexpr double pitch = 15;
+        const cluster::MachinePicture* machine = now_.machine(name);
+        const cluster::ProcessPicture* member = now_.processOn(machine, Kind::Etcd);
+        const bool changed = member ? hasChanged(name, Kind::Etcd)
+                                    : acts(name, Kind::Kubelet) ||
+                                          (before_ && lookOf(*before_, name) != lookOf(now_, name));
+        const std::size_t made = addMachine(name, box, changed);
+        if (!machine) return;
+        const std::vector<Label> labels = sketch_[made].labels;
+        double x = box.x + 20 + labelWidth(labels.front().text, figureBold);
+        const double right =
+                         box.right() - 8 -
+                         (labels.size() > 1 ? labelWidth(labels.back().text, figureBold) + 6 : 0),
+                     y = box.centre().y;
+        if (member) return addState(made, *member, {x + 4, y}, changed || !before_);
+        std::vector<std::pair<bool, const cluster::PodPicture*>> pods; // The new ones come last.
+        for (const std::uint32_t index :
+             cluster::podTableOf(now_)->on(std::size_t(machine - now_.machines.data()))) {
+            const cluster::PodPicture& pod = now_.pods[index];
+            const cluster::PodPicture* earlier = before_ ? before_->pod(pod.ns, pod.name) : nullptr;
+            pods.emplace_back(!earlier || earlier->machine < 0 || earlier->running != pod.running,
+                              &pod);
+        }
+        std::ranges::stable_sort(pods, {}, [](const auto& pod) { return pod.first; });
+        const auto room = std::size_t(std::max(0.0, (right - x) / pitch + 1));
+        if (pods.size() > room && room > 0) {
+            const std::size_t hidden = pods.size() - (room > 2 ? room - 2 : 0);
+            sketch_.write(made, {x - 6, y}, '+' + std::to_string(hidden), figureSoft);
+            pods.erase(pods.begin(), pods.begin() + std::ptrdiff_t(hidden));
+            x += 2 * pitch;
+        }
+        for (std::size_t i = 0; i < std::min(room, pods.size()); ++i)
+            addPod(*pods[i].second, {x + pitch * double(i), y}, pods[i].first);
+    }
+
+    void addPod(const cluster::PodPicture& pod, Point at, bool strong) {
+        sketch_[sketch_.pod(at, 7.4, pod.ns, pod.workload, !pod.running)].mark =
+            strong ? Mark::None : Mark::Pale;
+        sketch_.explain(pod.running ? "Pod" : "UnreadyPod",
+                        pod.running ? MAQUETA_TEXT("Board", "pod")
+                                    : MAQUETA_TEXT("Board", "only its record"));
+    }
+
+    // Between members of etcd on the cards. Returns false for other ways.
+    bool addArrows(double y) {
+        const std::vector<story::Way>& ways = panel_.step->ways;
+        if (panel_.step->missing || !std::ranges::all_of(ways, [&](const story::Way& way) {
+                return way.size() == 2 && members_.contains(way[0].machine) &&
+                       members_.contains(way[1].machine);
+            }))
+            return false;
+        double words = 0;
+        for (const story::Way& way : ways) {
+            const std::size_t from = members_[way[0].machine], to = members_[way[1].machine];
+            const Box a = sketch_[from].box, b = sketch_[to].box;
+            sketch_.arrow(from, to,
+                          {{a.centre().x, a.bottom()},
+                           {a.centre().x, y + 21},
+                           {b.centre().x, y + 21},
+                           {b.centre().x, b.bottom()}},
+                          Tint::Lead);
+            words = b.centre().x + (a.x < b.x ? -0.5 : 0.5) * (b.w + panelGap);
+        }
+        sketch_.remark({words, y + 11}, sketch_.say(panel_.step->label),
+                       tinted(figurePlain, Tint::Lead), Label::Align::Middle);
+        return true;
+    }
+
+    double addWay(double y) {
+        std::vector<std::string> stops;
+        for (const story::Place& place : panel_.step->ways.front())
+            if (place.kind == story::Place::Kind::Snapshot)
+                stops.push_back("Snapshot " + std::to_string(place.snapshot));
+            else if (place.kind == story::Place::Kind::Process)
+                stops.push_back(place.process == Kind::Etcd
+                                    ? "etcd"
+                                    : sketch_.say(story::nameOf(place.process)));
+        const std::string text =
+            base::joined(stops, " → ") + ": " + sketch_.say(panel_.step->label);
+        sketch_.remark({2, y + 13}, shortened(text, figurePlain, options_.pageWidth - 2),
+                       tinted(figurePlain, panel_.step->missing ? Tint::Failed : Tint::Lead));
+        return y + 20;
+    }
+
+    double addRecords(const std::vector<story::Named>& records, double y) {
+        constexpr double width = 116, height = 22, mostWaiting = 4;
+        const double middle = y + height / 2;
+        double x = sketch_[sketch_.remark({2, middle},
+                                          sketch_.say({MAQUETA_TEXT("Board", "etcd's records")}),
+                                          figureSoft)]
+                       .box.right() +
+                   panelGap;
+        for (const story::Named& name : records) {
+            const cluster::WorkloadPicture* record = story::podsOf(now_, name).workload;
+            const cluster::WorkloadPicture* earlier =
+                before_ ? story::podsOf(*before_, name).workload : nullptr;
+            const bool changed =
+                before_ ? (record ? record->wanted : -1) != (earlier ? earlier->wanted : -1) ||
+                              (record && earlier && record->image != earlier->image)
+                        : panel_.step && name.name == board_.story->workload &&
+                              board_.story->goal != story::Goal::Restore;
+            const std::string words = shortened(name.name, figureBold, width - 42) +
+                                      (record ? " ×" + std::to_string(record->wanted) : "");
+            const std::size_t made = sketch_.box(Form::Card, {x, y, width, height}, words,
+                                                 changed   ? Mark::Lead
+                                                 : before_ ? Mark::Pale
+                                                           : Mark::None);
+            sketch_[made].hollow = !record;
+            sketch_.name(made, !record   ? tinted(figurePlain, Tint::Faint)
+                               : changed ? figureBold
+                                         : figureSoft);
+            if (!record) sketch_.explain("Missing", MAQUETA_TEXT("Board", "no record"));
+            x += width + 5;
+        }
+        double shown = 0;
+        for (const cluster::PodPicture& pod : now_.pods) {
+            if (pod.machine >= 0 || shown == mostWaiting) continue;
+            if (shown++ == 0)
+                x = sketch_[sketch_.remark({x + 4, middle},
+                                           sketch_.say({MAQUETA_TEXT("Board", "no node:")}),
+                                           figureSoft)]
+                        .box.right();
+            addPod(pod, {x + 15 * shown - 4, middle}, true);
+        }
+        return y + height;
+    }
+
+    // The title of an action has said what was done, so its sentence says what that means.
+    std::string sentence() const {
+        const story::Step* step = panel_.step.get();
+        if (!step) return sketch_.say(panel_.says);
+        if (step->milestone == story::Milestone::Action && !step->why.empty())
+            return sketch_.say(step->why);
+        return story::saidOf(step->says,
+                             [&](const char* pattern) {
+                                 return options_.local ? options_.local(pattern)
+                                                       : std::string(pattern);
+                             })
+            .text();
+    }
+
+    double addCaption(double y) {
+        constexpr double indent = 32, line = 16;
+        const std::size_t disc =
+            sketch_.box(Form::Card, {0, y + 3, 22, 22}, std::to_string(index_ + 1), Mark::Dark);
+        sketch_.name(disc, tinted(figureBold, Tint::Inverse));
+        const std::string says = sentence();
+        Element& words = sketch_[sketch_.box(Form::Remark,
+                                             {indent, y, options_.pageWidth - indent, line}, says)];
+        Shortfall ignored;
+        TextLayout text(words, ignored, {0, 12}, words.box.w, line);
+        text.sentence(sketch_.say(panel_.title), {14, 600})
+            .put(' ' + sim::clockText(now_.now, 1), figureCode);
+        const double bottom = y + line + text.newLine().sentence(says, figurePlain).grown();
+        words.box.h = bottom - y;
+        // A rule parts it from the next panel.
+        const std::size_t rule =
+            sketch_.box(Form::Remark, {0, bottom + 2, options_.pageWidth, 1}, {});
+        if (index_ + 1 < board_.panels.size()) sketch_[rule].rules = {5};
+        return bottom + 17;
+    }
+
+    Sketch& sketch_;
+    const story::Storyboard& board_;
+    std::size_t index_;
+    const story::Panel& panel_;
+    const cluster::Picture& now_;
+    const cluster::Picture* before_;
+    const LayoutOptions& options_;
+    std::map<std::string, std::size_t> members_; // The row of etcd on each card.
+};
+
+} // namespace
+
+Board storyboardFigure(const story::Storyboard& storyboard, const LayoutOptions& options) {
+    Board board;
+    Sketch sketch(board, options);
+    const PanelPlaces places = placesOf(storyboard, options.pageWidth);
+    double y = 0;
+    for (std::size_t i = 0; i < storyboard.panels.size(); ++i)
+        y = PanelDrawer(sketch, storyboard, i, options).draw(places, y);
+    board.common =
+        sketch.say({MAQUETA_TEXT("Board", "Each panel marks what has changed. The rest is pale.")});
+    return board;
+}
+
+} // namespace maqueta::diagram

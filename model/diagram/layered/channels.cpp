@@ -1,0 +1,230 @@
+// Places the pins on their cells, and gives each net a track of its channel.
+#include "base/strings.h"
+#include "diagram/layered/cells.h"
+
+namespace maqueta::diagram::layered {
+namespace {
+
+// Costs are lengths: how much longer the lines may get to avoid each.
+constexpr double costOfJog = 30, costOfJunction = 220, costOfCrossedLines = 500,
+                 costOfOverlap = 20'000;
+
+class ChannelRouter {
+public:
+    ChannelRouter(const Cells& cells, const Digraph& graph, const std::vector<double>& xs)
+        : cells_(cells), graph_(graph), xs_(xs), x_(out_.pins) {
+        x_.resize(cells.pins.size());
+        out_.tracks.assign(cells.nets.size(), noIndex);
+        spans_.resize(cells.nets.size());
+    }
+
+    Channels run() {
+        for (channel_ = 0; channel_ + 1 < cells_.layers; ++channel_) {
+            pins_.clear();
+            for (std::size_t p = 0; p < cells_.pins.size(); ++p)
+                if (cells_.pins[p].channel == channel_) pins_.push_back(p);
+            spreadPins();
+            for (const bool upper : {true, false})
+                for (const std::size_t p : pins_)
+                    if (cells_.pins[p].upper == upper) straighten(p);
+            for (const std::size_t p : pins_) stepAside(p);
+            layTracks();
+        }
+        return std::move(out_);
+    }
+
+private:
+    struct Span {
+        double left = 0, right = 0;
+        bool has(double x) const { return x > left + 0.5 && x < right - 0.5; }
+    };
+
+    const Cell& cellOf(std::size_t pin) const { return cells_.all[cells_.pins[pin].cell]; }
+    double middleOf(std::size_t pin) const { return xs_[cells_.pins[pin].cell]; }
+
+    // How far a pin may lie from the middle of its cell.
+    double reachOf(std::size_t pin) const {
+        constexpr double corner = 9;
+        const Cell& cell = cellOf(pin);
+        if (cell.kind != Cell::Kind::Vertex) return 0;
+        return std::max(0.0, graph_.vertices[cells_.pins[pin].cell].round ? cell.before * 0.4
+                                                                          : cell.before - corner);
+    }
+
+    void spreadPins() {
+        constexpr double widestPitch = 56; // A port fits between two arrowheads.
+        const auto keyOf = [&](std::size_t p) {
+            double aim = 0;
+            for (const std::size_t other : cells_.pins[p].others) aim += middleOf(other);
+            return std::tuple(cells_.pins[p].cell, cells_.pins[p].upper,
+                              aim / double(cells_.pins[p].others.size()));
+        };
+        std::ranges::stable_sort(pins_, {}, keyOf);
+        for (auto first = pins_.begin(); first != pins_.end();) {
+            const auto end = std::find_if(first, pins_.end(),
+                                          [&](std::size_t p) { return !areSiblings(*first, p); });
+            const auto gaps = double(end - first - 1);
+            const double pitch =
+                std::clamp(2 * reachOf(*first) / (gaps + 0.6), linePitch, widestPitch);
+            for (double x = middleOf(*first) - gaps * pitch / 2; first != end; x += pitch)
+                x_[*first++] = x;
+        }
+    }
+
+    bool areSiblings(std::size_t a, std::size_t b) const {
+        return cells_.pins[a].cell == cells_.pins[b].cell &&
+               cells_.pins[a].upper == cells_.pins[b].upper;
+    }
+
+    // It stays on its cell and in the order of its siblings.
+    bool mayMove(std::size_t pin, double x) const {
+        return std::abs(x - middleOf(pin)) <= reachOf(pin) &&
+               std::ranges::none_of(pins_, [&](std::size_t other) {
+                   return other != pin && areSiblings(pin, other) &&
+                          (std::abs(x - x_[other]) < linePitch ||
+                           (x < x_[other]) != (x_[pin] < x_[other]));
+               });
+    }
+
+    void straighten(std::size_t pin) {
+        constexpr double near = 26;
+        const Pin& own = cells_.pins[pin];
+        if (std::ranges::any_of(own.others,
+                                [&](std::size_t other) { return x_[other] == x_[pin]; }))
+            return;
+        for (const std::size_t other : own.others) {
+            const bool pair = own.others.size() == 1 && cells_.pins[other].others.size() == 1;
+            if (!pair && std::abs(x_[other] - x_[pin]) > near) continue;
+            const double between = (x_[pin] + x_[other]) / 2;
+            if (pair && mayMove(pin, between) && mayMove(other, between)) x_[other] = between;
+            const bool gives = !own.upper || pair || cellOf(other).kind == Cell::Kind::Lane;
+            if (gives && mayMove(pin, x_[other])) {
+                x_[pin] = x_[other];
+                return;
+            }
+        }
+    }
+
+    // Pins on both sides of a channel are either joined by one upright line, or well apart.
+    void stepAside(std::size_t pin) {
+        const Pin& own = cells_.pins[pin];
+        const auto isClear = [&](double x) {
+            return std::ranges::none_of(pins_, [&](std::size_t other) {
+                const double apart = std::abs(x - x_[other]);
+                return cells_.pins[other].upper != own.upper && other != pin &&
+                       apart < linePitch - 0.01 && (apart > 0 || !base::isAmong(other, own.others));
+            });
+        };
+        if (reachOf(pin) == 0 || isClear(x_[pin])) return;
+        for (const double by : {4, -4, 8, -8, 11, -11, 16, -16, 22, -22})
+            if (mayMove(pin, x_[pin] + by) && isClear(x_[pin] + by)) {
+                x_[pin] += by;
+                return;
+            }
+    }
+
+    // What it costs when one net has its track above the other's.
+    double costAbove(std::size_t upper, std::size_t lower) const {
+        const Net &above = cells_.nets[upper], &below = cells_.nets[lower];
+        const auto crosses = [&](std::size_t pin, std::size_t net, const Indices& pins) {
+            return spans_[net].has(x_[pin]) && !cellOf(pin).passes(channel_) &&
+                   !base::isAmong(pin, pins);
+        };
+        double cost = 0;
+        for (const std::size_t down : above.lowers) {
+            cost += crosses(down, lower, below.lowers) ? costOfCrossedLines : 0;
+            if (spans_[lower].has(x_[down]) && base::isAmong(down, below.lowers) &&
+                below.lowers.size() > 1)
+                cost += costOfJunction;
+            for (const std::size_t up : below.uppers)
+                if (cells_.pins[up].cell != cells_.pins[down].cell &&
+                    std::abs(x_[up] - x_[down]) < linePitch - 0.01 &&
+                    spans_[upper].left < spans_[upper].right &&
+                    spans_[lower].left < spans_[lower].right)
+                    cost += costOfOverlap;
+        }
+        for (const std::size_t up : below.uppers)
+            cost += crosses(up, upper, above.uppers) ? costOfCrossedLines : 0;
+        return cost;
+    }
+
+    bool meet(std::size_t a, std::size_t b) const {
+        constexpr double apart = 2 * linePitch; // Two tracks that end nearer look like one.
+        return spans_[a].left < spans_[b].right + apart && spans_[b].left < spans_[a].right + apart;
+    }
+
+    // Whether an upper pin's line also leads elsewhere than to the net.
+    bool runsOn(std::size_t pin, const Net& net) const {
+        const bool joins = base::findBy(
+            net.lowers, [&](std::size_t lower) { return cells_.pins[lower].cell; },
+            cells_.pins[pin].cell);
+        return (cellOf(pin).passes(channel_) && !joins) ||
+               cells_.pins[pin].others.size() > net.lowers.size();
+    }
+
+    void measure(std::size_t net) {
+        const Net& own = cells_.nets[net];
+        Span& span = spans_[net] = {x_[own.uppers.front()], x_[own.uppers.front()]};
+        Indices touched;
+        for (const Indices* pins : {&own.uppers, &own.lowers})
+            for (const std::size_t pin : *pins) {
+                span = {std::min(span.left, x_[pin]), std::max(span.right, x_[pin])};
+                touched.push_back(cells_.pins[pin].cell);
+            }
+        if (span.left < span.right) out_.cost += span.right - span.left + costOfJog;
+        // Where lines of several callers meet one that runs on, a reader must study the curves.
+        for (const std::size_t pin : own.uppers)
+            if (own.uppers.size() > 1 && span.has(x_[pin]) && runsOn(pin, own))
+                out_.cost += costOfJunction;
+        for (std::size_t c = cells_.vertices; c < cells_.all.size(); ++c)
+            if (cells_.all[c].passes(channel_) && span.has(xs_[c]) && !base::isAmong(c, touched))
+                out_.cost += costOfCrossedLines / (cells_.all[c].kind == Cell::Kind::Lane ? 1 : 3);
+    }
+
+    // Each net goes where it costs least among the others. Further passes mend early choices.
+    void layTracks() {
+        Indices nets, ordered;
+        for (std::size_t n = 0; n < cells_.nets.size(); ++n)
+            if (cells_.nets[n].channel == channel_) nets.push_back(n), measure(n);
+        for (int pass = 0; pass < 2; ++pass)
+            for (const std::size_t net : nets) {
+                std::erase(ordered, net);
+                std::size_t best = 0;
+                double cost = 0, least = 0;
+                for (std::size_t i = 0; i < ordered.size(); ++i) {
+                    if (meet(net, ordered[i]))
+                        cost += costAbove(ordered[i], net) - costAbove(net, ordered[i]);
+                    if (cost <= least) least = cost, best = i + 1;
+                }
+                ordered.insert(ordered.begin() + std::ptrdiff_t(best), net);
+            }
+        for (std::size_t i = 0; i < ordered.size(); ++i) {
+            const std::size_t net = ordered[i];
+            std::size_t track = 0;
+            for (std::size_t k = 0; k < i; ++k) {
+                if (!meet(net, ordered[k])) continue;
+                out_.cost += costAbove(ordered[k], net);
+                if (out_.tracks[ordered[k]] != noIndex)
+                    track = std::max(track, out_.tracks[ordered[k]] + 1);
+            }
+            if (spans_[net].left < spans_[net].right) out_.tracks[net] = track;
+        }
+    }
+
+    const Cells& cells_;
+    const Digraph& graph_;
+    const std::vector<double>& xs_;
+    Channels out_;
+    std::vector<double>& x_; // Of each pin.
+    std::vector<Span> spans_;
+    std::size_t channel_ = 0; // It is being routed,
+    Indices pins_;            // and has these.
+};
+
+} // namespace
+
+Channels channelsOf(const Cells& cells, const Digraph& graph, const std::vector<double>& xs) {
+    return ChannelRouter(cells, graph, xs).run();
+}
+
+} // namespace maqueta::diagram::layered

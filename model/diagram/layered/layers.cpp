@@ -1,0 +1,219 @@
+// Tries several orders of the cells, and draws the best one.
+#include "diagram/layered/cells.h"
+
+#include <memory>
+
+namespace maqueta::diagram::layered {
+namespace {
+
+struct Attempt {
+    Indices order;
+    std::vector<double> xs;
+    Channels channels = {};
+    double excess = 0; // It is so much too wide.
+    double cost = 0;
+};
+
+class Drawer {
+public:
+    Drawer(const Digraph& graph, const Spacing& spacing, const Indices& ranks, Lanes lanes)
+        : graph_(graph), spacing_(spacing), cells_(cellsOf(graph, spacing, ranks, lanes)) {
+        // Sifting finds a local best only, so a small graph is tried from several starts.
+        const std::size_t count = cells_.all.size(), work = spacing.forWindow ? 1500 : 16'000;
+        const std::size_t starts =
+            cells_.nets.empty() ? 1 : std::clamp<std::size_t>(work / count / count, 1, 16);
+        best_ = attempt(orderOf(cells_, 0));
+        for (std::size_t start = 1; start < starts; ++start) offer(orderOf(cells_, start));
+    }
+
+    double excess() const { return best_.excess; }
+    double cost() const { return best_.cost; }
+    std::size_t lanes() const {
+        return cells_.all.size() - cells_.leftSideOf(graph_.groups.size());
+    }
+
+    // Sifting knows neither widths nor tracks. This tries each cell beside each of its neighbours.
+    void polish() {
+        constexpr std::size_t mostPolished = 60;
+        const std::size_t count = cells_.all.size();
+        if (count > mostPolished || spacing_.forWindow || cells_.nets.empty()) return;
+        for (std::size_t from = 0; from < count; ++from)
+            for (std::size_t to = 0; to < count; ++to) {
+                const std::size_t moved = best_.order[from];
+                const Cell &a = cells_.all[moved], &b = cells_.all[best_.order[to]];
+                if (from == to || a.group != b.group || a.last < b.first || b.last < a.first ||
+                    a.kind == Cell::Kind::Side || b.kind == Cell::Kind::Side)
+                    continue;
+                Indices order = best_.order;
+                std::erase(order, moved);
+                order.insert(order.begin() + std::ptrdiff_t(to), moved);
+                offer(std::move(order));
+            }
+    }
+
+    Drawing draw() {
+        stackLayers();
+        Drawing out;
+        for (std::size_t v = 0; v < cells_.vertices; ++v) {
+            const Cell& cell = cells_.all[v];
+            const Vertex& vertex = graph_.vertices[v];
+            const double thick = layers_[cell.first].height;
+            out.boxes.push_back(
+                {best_.xs[v] - cell.before, layers_[cell.first].top, cell.before + cell.after,
+                 vertex.grows && thick < 1.6 * vertex.height ? thick : vertex.height});
+        }
+        for (std::size_t group = 0; group < graph_.groups.size(); ++group) {
+            const std::size_t left = cells_.leftSideOf(group);
+            const Layer &first = layers_[cells_.all[left].first],
+                        &last = layers_[cells_.all[left].last];
+            const double top = first.top - first.words - graph_.groups[group].top;
+            out.frames.push_back({best_.xs[left], top, best_.xs[left + 1] - best_.xs[left],
+                                  last.top + last.height + graph_.groups[group].bottom - top});
+        }
+        for (std::size_t arc = 0; arc < graph_.arcs.size(); ++arc)
+            out.roads.push_back(roadOf(arc, out.boxes));
+        return out;
+    }
+
+private:
+    struct Layer {
+        double top = 0, height = 0;
+        double words = 0, wordsBelow = 0; // The room for words at arrowheads.
+        double above = 0, below = 0;      // The room for frames that begin or end here.
+        std::size_t tracks = 0;           // Of the channel below it.
+        double firstTrack = 0;
+        bool lines = false;
+    };
+
+    Attempt attempt(Indices order) const {
+        constexpr double costOfExcess = 200, costOfLane = 120;
+        Attempt made{.order = std::move(order), .xs = {}};
+        made.xs = coordinatesOf(cells_, made.order, graph_, spacing_);
+        made.channels = channelsOf(cells_, graph_, made.xs);
+        double width = 0;
+        for (std::size_t c = 0; c < made.xs.size(); ++c)
+            width = std::max(width, made.xs[c] + cells_.all[c].after);
+        made.excess = std::max(0.0, width - spacing_.widest * spacing_.stretch.x - 0.01);
+        made.cost = made.channels.cost + costOfLane * double(lanes()) + width / 2 +
+                    (spacing_.forWindow ? 0 : costOfExcess * made.excess);
+        return made;
+    }
+
+    // A small gain is not worth leaving the order of the names.
+    void offer(Indices order) {
+        constexpr double leastGain = 20;
+        if (Attempt other = attempt(std::move(order)); other.cost < best_.cost - leastGain)
+            best_ = std::move(other);
+    }
+
+    void measureLayers() {
+        layers_.resize(cells_.layers);
+        const auto raise = [](auto& value, auto least) { value = std::max(value, least); };
+        for (std::size_t v = 0; v < cells_.vertices; ++v)
+            raise(layers_[cells_.all[v].first].height, graph_.vertices[v].height);
+        for (const Arc& arc : graph_.arcs) {
+            Layer& layer = layers_[cells_.all[arc.to].first];
+            raise(cells_.all[arc.from].first < cells_.all[arc.to].first ? layer.words
+                                                                        : layer.wordsBelow,
+                  arc.words);
+        }
+        for (std::size_t group = 0; group < graph_.groups.size(); ++group) {
+            const Cell& side = cells_.all[cells_.leftSideOf(group)];
+            raise(layers_[side.first].above, graph_.groups[group].top);
+            raise(layers_[side.last].below, graph_.groups[group].bottom);
+        }
+        for (std::size_t n = 0; n < cells_.nets.size(); ++n) {
+            Layer& layer = layers_[cells_.nets[n].channel];
+            layer.lines = true;
+            if (const std::size_t track = best_.channels.tracks[n]; track != noIndex)
+                raise(layer.tracks, track + 1);
+        }
+    }
+
+    void stackLayers() {
+        constexpr double stub = 12, arrowhead = 19, shortestLine = 24, betweenRows = 12;
+        measureLayers();
+        double y = layers_.front().above;
+        for (std::size_t i = 0; i < layers_.size(); ++i) {
+            Layer& layer = layers_[i];
+            layer.top = y;
+            if (i + 1 == layers_.size()) break;
+            const Layer& next = layers_[i + 1];
+            const double before =
+                layer.below + std::max(stub, layer.wordsBelow > 0 ? layer.wordsBelow + stub : 0);
+            const double after = next.above + std::max(arrowhead, next.words + 10);
+            const double needed =
+                layer.tracks > 0 ? before + linePitch * double(layer.tracks - 1) + after
+                : layer.lines    ? layer.below + next.above +
+                                    std::max(shortestLine, layer.wordsBelow + next.words + stub)
+                              : layer.below + next.above + betweenRows;
+            const double channel = std::max(needed, spacing_.leastChannel) * spacing_.stretch.y;
+            layer.firstTrack = y + layer.height + before + (channel - needed) / 2;
+            y += layer.height + channel;
+        }
+    }
+
+    Road roadOf(std::size_t arc, const std::vector<Box>& boxes) const {
+        const std::vector<Cells::Hop>& hops = cells_.hops[arc];
+        if (hops.empty()) return {};
+        const std::vector<double>& xs = best_.channels.pins;
+        const std::size_t upper = cells_.pins[hops.front().upper].cell;
+        Road road{{{xs[hops.front().upper], boxes[upper].bottom()}}};
+        for (const Cells::Hop& hop : hops) {
+            if (xs[hop.upper] == xs[hop.lower]) continue;
+            const double y = layers_[cells_.nets[hop.net].channel].firstTrack +
+                             linePitch * double(best_.channels.tracks[hop.net]);
+            road.points.insert(road.points.end(), {{xs[hop.upper], y}, {xs[hop.lower], y}});
+        }
+        road.to({xs[hops.back().lower], boxes[cells_.pins[hops.back().lower].cell].y});
+        return upper == graph_.arcs[arc].from ? road : road.reversed();
+    }
+
+    const Digraph& graph_;
+    const Spacing& spacing_;
+    Cells cells_;
+    Attempt best_;
+    std::vector<Layer> layers_;
+};
+
+std::unique_ptr<Drawer> bestDrawer(const Digraph& graph, const Spacing& spacing,
+                                   const Indices& ranks) {
+    constexpr std::size_t mostLanes = 30;
+    if (spacing.forWindow) return std::make_unique<Drawer>(graph, spacing, ranks, Lanes::OfCallers);
+    auto best = std::make_unique<Drawer>(graph, spacing, ranks, Lanes::MostShared);
+    for (const Lanes lanes : {Lanes::OfCallers, Lanes::OfTargets}) {
+        if (best->lanes() == 0 || best->lanes() > mostLanes) break;
+        if (auto other = std::make_unique<Drawer>(graph, spacing, ranks, lanes);
+            other->cost() < best->cost())
+            best = std::move(other);
+    }
+    return best;
+}
+
+} // namespace
+
+// Straight lanes need more width than any one layer does, so the limit may have to come down.
+Drawing drawInLayers(const Digraph& graph, const Spacing& spacing) {
+    constexpr int mostTries = 6;
+    constexpr double narrower = 0.87, nearly = 60;
+    if (graph.vertices.empty()) return {};
+    const Indices natural = ranksOf(graph, spacing);
+    double widest = spacing.widest;
+    for (int tries = 1;; ++tries) {
+        Indices ranks = natural;
+        const bool stacks = tries > 1 && graph.groups.size() > 1;
+        if (stacks) stackGroups(graph, ranks);
+        for (int round = 0; round < 3 && wrapLayers(graph, spacing, widest, ranks);) ++round;
+        const auto drawer = bestDrawer(graph, spacing, ranks);
+        const bool last = tries == mostTries || spacing.forWindow;
+        if (last || drawer->excess() < nearly) drawer->polish();
+        if (last || drawer->excess() == 0) {
+            Drawing drawing = drawer->draw();
+            drawing.wrapped = ranks != natural;
+            return drawing;
+        }
+        if (stacks || graph.groups.size() < 2) widest *= narrower;
+    }
+}
+
+} // namespace maqueta::diagram::layered

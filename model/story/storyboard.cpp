@@ -1,0 +1,83 @@
+#include "story/storyboard.h"
+
+#include "base/check.h"
+#include "story/conclusion.h"
+#include "story/plots.h"
+#include "story/words.h"
+
+#include <algorithm>
+
+namespace maqueta::story {
+namespace {
+
+constexpr std::size_t panelsBeforeTheLast = 3;
+
+// The steps that teach most come first. A restore is understood by what it undoes.
+std::ptrdiff_t importanceOf(const Step& step, Goal goal) {
+    using enum Milestone;
+    constexpr std::array order{Rebuilt,   Snapshot, Changes, Action,    Leader,
+                               NodeLost,  Failed,   Unfit,   Blocked,   Scheduled,
+                               NodeReady, Deleted,  Created, Scheduler, ControllerManager,
+                               Started,   Stopped};
+    const bool late = goal == Goal::Restore && step.milestone == Action;
+    return late ? std::ssize(order) : std::ranges::find(order, step.milestone) - order.begin();
+}
+
+base::Sentence leaderIn(const cluster::Picture& now) {
+    if (now.etcdLeader < 0 || now.etcdMembers < 2) return {};
+    return {
+        MAQUETA_TEXT("Story", "{machine} leads etcd."),
+        {{"machine", now.machines[now.processes[std::size_t(now.etcdLeader)].machine].spec.name}}};
+}
+
+// The last panel shows when the story's last beat came, unless the conclusion had to wait longer.
+Panel lastPanel(const Story& story, sim::Time now, const PictureAt& pictureAt) {
+    const auto present = pictureAt(now);
+    const Conclusion end = conclusionOf(story, *present);
+    sim::Time last = story.steps.back()->beat->at;
+    for (const auto& time : {story.tally.lastPodReady, story.tally.scheduler,
+                             story.tally.controllerManager, story.tally.processBack})
+        last = std::max(last, time.value_or(last));
+    const sim::Time judged = last + sim::seconds(2);
+    const bool early =
+        judged < now && conclusionOf(story, *pictureAt(judged)).says.text() == end.says.text();
+    return {early ? pictureAt(last) : present,
+            nullptr,
+            {end.outcome == Outcome::Open ? MAQUETA_TEXT("Story", "So far")
+                                          : MAQUETA_TEXT("Story", "After")},
+            end.says + end.why};
+}
+
+} // namespace
+
+Storyboard storyboardOf(std::shared_ptr<const Story> story, sim::Time now,
+                        const PictureAt& pictureAt) {
+    MAQUETA_CHECK(story && !story->steps.empty());
+    Storyboard out{.story = story, .panels = {}};
+    auto steps = story->steps;
+    // What breaks or returns is seen only beside what was before.
+    const bool compares =
+        steps.size() < panelsBeforeTheLast ||
+        Goals(Goal::Fault, Goal::Repair, Goal::Maintenance, Goal::Drain, Goal::Grow)
+            .has(story->goal);
+    if (compares) {
+        const sim::Time first = std::min(story->action->at, steps.front()->beat->at);
+        const auto before = pictureAt(first - sim::milliseconds(100));
+        const Conclusion state = stateOf(*before);
+        out.panels.push_back(
+            {before,
+             nullptr,
+             {MAQUETA_TEXT("Story", "Before")},
+             leaderIn(*before) + (state.outcome == Outcome::Met ? state.why : state.says)});
+    }
+    std::ranges::stable_sort(steps, {},
+                             [&](const auto& step) { return importanceOf(*step, story->goal); });
+    steps.resize(std::min(steps.size(), panelsBeforeTheLast - out.panels.size()));
+    std::ranges::sort(steps, {}, [](const auto& step) { return step->beat->seq; });
+    for (const auto& step : steps)
+        out.panels.push_back({pictureAt(step->beat->at), step, step->title});
+    out.panels.push_back(lastPanel(*story, now, pictureAt));
+    return out;
+}
+
+} // namespace maqueta::story
