@@ -14,6 +14,32 @@ constexpr double leastApart = 8; // A line can pass between boxes that are so fa
 constexpr double emptyFrameWidth = 256;
 constexpr double emptyFrameHeight = 96;
 
+// A window is low, and its lines need no lanes. So no column gets higher than the fullest has to
+// be. Vertices without arcs come last in theirs.
+void closeGaps(const Digraph& graph, std::vector<Box>& boxes) {
+    std::vector<bool> lone(boxes.size(), true);
+    for (const Arc& arc : graph.arcs) lone[arc.from] = lone[arc.to] = false;
+    const auto taken = [&](std::size_t v) { return graph.vertices[v].width + gridStep; };
+    std::map<double, std::pair<Indices, double>> columns; // With their heights.
+    double highest = 0, top = std::numeric_limits<double>::infinity();
+    for (const std::size_t v : cluster::indicesBy(
+             boxes.size(), [&](std::size_t i) { return std::pair(bool(lone[i]), boxes[i].y); })) {
+        auto& [column, height] = columns[boxes[v].x];
+        column.push_back(v);
+        highest = std::max(highest, height += taken(v));
+        if (!lone[v]) top = std::min(top, boxes[v].y);
+    }
+    for (auto& [x, column] : columns) {
+        double y = 0, spare = highest - column.second;
+        for (const std::size_t v : column.first) {
+            const double gap = lone[v] ? 0 : std::clamp(boxes[v].y - top - y, 0.0, spare);
+            spare -= gap;
+            boxes[v].y = y + gap;
+            y += gap + taken(v);
+        }
+    }
+}
+
 // Layers are the columns of a window, so the vertices of `graph` are mirrored.
 std::vector<Box> arrangeInColumns(Digraph graph) {
     constexpr double boardAspect = 2.2; // A window's board is about so much wider than high.
@@ -33,6 +59,7 @@ std::vector<Box> arrangeInColumns(Digraph graph) {
                                                   .forWindow = true})
                                  .boxes;
     for (Box& box : boxes) box = {upToGrid(box.y), std::floor(box.x / gridStep + 0.5) * gridStep};
+    closeGaps(graph, boxes);
     return boxes;
 }
 
