@@ -20,14 +20,28 @@ namespace {
 constexpr sim::Duration stride = sim::seconds(10);
 constexpr sim::Duration longestSearch = sim::minutes(120); // of a cluster in which nothing happens
 
+constexpr sim::Duration beforeAction = sim::seconds(1);
+constexpr double calmMs = 1500;
+
 // Returns the movie time at which the animation begins.
 double calmBegin(Player& player, bool fromLastAction) {
-    constexpr double calmMs = 1500;
     const auto [cursor, at] = player.displayed();
     const auto moment = player.moment();
     const auto& story = moment->frame.story;
     if (!story || (!fromLastAction && story->action->at != at)) return cursor;
-    return std::max(0.0, moment->frame.film->movieOf(story->action->seq).value_or(cursor) - calmMs);
+    return moment->frame.film->movieAt(std::max(story->action->at - beforeAction, sim::Time()));
+}
+
+// Playback hurries through a calm second. Returns how long the first picture waits instead, in ms.
+double holdBeforeAction(Player& player) {
+    const auto [begin, at] = player.displayed();
+    player.scrub(begin + calmMs);
+    const auto moment = player.moment();
+    const auto& story = moment->frame.story;
+    if (!story || story->action->at <= at || story->action->at > at + beforeAction * 2) return 0;
+    return std::max(0.0,
+                    begin + calmMs -
+                        moment->frame.film->movieOf(story->action->seq).value_or(begin + calmMs));
 }
 
 } // namespace
@@ -74,6 +88,7 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
         return ExportOutcome{Kind::Failed, ExportText::tr("%1 is not written: %2").arg(path, why)};
     };
     const double begin = player.displayed().movie;
+    const double hold = holdBeforeAction(player);
     views::PictureOptions options = wanted;
     options.transparent = false;
     options.film = true;
@@ -82,7 +97,7 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
     const int frames = std::max(1, int(std::lround(film.seconds * film.framesPerSecond)));
     for (int i = 0; i < frames; ++i) {
         if (progress && !progress(double(i) / frames)) return {Kind::Cancelled};
-        player.scrub(begin + i * 1000.0 / film.framesPerSecond);
+        player.scrub(begin + std::max(0.0, i * 1000.0 / film.framesPerSecond - hold));
         views::Frame frame = player.moment()->frame;
         frame.settled = false; // it moves
         if (options.size.isEmpty()) options.size = views::sizeOf(frame, options);

@@ -41,7 +41,13 @@ Panel lastPanel(const Story& story, sim::Time now, const PictureAt& pictureAt) {
     const sim::Time judged = last + sim::seconds(2);
     const bool early =
         judged < now && conclusionOf(story, *pictureAt(judged)).says.text() == end.says.text();
-    return {early ? pictureAt(last) : present,
+    // Pods that are still ending would contradict the number in the sentence.
+    const auto ending = [](const cluster::Picture& picture) {
+        return std::ranges::count(picture.pods, cluster::PodLook::Terminating,
+                                  &cluster::PodPicture::look);
+    };
+    const auto then = early ? pictureAt(last) : present;
+    return {ending(*then) > ending(*present) ? present : then,
             nullptr,
             {end.outcome == Outcome::Open ? MAQUETA_TEXT("Story", "So far")
                                           : MAQUETA_TEXT("Story", "After")},

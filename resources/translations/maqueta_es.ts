@@ -982,10 +982,6 @@
         <translation>Sin llamadas conocidas</translation>
     </message>
     <message>
-        <source>The manifests name no call between these parts.</source>
-        <translation>Los manifiestos no nombran ninguna llamada entre estas partes.</translation>
-    </message>
-    <message>
         <source>each calls each</source>
         <translation>cada uno llama a cada uno</translation>
     </message>
@@ -1150,10 +1146,6 @@
         <translation>no existe tal Service</translation>
     </message>
     <message>
-        <source>not in the manifests</source>
-        <translation>no está en los manifiestos</translation>
-    </message>
-    <message>
         <source>{n} part</source>
         <translation>{n} parte</translation>
     </message>
@@ -1196,6 +1188,42 @@
     <message>
         <source>run by an operator</source>
         <translation>lo ejecuta un operador</translation>
+    </message>
+    <message>
+        <source>No call between these workloads is known.</source>
+        <translation>No se conoce ninguna llamada entre estas cargas de trabajo.</translation>
+    </message>
+    <message>
+        <source>calls, at :{port} unless marked</source>
+        <translation>llama a :{port}, salvo indicación</translation>
+    </message>
+    <message>
+        <source>leads nowhere</source>
+        <translation>no lleva a nada</translation>
+    </message>
+    <message>
+        <source>Service without pods</source>
+        <translation>Service sin pods</translation>
+    </message>
+    <message>
+        <source>volume of {size}</source>
+        <translation>volumen de {size}</translation>
+    </message>
+    <message>
+        <source>cut off</source>
+        <translation>aislado</translation>
+    </message>
+    <message>
+        <source>API server</source>
+        <translation>API server</translation>
+    </message>
+    <message>
+        <source>admission webhooks</source>
+        <translation>webhooks de admisión</translation>
+    </message>
+    <message>
+        <source>undeclared Service</source>
+        <translation>Service no declarado</translation>
     </message>
 </context>
 <context>

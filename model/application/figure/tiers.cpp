@@ -8,7 +8,7 @@ namespace {
 constexpr std::string_view storageWords =
     "activemq cache cassandra clickhouse cockroach couchdb database db elasticsearch etcd influxdb "
     "kafka mariadb memcached minio mongo mongodb mosquitto mssql mysql nats neo4j opensearch "
-    "postgis postgres postgresql qdrant rabbitmq redis solr valkey weaviate zookeeper";
+    "postgis postgres postgresql qdrant rabbitmq redis solr sql valkey weaviate zookeeper";
 constexpr std::string_view queueWords = "activemq kafka mosquitto nats rabbitmq";
 constexpr std::string_view frontWords =
     "caddy dashboard envoy front frontend frontendproxy gateway grafana haproxy httpd kong nginx "

@@ -60,6 +60,11 @@ double labelWidth(std::string_view text, const Label::Style& style) {
 std::string capacityText(std::int64_t bytes) {
     constexpr std::array units{" B", " KiB", " MiB", " GiB", " TiB", " PiB", " EiB"};
     if (bytes <= 0) return {};
+    // "512M" was written in powers of ten.
+    if (constexpr std::int64_t mega = 1'000'000, giga = 1000 * mega;
+        bytes % mega == 0 && bytes % (1 << 20) != 0)
+        return bytes % giga == 0 ? std::to_string(bytes / giga) + " GB"
+                                 : std::to_string(bytes / mega) + " MB";
     std::size_t unit = 0;
     std::int64_t size = 1;
     for (; bytes / size >= 1024; ++unit) size *= 1024;

@@ -1,6 +1,7 @@
 #include "diagram/figure/application_figure.h"
 
 #include "base/strings.h"
+#include "diagram/board/text_layout.h"
 #include "diagram/figure/arranged_parts.h"
 #include "diagram/figure/line_words.h"
 
@@ -43,9 +44,9 @@ public:
         std::vector<std::string> said{arranged_.says == Says::Names ? "" : figure_.usual,
                                       figure_.shortenedNames};
         if (!figure_.knowsCalls && std::ranges::count_if(figure_.parts, &FigurePart::pods) > 1)
-            said.insert(said.begin(),
-                        sketch_.say({MAQUETA_TEXT(
-                            "Board", "The manifests name no call between these parts.")}));
+            said.insert(
+                said.begin(),
+                sketch_.say({MAQUETA_TEXT("Board", "No call between these workloads is known.")}));
         std::erase(said, "");
         board_.common = base::joined(said, " · ");
     }
@@ -116,7 +117,8 @@ private:
         std::set<std::pair<std::size_t, std::set<std::int32_t>>> written;
         for (const auto& [tip, head] : heads)
             if (const auto& [line, ports] = head;
-                !ports.empty() && !written.contains({figure_.calls[line].to, ports}) &&
+                !ports.empty() && ports != std::set{figure_.usualPort} &&
+                !written.contains({figure_.calls[line].to, ports}) &&
                 words.atHead(line, {portsText(ports, 2), portsText(ports, 1)}))
                 written.emplace(figure_.calls[line].to, ports);
     }
@@ -182,13 +184,26 @@ private:
             return base::findBy(figure_.parts, &FigurePart::role, role) != nullptr;
         };
         const bool all = !survey_.options().fillsPage;
-        if (all && figure_.knowsCalls &&
-            anyLine([](const Connector& line) { return !line.dashed; }))
-            sketch_.explain("Call", arranged_.says == Says::Names
-                                        ? MAQUETA_TEXT("Board", "calls")
-                                        : MAQUETA_TEXT("Board", "calls, at this port"));
+        if (all && anyLine([](const Connector& line) { return !line.dashed; }))
+            sketch_.explain("Call",
+                            arranged_.says == Says::Names || !figure_.knowsCalls
+                                ? MAQUETA_TEXT("Board", "calls")
+                            : figure_.usualPort > 0
+                                ? MAQUETA_TEXT("Board", "calls, at :{port} unless marked")
+                                : MAQUETA_TEXT("Board", "calls, at this port"),
+                            {{"port", std::to_string(figure_.usualPort)}});
         if (anyLine([](const Connector& line) { return line.dashed && line.edge; }))
             sketch_.explain("Guess", MAQUETA_TEXT("Board", "guessed"));
+        else if (all && anyLine([](const Connector& line) { return line.dashed; }))
+            sketch_.explain("Guess", MAQUETA_TEXT("Board", "leads nowhere"));
+        if (all && has(Role::Service))
+            sketch_.explain("Service", MAQUETA_TEXT("Board", "Service without pods"));
+        if (figure_.usualBytes > 0 && arranged_.says != Says::Names) {
+            std::erase_if(met,
+                          [](const auto& sign) { return sign.key == "PersistentVolumeClaim"; });
+            sketch_.explain("PersistentVolumeClaim", MAQUETA_TEXT("Board", "volume of {size}"),
+                            {{"size", capacityText(figure_.usualBytes)}});
+        }
         if (anyLine([](const Connector& line) { return line.problem.has_value(); }))
             sketch_.explain("Refused", MAQUETA_TEXT("Board", "fails"));
         if (all && anyPod(false)) sketch_.explain("FigurePod", MAQUETA_TEXT("Board", "pod"));

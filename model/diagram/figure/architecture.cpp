@@ -52,8 +52,8 @@ private:
 
     std::size_t addMachine(std::uint32_t index, const Box& box, double roomForName) {
         const cluster::MachinePicture& machine = now_.machines[index];
-        const base::Sentence state = unusualStateOf(machine);
-        const bool failed = !state.empty() && (!machine.ready || !machine.on || !machine.plugged);
+        const base::Sentence state = unusualStateOf(now_, machine);
+        const bool failed = hasFailed(now_, machine);
         const std::size_t card =
             sketch_.box(Form::Frame, box, machine.spec.name, failed ? Mark::Failed : Mark::Row);
         sketch_.write(card, box.corner() + Point{8, 17},
@@ -61,7 +61,7 @@ private:
         if (state.empty()) return card;
         const std::string words = sketch_.say(state);
         sketch_.name(sketch_.box(Form::Card,
-                                 {box.x + 6, box.y - 8, labelWidth(words, figureBold) + 14, 17},
+                                 {box.x + 6, box.y - 10, labelWidth(words, figureBold) + 14, 17},
                                  words, failed ? Mark::Failed : Mark::None),
                      tinted(figureBold, failed ? Tint::Failed : Tint::None));
         return card;
@@ -275,7 +275,7 @@ private:
         std::vector<std::uint32_t> workers = roles_[cluster::Role::Worker];
         const std::size_t rest = workers.size() > mostCards ? workers.size() - mostCards + 1 : 0;
         std::stable_partition(workers.begin(), workers.end(), [&](std::uint32_t m) {
-            return !unusualStateOf(now_.machines[m]).empty();
+            return !unusualStateOf(now_, now_.machines[m]).empty();
         });
         workers.resize(workers.size() - rest);
         std::ranges::sort(workers);
@@ -319,13 +319,24 @@ private:
 
 } // namespace
 
-base::Sentence unusualStateOf(const cluster::MachinePicture& machine) {
+base::Sentence unusualStateOf(const cluster::Picture& now, const cluster::MachinePicture& machine) {
     if (!machine.on)
         return {machine.exists ? MAQUETA_TEXT("Board", "off") : MAQUETA_TEXT("Board", "gone")};
     if (!machine.plugged) return {MAQUETA_TEXT("Board", "no cable")};
+    for (const cluster::FaultPicture& fault : now.faults)
+        if (fault.isCut() &&
+            base::isAmong(std::uint32_t(&machine - now.machines.data()),
+                          fault.machines.size() <= fault.others.size() ? fault.machines
+                                                                       : fault.others))
+            return {MAQUETA_TEXT("Board", "cut off")};
     if (machine.spec.isNode() && !machine.ready) return base::verbatim("NotReady");
     return machine.unschedulable ? base::Sentence{MAQUETA_TEXT("Board", "cordoned")}
                                  : base::Sentence();
+}
+
+bool hasFailed(const cluster::Picture& now, const cluster::MachinePicture& machine) {
+    const base::Sentence state = unusualStateOf(now, machine);
+    return !state.empty() && state.text() != "cordoned";
 }
 
 Board architectureOf(const cluster::Picture& picture, const LayoutOptions& options) {

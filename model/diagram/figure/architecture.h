@@ -13,7 +13,9 @@ namespace maqueta::diagram {
 // plane. Of more than five workers it draws four, those in trouble first, and counts the rest.
 Board architectureOf(const cluster::Picture& picture, const LayoutOptions& options);
 
-// Returns "off", "no cable", "NotReady" or "cordoned", or nothing for a machine that is well.
-base::Sentence unusualStateOf(const cluster::MachinePicture& machine);
+// Returns "off", "no cable", "cut off" on the smaller side of a split, "NotReady" or "cordoned", or
+// nothing for a machine that is well.
+base::Sentence unusualStateOf(const cluster::Picture& now, const cluster::MachinePicture& machine);
+bool hasFailed(const cluster::Picture& now, const cluster::MachinePicture& machine);
 
 } // namespace maqueta::diagram

@@ -69,6 +69,7 @@ private:
             const bool named = !call.paths.empty() && says_ != Says::Names;
             Point words;
             if (says_ != Says::Names && !call.ports.empty() &&
+                call.ports != std::set{figure_.usualPort} &&
                 (says_ != Says::Ports || figure_.parts[call.to].role == Role::Entry))
                 words = {labelWidth(portsText(call.ports, 2), figureCode) + 6, 17};
             if (named)

@@ -94,6 +94,35 @@ std::string tagOf(const FigurePart& part) {
     return std::string(base::cut(name, ':').second);
 }
 
+// Returns the value that six at least have, and more than half of those that have any.
+template <class Value>
+Value repeatedIn(const std::vector<Value>& values) {
+    constexpr std::ptrdiff_t least = 6;
+    for (const Value value : values)
+        if (const auto n = std::ranges::count(values, value);
+            n >= least && 2 * n > std::ssize(values))
+            return value;
+    return 0;
+}
+
+void findRepeatedNumbers(FigureParts& figure) {
+    std::vector<std::int64_t> volumes;
+    for (const FigurePart& part : figure.parts)
+        if (part.bytes > 0) volumes.push_back(part.bytes);
+    figure.usualBytes = repeatedIn(volumes);
+    for (FigurePart& part : figure.parts) part.usualBytes = part.bytes == figure.usualBytes;
+    // An arrowhead without a port would be read as one with the usual port.
+    std::map<std::size_t, std::set<std::int32_t>> ofTarget;
+    for (const FigureCall& call : figure.calls)
+        ofTarget[call.to].insert(call.ports.begin(), call.ports.end());
+    std::vector<std::int32_t> ports;
+    for (const auto& [target, its] : ofTarget) {
+        if (its.empty() || !figure.knowsCalls) return;
+        ports.insert(ports.end(), its.begin(), its.end());
+    }
+    figure.usualPort = repeatedIn(ports);
+}
+
 } // namespace
 
 void sayCommonOnce(const Survey& survey, FigureParts& figure) {
@@ -101,6 +130,7 @@ void sayCommonOnce(const Survey& survey, FigureParts& figure) {
     for (FigurePart& part : figure.parts)
         if (part.node && part.node->as<application::Workload>()) workloads.push_back(&part);
     if (workloads.empty()) return;
+    if (!survey.options().fillsPage) findRepeatedNumbers(figure);
     figure.shortenedNames = shortenNames(survey, figure, workloads);
     const auto isServed = [&](const FigurePart& part) {
         return !survey.to(part.node->id, application::EdgeType::Selects).empty();

@@ -79,7 +79,9 @@ void Face::addFacts(Says says) {
         facts.push_back({{Item::Kind::Text, shortened(fact, figureSoft, longestFact)}});
     if (says == Says::Images && !part_.image.empty() && !base::isAmong(part_.image, part_.facts))
         facts.insert(facts.begin() + (part_.broken ? 1 : 0), {{Item::Kind::Text, part_.image}});
-    if (part_.bytes > 0)
+    if (part_.bytes > 0 && part_.usualBytes)
+        rows_.front().push_back({Item::Kind::Icon, "PersistentVolumeClaim"});
+    else if (part_.bytes > 0)
         facts.push_back({{Item::Kind::Icon, "PersistentVolumeClaim"},
                          {Item::Kind::Text, capacityText(part_.bytes)}});
     const std::size_t first = rows_.size();

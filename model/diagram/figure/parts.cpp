@@ -69,6 +69,7 @@ private:
             node.podLabels() || isAsked(node.id) || wrong ||
             (other && (other->routes || !survey_.from(node.id, EdgeType::Calls).empty()));
         if (!takesPart) return;
+        if (node.id.kind.ends_with("WebhookConfiguration") && !wrong) return addWebhooks(plan);
         FigurePart& part = add({.key = plan.key,
                                 .node = &node,
                                 .services = plan.signs,
@@ -93,6 +94,20 @@ private:
             part.role = application::isQueue(node) ? Role::Queue : Role::Store;
         if (node.podLabels()) describePods(part);
         addServicesOf(plan);
+    }
+
+    // A webhook configuration runs nothing. It makes the API server call.
+    void addWebhooks(const Plan& plan) {
+        if (!apiServer_) {
+            apiServer_ = out_.parts.size();
+            add({.key = plan.key,
+                 .node = plan.main,
+                 .name = survey_.say({MAQUETA_TEXT("Board", "API server")}),
+                 .facts = {survey_.say({MAQUETA_TEXT("Board", "admission webhooks")})}});
+            return;
+        }
+        out_.parts[*apiServer_].services.push_back(plan.main);
+        home_[plan.key] = *apiServer_;
     }
 
     // A node port of a database is for its administrators, and no way in.
@@ -204,7 +219,7 @@ private:
                  .name = problem.target.name + (abroad ? '.' + problem.target.ns : ""),
                  .facts = {survey_.say({problem.certain
                                             ? MAQUETA_TEXT("Board", "no such Service")
-                                            : MAQUETA_TEXT("Board", "not in the manifests")})}});
+                                            : MAQUETA_TEXT("Board", "undeclared Service")})}});
         part.letter = survey_.badgeOf(plan.key);
         part.problem = plan.problems.front();
         part.broken = problem.certain;
@@ -295,6 +310,7 @@ private:
     const Survey& survey_;
     const application::Graph& graph_;
     std::map<std::string, std::size_t> home_; // The part of each key, and of each id's text.
+    std::optional<std::size_t> apiServer_;    // Index of its part.
     FigureParts out_;
 };
 

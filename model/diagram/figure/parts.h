@@ -28,6 +28,7 @@ struct FigurePart {
     std::string image = {};
     std::set<std::int32_t> ports = {};
     std::int64_t bytes = 0; // Of its volumes.
+    bool usualBytes = false;
     std::int32_t pods = 0, unready = 0;
     std::optional<std::size_t> problem = {}; // Index into Graph::problems.
     bool broken = false;
@@ -50,6 +51,9 @@ struct FigureParts {
     std::map<std::string, std::string> frames = {}; // The title of each group.
     std::string usual = {}, shortenedNames = {};    // Sentences on what the parts do not say.
     bool knowsCalls = false;
+    // The legend has these, where most arrowheads or volumes would repeat them. Otherwise 0.
+    std::int32_t usualPort = 0;
+    std::int64_t usualBytes = 0;
 };
 
 FigureParts partsOf(const Survey& survey);

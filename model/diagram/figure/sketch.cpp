@@ -83,9 +83,9 @@ Connector& Sketch::arrow(std::size_t from, std::size_t to, const std::vector<Poi
     return board_.connectors.emplace_back(std::move(made));
 }
 
-void Sketch::explain(std::string key, const char* pattern) {
+void Sketch::explain(std::string key, const char* pattern, base::SentenceFields fields) {
     if (!base::findBy(board_.signs, &Board::Sign::key, key))
-        board_.signs.push_back({std::move(key), say({pattern})});
+        board_.signs.push_back({std::move(key), say({pattern, std::move(fields)})});
 }
 
 } // namespace maqueta::diagram

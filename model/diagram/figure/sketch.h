@@ -47,7 +47,7 @@ public:
     Connector& arrow(std::size_t from, std::size_t to, const std::vector<Point>& points,
                      Tint tint = Tint::None);
     // Adds a sign to the legend, once.
-    void explain(std::string key, const char* pattern);
+    void explain(std::string key, const char* pattern, base::SentenceFields fields = {});
 
 private:
     Board& board_;

@@ -8,6 +8,8 @@
 #include "story/obstacles.h"
 #include "story/words.h"
 
+#include <span>
+
 namespace maqueta::diagram {
 namespace {
 
@@ -26,7 +28,7 @@ struct PanelPlaces {
 std::string lookOf(const cluster::Picture& now, const std::string& name) {
     const cluster::MachinePicture* machine = now.machine(name);
     if (!machine) return {};
-    std::string look = ' ' + unusualStateOf(*machine).text();
+    std::string look = ' ' + unusualStateOf(now, *machine).text();
     for (const std::uint32_t pod :
          cluster::podTableOf(now)->on(std::size_t(machine - now.machines.data())))
         look += now.pods[pod].name + (now.pods[pod].running ? '+' : '-');
@@ -35,7 +37,6 @@ std::string lookOf(const cluster::Picture& now, const std::string& name) {
 
 // The workloads whose records change come first. A story about machines alone has none.
 std::vector<story::Named> recordsOf(const story::Storyboard& board) {
-    constexpr std::size_t most = 4;
     std::vector<story::Named> all;
     for (const story::Panel& panel : board.panels)
         for (const cluster::WorkloadPicture& w : panel.picture->workloads)
@@ -51,7 +52,6 @@ std::vector<story::Named> recordsOf(const story::Storyboard& board) {
     if (std::stable_partition(all.begin(), all.end(), changes) == all.begin() &&
         board.story->goal != story::Goal::Snapshot)
         return {};
-    all.resize(std::min(all.size(), most));
     return all;
 }
 
@@ -145,11 +145,10 @@ private:
     std::size_t addMachine(const std::string& name, const Box& box, bool changed) {
         const cluster::MachinePicture* machine = now_.machine(name);
         const cluster::MachinePicture* earlier = before_ ? before_->machine(name) : nullptr;
-        const std::string state = machine ? sketch_.say(unusualStateOf(*machine)) : "";
-        const bool news =
-            !before_ || !earlier || !machine || sketch_.say(unusualStateOf(*earlier)) != state;
-        const bool failed =
-            !state.empty() && (!machine->on || !machine->plugged || !machine->ready);
+        const std::string state = machine ? sketch_.say(unusualStateOf(now_, *machine)) : "";
+        const bool news = !before_ || !earlier || !machine ||
+                          sketch_.say(unusualStateOf(*before_, *earlier)) != state;
+        const bool failed = machine && hasFailed(now_, *machine);
         const Mark mark = failed ? (news ? Mark::Failed : Mark::Off)
                           : !machine || (before_ && !news && !changed) ? Mark::Pale
                           : before_                                    ? Mark::Lead
@@ -178,6 +177,12 @@ private:
             return std::pair(works, works && p->leads);
         };
         return acts(machine, kind) || (before_ ? look(*before_) != look(now_) : look(now_).second);
+    }
+
+    bool stepsDown(const cluster::ProcessPicture& process, const std::string& machine) const {
+        const cluster::ProcessPicture* earlier =
+            before_ ? before_->processOn(before_->machine(machine), process.kind) : nullptr;
+        return earlier && earlier->leads && !process.leads;
     }
 
     void addState(std::size_t element, const cluster::ProcessPicture& process, Point at,
@@ -217,7 +222,8 @@ private:
             const std::string words =
                 kind == Kind::Etcd ? "etcd" : sketch_.say(story::nameOf(kind));
             const std::size_t made =
-                sketch_.box(changed && works ? Form::Card : Form::Remark, row, words, Mark::Lead);
+                sketch_.box(changed && works ? Form::Card : Form::Remark, row, words,
+                            stepsDown(*process, name) ? Mark::None : Mark::Lead);
             const Label::Style style = changed ? tinted(works ? figureBold : figurePlain,
                                                         works ? Tint::None : Tint::Failed)
                                        : before_ ? figureSoft
@@ -317,14 +323,16 @@ private:
     }
 
     double addRecords(const std::vector<story::Named>& records, double y) {
-        constexpr double width = 116, height = 22, mostWaiting = 4;
+        constexpr double width = 98, height = 22, mostWaiting = 4;
+        constexpr std::size_t most = 5;
         const double middle = y + height / 2;
         double x = sketch_[sketch_.remark({2, middle},
                                           sketch_.say({MAQUETA_TEXT("Board", "etcd's records")}),
                                           figureSoft)]
                        .box.right() +
                    panelGap;
-        for (const story::Named& name : records) {
+        const std::size_t named = records.size() > most ? most - 1 : records.size();
+        for (const story::Named& name : std::span(records).first(named)) {
             const cluster::WorkloadPicture* record = story::podsOf(now_, name).workload;
             const cluster::WorkloadPicture* earlier =
                 before_ ? story::podsOf(*before_, name).workload : nullptr;
@@ -333,19 +341,26 @@ private:
                               (record && earlier && record->image != earlier->image)
                         : panel_.step && name.name == board_.story->workload &&
                               board_.story->goal != story::Goal::Restore;
-            const std::string words = shortened(name.name, figureBold, width - 42) +
+            const std::string words = shortened(name.name, figureBold, width - 48) +
                                       (record ? " ×" + std::to_string(record->wanted) : "");
             const std::size_t made = sketch_.box(Form::Card, {x, y, width, height}, words,
                                                  changed   ? Mark::Lead
                                                  : before_ ? Mark::Pale
                                                            : Mark::None);
             sketch_[made].hollow = !record;
-            sketch_.name(made, !record   ? tinted(figurePlain, Tint::Faint)
-                               : changed ? figureBold
-                                         : figureSoft);
+            sketch_.write(made, {x + 22, middle}, words,
+                          !record   ? tinted(figurePlain, Tint::Faint)
+                          : changed ? figureBold
+                                    : figureSoft);
+            sketch_.pod({x + 12, middle}, 6, name.ns, name.name, true);
             if (!record) sketch_.explain("Missing", MAQUETA_TEXT("Board", "no record"));
             x += width + 5;
         }
+        if (named < records.size())
+            x = sketch_[sketch_.remark({x + 2, middle},
+                                       '+' + std::to_string(records.size() - named), figureSoft)]
+                    .box.right() +
+                panelGap;
         double shown = 0;
         for (const cluster::PodPicture& pod : now_.pods) {
             if (pod.machine >= 0 || shown == mostWaiting) continue;

@@ -135,7 +135,8 @@ private:
             cost += crosses(down, lower, below.lowers) ? costOfCrossedLines : 0;
             if (spans_[lower].has(x_[down]) && base::isAmong(down, below.lowers) &&
                 below.lowers.size() > 1)
-                cost += costOfJunction;
+                // On a trunk of several callers it would seem to be one more of them.
+                cost += below.uppers.size() > 1 ? 2 * costOfCrossedLines : costOfJunction;
             for (const std::size_t up : below.uppers)
                 if (cells_.pins[up].cell != cells_.pins[down].cell &&
                     std::abs(x_[up] - x_[down]) < linePitch - 0.01 &&

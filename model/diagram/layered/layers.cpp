@@ -194,7 +194,7 @@ std::unique_ptr<Drawer> bestDrawer(const Digraph& graph, const Spacing& spacing,
 
 // Straight lanes need more width than any one layer does, so the limit may have to come down.
 Drawing drawInLayers(const Digraph& graph, const Spacing& spacing) {
-    constexpr int mostTries = 6;
+    constexpr int mostTries = 9;
     constexpr double narrower = 0.87, nearly = 60;
     if (graph.vertices.empty()) return {};
     const Indices natural = ranksOf(graph, spacing);

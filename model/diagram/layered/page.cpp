@@ -115,6 +115,15 @@ bool makeRoomForTitles(const Input& input, const DrawnPart& part, Digraph& graph
     return any;
 }
 
+Box boundsOf(const Drawing& drawing) {
+    Box bounds;
+    for (const auto* boxes : {&drawing.boxes, &drawing.frames})
+        for (const Box& box : *boxes) bounds = united(bounds, box);
+    for (const Road& road : drawing.roads)
+        for (const Point point : road.points) bounds = united(bounds, squareAround(point, 0.001));
+    return bounds;
+}
+
 // Blocks without links stand in rows, whichever way the layers run.
 DrawnPart drawn(const Input& input, DrawnPart part, double width) {
     constexpr double endless = 1e5;
@@ -125,15 +134,16 @@ DrawnPart drawn(const Input& input, DrawnPart part, double width) {
     if (!across) spacing.fill = width - (graph.groups.empty() ? 0 : 2 * besideFrame + linePitch);
     if (!part.links.empty()) spacing.stretch = stretch;
     Drawing& drawing = part.drawing = drawInLayers(graph, spacing);
-    if (!across && makeRoomForTitles(input, part, graph)) drawing = drawInLayers(graph, spacing);
-    for (auto* boxes : {&drawing.boxes, &drawing.frames})
-        for (Box& box : *boxes)
-            part.bounds = united(part.bounds, box = across ? mirrored(box) : box);
-    for (Road& road : drawing.roads)
-        for (Point& point : road.points) {
-            if (across) std::swap(point.x, point.y);
-            part.bounds = united(part.bounds, squareAround(point, 0.001));
-        }
+    if (!across && makeRoomForTitles(input, part, graph))
+        if (Drawing wider = drawInLayers(graph, spacing); boundsOf(wider).w <= width)
+            drawing = std::move(wider);
+    if (across) {
+        for (auto* boxes : {&drawing.boxes, &drawing.frames})
+            for (Box& box : *boxes) box = mirrored(box);
+        for (Road& road : drawing.roads)
+            for (Point& point : road.points) std::swap(point.x, point.y);
+    }
+    part.bounds = boundsOf(drawing);
     return part;
 }
 

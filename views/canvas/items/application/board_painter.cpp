@@ -205,7 +205,7 @@ QPainterPath pathWithGaps(const diagram::Road& road, const std::vector<diagram::
 // Dashes lie on a grid of the board, so lines that have joined do not fill each other's gaps.
 QPainterPath dashesAlong(const diagram::Road& road, const std::vector<diagram::Point>& gaps,
                          diagram::Point origin) {
-    constexpr int period = 8, dash = 4;
+    constexpr int period = 8, dash = 5;
     const QPainterPath whole = toQt(road, 8);
     const double length = whole.length();
     QPainterPath dashes;
@@ -214,9 +214,14 @@ QPainterPath dashesAlong(const diagram::Road& road, const std::vector<diagram::P
         const QPointF at = whole.pointAtPercent(whole.percentAtLength(step));
         const int phase =
             int(std::floor(at.x() + origin.x) + std::floor(at.y() + origin.y)) & (period - 1);
-        const bool drawn = phase < dash && std::ranges::none_of(gaps, [&](diagram::Point gap) {
-                               return diagram::distance(gap, {at.x(), at.y()}) < dash;
-                           });
+        // A corner is never left out, or the line would seem to end there.
+        const bool corner = std::ranges::any_of(road.points, [&](diagram::Point point) {
+            return diagram::distance(point, {at.x(), at.y()}) < dash + 1;
+        });
+        const bool drawn =
+            (phase < dash || corner) && std::ranges::none_of(gaps, [&](diagram::Point gap) {
+                return diagram::distance(gap, {at.x(), at.y()}) < dash;
+            });
         if (drawn) down ? dashes.lineTo(at) : dashes.moveTo(at);
         down = drawn;
     }

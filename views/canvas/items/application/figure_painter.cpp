@@ -30,7 +30,7 @@ FigureInks inksOf(const Drawing& d, const diagram::Element& element) {
     FigureInks inks{tinted ? d(Tone::Road) : paper, d(tinted ? Tone::InkSoft : Tone::RoadLine)};
     switch (element.mark) {
     case FigureMark::None:
-        if (element.form == FigureForm::Frame) inks = {grey, grey};
+        if (element.form == FigureForm::Frame) inks = {grey, d(Tone::Line), 1};
         break;
     case FigureMark::Dark: inks = {d(Tone::InkSoft), d(Tone::InkSoft)}; break;
     case FigureMark::Lead:
