@@ -406,7 +406,7 @@ Conclusion conclusionOf(const Story& story, const Picture& now) {
     if (asks && !story.answer && story.goal != Goal::Drain) {
         const Obstacle store = storeObstacle(now);
         return {Outcome::Open,
-                story.action->get(field::sentence).starts_with("{client}")
+                story.action->field("client")
                     ? Sentence{MAQUETA_TEXT("Story", "Your request is on its way.")}
                     : Sentence{MAQUETA_TEXT("Story", "You ask the cluster: {act}."),
                                {},

@@ -80,8 +80,14 @@ Storyboard storyboardOf(std::shared_ptr<const Story> story, sim::Time now,
                              [&](const auto& step) { return importanceOf(*step, story->goal); });
     steps.resize(std::min(steps.size(), panelsBeforeTheLast - out.panels.size()));
     std::ranges::sort(steps, {}, [](const auto& step) { return step->beat->seq; });
-    for (const auto& step : steps)
-        out.panels.push_back({pictureAt(step->beat->at), step, step->title});
+    for (const auto& step : steps) {
+        // What a restore will undo is shown with all that came of it.
+        const sim::Time at =
+            step->milestone == Milestone::Changes
+                ? std::max(step->beat->at, story->action->at - sim::milliseconds(100))
+                : step->beat->at;
+        out.panels.push_back({pictureAt(at), step, step->title});
+    }
     out.panels.push_back(lastPanel(*story, now, pictureAt));
     return out;
 }

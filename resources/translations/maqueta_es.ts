@@ -986,10 +986,6 @@
         <translation>cada uno llama a cada uno</translation>
     </message>
     <message>
-        <source>from {one} and {other}</source>
-        <translation>de {one} y {other}</translation>
-    </message>
-    <message>
         <source>calls</source>
         <translation>llama a</translation>
     </message>
@@ -1224,6 +1220,14 @@
     <message>
         <source>undeclared Service</source>
         <translation>Service no declarado</translation>
+    </message>
+    <message>
+        <source>both {one} and {other} call these</source>
+        <translation>tanto {one} como {other} los llaman</translation>
+    </message>
+    <message>
+        <source>no pod</source>
+        <translation>sin pods</translation>
     </message>
 </context>
 <context>

@@ -124,8 +124,9 @@ webhooks:
             QVERIFY(read("a" + ending) == read("b" + ending));
         }
         QVERIFY(!read("a.pdf").contains("CreationDate"));
-        QVERIFY(read("a.svg").contains("2 of 2 pods ready"));
-        QVERIFY(read("a.svg").contains("2 more workers"));
+        QCOMPARE(draw({"--detail", "full", "--to", "full.svg"}).status, 0);
+        QVERIFY(read("full.svg").contains("2 of 2 pods ready"));
+        QVERIFY(read("full.svg").contains("2 more workers"));
         // The picture holds its document, from which the manifests can be drawn without state.
         QCOMPARE(run({"a.svg", "--subject", "application", "--no-state", "--no-document", "--title",
                       "Plan B", "--to", "c.svg"})

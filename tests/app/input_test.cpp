@@ -180,7 +180,7 @@ private Q_SLOTS:
         QVERIFY(deployed("--apply k").contains("allow it to run helm"));
         QVERIFY(deployed("--apply k --enable-helm").contains("ab-default-true-false"));
         start({"export", "--apply", "k/charts/c", "--subject", "application", "--to", "c.svg"});
-        QVERIFY(read("c.svg").contains(">till"));
+        QVERIFY(read("c.svg").contains(">Till<"));
         QVERIFY(QFile::link("../../../my,own.yaml", folder_.filePath("k/charts/c/x")));
         QVERIFY(deployed("--apply k --enable-helm").contains("c/x: this link leaves"));
     }

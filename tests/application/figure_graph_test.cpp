@@ -159,7 +159,7 @@ private Q_SLOTS:
             return board.places.at("Deployment/default/" + name).y;
         };
         QVERIFY(y("zoo") < y("rules") && y("rules") < y("mysql"));
-        QVERIFY(board.common.starts_with("The manifests name no call"));
+        QVERIFY(board.common.starts_with("No call between these workloads"));
         QCOMPARE(std::ranges::count(board.elements, Form::Visitors, &diagram::Element::form), 1);
     }
 

@@ -148,9 +148,10 @@ private Q_SLOTS:
     }
 
     void whatIsTooLargeLosesDetailsAndIsSplitOnlyOnRequest() {
-        const DrawnFigure plain(frameOfManifests(figureChain("shop", 17)),
+        const DrawnFigure plain(frameOfManifests(figureChain("shop", 19)),
                                 cluster::Subject::Application);
-        QVERIFY(plain.pages == 1 && plain.millimetres.height() <= 245 && !plain.says(":80"));
+        QVERIFY(plain.pages == 1 && plain.millimetres.height() <= 245 &&
+                !plain.says("Unless marked"));
         const views::Frame frame =
             frameOfManifests(figureChain("north", 30) + figureChain("south", 30));
         const DrawnFigure folded(frame, cluster::Subject::Application);

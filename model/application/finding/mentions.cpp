@@ -172,14 +172,19 @@ private:
         }
     }
 
+    const api::Reference* referenceIn(const Located& part) const {
+        const std::string inside = part.pointer + '/';
+        for (const api::Reference& reference : workload_.references)
+            if (reference.source.pointer.starts_with(inside)) return &reference;
+        return nullptr;
+    }
+
     Variables variablesOf(const Located& container) const {
         Variables variables;
         for (const Located& from : container.all("envFrom")) {
-            const std::string secret = from.text("secretRef.name");
-            const ObjectId source{secret.empty() ? "ConfigMap" : "Secret", workload_.node.id.ns,
-                                  secret.empty() ? from.text("configMapRef.name") : secret};
-            for (const auto& item : dataOf(source).items())
-                variables[from.text("prefix") + item.key()] = keyOf(source, item.key());
+            if (const api::Reference* source = referenceIn(from))
+                for (const auto& item : dataOf(source->target).items())
+                    variables[from.text("prefix") + item.key()] = keyOf(source->target, item.key());
         }
         for (const Located& variable : container.all("env"))
             variables[variable.text("name")] = variableAt(variable, variables);
@@ -188,10 +193,8 @@ private:
 
     Variable variableAt(const Located& variable, const Variables& before) const {
         const Located from = variable.at("valueFrom");
-        for (const auto& [field, kind] :
-             {std::pair{"configMapKeyRef", "ConfigMap"}, {"secretKeyRef", "Secret"}})
-            if (const Located key = from.at(field); key.value.is_object())
-                return keyOf({kind, workload_.node.id.ns, key.text("name")}, key.text("key"));
+        if (const api::Reference* key = from.value.is_object() ? referenceIn(from) : nullptr)
+            return keyOf(key->target, key->source.text("key"));
         if (from.text("fieldRef.fieldPath") == "metadata.namespace")
             return {ExpandedText(workload_.node.id.ns)};
         if (from.value.is_object()) return {ExpandedText("$")};

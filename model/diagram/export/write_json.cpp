@@ -40,6 +40,25 @@ bool hasOwnBox(const Element& element) {
                                     Form::Volume, Form::Store, Form::Queue});
 }
 
+// A figure draws a workload and its Services as one box. Each Service has a strip at its top.
+std::map<application::ObjectId, Box> boxesOn(const Board& board) {
+    constexpr double strip = 4;
+    std::map<application::ObjectId, Box> boxes;
+    std::vector<Box*> ofUnit(board.units.size());
+    for (const Element& element : board.elements) {
+        if (hasOwnBox(element)) {
+            Box& box = boxes.emplace(element.id, element.box).first->second;
+            if (element.unit && !element.id.empty()) ofUnit[*element.unit] = &box;
+        } else if (board.isFigure && element.folded && element.unit && ofUnit[*element.unit]) {
+            Box& rest = *ofUnit[*element.unit];
+            const double height = std::min(strip, rest.h / 4);
+            if (boxes.emplace(element.id, Box{rest.x, rest.y, rest.w, height}).second)
+                rest = {rest.x, rest.y + height, rest.w, rest.h - height};
+        }
+    }
+    return boxes;
+}
+
 // Each item has a line of its own, so that two files can be compared line by line.
 std::string jsonListOf(const char* name, const std::vector<OrderedJson>& items) {
     std::string text = std::string("  \"") + name + "\": [";
@@ -53,9 +72,7 @@ std::string jsonListOf(const char* name, const std::vector<OrderedJson>& items) 
 
 std::string writeJson(const Board& board, const LocalPattern& local) {
     const application::Graph& graph = *board.graph;
-    std::map<application::ObjectId, Box> boxes;
-    for (const Element& element : board.elements)
-        if (hasOwnBox(element)) boxes.emplace(element.id, element.box);
+    const std::map<application::ObjectId, Box> boxes = boxesOn(board);
     std::vector<OrderedJson> nodes, edges, problems, leftOut;
     std::set<application::ObjectId> joined;
     for (const application::Edge& edge : graph.edges) {

@@ -30,16 +30,18 @@ public:
         , board_(board)
         , sketch_(board, survey.options()) {}
 
-    void run() {
+    // Returns the calls whose paths have found no room.
+    std::vector<std::size_t> run() {
         for (const layered::Frame& frame : arranged_.frames) addFrame(frame);
         for (std::size_t p = 0; p < figure_.parts.size(); ++p) addPart(p);
         for (std::size_t c = 0; c < figure_.calls.size(); ++c) addCall(c);
         LineWords words(board_, survey_.options().pageWidth);
+        std::vector<std::size_t> unsaid;
         if (arranged_.says != Says::Names) {
             addPorts(words);
-            addPaths(words);
+            unsaid = addPaths(words);
         }
-        nameSharedTrunks(words);
+        explainSharedTrunks();
         explainShapes();
         std::vector<std::string> said{arranged_.says == Says::Names ? "" : figure_.usual,
                                       figure_.shortenedNames};
@@ -49,6 +51,7 @@ public:
                 sketch_.say({MAQUETA_TEXT("Board", "No call between these workloads is known.")}));
         std::erase(said, "");
         board_.common = base::joined(said, " · ");
+        return unsaid;
     }
 
 private:
@@ -91,13 +94,18 @@ private:
     }
 
     // A lone path that takes everything says nothing.
-    void addPaths(LineWords& words) const {
+    std::vector<std::size_t> addPaths(LineWords& words) const {
+        std::vector<std::size_t> unsaid;
         for (std::size_t c = 0; c < figure_.calls.size(); ++c) {
             const FigureCall& call = figure_.calls[c];
-            if (call.paths != std::vector<std::string>{"/"} ||
-                std::ranges::count(figure_.calls, call.from, &FigureCall::from) > 1)
-                words.atTail(c, pathTexts(call));
+            const bool takesAll =
+                call.paths == std::vector<std::string>{"/"} &&
+                std::ranges::count(figure_.calls, call.from, &FigureCall::from) == 1;
+            if (!call.paths.empty() && !call.pathsInBox && !takesAll &&
+                !words.atTail(c, pathTexts(call)))
+                unsaid.push_back(c);
         }
+        return unsaid;
     }
 
     // Lines that have joined share their words, and a box has the same words once.
@@ -124,7 +132,8 @@ private:
     }
 
     // Lines of several callers to several targets meet on one track only where each calls each.
-    void nameSharedTrunks(LineWords& words) {
+    // Words beside such a trunk could be taken for those of another line, so the legend has them.
+    void explainSharedTrunks() {
         struct Trunk {
             Point from, to;
             std::set<std::size_t> callers, targets;
@@ -152,20 +161,19 @@ private:
             same->callers.merge(track.callers);
             same->targets.merge(track.targets);
         }
-        for (const Trunk& trunk : trunks) {
-            // A line with two heads is two lines on one track, too.
-            if (trunk.callers.size() < 2 || trunk.targets.size() < 2 ||
-                trunk.callers == trunk.targets)
-                continue;
-            sketch_.explain("Trunk", MAQUETA_TEXT("Board", "each calls each"));
-            const base::SentenceFields names{
-                {"one", figure_.parts[*trunk.callers.begin()].name},
-                {"other", figure_.parts[*trunk.callers.rbegin()].name}};
-            if (trunk.callers.size() == 2 && arranged_.says != Says::Names)
-                words.along(
-                    trunk.from, trunk.to,
-                    {sketch_.say({MAQUETA_TEXT("Board", "from {one} and {other}"), names})});
-        }
+        // A line with two heads is two lines on one track, too.
+        std::erase_if(trunks, [](const Trunk& trunk) {
+            return trunk.callers.size() < 2 || trunk.targets.size() < 2 ||
+                   trunk.callers == trunk.targets;
+        });
+        if (trunks.empty()) return;
+        const std::set<std::size_t>& callers = trunks.front().callers;
+        sketch_.explain("Trunk",
+                        trunks.size() == 1 && callers.size() == 2
+                            ? MAQUETA_TEXT("Board", "both {one} and {other} call these")
+                            : MAQUETA_TEXT("Board", "each calls each"),
+                        {{"one", figure_.parts[*callers.begin()].name},
+                         {"other", figure_.parts[*callers.rbegin()].name}});
     }
 
     // A slide explains only what nobody could guess.
@@ -233,22 +241,34 @@ void drawFigure(const Survey& survey, Board& board) {
     // Frames that somebody has asked for go before the bands.
     const bool inBands = !figure.knowsCalls && figure.frames.empty();
     FigureParts layered = figure;
-    layered.knowsCalls = !inBands;
     if (figure.knowsCalls && options.positions.empty()) frameLoneParts(layered, survey);
     std::vector<Says> levels{figure.knowsCalls ? Says::Exceptions : Says::Ports, Says::Names};
     if (options.fillsPage && figure.parts.size() <= fewParts)
         levels.insert(levels.begin(), Says::Images);
     if (options.detail == application::Detail::Overview) levels = {Says::Names};
-    ArrangedParts arranged;
-    for (const Says says : levels)
-        if (!arranged.fits) arranged = arrangeParts(layered, says, survey);
-    if ((!arranged.fits || options.larger > 1) && !layered.frames.empty()) {
-        FigureParts folded = withGroupsFolded(layered, survey);
-        arranged = arrangeParts(folded, Says::Names, survey);
-        return FigureDrawer(survey, folded, arranged, board).run();
+    // A path that finds no room beside its line goes into the box that it leads to.
+    const Board empty = board;
+    for (const bool last : {false, true}) {
+        layered.knowsCalls = !inBands;
+        ArrangedParts arranged;
+        for (const Says says : levels)
+            if (!arranged.fits) arranged = arrangeParts(layered, says, survey);
+        if ((!arranged.fits || options.larger > 1) && !layered.frames.empty()) {
+            const FigureParts folded = withGroupsFolded(layered, survey);
+            FigureDrawer(survey, folded, arrangeParts(folded, Says::Names, survey), board).run();
+            return;
+        }
+        layered.knowsCalls = figure.knowsCalls;
+        const auto unsaid = FigureDrawer(survey, layered, arranged, board).run();
+        if (unsaid.empty() || last) return;
+        for (const std::size_t c : unsaid) {
+            FigureCall& call = layered.calls[c];
+            call.pathsInBox = true;
+            std::vector<std::string>& facts = layered.parts[call.to].facts;
+            facts.insert(facts.begin(), pathTexts(call).front());
+        }
+        board = empty;
     }
-    layered.knowsCalls = figure.knowsCalls;
-    FigureDrawer(survey, layered, arranged, board).run();
 }
 
 } // namespace maqueta::diagram

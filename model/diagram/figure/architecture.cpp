@@ -99,7 +99,10 @@ private:
         if (leads && kind == Kind::Etcd)
             sketch_.explain("Crown", MAQUETA_TEXT("Board", "etcd's leader"));
         if (leads && elected)
-            sketch_.explain("Lead", MAQUETA_TEXT("Board", "holds the Lease; the others stand by"));
+            sketch_.explain("Lead",
+                            roles_[cluster::Role::ControlPlane].size() > 1
+                                ? MAQUETA_TEXT("Board", "holds the Lease; the others stand by")
+                                : MAQUETA_TEXT("Board", "holds the Lease"));
         if (!works) sketch_.explain("Off", MAQUETA_TEXT("Board", "does not run"));
         return drawn_[kind].emplace_back(Drawn{process, made, box.right() - 12});
     }

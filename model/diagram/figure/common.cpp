@@ -137,10 +137,12 @@ void sayCommonOnce(const Survey& survey, FigureParts& figure) {
     };
     const auto kindOf = [](const FigurePart& part) { return part.node->id.kind; };
     auto kind = usualAmong(workloads, kindOf);
-    if (!kind && std::ranges::count_if(workloads, [&](const FigurePart* part) {
-                     return kindOf(*part) == "Deployment";
+    // Without a majority, the kind that readers expect is the usual one.
+    if (const std::string expected(api::info(api::Kind::Deployment).name);
+        !kind && std::ranges::count_if(workloads, [&](const FigurePart* part) {
+                     return kindOf(*part) == expected;
                  }) > 1)
-        kind = "Deployment";
+        kind = expected;
     const auto pods = usualAmong(workloads, [](const FigurePart& part) { return part.pods; });
     const bool served = usualAmong(workloads, isServed).value_or(false) && kind;
     // A tag is worth saying where at most a few boxes must then name their own image.
@@ -152,6 +154,7 @@ void sayCommonOnce(const Survey& survey, FigureParts& figure) {
         const std::string& own = part->node->id.kind;
         part->image = plainImageOf(*part);
         if (own != kind) part->facts.insert(part->facts.begin() + (part->broken ? 1 : 0), own);
+        if (part->pods == 0) part->facts.push_back(survey.say({MAQUETA_TEXT("Board", "no pod")}));
         if (served && !isServed(*part) && !own.ends_with("Job"))
             part->facts.push_back(survey.say({MAQUETA_TEXT("Board", "no Service")}));
         if (!tag.empty() && tagOf(*part) != tag) part->facts.push_back(part->image);

@@ -41,8 +41,8 @@ double Face::widthOf(const Row& row) {
 Face::Face(const FigurePart& part, Says says, const Survey& survey)
     : part_(part), padding_(says == Says::Names ? 9 : 14) {
     using Role = FigurePart::Role;
-    constexpr std::size_t mostBesideName = 2;
-    const bool apart = says != Says::Names && pods().size() > mostBesideName;
+    constexpr std::int32_t mostBesideName = 2;
+    const bool apart = says != Says::Names && part.pods > mostBesideName;
     Row title = says == Says::Names || apart ? Row() : pods();
     if (part.role == Role::Visitors) title.push_back({Item::Kind::Icon, "Visitors"});
     title.push_back({Item::Kind::Text, part.name,

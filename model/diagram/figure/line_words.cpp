@@ -43,14 +43,17 @@ bool LineWords::isFree(const Box& place) const {
 
 std::optional<Point> LineWords::placeBeside(Point from, Point to, Point size, double first,
                                             double last, std::optional<std::size_t> alone) const {
-    constexpr double step = 4;
+    constexpr double step = 4, pastFork = 20; // Nearer, words would seem to be the other branch's.
     const bool upright = from.x == to.x;
     const double length = distance(from, to), extent = upright ? size.y : size.x;
     for (double at = first; at <= last && at + extent * 0.6 <= length; at += step) {
         const Point middle = between(from, to, (at + extent / 2) / length);
+        const Point before = between(
+            from, to, at < pastFork ? (at + extent / 2) / length : (at - pastFork) / length);
         const auto sharesIt = [&](const Connector& other) {
             return &other != &board_.connectors[*alone] &&
-                   other.road.crosses(squareAround(middle, 1));
+                   (other.road.crosses(squareAround(middle, 1)) ||
+                    other.road.crosses(squareAround(before, 1)));
         };
         if (alone && std::ranges::any_of(board_.connectors, sharesIt)) continue;
         const Point off = upright ? Point{size.x / 2 + 7.5, 0} : Point{0, -size.y / 2 - 5.5};
@@ -100,17 +103,6 @@ bool LineWords::atTail(std::size_t line, const std::vector<std::string>& texts) 
                 return true;
             }
         }
-    return false;
-}
-
-bool LineWords::along(Point from, Point to, const std::vector<std::string>& texts) {
-    for (const std::string& text : texts) {
-        const Point size = sizeOfWords(text, figureSoft);
-        if (const auto corner = placeBeside(from, to, size, 6, distance(from, to))) {
-            addRemark({corner->x, corner->y, size.x, size.y}, text, figureSoft);
-            return true;
-        }
-    }
     return false;
 }
 

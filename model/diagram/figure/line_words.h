@@ -16,7 +16,6 @@ public:
     bool atHead(std::size_t line, const std::vector<std::string>& texts);
     // The words stand where the line first runs alone.
     bool atTail(std::size_t line, const std::vector<std::string>& texts);
-    bool along(Point from, Point to, const std::vector<std::string>& texts);
 
 private:
     // Returns the top left corner of words beside a stretch, as near to `from` as they can be.

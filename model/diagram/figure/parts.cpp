@@ -55,6 +55,12 @@ private:
                !survey_.to(id, EdgeType::Routes).empty();
     }
 
+    bool hasPodsIn(const std::string& ns) const {
+        return std::ranges::any_of(graph_.nodes, [&](const application::Node& node) {
+            return node.id.ns == ns && node.podLabels();
+        });
+    }
+
     void addPartOf(const Plan& plan) {
         if (!plan.main) return addMissing(plan);
         const application::Node& node = *plan.main;
@@ -67,6 +73,7 @@ private:
             return addDoor(node, plan.group);
         const bool takesPart =
             node.podLabels() || isAsked(node.id) || wrong ||
+            (node.as<application::Service>() && !plan.problems.empty() && hasPodsIn(node.id.ns)) ||
             (other && (other->routes || !survey_.from(node.id, EdgeType::Calls).empty()));
         if (!takesPart) return;
         if (node.id.kind.ends_with("WebhookConfiguration") && !wrong) return addWebhooks(plan);

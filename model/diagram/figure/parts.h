@@ -43,6 +43,7 @@ struct FigureCall {
     std::vector<std::string> paths = {}; // Or the name that a side file gives it.
     bool dashed = true;                  // All that it stands for are guesses, or lead nowhere.
     std::optional<std::size_t> edge = {}, problem = {};
+    bool pathsInBox = false; // They are among the facts of its target.
 };
 
 struct FigureParts {

@@ -28,11 +28,11 @@ struct PanelPlaces {
 std::string lookOf(const cluster::Picture& now, const std::string& name) {
     const cluster::MachinePicture* machine = now.machine(name);
     if (!machine) return {};
-    std::string look = ' ' + unusualStateOf(now, *machine).text();
+    std::set<std::string> pods; // A pod that loses its record changes its place in the picture.
     for (const std::uint32_t pod :
          cluster::podTableOf(now)->on(std::size_t(machine - now.machines.data())))
-        look += now.pods[pod].name + (now.pods[pod].running ? '+' : '-');
-    return look;
+        pods.insert(now.pods[pod].name + (now.pods[pod].running ? '+' : '-'));
+    return ' ' + unusualStateOf(now, *machine).text() + base::joined(pods, "");
 }
 
 // The workloads whose records change come first. A story about machines alone has none.
