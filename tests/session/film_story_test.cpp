@@ -39,6 +39,14 @@ private Q_SLOTS:
         if (!views::canFilm(PictureFormat::Gif)) QSKIP("built without libgif");
     }
 
+    void anAnimationBeginsOneSecondBeforeItsAction() {
+        const document::Document document = emptied();
+        const auto player = app::filmPlayer(document, {});
+        QVERIFY(player && *player);
+        const sim::Duration before = document.cursor - (*player)->displayed().at;
+        QVERIFY(before > sim::milliseconds(900) && before < sim::milliseconds(1100));
+    }
+
     // What is filmed may end before the film does: its last picture stays.
     void aPartThatGoesAwayIsHeldUntilTheEnd() {
         const app::FilmOptions film{.seconds = 30, .framesPerSecond = 2};

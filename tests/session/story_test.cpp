@@ -101,6 +101,24 @@ private Q_SLOTS:
         begins(listed(player).front(), "You ask for an earlier version of web.");
     }
 
+    void undoingAStuckUpdateCreatesNoPod() {
+        app::Player player = running();
+        act(player, cluster::SetImage{.name = "web", .container = {}, .image = "nginx:nope"});
+        begins(concluded(player, 120), "The update of web is stuck");
+        act(player, cluster::UndoRollout{.name = "web"});
+        QVERIFY(concluded(player, 200).contains("No pod was created."));
+    }
+
+    void aMachineWhoseCableIsOutIsNotBack() {
+        app::Player player = running();
+        act(player, cluster::PowerOff{"worker-1"});
+        concluded(player, 120);
+        act(player, cluster::PullCable{"worker-1"});
+        concluded(player, 130);
+        act(player, cluster::PowerOn{"worker-1"});
+        begins(concluded(player, 150), "That fault is repaired.");
+    }
+
     void switchesOfOneInstantAreOneStory() {
         app::Player player = running();
         act(player, cluster::PowerOff{leader(player)});

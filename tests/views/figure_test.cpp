@@ -330,6 +330,24 @@ private Q_SLOTS:
         QVERIFY(arrows == expected);
     }
 
+    void theSmallerSideOfASplitIsMarked() {
+        tests::Stage stage(cluster::makeTopology(3, 2, 0));
+        stage.story().boot();
+        stage.act(cluster::CutNetwork{{"control-plane-1", "control-plane-2"}, {"control-plane-3"}});
+        stage.run(sim::seconds(1));
+        const DrawnFigure figure(stage.here(), cluster::Subject::ControlPlane,
+                                 {.kind = views::Figure::Architecture});
+        QCOMPARE(figure.texts.count("cut off"), 1);
+        QCOMPARE(figure.texts.value(figure.texts.indexOf("cut off") - 1),
+                 QString("control-plane-3"));
+    }
+
+    void aPortThatMostCallsHaveIsSaidOnce() {
+        const DrawnFigure figure(frameOfManifests(figureChain("shop", 8)),
+                                 cluster::Subject::Application);
+        QVERIFY(figure.says("calls, at :80 unless marked") && !figure.texts.contains(":80"));
+    }
+
     void aStoryboardKeepsItsPlacesAndTakesItsTimesFromTheModel() {
         struct Listener final : cluster::Observer {
             void onBeat(const cluster::Beat& beat) override { teller.see(beat); }
