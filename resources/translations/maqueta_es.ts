@@ -15208,7 +15208,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>The [kubelet] of {node} stops a container of {workload}.</source>
-        <translation>El [kubelet] de {node} para un contenedor de {workload}.</translation>
+        <translation>El [kubelet] de {node} detiene un contenedor de {workload}.</translation>
     </message>
     <message>
         <source>stop this pod</source>

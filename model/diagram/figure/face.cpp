@@ -74,7 +74,11 @@ void Face::addFacts(Says says) {
     constexpr double usualRow = 140, longestFact = 220;
     std::vector<Row> facts;
     if (says == Says::Ports && !part_.ports.empty() && part_.role != FigurePart::Role::Entry)
-        facts.push_back({{Item::Kind::Text, portsText(part_.ports, 1), figureCode}});
+        facts.push_back({{Item::Kind::Text,
+                          part_.ports.size() > 2 ? ':' + std::to_string(part_.firstPort) + " +" +
+                                                       std::to_string(part_.ports.size() - 1)
+                                                 : portsText(part_.ports, 2),
+                          figureCode}});
     for (const std::string& fact : part_.facts)
         facts.push_back({{Item::Kind::Text, shortened(fact, figureSoft, longestFact)}});
     if (says == Says::Images && !part_.image.empty() && !base::isAmong(part_.image, part_.facts))

@@ -158,8 +158,10 @@ private:
         for (const std::size_t edge : survey_.to(id, EdgeType::Selects))
             if (const auto* service =
                     graph_.find(graph_.edges[edge].from)->as<application::Service>())
-                for (const application::ServicePort& port : service->ports)
+                for (const application::ServicePort& port : service->ports) {
+                    if (part.ports.empty()) part.firstPort = port.port;
                     part.ports.insert(port.port);
+                }
         if (!workload) return;
         for (const application::ClaimTemplate& claim : workload->claimTemplates)
             part.bytes += claim.bytes;

@@ -27,7 +27,8 @@ struct FigurePart {
     std::vector<std::string> facts = {}; // What is unusual about it, the most important first.
     std::string image = {};
     std::set<std::int32_t> ports = {};
-    std::int64_t bytes = 0; // Of its volumes.
+    std::int32_t firstPort = 0; // As its Service lists them.
+    std::int64_t bytes = 0;     // Of its volumes.
     bool usualBytes = false;
     std::int32_t pods = 0, unready = 0;
     std::optional<std::size_t> problem = {}; // Index into Graph::problems.
