@@ -149,7 +149,7 @@ class FigureRulesTest : public QObject {
 
     std::vector<diagram::Board> figures_; // The first has seed 1.
     static QByteArray seedOf(std::size_t index) {
-        return "seed " + QByteArray::number(qulonglong(index + 1));
+        return "seed " + QByteArray::number(qulonglong(index) + 1);
     }
 
 private Q_SLOTS:

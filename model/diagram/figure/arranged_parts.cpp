@@ -100,7 +100,7 @@ private:
     // Tries both directions, and sets the better one in `input`.
     ArrangedParts best(layered::Input& input) const {
         constexpr double costOfCrossing = 0.08, costOfWrapping = 0.5, costOfRightwards = 0.25;
-        std::optional<ArrangedParts> found;
+        ArrangedParts found;
         std::pair<bool, double> least;
         layered::Input tried = input;
         for (const bool rightwards : {false, true}) {
@@ -115,12 +115,12 @@ private:
                         (wrapped ? costOfWrapping : 0);
             else if (!fills())
                 cost *= std::pow(std::max(1.0, one.bounds.w / page_.x), 8);
-            if (found && std::pair(!fits(one.bounds), cost) >= least) continue;
+            if (rightwards && std::pair(!fits(one.bounds), cost) >= least) continue;
             least = {!fits(one.bounds), cost};
             found = std::move(one);
             input.rightwards = rightwards;
         }
-        return *found;
+        return found;
     }
 
     // Widens the gaps until the drawing has the shape of the slide.

@@ -156,19 +156,18 @@ public:
 
     Placement run() {
         for (const DrawnPart& part : connectedParts(in_)) {
-            std::optional<DrawnPart> best;
-            Point place;
+            DrawnPart best = drawn(in_, part, in_.pageWidth);
+            Point place = freePlace(best.bounds, part.links.empty());
             // A frame of lone blocks takes the shape that adds least to the height.
-            for (const double share : {1.0, 0.62, 0.45, 0.3}) {
-                if (best && (!part.links.empty() || part.blocks.size() == 1 || out_.bounds.empty()))
-                    break;
+            for (const double share : {0.62, 0.45, 0.3}) {
+                if (!part.links.empty() || part.blocks.size() == 1 || out_.bounds.empty()) break;
                 DrawnPart tried = drawn(in_, part, share * in_.pageWidth);
-                const Point at = freePlace(tried.bounds, part.links.empty());
-                if (best && at.y + tried.bounds.h >= place.y + best->bounds.h - 1) continue;
+                const Point at = freePlace(tried.bounds, true);
+                if (at.y + tried.bounds.h >= place.y + best.bounds.h - 1) continue;
                 best = std::move(tried);
                 place = at;
             }
-            put(*best, place - best->bounds.corner());
+            put(best, place - best.bounds.corner());
         }
         for (Frame& frame : out_.frames)
             frame.titleX =
