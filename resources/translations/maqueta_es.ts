@@ -1190,14 +1190,6 @@
         <translation>No se conoce ninguna llamada entre estas cargas de trabajo.</translation>
     </message>
     <message>
-        <source>calls, at :{port} unless marked</source>
-        <translation>llama a :{port}, salvo indicación</translation>
-    </message>
-    <message>
-        <source>leads nowhere</source>
-        <translation>no lleva a nada</translation>
-    </message>
-    <message>
         <source>Service without pods</source>
         <translation>Service sin pods</translation>
     </message>
@@ -1228,6 +1220,14 @@
     <message>
         <source>no pod</source>
         <translation>sin pods</translation>
+    </message>
+    <message>
+        <source>calls, mostly at :{port}</source>
+        <translation>llama, casi siempre a :{port}</translation>
+    </message>
+    <message>
+        <source>calls an undeclared Service</source>
+        <translation>llama a un Service no declarado</translation>
     </message>
 </context>
 <context>

@@ -345,7 +345,7 @@ private Q_SLOTS:
     void aPortThatMostCallsHaveIsSaidOnce() {
         const DrawnFigure figure(frameOfManifests(figureChain("shop", 8)),
                                  cluster::Subject::Application);
-        QVERIFY(figure.says("calls, at :80 unless marked") && !figure.texts.contains(":80"));
+        QVERIFY(figure.says("calls, mostly at :80") && !figure.texts.contains(":80"));
     }
 
     void aStoryboardKeepsItsPlacesAndTakesItsTimesFromTheModel() {

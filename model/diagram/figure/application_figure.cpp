@@ -197,13 +197,13 @@ private:
                             arranged_.says == Says::Names || !figure_.knowsCalls
                                 ? MAQUETA_TEXT("Board", "calls")
                             : figure_.usualPort > 0
-                                ? MAQUETA_TEXT("Board", "calls, at :{port} unless marked")
+                                ? MAQUETA_TEXT("Board", "calls, mostly at :{port}")
                                 : MAQUETA_TEXT("Board", "calls, at this port"),
                             {{"port", std::to_string(figure_.usualPort)}});
         if (anyLine([](const Connector& line) { return line.dashed && line.edge; }))
             sketch_.explain("Guess", MAQUETA_TEXT("Board", "guessed"));
         else if (all && anyLine([](const Connector& line) { return line.dashed; }))
-            sketch_.explain("Guess", MAQUETA_TEXT("Board", "leads nowhere"));
+            sketch_.explain("Guess", MAQUETA_TEXT("Board", "calls an undeclared Service"));
         if (all && has(Role::Service))
             sketch_.explain("Service", MAQUETA_TEXT("Board", "Service without pods"));
         if (figure_.usualBytes > 0 && arranged_.says != Says::Names) {
