@@ -205,7 +205,8 @@ void Visits::readRules() {
     const store::Root* newest = nullptr;
     for (const network::ProcessId id : w_.processesOf(ProcessKind::ApiServer)) {
         const Process& p = w_.process(id);
-        if (!p.running) continue;
+        // kube-proxy asks through the load balancer.
+        if (!p.running || !w_.linked(outsideOf(w_, p.machine), p.machine)) continue;
         const store::Root& root = w_.apiServer(p).picture();
         if (root.table.empty()) continue; // it has just started, and serves nothing yet
         if (!newest || root.revision > newest->revision) newest = &root;

@@ -105,6 +105,19 @@ private Q_SLOTS:
         QCOMPARE(story.beatAt(cluster::BeatKind::PodDeleted) > 0, !scaled);
     }
 
+    // The control plane marks every pod as not ready, but no kube-proxy hears of it.
+    void aControlPlaneThatIsCutOffCostsNoVisit() {
+        Story story(cluster::makeTopology(1, 2, 0));
+        story.boot();
+        open(story, webWithService(2));
+        story.run(sim::seconds(5));
+        story.act(cluster::PullCable{"control-plane-1"});
+        story.run(sim::minutes(3));
+        QCOMPARE(story.picture().services.back().ready, 0);
+        QVERIFY(visitors(story).answered > 6000);
+        QCOMPARE(failed(visitors(story)), std::int64_t{0});
+    }
+
     void allAreAnswered() {
         Story story;
         story.boot();
