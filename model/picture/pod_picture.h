@@ -91,6 +91,7 @@ struct PodPicture {
     std::vector<std::string> policies;        // NetworkPolicies that judge what it gets or sends
     std::vector<ContainerPicture> containers; // In starting order.
     std::vector<std::string> claims;
+    std::string volumeNode; // The only node that has one of its volumes, if there is such a volume.
     LabelsPicture labels;
     // Shared by neighbours with the same tolerations; null when there are none.
     std::shared_ptr<const std::vector<TolerationPicture>> tolerations;

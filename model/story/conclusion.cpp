@@ -237,10 +237,8 @@ Conclusion afterWorkloads(const Story& story, const Picture& now, const std::vec
 }
 
 // The real kubectl drains a node itself, and asks again for each eviction that was refused.
-bool isHeldByBudget(const Story& story) {
-    constexpr int tooManyRequests = 429;
-    return story.goal == Goal::Drain && story.answer &&
-           story.answer->get(field::code) == tooManyRequests;
+bool waitsForBudget(const Story& story) {
+    return story.goal == Goal::Drain && story.answer && isHeldByBudget(*story.answer);
 }
 
 Conclusion afterDrain(const Story& story, const Picture& now) {
@@ -259,7 +257,7 @@ Conclusion afterDrain(const Story& story, const Picture& now) {
                                        "pods, or loosen the budget."),
                  {{"budget", drain->blocked.front().budget}}}};
     }
-    if (const auto* machine = now.machine(node); machine && isHeldByBudget(story))
+    if (const auto* machine = now.machine(node); machine && waitsForBudget(story))
         return {Outcome::Partly,
                 {MAQUETA_TEXT("Story", "{n} {n|pod stays|pods stay} on {node}."),
                  {fields.front(), number("n", podsOn(now, *machine))}},
@@ -283,6 +281,13 @@ Conclusion afterDrain(const Story& story, const Picture& now) {
             pods.says = Sentence{MAQUETA_TEXT("Story", "{node} is drained."), fields} + pods.says;
         return pods;
     }
+    if (const auto* machine = now.machine(node); machine && podsOn(now, *machine) > 0)
+        return {Outcome::Partly,
+                {MAQUETA_TEXT("Story",
+                              "{n} {n|pod was|pods were} evicted, but {node} still has {left}."),
+                 {fields.front(), fields.back(), number("left", podsOn(now, *machine))}},
+                {MAQUETA_TEXT("Story",
+                              "A drain evicts only the pods that it has chosen at its start.")}};
     const Sentence replaced{MAQUETA_TEXT("Story", "{n} new {n|pod runs|pods run} elsewhere."),
                             {number("n", story.tally.created)}};
     return {
@@ -392,7 +397,7 @@ Sentence visitorsSince(const Story& story, const Picture& now) {
 
 Conclusion conclusionOf(const Story& story, const Picture& now) {
     const bool asks = story.action->get(field::isRequest);
-    if (asks && story.answer && !story.answer->get(field::ok) && !isHeldByBudget(story))
+    if (asks && story.answer && !story.answer->get(field::ok) && !waitsForBudget(story))
         return refusalOf(story, *story.answer, now);
     const sim::Time last = story.steps.empty() ? story.action->at : story.steps.back()->beat->at;
     if (story.goal != Goal::Follow && now.now - last < reaction) {

@@ -188,6 +188,12 @@ void takeOver(Story& newer, const Story& older) {
     for (const Named& workload : older.workloads) addWorkload(newer, workload);
 }
 
+bool givesWay(const Story& older, const Story& newer) {
+    using enum Goal;
+    return !older.steps.empty() && Goals(ofWorkloads, Program).has(older.goal) &&
+           !Goals(Other, Request, Snapshot, Load, Follow).has(newer.goal);
+}
+
 bool supersedes(const Story& newer, const Story& older) {
     if (newer.goal == Goal::Restore || joins(newer, older)) return true;
     if (ofWorkloads.has(newer.goal) && ofWorkloads.has(older.goal))

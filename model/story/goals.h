@@ -13,6 +13,9 @@ bool matters(const cluster::Beat& beat);
 void aim(Story& story, const cluster::Beat& beat);
 // Adds a beat that descends from the action to the story's tally.
 void count(Story& story, const cluster::Beat& beat);
+// Whether the older story gets no further steps, so that the newer one keeps the caption. What
+// comes after a long wait, such as an eviction, is told all the same.
+bool givesWay(const Story& older, const Story& newer);
 // Whether nobody wants to hear more of the older story.
 bool supersedes(const Story& newer, const Story& older);
 

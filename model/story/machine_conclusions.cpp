@@ -85,6 +85,9 @@ Conclusion afterReplacement(const Story& story, const Picture& now) {
 
 Conclusion afterCut(const Story& story, const Picture& now) {
     const cluster::Beat& cut = causeOf(story);
+    // Without a leader there would have been an obstacle.
+    const MachinePicture& leader =
+        now.machines[now.processes.at(std::size_t(now.etcdLeader)).machine];
     Sentence bridged;
     for (const MachinePicture& m : now.machines)
         if (m.spec.role == cluster::Role::LoadBalancer &&
@@ -92,11 +95,13 @@ Conclusion afterCut(const Story& story, const Picture& now) {
             !base::isAmong(m.spec.name, cut.get(field::sideB)))
             bridged = {
                 MAQUETA_TEXT("Story", "The load balancer is on neither side, so both reach it.")};
-    return {Outcome::Met,
-            Sentence{MAQUETA_TEXT("Story", "The side with {n} of {all} etcd members goes on."),
-                     {number("n", largestSide(now)), number("all", now.etcdMembers)}} +
-                howPodsAre(story, now),
-            bridged.empty() ? costOf(story, now) : bridged};
+    return {
+        Outcome::Met,
+        {MAQUETA_TEXT("Story", "The side of {machine} goes on, with {n} of {all} etcd members."),
+         {{"machine", leader.spec.name},
+          number("n", largestSide(now)),
+          number("all", now.etcdMembers)}},
+        howPodsAre(story, now) + (bridged.empty() ? costOf(story, now) : bridged)};
 }
 
 Obstacle anyLack(const Picture& now) {
@@ -273,16 +278,19 @@ Conclusion afterNewMachine(const Story& story, const Picture& now) {
               number("spare", now.etcdMembers - now.etcdQuorum)}}};
     const Obstacle lack = anyLack(now);
     if (lack && lack->outcome == Outcome::Open) return *lack;
-    if (const int pods = podsOn(now, *added); pods > 0)
-        return {Outcome::Met,
-                {MAQUETA_TEXT("Story", "{machine} has taken {n} {n|pod|pods}."),
-                 {named.front(), number("n", pods)}},
-                lack ? lack->says
-                     : Sentence{MAQUETA_TEXT("Story", "The Scheduler gave it pods that had no "
-                                                      "node. Those that ran did not move.")}};
-    return {Outcome::Met,
-            {MAQUETA_TEXT("Story", "{machine} is Ready, and takes no pod from others."), named},
-            lack ? lack->says + lack->why : whyEmpty(now, *added)};
+    const int pods = podsOn(now, *added);
+    const Sentence says{
+        pods > 0 ? MAQUETA_TEXT("Story", "{machine} has taken {n} {n|pod|pods}.")
+        : lack   ? MAQUETA_TEXT("Story", "{machine} is Ready, but that does not help.")
+                 : MAQUETA_TEXT("Story", "{machine} is Ready, and takes no pod from others."),
+        {named.front(), number("n", pods)}};
+    if (lack) return {Outcome::Partly, says + lack->says, lack->why};
+    return {Outcome::Met, says,
+            pods > 0
+                ? Sentence{MAQUETA_TEXT(
+                      "Story",
+                      "The Scheduler gave it pods that had no node. Those that ran did not move.")}
+                : whyEmpty(now, *added)};
 }
 
 Conclusion afterSnapshot(const Story& story, const Picture& now) {
@@ -346,6 +354,8 @@ Conclusion afterRestore(const Story& story, const Picture& now) {
     else if (!story.tally.registered.empty())
         why = {MAQUETA_TEXT("Story", "{node} was not in the snapshot, and has registered again."),
                {{"node", story.tally.registered}}};
+    else if (!now.faults.empty())
+        why = firstFault(now);
     return {Outcome::Met, says,
             why + Sentence{MAQUETA_TEXT(
                       "Story", "Only records came back. Files in volumes were not restored.")}};

@@ -119,6 +119,42 @@ bool holdsEvictionsBack(const Picture& now, const MachinePicture& node) {
     return unready > 2 && 100 * unready >= unhealthyPercent * inZone;
 }
 
+Sentence remedyAtVolume(const Picture& now, const std::string& name) {
+    const MachinePicture* node = now.machine(name);
+    return {!node || !node->exists
+                ? MAQUETA_TEXT(
+                      "Story",
+                      "Its data was on {node}. Delete the claim and the pod, to start without it.")
+            : !node->ready || !node->registered
+                ? MAQUETA_TEXT("Story", "Its volume is on {node}. Bring that node back.")
+            : node->unschedulable
+                ? MAQUETA_TEXT("Story", "Its volume is on {node}. Uncordon that node.")
+                : MAQUETA_TEXT("Story", "Its volume is on {node}, so it can run only there."),
+            {{"node", name}}};
+}
+
+// For a pod that the Scheduler has refused.
+Sentence remedyForNoNode(const Picture& now, const cluster::PodPicture& pod) {
+    const auto names = [&](const char* reason) { return base::contains(pod.message, reason); };
+    const bool fitsAnEmptyNode = std::ranges::any_of(now.machines, [&](const auto& m) {
+        return m.allocatableCpuMilli >= pod.cpuMilli && m.allocatableMemory >= pod.memory;
+    });
+    if (!fitsAnEmptyNode) return {MAQUETA_TEXT("Story", "Let the pod request less.")};
+    if (!pod.volumeNode.empty()) return remedyAtVolume(now, pod.volumeNode);
+    // A new worker would lack the label, or the volume, as the others do.
+    if (names("node affinity") || names("volume zone") || names("satisfy plugin"))
+        return {MAQUETA_TEXT("Story", "Only certain nodes may take this pod.")};
+    if (names("node.kubernetes.io/unreachable"))
+        return {names("were unschedulable")
+                    ? MAQUETA_TEXT("Story", "Bring a worker back, uncordon one, or add one.")
+                    : MAQUETA_TEXT("Story", "Bring a worker back, or add one.")};
+    if (names("were unschedulable"))
+        return {MAQUETA_TEXT("Story", "Uncordon a worker, or add one.")};
+    if (pod.devices == 0 && (names("Insufficient") || names("Too many pods")))
+        return {MAQUETA_TEXT("Story", "Add a worker, or ask for fewer pods.")};
+    return {};
+}
+
 Sentence remedyFor(const Picture& now, const Pods& pods, const cluster::Trouble& trouble) {
     // A StatefulSet updates a pod only while the others are Ready, and never one that is not.
     for (const std::uint32_t index : pods.all)
@@ -134,22 +170,25 @@ Sentence remedyFor(const Picture& now, const Pods& pods, const cluster::Trouble&
         const cluster::PodPicture& pod = now.pods[index];
         if (pod.restarts > 0 && !pod.isFine())
             return {MAQUETA_TEXT("Story", "The pod's logs may say why.")};
-        if (pod.look != PodLook::Waiting) continue;
-        const bool fitsAnEmptyNode = std::ranges::any_of(now.machines, [&](const auto& m) {
-            return m.allocatableCpuMilli >= pod.cpuMilli && m.allocatableMemory >= pod.memory;
-        });
-        if (!fitsAnEmptyNode) return {MAQUETA_TEXT("Story", "Let the pod request less.")};
-        const bool cordoned = base::contains(pod.message, "were unschedulable");
-        if (base::contains(pod.message, "node.kubernetes.io/unreachable"))
-            return {cordoned
-                        ? MAQUETA_TEXT("Story", "Bring a worker back, uncordon one, or add one.")
-                        : MAQUETA_TEXT("Story", "Bring a worker back, or add one.")};
-        if (cordoned) return {MAQUETA_TEXT("Story", "Uncordon a worker, or add one.")};
-        if (base::contains(pod.message, "Insufficient") ||
-            base::contains(pod.message, "Too many pods"))
-            return {MAQUETA_TEXT("Story", "Add a worker, or ask for fewer pods.")};
+        if (pod.look == PodLook::Waiting) return remedyForNoNode(now, pod);
     }
     return {};
+}
+
+// Its node is out of reach.
+Sentence whyNotReplaced(const cluster::PodPicture& pod, const MachinePicture& node) {
+    const bool local = !pod.volumeNode.empty();
+    return {node.exists && local
+                ? MAQUETA_TEXT("Story", "A StatefulSet replaces {pod} only when {node} confirms "
+                                        "its end. Its volume is there too: bring it back.")
+            : node.exists
+                ? MAQUETA_TEXT("Story", "A StatefulSet replaces {pod} only when {node} confirms "
+                                        "its end. Bring it back, or delete its Node.")
+            : local ? MAQUETA_TEXT("Story", "{pod} keeps its record while the Node {node} has one, "
+                                            "and its data was on that machine.")
+                    : MAQUETA_TEXT("Story", "A StatefulSet replaces {pod} only when its record is "
+                                            "gone. Delete the Node {node}."),
+            {{"pod", pod.name}, {"node", node.spec.name}}};
 }
 
 // "web runs 3 of 5 pods.", and how many more are missing.
@@ -433,15 +472,7 @@ Conclusion lackOf(const Picture& now, const Pods& pods) {
         return now.pods[index].look == PodLook::Waiting && &now.pods[index] < pods.ending;
     });
     if (node && !node->ready && cluster::hasOrdinals(workload.kind) && !earlierWaits)
-        return {outcome,
-                {},
-                {node->exists
-                     ? MAQUETA_TEXT("Story",
-                                    "A StatefulSet replaces {pod} only when {node} confirms its "
-                                    "end. Bring it back, or delete its Node.")
-                     : MAQUETA_TEXT("Story", "A StatefulSet replaces {pod} only when its record is "
-                                             "gone. Delete the Node {node}."),
-                 {{"pod", pods.ending->name}, {"node", node->spec.name}}}};
+        return {outcome, {}, whyNotReplaced(*pods.ending, *node)};
     cluster::Trouble trouble = troubleOfWorkload(now, workload, pods.all);
     // That a rollout has passed its deadline says less than what stops its pods.
     if (const cluster::Trouble own = troubleAmong(now, pods.all, true);
@@ -453,6 +484,8 @@ Conclusion lackOf(const Picture& now, const Pods& pods) {
                now.troubleOf(pod).empty() && pod.restarts == 0;
     });
     if (!cluster::isFailure(trouble) || starts) {
+        const bool inOrder =
+            cluster::hasOrdinals(workload.kind) && starts && std::ssize(pods.all) < workload.wanted;
         if (workload.paused && !starts)
             return {outcome, {}, {MAQUETA_TEXT("Story", "Its rollout is paused. Resume it.")}};
         return {
@@ -460,7 +493,12 @@ Conclusion lackOf(const Picture& now, const Pods& pods) {
             {MAQUETA_TEXT("Story",
                           "Not over yet: {n} of {all} {name} {all|pod|pods} {n|is|are} Ready."),
              counts},
-            {MAQUETA_TEXT("Story", "The cluster is still reconciling it with the desired state.")}};
+            {inOrder
+                 ? MAQUETA_TEXT(
+                       "Story",
+                       "A StatefulSet creates each pod only when the one before it is Ready.")
+                 : MAQUETA_TEXT("Story",
+                                "The cluster is still reconciling it with the desired state.")}};
     }
     return {outcome,
             {},

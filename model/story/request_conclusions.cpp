@@ -21,10 +21,14 @@ Sentence podsAfter(const Story& story, const Picture& now, const Conclusion& sta
     if (tally.created + tally.deleted == 0)
         return state.outcome == Outcome::Failed || firstLacking(now) ? state.says
                                                                      : podsThatRun(now);
-    return Sentence{MAQUETA_TEXT(
-                        "Story",
-                        "As a result, {gone} {gone|pod was|pods were} deleted and {made} created."),
-                    {number("gone", tally.deleted), number("made", tally.created)}} +
+    return Sentence{
+               tally.created == 0
+                   ? MAQUETA_TEXT("Story", "As a result, {gone} {gone|pod was|pods were} deleted.")
+               : tally.deleted == 0
+                   ? MAQUETA_TEXT("Story", "As a result, {made} {made|pod was|pods were} created.")
+                   : MAQUETA_TEXT("Story", "As a result, {gone} {gone|pod was|pods were} deleted "
+                                           "and {made} created."),
+               {number("gone", tally.deleted), number("made", tally.created)}} +
            ownerlessIn(story) + (state.outcome == Outcome::Met ? Sentence{} : state.says);
 }
 
@@ -51,6 +55,11 @@ void judgeService(const cluster::ServicePicture* service, bool gone, Conclusion&
 
 } // namespace
 
+bool isHeldByBudget(const Beat& answer) {
+    constexpr int tooManyRequests = 429;
+    return answer.get(field::code) == tooManyRequests;
+}
+
 Conclusion refusalOf(const Story& story, const Beat& answer, const Picture& now) {
     const std::string_view why = answer.get(field::why);
     const Sentence late{
@@ -75,6 +84,17 @@ Conclusion refusalOf(const Story& story, const Beat& answer, const Picture& now)
                 {MAQUETA_TEXT("Story", "No answer has reached kubectl.")},
                 store ? store->says : late};
     }
+    // Only an eviction gets this answer. Its object reads "pod/web-1".
+    if (const auto* pod = base::findBy(now.pods, &cluster::PodPicture::name,
+                                       std::string(base::cut(answer.object, '/').second));
+        isHeldByBudget(answer) && pod && pod->machine >= 0)
+        return {
+            Outcome::Partly,
+            {MAQUETA_TEXT("Story", "A pod of {workload} may not be evicted, and stays on {node}."),
+             {{"workload", pod->workload}, {"node", now.machineAt(pod->machine)->spec.name}}},
+            {MAQUETA_TEXT(
+                "Story",
+                "A PodDisruptionBudget allows no loss. Run more pods, or loosen the budget.")}};
     const bool partly = !story.steps.empty();
     return {partly ? Outcome::Partly : Outcome::Failed,
             {partly ? MAQUETA_TEXT("Story", "A part of your request has failed.")
@@ -123,9 +143,6 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
                                : MAQUETA_TEXT("Story", "{object} is stored in etcd."),
          named},
         podsAfter(story, now, state)};
-    if (const Obstacle lack =
-            story.tally.deleted > 0 ? lackAmong(now, story.workloads) : Obstacle())
-        return *lack;
     if (change == cluster::BeatKind::NodeChanged) {
         out.says = {MAQUETA_TEXT("Story", "{name} takes new pods again."), named};
         if (story.tally.created == 0 && state.outcome == Outcome::Met)
@@ -142,12 +159,20 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
                           : MAQUETA_TEXT("Story", "The pod is gone.")};
     } else if (kind == "Pod") {
         out.says = {MAQUETA_TEXT("Story", "The pod's record is changed.")};
+        if (story.tally.created > 0 && story.tally.deleted == 0)
+            out.why = {MAQUETA_TEXT(
+                "Story",
+                "Its controller does not count it any more, and has created another pod.")};
     } else if (kind == "Service") {
         const auto service = std::ranges::find_if(now.services, [&](const auto& each) {
             return each.name == object.name && each.ns == object.ns;
         });
         judgeService(service == now.services.end() ? nullptr : &*service, gone, out);
     }
+    if (const Obstacle lack =
+            story.tally.deleted > 0 ? lackAmong(now, story.workloads) : Obstacle())
+        return {lack->outcome, lack->outcome == Outcome::Open ? lack->says : out.says + lack->says,
+                lack->why};
     return out;
 }
 

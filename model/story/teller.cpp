@@ -198,22 +198,29 @@ void Teller::recall(Story& restore) const {
     Step saved = **snapshot;
     saved.milestone = Milestone::Snapshot;
     restore.steps.push_back(std::make_shared<const Step>(std::move(saved)));
-    if (changes_.empty() || changes_.back()->beat->seq < (*snapshot)->beat->seq) return;
-    Step changed = *changes_.back();
-    changed.milestone = Milestone::Changes;
+    std::vector<std::shared_ptr<const Step>> since;
+    std::ranges::copy_if(changes_, std::back_inserter(since), [&](const auto& change) {
+        return change->beat->seq > (*snapshot)->beat->seq;
+    });
+    if (since.empty()) return;
     // What was deleted comes first, because its return is what people look for.
-    for (const auto& change : changes_)
-        if (const Named& workload = change->ways.front().back().workload;
-            change->beat->seq > (*snapshot)->beat->seq && !workload.empty() &&
-            change->beat->kind != BeatKind::ObjectCreated)
-            restore.workloads.insert(change->beat->kind == BeatKind::ObjectDeleted
-                                         ? restore.workloads.begin()
-                                         : restore.workloads.end(),
-                                     workload);
-    if (const auto before = std::next(changes_.rbegin());
-        before != changes_.rend() && (*before)->beat->seq > (*snapshot)->beat->seq)
+    const Step* deletion = nullptr;
+    for (const auto& change : since) {
+        const Named& workload = change->ways.front().back().workload;
+        if (workload.empty() || change->beat->kind == BeatKind::ObjectCreated) continue;
+        const bool deletes = change->beat->kind == BeatKind::ObjectDeleted;
+        if (deletes) deletion = change.get();
+        restore.workloads.insert(deletes ? restore.workloads.begin() : restore.workloads.end(),
+                                 workload);
+    }
+    Step changed = since.size() > 2 && deletion ? *deletion : *since.back();
+    changed.milestone = Milestone::Changes;
+    if (since.size() == 2)
         changed.title = {
-            "{first}; {second}", {}, {{"first", (*before)->title}, {"second", changed.title}}};
+            "{first}; {second}", {}, {{"first", since.front()->title}, {"second", changed.title}}};
+    else if (since.size() > 2)
+        changed.title = {
+            MAQUETA_TEXT("Story", "{first}, among other changes"), {}, {{"first", changed.title}}};
     changed.why = {MAQUETA_TEXT("Story", "The records change, and the containers follow. The "
                                          "snapshot stays as it was.")};
     restore.steps.push_back(std::make_shared<const Step>(std::move(changed)));
@@ -291,7 +298,8 @@ Teller::News Teller::see(const Beat& beat) {
         if (beat.kind == BeatKind::PodDecided &&
             (story.followed.empty() ? !open->decision : story.followed == namedIn(beat.object)))
             open->decision = std::make_shared<const Beat>(beat);
-        told = isOwn && tell(*open, story, beat);
+        const auto isNewer = [&](const Open& other) { return givesWay(story, *other.story); };
+        told = isOwn && std::none_of(open + 1, open_.end(), isNewer) && tell(*open, story, beat);
         if (told) told_ = open->actions.front();
         const bool aimed = begun || story.goal != before;
         open->story = std::make_shared<const Story>(std::move(story));

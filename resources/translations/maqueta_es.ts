@@ -14295,10 +14295,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>El balanceador no está en ningún lado, y ambos lo alcanzan.</translation>
     </message>
     <message>
-        <source>The side with {n} of {all} etcd members goes on.</source>
-        <translation>Sigue el lado con {n} de {all} miembros de etcd.</translation>
-    </message>
-    <message>
         <source>Not over yet: the {process} on {machine} waits for its restart.</source>
         <translation>Aún no ha terminado: el {process} de {machine} espera su reinicio.</translation>
     </message>
@@ -15639,14 +15635,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>El [Controller Manager] borra el registro de un pod de {workload}.</translation>
     </message>
     <message>
-        <source>Another version&apos;s pod is deleted</source>
-        <translation>Se borra un pod de otra versión</translation>
-    </message>
-    <message>
-        <source>The [Controller Manager] deletes a pod of {workload} with another version.</source>
-        <translation>El [Controller Manager] borra un pod de {workload} con otra versión.</translation>
-    </message>
-    <message>
         <source>A pod is never changed in place. Only those of the desired version stay.</source>
         <translation>Un pod nunca se cambia en su sitio. Solo quedan los de la versión deseada.</translation>
     </message>
@@ -15817,10 +15805,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Its record stays until its kubelet confirms the end, and it has no finalizer left.</source>
         <translation>Su registro sigue hasta que su kubelet confirma el final y no le queda ningún finalizer.</translation>
-    </message>
-    <message>
-        <source>What depends on it is cleaned up first, and then its record leaves etcd.</source>
-        <translation>Primero se limpia lo que depende de él, y luego su registro sale de etcd.</translation>
     </message>
     <message>
         <source>You change a pod</source>
@@ -16074,6 +16058,86 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>The pod was deleted. The program gets a signal (SIGTERM) and time to finish.</source>
         <translation>El pod fue borrado. El programa recibe una señal (SIGTERM) y tiempo para terminar.</translation>
     </message>
+    <message>
+        <source>{n} {n|pod was|pods were} evicted, but {node} still has {left}.</source>
+        <translation>Se {n|desalojó|desalojaron} {n} {n|pod|pods}, pero {node} aún tiene {left}.</translation>
+    </message>
+    <message>
+        <source>A drain evicts only the pods that it has chosen at its start.</source>
+        <translation>Un drenaje solo desaloja los pods que eligió al empezar.</translation>
+    </message>
+    <message>
+        <source>The side of {machine} goes on, with {n} of {all} etcd members.</source>
+        <translation>El lado de {machine} sigue, con {n} de {all} miembros de etcd.</translation>
+    </message>
+    <message>
+        <source>{machine} is Ready, but that does not help.</source>
+        <translation>{machine} está Ready, pero eso no ayuda.</translation>
+    </message>
+    <message>
+        <source>Its data was on {node}. Delete the claim and the pod, to start without it.</source>
+        <translation>Sus datos estaban en {node}. Borra el claim y el pod para empezar sin ellos.</translation>
+    </message>
+    <message>
+        <source>Its volume is on {node}. Bring that node back.</source>
+        <translation>Su volumen está en {node}. Recupera ese nodo.</translation>
+    </message>
+    <message>
+        <source>Its volume is on {node}. Uncordon that node.</source>
+        <translation>Su volumen está en {node}. Reabre ese nodo (uncordon).</translation>
+    </message>
+    <message>
+        <source>Its volume is on {node}, so it can run only there.</source>
+        <translation>Su volumen está en {node}, así que solo puede ejecutarse allí.</translation>
+    </message>
+    <message>
+        <source>Only certain nodes may take this pod.</source>
+        <translation>Solo ciertos nodos pueden aceptar este pod.</translation>
+    </message>
+    <message>
+        <source>A StatefulSet replaces {pod} only when {node} confirms its end. Its volume is there too: bring it back.</source>
+        <translation>Un StatefulSet solo sustituye {pod} cuando {node} confirma su fin. Su volumen también está allí: recupéralo.</translation>
+    </message>
+    <message>
+        <source>{pod} keeps its record while the Node {node} has one, and its data was on that machine.</source>
+        <translation>{pod} conserva su registro mientras lo tenga el Node {node}, y sus datos estaban en esa máquina.</translation>
+    </message>
+    <message>
+        <source>A StatefulSet creates each pod only when the one before it is Ready.</source>
+        <translation>Un StatefulSet crea cada pod solo cuando el anterior está Ready.</translation>
+    </message>
+    <message>
+        <source>Its record is marked as deleted, and leaves etcd when no finalizer holds it any more.</source>
+        <translation>Su registro queda marcado como borrado, y sale de etcd cuando ningún finalizer lo retiene.</translation>
+    </message>
+    <message>
+        <source>An outdated pod is deleted</source>
+        <translation>Se borra un pod desfasado</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] deletes an outdated pod of {workload}.</source>
+        <translation>El [Controller Manager] borra un pod desfasado de {workload}.</translation>
+    </message>
+    <message>
+        <source>As a result, {gone} {gone|pod was|pods were} deleted.</source>
+        <translation>Por eso se {gone|borró|borraron} {gone} {gone|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>As a result, {made} {made|pod was|pods were} created.</source>
+        <translation>Por eso se {made|creó|crearon} {made} {made|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>A pod of {workload} may not be evicted, and stays on {node}.</source>
+        <translation>Un pod de {workload} no se puede desalojar, y sigue en {node}.</translation>
+    </message>
+    <message>
+        <source>Its controller does not count it any more, and has created another pod.</source>
+        <translation>Su controlador ya no lo cuenta, y ha creado otro pod.</translation>
+    </message>
+    <message>
+        <source>{first}, among other changes</source>
+        <translation>{first}, entre otros cambios</translation>
+    </message>
 </context>
 <context>
     <name>SubjectText</name>
@@ -16104,10 +16168,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Its workers wait for pods.</source>
         <translation>Sus workers esperan pods.</translation>
-    </message>
-    <message>
-        <source>You did this:</source>
-        <translation>Has hecho esto:</translation>
     </message>
     <message>
         <source>This is how the application is built.</source>
@@ -16365,10 +16425,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>no node can reach its volume</source>
         <translation>ningún nodo alcanza su volumen</translation>
-    </message>
-    <message>
-        <source>cannot reach its volume</source>
-        <translation>no alcanza su volumen</translation>
     </message>
     <message>
         <source>another pod holds its volume</source>
@@ -16749,6 +16805,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>it runs on without a record</source>
         <translation>sigue en marcha sin registro</translation>
+    </message>
+    <message>
+        <source>lacks its volume</source>
+        <translation>carece de su volumen</translation>
     </message>
 </context>
 <context>

@@ -36,6 +36,34 @@ public:
     std::map<std::pair<std::uint32_t, std::uint32_t>, sim::Time> sent;
 };
 
+// A cluster whose conclusions are read aloud.
+class Demonstration {
+public:
+    Demonstration(int planes, int workers)
+        : world_(cluster::makeTopology(planes, workers, 0), {}, 1) {
+        world_.runUntil(sim::Time{} + sim::seconds(40), heard_);
+    }
+    Picture picture() const { return cluster::pictureOf(world_); }
+    void apply(const base::Json& object, int seconds = 30) {
+        after(cluster::ApplyObjects{{object}, "object"}, seconds);
+    }
+    // Even after 0 seconds a request has been answered.
+    QString after(const cluster::Intervention& what, int seconds) {
+        if (!world_.apply(what, ++acts_, heard_).ok()) return {};
+        world_.runUntil(world_.now() + sim::seconds(seconds) + sim::milliseconds(100), heard_);
+        const auto story = heard_.teller.story();
+        const story::Conclusion end = story::conclusionOf(*story, picture());
+        const QString said = QString::fromStdString(end.says.text() + ' ' + end.why.text());
+        qInfo() << said;
+        return said;
+    }
+
+private:
+    cluster::World world_;
+    Listener heard_;
+    std::uint64_t acts_ = 0;
+};
+
 class Experiment {
 public:
     explicit Experiment(quint32 seed) : chance_(seed), world_(topology(), {}, seed) {
@@ -243,30 +271,42 @@ class ToldStoriesTest : public QObject {
 
 private Q_SLOTS:
     void noTimerIsNamedWhileEvictionsAreHeldBack() {
-        cluster::World world(cluster::makeTopology(1, 8, 0), {}, 1);
-        told_stories::Listener heard;
-        const auto run = [&](int seconds) {
-            world.runUntil(world.now() + sim::seconds(seconds), heard);
-        };
-        run(40);
-        QVERIFY(
-            world
-                .apply(cluster::ApplyObjects{{tests::Story::deployment("web", 8, "500m", "64Mi")},
-                                             "web"},
-                       1, heard)
-                .ok());
-        run(30);
+        told_stories::Demonstration told(1, 8);
+        told.apply(tests::Story::deployment("web", 8, "500m", "64Mi"));
         // Three of the four workers of zone a.
-        QVERIFY(world
-                    .apply(cluster::CutNetwork{{"worker-1", "worker-3", "worker-5"},
+        QVERIFY(told.after(cluster::CutNetwork{{"worker-1", "worker-3", "worker-5"},
                                                {"load-balancer", "control-plane-1"}},
-                           2, heard)
-                    .ok());
-        run(900);
-        const auto story = heard.teller.story();
-        QVERIFY(story::conclusionOf(*story, cluster::pictureOf(world))
-                    .says.text()
-                    .ends_with("too many nodes are silent."));
+                           900)
+                    .contains("too many nodes are silent."));
+    }
+
+    void aPodWithALocalVolumeIsHelpedOnlyByItsNode() {
+        told_stories::Demonstration told(1, 1);
+        base::Json set = tests::Story::deployment("kv", 1, "100m", "64Mi");
+        set["kind"] = "StatefulSet";
+        set["spec"]["serviceName"] = "kv";
+        set["spec"]["volumeClaimTemplates"] = base::Json::parse(R"([{"metadata": {"name": "d"},
+            "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}])");
+        told.apply(set);
+        QVERIFY(told.after(cluster::Drain{"worker-1", 60}, 90).endsWith("Uncordon that node."));
+        const QString added =
+            told.after(cluster::AddMachine{told.picture().another(cluster::Role::Worker)}, 90);
+        QVERIFY(added.contains("does not help") && added.endsWith("Uncordon that node."));
+    }
+
+    void aWorkloadDoesNotTakeTheCaptionFromANewerAction() {
+        told_stories::Demonstration told(3, 2);
+        told.apply(tests::Story::deployment("web", 1, "100m", "64Mi"), 0);
+        QVERIFY(told.after(cluster::AddMachine{told.picture().another(cluster::Role::Worker)}, 90)
+                    .startsWith("worker-3"));
+    }
+
+    void aSplitNamesTheSideThatGoesOn() {
+        told_stories::Demonstration told(3, 2);
+        QVERIFY(told.after(cluster::CutNetwork{{"control-plane-1"},
+                                               {"control-plane-2", "control-plane-3"}},
+                           90)
+                    .contains(QRegularExpression("^The side of control-plane-[23] goes on")));
     }
 
     // MAQUETA_STORY_SEEDS tries more of them.

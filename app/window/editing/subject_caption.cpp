@@ -34,24 +34,6 @@ views::Caption problemCaption(const std::vector<application::Problem>& problems,
             int(problems.size())};
 }
 
-// The way of a request through the control plane is not on the board. So the act itself is told,
-// until the story comes to what follows from it.
-QString lastActToTell(const Moment& moment) {
-    const sim::Time now = moment.frame.picture->now;
-    const auto act =
-        std::find_if(moment.edits.rbegin(), moment.edits.rend(),
-                     [&](const auto& edit) { return !edit.undone && edit.at && *edit.at <= now; });
-    if (act == moment.edits.rend()) return {};
-    const diagram::MovieMap& film = *moment.frame.film;
-    for (auto told = moment.captions->rbegin(); told != moment.captions->rend(); ++told) {
-        const auto movie = film.movieOf(told->first);
-        if (!movie || *movie > moment.frame.movieMs) continue;
-        if (film.simulatedAt(*movie) > *act->at + sim::milliseconds(500)) return {};
-        break;
-    }
-    return act->text;
-}
-
 void tellOfTraffic(Display& display) {
     if (display.frame.picture->services.empty()) {
         display.tell({SubjectText::tr("There is no Service yet."),
@@ -84,8 +66,6 @@ void tellOfSubject(cluster::Subject subject, const Moment& moment, const Part& s
     } else if (graph->nodes.empty()) {
         display.tell({SubjectText::tr("This cluster is empty."),
                       SubjectText::tr("Its workers wait for pods.")});
-    } else if (const QString done = lastActToTell(moment); !done.isEmpty()) {
-        display.tell({SubjectText::tr("You did this:"), done + '.'});
     } else if (moment.frame.caption.welcomes) {
         display.tell({SubjectText::tr("This is how the application is built."),
                       SubjectText::tr(

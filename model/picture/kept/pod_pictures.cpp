@@ -97,6 +97,23 @@ Obstacle obstacleOf(const api::ClusterView& view, const api::Pod& pod, const Pod
     return {};
 }
 
+std::string volumeNodeOf(const api::ClusterView& view, const api::Pod& pod) {
+    for (const api::Text& name : api::claimsOf(pod)) {
+        const api::Object* claim = view.get(api::Kind::PersistentVolumeClaim, pod.meta.ns, name);
+        const api::Object* volume =
+            claim ? view.get(api::Kind::PersistentVolume, {}, api::readClaim(*claim).volumeName)
+                  : nullptr;
+        if (!volume) continue;
+        const auto terms = api::readVolume(*volume).nodeAffinity;
+        if (!terms || terms->size() != 1) continue;
+        for (const api::Requirement& each : terms->front().matchExpressions)
+            if (each.key == api::names::labelHostname && each.op == api::SelectorOperator::In &&
+                each.values.size() == 1)
+                return each.values.front().str();
+    }
+    return {};
+}
+
 // A volume that the pod's node cannot fill.
 Obstacle missingVolumeOf(const api::ClusterView& view, const api::Pod& pod, bool withFiles) {
     for (const node::Need& need : node::needsOf(*pod.spec, withFiles)) {
@@ -309,6 +326,7 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
     if (picture->look == PodLook::Starting)
         obstacle = missingVolumeOf(root, object, world.configuration().kubelet.readsCommands);
     picture->obstacle = std::move(obstacle.says);
+    picture->volumeNode = volumeNodeOf(root, object);
     TimedTrouble found = ownTroubleOf(root, object, *picture, obstacle.missing);
     pod.valid = {};
     pod.valid.narrow(now, {found.from, found.until});
