@@ -169,10 +169,11 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
         });
         judgeService(service == now.services.end() ? nullptr : &*service, gone, out);
     }
-    if (const Obstacle lack =
-            story.tally.deleted > 0 ? lackAmong(now, story.workloads) : Obstacle())
-        return {lack->outcome, lack->outcome == Outcome::Open ? lack->says : out.says + lack->says,
-                lack->why};
+    if (Obstacle lack = story.tally.deleted > 0 ? lackAmong(now, story.workloads) : Obstacle()) {
+        // The pods may have been missing before, so a deletion has to be named.
+        if (gone && lack->outcome != Outcome::Open) lack->says = out.says + lack->says;
+        return *lack;
+    }
     return out;
 }
 
