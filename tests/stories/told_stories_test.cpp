@@ -286,7 +286,8 @@ private Q_SLOTS:
         set["kind"] = "StatefulSet";
         set["spec"]["serviceName"] = "kv";
         set["spec"]["volumeClaimTemplates"] = base::Json::parse(R"([{"metadata": {"name": "d"},
-            "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}])");
+            "spec": {"accessModes": ["ReadWriteOnce"],
+                     "resources": {"requests": {"storage": "1Gi"}}}}])");
         told.apply(set);
         QVERIFY(told.after(cluster::Drain{"worker-1", 60}, 90).endsWith("Uncordon that node."));
         const QString added =

@@ -183,8 +183,7 @@ private Q_SLOTS:
     void theApplicationsCaptionSaysWhatWasDone() {
         stage_.key(Qt::Key_4);
         firstFound("configmap", true);
-        QTRY_VERIFY2_WITH_TIMEOUT(caption().contains("is stored in etcd") &&
-                                      caption().contains("settings"),
+        QTRY_VERIFY2_WITH_TIMEOUT(caption().startsWith("You create the ConfigMap settings."),
                                   qPrintable(caption()), waitMs);
     }
 
