@@ -121,16 +121,15 @@ bool holdsEvictionsBack(const Picture& now, const MachinePicture& node) {
 
 Sentence remedyAtVolume(const Picture& now, const std::string& name) {
     const MachinePicture* node = now.machine(name);
-    return {!node || !node->exists
-                ? MAQUETA_TEXT(
-                      "Story",
-                      "Its data was on {node}. Delete the claim and the pod, to start without it.")
-            : !node->ready || !node->registered
-                ? MAQUETA_TEXT("Story", "Its volume is on {node}. Bring that node back.")
-            : node->unschedulable
-                ? MAQUETA_TEXT("Story", "Its volume is on {node}. Uncordon that node.")
-                : MAQUETA_TEXT("Story", "Its volume is on {node}, so it can run only there."),
-            {{"node", name}}};
+    return {
+        !node || !node->exists
+            ? MAQUETA_TEXT("Story", "Its volume is tied to {node}, and no machine has that name.")
+        : !node->ready || !node->registered
+            ? MAQUETA_TEXT("Story", "Its volume is on {node}. Bring that node back.")
+        : node->unschedulable
+            ? MAQUETA_TEXT("Story", "Its volume is on {node}. Uncordon that node.")
+            : MAQUETA_TEXT("Story", "Its volume is on {node}, so it can run only there."),
+        {{"node", name}}};
 }
 
 // For a pod that the Scheduler has refused.
@@ -488,17 +487,15 @@ Conclusion lackOf(const Picture& now, const Pods& pods) {
             cluster::hasOrdinals(workload.kind) && starts && std::ssize(pods.all) < workload.wanted;
         if (workload.paused && !starts)
             return {outcome, {}, {MAQUETA_TEXT("Story", "Its rollout is paused. Resume it.")}};
-        return {
-            Outcome::Open,
-            {MAQUETA_TEXT("Story",
-                          "Not over yet: {n} of {all} {name} {all|pod|pods} {n|is|are} Ready."),
-             counts},
-            {inOrder
-                 ? MAQUETA_TEXT(
-                       "Story",
-                       "A StatefulSet creates each pod only when the one before it is Ready.")
-                 : MAQUETA_TEXT("Story",
-                                "The cluster is still reconciling it with the desired state.")}};
+        return {Outcome::Open,
+                {MAQUETA_TEXT("Story",
+                              "Not over yet: {n} of {all} {name} {all|pod|pods} {n|is|are} Ready."),
+                 counts},
+                {inOrder ? MAQUETA_TEXT("Story", "By default a StatefulSet creates each pod only "
+                                                 "when the one before it is Ready.")
+                         : MAQUETA_TEXT(
+                               "Story",
+                               "The cluster is still reconciling it with the desired state.")}};
     }
     return {outcome,
             {},

@@ -53,6 +53,15 @@ void judgeService(const cluster::ServicePicture* service, bool gone, Conclusion&
                       "It has no endpoints. Compare its selector with the labels of the pods.")}};
 }
 
+// An answer names its pod as "pod/web-1". Null unless exactly one namespace has such a pod.
+const cluster::PodPicture* podOf(const Beat& answer, const Picture& now) {
+    const std::string name(base::cut(answer.object, '/').second);
+    if (std::count_if(now.pods.begin(), now.pods.end(),
+                      [&](const auto& pod) { return pod.name == name; }) != 1)
+        return nullptr;
+    return base::findBy(now.pods, &cluster::PodPicture::name, name);
+}
+
 } // namespace
 
 bool isHeldByBudget(const Beat& answer) {
@@ -84,10 +93,8 @@ Conclusion refusalOf(const Story& story, const Beat& answer, const Picture& now)
                 {MAQUETA_TEXT("Story", "No answer has reached kubectl.")},
                 store ? store->says : late};
     }
-    // Only an eviction gets this answer. Its object reads "pod/web-1".
-    if (const auto* pod = base::findBy(now.pods, &cluster::PodPicture::name,
-                                       std::string(base::cut(answer.object, '/').second));
-        isHeldByBudget(answer) && pod && pod->machine >= 0)
+    if (const auto* pod = isHeldByBudget(answer) ? podOf(answer, now) : nullptr;
+        pod && pod->machine >= 0)
         return {
             Outcome::Partly,
             {MAQUETA_TEXT("Story", "A pod of {workload} may not be evicted, and stays on {node}."),

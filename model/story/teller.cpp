@@ -298,8 +298,9 @@ Teller::News Teller::see(const Beat& beat) {
         if (beat.kind == BeatKind::PodDecided &&
             (story.followed.empty() ? !open->decision : story.followed == namedIn(beat.object)))
             open->decision = std::make_shared<const Beat>(beat);
-        const auto isNewer = [&](const Open& other) { return givesWay(story, *other.story); };
-        told = isOwn && std::none_of(open + 1, open_.end(), isNewer) && tell(*open, story, beat);
+        const auto keepsCaption = [&](const Open& other) { return givesWay(story, *other.story); };
+        told =
+            isOwn && std::none_of(open + 1, open_.end(), keepsCaption) && tell(*open, story, beat);
         if (told) told_ = open->actions.front();
         const bool aimed = begun || story.goal != before;
         open->story = std::make_shared<const Story>(std::move(story));

@@ -15635,10 +15635,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>El [Controller Manager] borra el registro de un pod de {workload}.</translation>
     </message>
     <message>
-        <source>A pod is never changed in place. Only those of the desired version stay.</source>
-        <translation>Un pod nunca se cambia en su sitio. Solo quedan los de la versión deseada.</translation>
-    </message>
-    <message>
         <source>The [Controller Manager] creates a pod of {workload} in the desired version.</source>
         <translation>El [Controller Manager] crea un pod de {workload} con la versión deseada.</translation>
     </message>
@@ -16075,10 +16071,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>{machine} está Ready, pero eso no ayuda.</translation>
     </message>
     <message>
-        <source>Its data was on {node}. Delete the claim and the pod, to start without it.</source>
-        <translation>Sus datos estaban en {node}. Borra el claim y el pod para empezar sin ellos.</translation>
-    </message>
-    <message>
         <source>Its volume is on {node}. Bring that node back.</source>
         <translation>Su volumen está en {node}. Recupera ese nodo.</translation>
     </message>
@@ -16101,10 +16093,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>{pod} keeps its record while the Node {node} has one, and its data was on that machine.</source>
         <translation>{pod} conserva su registro mientras lo tenga el Node {node}, y sus datos estaban en esa máquina.</translation>
-    </message>
-    <message>
-        <source>A StatefulSet creates each pod only when the one before it is Ready.</source>
-        <translation>Un StatefulSet crea cada pod solo cuando el anterior está Ready.</translation>
     </message>
     <message>
         <source>Its record is marked as deleted, and leaves etcd when no finalizer holds it any more.</source>
@@ -16137,6 +16125,18 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>{first}, among other changes</source>
         <translation>{first}, entre otros cambios</translation>
+    </message>
+    <message>
+        <source>Its volume is tied to {node}, and no machine has that name.</source>
+        <translation>Su volumen está ligado a {node}, y ninguna máquina se llama así.</translation>
+    </message>
+    <message>
+        <source>By default a StatefulSet creates each pod only when the one before it is Ready.</source>
+        <translation>Por defecto, un StatefulSet crea cada pod solo cuando el anterior está Ready.</translation>
+    </message>
+    <message>
+        <source>An update replaces pods. Only those of the desired version stay.</source>
+        <translation>Una actualización sustituye pods. Solo quedan los de la versión deseada.</translation>
     </message>
 </context>
 <context>
