@@ -1,0 +1,87 @@
+#include "story/remedies.h"
+
+#include "base/strings.h"
+
+#include <algorithm>
+
+namespace maqueta::story {
+namespace {
+
+using base::Sentence;
+using cluster::MachinePicture;
+using cluster::Picture;
+using cluster::PodLook;
+
+Sentence remedyAtVolume(const Picture& now, const std::string& name) {
+    const MachinePicture* node = now.machine(name);
+    return {
+        !node || !node->exists
+            ? MAQUETA_TEXT("Story", "Its volume is tied to {node}, and no machine has that name.")
+        : !node->ready || !node->registered
+            ? MAQUETA_TEXT("Story", "Its volume is on {node}. Bring that node back.")
+        : node->unschedulable
+            ? MAQUETA_TEXT("Story", "Its volume is on {node}. Uncordon that node.")
+            : MAQUETA_TEXT("Story", "Its volume is on {node}, so it can run only there."),
+        {{"node", name}}};
+}
+
+// For a pod that the Scheduler has refused.
+Sentence remedyForNoNode(const Picture& now, const cluster::PodPicture& pod) {
+    const auto names = [&](const char* reason) { return base::contains(pod.message, reason); };
+    const bool fitsAnEmptyNode = std::ranges::any_of(now.machines, [&](const auto& m) {
+        return m.allocatableCpuMilli >= pod.cpuMilli && m.allocatableMemory >= pod.memory;
+    });
+    if (!fitsAnEmptyNode) return {MAQUETA_TEXT("Story", "Let the pod request less.")};
+    if (!pod.volumeNode.empty()) return remedyAtVolume(now, pod.volumeNode);
+    // A new worker would lack the label, or the volume, as the others do.
+    if (names("node affinity") || names("volume zone") || names("satisfy plugin"))
+        return {MAQUETA_TEXT("Story", "Only certain nodes may take this pod.")};
+    if (names("node.kubernetes.io/unreachable"))
+        return {names("were unschedulable")
+                    ? MAQUETA_TEXT("Story", "Bring a worker back, uncordon one, or add one.")
+                    : MAQUETA_TEXT("Story", "Bring a worker back, or add one.")};
+    if (names("were unschedulable"))
+        return {MAQUETA_TEXT("Story", "Uncordon a worker, or add one.")};
+    if (pod.devices == 0 && (names("Insufficient") || names("Too many pods")))
+        return {MAQUETA_TEXT("Story", "Add a worker, or ask for fewer pods.")};
+    return {};
+}
+
+} // namespace
+
+Sentence remedyFor(const Picture& now, const Pods& pods, const cluster::Trouble& trouble) {
+    // A StatefulSet updates a pod only while the others are Ready, and never one that is not.
+    for (const std::uint32_t index : pods.all)
+        if (const cluster::PodPicture& pod = now.pods[index];
+            cluster::hasOrdinals(pod.workloadKind) && !pod.isFine() && now.isOld(pod))
+            return {MAQUETA_TEXT("Story", "{pod} still has the earlier template. Delete that pod."),
+                    {{"pod", pod.name}}};
+    if (base::contains(trouble.word, "Image"))
+        return {MAQUETA_TEXT("Story", "Check the image's name.")};
+    if (base::contains(pods.workload->complaint.message, "exceeded quota"))
+        return {MAQUETA_TEXT("Story", "Raise the ResourceQuota, or ask for less.")};
+    for (const std::uint32_t index : pods.all) {
+        const cluster::PodPicture& pod = now.pods[index];
+        if (pod.restarts > 0 && !pod.isFine())
+            return {MAQUETA_TEXT("Story", "The pod's logs may say why.")};
+        if (pod.look == PodLook::Waiting) return remedyForNoNode(now, pod);
+    }
+    return {};
+}
+
+Sentence whyNotReplaced(const cluster::PodPicture& pod, const MachinePicture& node) {
+    const bool local = !pod.volumeNode.empty();
+    return {node.exists && local
+                ? MAQUETA_TEXT("Story", "A StatefulSet replaces {pod} only when {node} confirms "
+                                        "its end. Its volume is there too: bring it back.")
+            : node.exists
+                ? MAQUETA_TEXT("Story", "A StatefulSet replaces {pod} only when {node} confirms "
+                                        "its end. Bring it back, or delete its Node.")
+            : local ? MAQUETA_TEXT("Story", "{pod} keeps its record while the Node {node} has one, "
+                                            "and its data was on that machine.")
+                    : MAQUETA_TEXT("Story", "A StatefulSet replaces {pod} only when its record is "
+                                            "gone. Delete the Node {node}."),
+            {{"pod", pod.name}, {"node", node.spec.name}}};
+}
+
+} // namespace maqueta::story
