@@ -161,7 +161,16 @@ Conclusion afterFault(const Story& story, const Picture& now) {
                               "Not over yet: the {process} on {machine} waits for its restart."),
                  {{"machine", machine}},
                  {{"process", process}}}};
-    if (Obstacle plane = controlPlaneObstacle(now, story.action->at)) return *plane;
+    if (Obstacle plane = controlPlaneObstacle(now, story.action->at)) {
+        // The control plane was broken before, and what is new is the worker.
+        if (plane->outcome == Outcome::Failed && cause.get(field::role) == "worker" &&
+            !cause.get(field::count) && hit && !hit->on && podsOn(now, *hit) > 0)
+            return {Outcome::Failed,
+                    {MAQUETA_TEXT("Story", "{n} {n|pod|pods} stopped with {machine}."),
+                     {{"machine", machine}, number("n", podsOn(now, *hit))}},
+                    plane->says};
+        return *plane;
+    }
     if (Obstacle worker = workerObstacle(now)) return *worker;
     if (hit && hit->leaving)
         return {Outcome::Open,
@@ -340,8 +349,11 @@ Conclusion afterRestore(const Story& story, const Picture& now) {
     if (!story.followed.empty()) named.push_back({story.followed.ns, story.workload});
     for (const Named& each : named)
         if (const Pods pods = podsOf(now, each); pods.workload && pods.workload->lasts()) {
-            says = says + Sentence{MAQUETA_TEXT("Story", "{name} runs {n} of {all}."),
+            says = says + Sentence{each == story.tally.otherImage
+                                       ? MAQUETA_TEXT("Story", "{name} runs {image} again.")
+                                       : MAQUETA_TEXT("Story", "{name} runs {n} of {all}."),
                                    {{"name", each.name},
+                                    {"image", pods.workload->image},
                                     number("n", pods.serving),
                                     number("all", pods.workload->wanted)}};
             break;

@@ -361,9 +361,8 @@ Obstacle workerObstacle(const Picture& now) {
             Outcome::Open,
             {MAQUETA_TEXT("Story", "Not over yet: the pods of {node} wait to be evicted."),
              {{"node", node->spec.name}}},
-            {MAQUETA_TEXT(
-                 "Story",
-                 "They tolerate a node that is NotReady for {span}, in case it comes back."),
+            {MAQUETA_TEXT("Story",
+                          "They tolerate an unreachable node for {span}, in case it comes back."),
              {},
              {{"span", spanOf(sim::seconds(*patience))}}}};
     }

@@ -36,7 +36,7 @@ constexpr Plot plots[] = {
      MAQUETA_TEXT("Story", "[You] ask for {to} {name} {to|pod|pods}."),
      MAQUETA_TEXT(
          "Story",
-         "The API server stores this desired state in etcd. No container has stopped yet."),
+         "The API server stores this desired state in etcd. That alone stops no container."),
      MAQUETA_TEXT("Story", "{to}, not {from}")},
     {BeatKind::ObjectChanged, When(field::how, "undo"), requests, Milestone::Action, Move::Asks,
      MAQUETA_TEXT("Story", "You roll {name} back"),
@@ -373,7 +373,7 @@ constexpr Plot plots[] = {
     {BeatKind::NodeNotReady, isSilentWorker, harms, Milestone::NodeLost, Move::Writes,
      MAQUETA_TEXT("Story", "{name} is marked NotReady"),
      MAQUETA_TEXT("Story", "The [Controller Manager] marks {name} as NotReady."),
-     MAQUETA_TEXT("Story", "Its last heartbeat was {silence} s ago. That alone replaces no pod: a "
+     MAQUETA_TEXT("Story", "Its last heartbeat was {silence} ago. That alone replaces no pod: a "
                            "silent node may still run them."),
      MAQUETA_TEXT("Story", "writes “NotReady”"), "{name}: NotReady"},
     {BeatKind::NodeReady, When(field::role, "worker"), Goals(Grow, Repair, Maintenance),

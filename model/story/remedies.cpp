@@ -42,6 +42,16 @@ Sentence remedyForNoNode(const Picture& now, const cluster::PodPicture& pod) {
                     : MAQUETA_TEXT("Story", "Bring a worker back, or add one.")};
     if (names("were unschedulable"))
         return {MAQUETA_TEXT("Story", "Uncordon a worker, or add one.")};
+    const auto keepsItAway = [&](const MachinePicture& node) {
+        return node.spec.servesPods() && node.ready &&
+               std::ranges::any_of(node.taints, [&](const auto& taint) {
+                   return !taint.ends_with("PreferNoSchedule") && !pod.tolerates(taint);
+               });
+    };
+    if (const auto node = std::ranges::find_if(now.machines, keepsItAway);
+        node != now.machines.end())
+        return {MAQUETA_TEXT("Story", "Remove the taint of {node}, or add a worker."),
+                {{"node", node->spec.name}}};
     if (pod.devices == 0 && (names("Insufficient") || names("Too many pods")))
         return {MAQUETA_TEXT("Story", "Add a worker, or ask for fewer pods.")};
     return {};

@@ -53,6 +53,25 @@ void judgeService(const cluster::ServicePicture* service, bool gone, Conclusion&
                       "It has no endpoints. Compare its selector with the labels of the pods.")}};
 }
 
+// `out.why` already tells of pods that were evicted or created.
+void judgeTaints(const Story& story, const std::string& node, Conclusion& out) {
+    const auto added = story.effect->get(field::added), removed = story.effect->get(field::removed);
+    if (added.empty() && removed.empty()) return;
+    const std::string taint(added.empty() ? removed.front() : added.front());
+    out.says = {added.empty() ? MAQUETA_TEXT("Story", "{node} no longer has the taint {taint}.")
+                              : MAQUETA_TEXT("Story", "{node} has the taint {taint}."),
+                {{"node", node}, {"taint", taint}}};
+    if (story.tally.created + story.tally.deleted > 0) return;
+    out.why = {
+        added.empty()
+            ? MAQUETA_TEXT("Story", "It keeps no new pod away any more. Pods that run do not move.")
+        : taint.ends_with("PreferNoSchedule")
+            ? MAQUETA_TEXT("Story",
+                           "The Scheduler prefers other nodes for new pods. Pods that run stay.")
+            : MAQUETA_TEXT("Story",
+                           "Only new pods that tolerate it may come. No pod has been evicted.")};
+}
+
 // An answer names its pod as "pod/web-1". Null unless exactly one namespace has such a pod.
 const cluster::PodPicture* podOf(const Beat& answer, const Picture& now) {
     const std::string name(base::cut(answer.object, '/').second);
@@ -155,7 +174,7 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
         if (story.tally.created == 0 && state.outcome == Outcome::Met)
             out.why = {MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")};
     } else if (change == cluster::BeatKind::NodeTainted) {
-        out.says = {MAQUETA_TEXT("Story", "{name} has the taints that you asked for."), named};
+        judgeTaints(story, object.name, out);
     } else if (const auto node = story.action->get(field::node); !node.empty() && kind != "Pod") {
         out.says = {MAQUETA_TEXT("Story", "{node} is cordoned, and has no pod to evict."),
                     {{"node", std::string(node)}}};
@@ -177,8 +196,9 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
         judgeService(service == now.services.end() ? nullptr : &*service, gone, out);
     }
     if (Obstacle lack = story.tally.deleted > 0 ? lackAmong(now, story.workloads) : Obstacle()) {
-        // The pods may have been missing before, so a deletion has to be named.
-        if (gone && lack->outcome != Outcome::Open) lack->says = out.says + lack->says;
+        // The pods may have been missing before, so the change has to be named.
+        const bool taints = change == cluster::BeatKind::NodeTainted;
+        if ((gone || taints) && lack->outcome != Outcome::Open) lack->says = out.says + lack->says;
         return *lack;
     }
     return out;

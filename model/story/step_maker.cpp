@@ -102,6 +102,9 @@ Step stepOf(const Plot& plot, const BeatRef& beat, const BeatRef& action) {
             const std::string key(name);
             if (name == "text" || name == "act")
                 out.parts.push_back({key, sentenceIn(name == "act" && action ? *action : *beat)});
+            else if (name == "silence")
+                out.parts.push_back(
+                    {key, spanOf(sim::seconds(beat->get(field::silence).value_or(0)))});
             else if (name == "process")
                 out.parts.push_back({key, nameOf(process)});
             else

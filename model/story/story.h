@@ -130,6 +130,7 @@ struct Tally {
     std::optional<sim::Time> lastPodReady = {};
     Named ownerless = {};        // A pod that was deleted, and that nobody replaces.
     std::string registered = {}; // A node that had no record.
+    Named otherImage = {};       // A workload whose image was changed after the restored snapshot.
     Named orphan = {};           // A workload whose containers were stopped for lack of a record.
 };
 

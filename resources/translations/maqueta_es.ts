@@ -14539,10 +14539,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Aún no ha terminado: los pods de {node} esperan su desalojo.</translation>
     </message>
     <message>
-        <source>They tolerate a node that is NotReady for {span}, in case it comes back.</source>
-        <translation>Toleran un nodo NotReady durante {span}, por si vuelve.</translation>
-    </message>
-    <message>
         <source>A StatefulSet replaces {pod} only when {node} confirms its end. Bring it back, or delete its Node.</source>
         <translation>Un StatefulSet solo sustituye {pod} cuando {node} confirma su fin. Recupéralo o borra su Node.</translation>
     </message>
@@ -14577,10 +14573,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>{to}, not {from}</source>
         <translation>{to}, no {from}</translation>
-    </message>
-    <message>
-        <source>The API server stores this desired state in etcd. No container has stopped yet.</source>
-        <translation>El API server guarda este estado deseado en etcd. Aún no se ha parado ningún contenedor.</translation>
     </message>
     <message>
         <source>You change the image</source>
@@ -15527,10 +15519,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>{name} vuelve a aceptar pods nuevos.</translation>
     </message>
     <message>
-        <source>{name} has the taints that you asked for.</source>
-        <translation>{name} tiene los taints que pediste.</translation>
-    </message>
-    <message>
         <source>Its name and address lead to no pod any more. The pods run on.</source>
         <translation>Su nombre y su dirección ya no llevan a ningún pod. Los pods siguen en marcha.</translation>
     </message>
@@ -16015,10 +16003,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Un StatefulSet solo reemplaza {pod} cuando su registro desaparece. Borra el Node {node}.</translation>
     </message>
     <message>
-        <source>Its last heartbeat was {silence} s ago. That alone replaces no pod: a silent node may still run them.</source>
-        <translation>Su último latido fue hace {silence} s. Eso aún no reemplaza nada: un nodo callado puede seguir en marcha.</translation>
-    </message>
-    <message>
         <source>Its pods may be too few, or out of reach. The Traffic view shows where a visit fails.</source>
         <translation>Puede que sus pods sean pocos, o inalcanzables. La vista Tráfico muestra dónde falla una visita.</translation>
     </message>
@@ -16137,6 +16121,50 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>An update replaces pods. Only those of the desired version stay.</source>
         <translation>Una actualización sustituye pods. Solo quedan los de la versión deseada.</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod|pods} stopped with {machine}.</source>
+        <translation>{n} {n|pod se paró|pods se pararon} con {machine}.</translation>
+    </message>
+    <message>
+        <source>{name} runs {image} again.</source>
+        <translation>{name} vuelve a ejecutar {image}.</translation>
+    </message>
+    <message>
+        <source>They tolerate an unreachable node for {span}, in case it comes back.</source>
+        <translation>Toleran un nodo inalcanzable durante {span}, por si vuelve.</translation>
+    </message>
+    <message>
+        <source>The API server stores this desired state in etcd. That alone stops no container.</source>
+        <translation>El API server guarda este estado deseado en etcd. Eso solo no para ningún contenedor.</translation>
+    </message>
+    <message>
+        <source>Its last heartbeat was {silence} ago. That alone replaces no pod: a silent node may still run them.</source>
+        <translation>Su último latido fue hace {silence}. Eso aún no reemplaza nada: un nodo callado puede seguir en marcha.</translation>
+    </message>
+    <message>
+        <source>Remove the taint of {node}, or add a worker.</source>
+        <translation>Quita el taint de {node} o añade un worker.</translation>
+    </message>
+    <message>
+        <source>{node} no longer has the taint {taint}.</source>
+        <translation>{node} ya no tiene el taint {taint}.</translation>
+    </message>
+    <message>
+        <source>{node} has the taint {taint}.</source>
+        <translation>{node} tiene el taint {taint}.</translation>
+    </message>
+    <message>
+        <source>It keeps no new pod away any more. Pods that run do not move.</source>
+        <translation>Ya no aparta a los pods nuevos. Los que ya se ejecutan no se mueven.</translation>
+    </message>
+    <message>
+        <source>The Scheduler prefers other nodes for new pods. Pods that run stay.</source>
+        <translation>El Scheduler prefiere otros nodos para los pods nuevos. Los que ya se ejecutan se quedan.</translation>
+    </message>
+    <message>
+        <source>Only new pods that tolerate it may come. No pod has been evicted.</source>
+        <translation>Solo pueden llegar pods nuevos que lo toleren. No se ha desalojado ningún pod.</translation>
     </message>
 </context>
 <context>
@@ -16403,10 +16431,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>su nodo no responde</translation>
     </message>
     <message>
-        <source>no node is ready</source>
-        <translation>ningún nodo está listo</translation>
-    </message>
-    <message>
         <source>is not ready</source>
         <translation>no está listo</translation>
     </message>
@@ -16439,10 +16463,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>su claim no tiene volumen</translation>
     </message>
     <message>
-        <source>every node is cordoned</source>
-        <translation>todos los nodos están acordonados</translation>
-    </message>
-    <message>
         <source>is cordoned</source>
         <translation>está acordonado</translation>
     </message>
@@ -16451,44 +16471,20 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>no hay ningún worker</translation>
     </message>
     <message>
-        <source>no node has {cpu} free</source>
-        <translation>ningún nodo tiene {cpu} sin reservar</translation>
-    </message>
-    <message>
         <source>lacks CPU</source>
         <translation>tiene poca CPU</translation>
-    </message>
-    <message>
-        <source>no node has {memory} of memory free</source>
-        <translation>ningún nodo tiene {memory} de memoria libre</translation>
-    </message>
-    <message>
-        <source>no node has enough disk free</source>
-        <translation>ningún nodo tiene bastante disco libre</translation>
     </message>
     <message>
         <source>lacks disk space</source>
         <translation>tiene poco disco</translation>
     </message>
     <message>
-        <source>no node has enough {rest} free</source>
-        <translation>ningún nodo tiene bastante {rest}</translation>
-    </message>
-    <message>
         <source>lacks {rest}</source>
         <translation>carece de {rest}</translation>
     </message>
     <message>
-        <source>every node is full of pods</source>
-        <translation>todos los nodos están llenos de pods</translation>
-    </message>
-    <message>
         <source>is full of pods</source>
         <translation>está lleno de pods</translation>
-    </message>
-    <message>
-        <source>every node is short of memory</source>
-        <translation>a todos los nodos les falta memoria</translation>
     </message>
     <message>
         <source>it tolerates no node&apos;s taint</source>
@@ -16515,10 +16511,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>sus reglas de afinidad se contradicen</translation>
     </message>
     <message>
-        <source>every node is near a pod it must avoid</source>
-        <translation>cada nodo está junto a un pod que debe evitar</translation>
-    </message>
-    <message>
         <source>is near a pod it must avoid</source>
         <translation>está junto a un pod que debe evitar</translation>
     </message>
@@ -16537,10 +16529,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>would upset the spread</source>
         <translation>desequilibraría el reparto</translation>
-    </message>
-    <message>
-        <source>its host port is taken on every node</source>
-        <translation>su puerto está ocupado en todos los nodos</translation>
     </message>
     <message>
         <source>has its port taken</source>
@@ -16601,10 +16589,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>its node {reasons}</source>
         <translation>su nodo {reasons}</translation>
-    </message>
-    <message>
-        <source>every node {reasons}</source>
-        <translation>cada nodo {reasons}</translation>
     </message>
     <message>
         <source>its startup probe fails</source>
@@ -16809,6 +16793,50 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>lacks its volume</source>
         <translation>carece de su volumen</translation>
+    </message>
+    <message>
+        <source>no worker is ready</source>
+        <translation>ningún worker está listo</translation>
+    </message>
+    <message>
+        <source>every worker is cordoned</source>
+        <translation>todos los workers están acordonados</translation>
+    </message>
+    <message>
+        <source>no worker has {cpu} free</source>
+        <translation>ningún worker tiene {cpu} sin reservar</translation>
+    </message>
+    <message>
+        <source>no worker has {memory} of memory free</source>
+        <translation>ningún worker tiene {memory} de memoria libre</translation>
+    </message>
+    <message>
+        <source>no worker has enough disk free</source>
+        <translation>ningún worker tiene bastante disco libre</translation>
+    </message>
+    <message>
+        <source>no worker has enough {rest} free</source>
+        <translation>ningún worker tiene bastante {rest}</translation>
+    </message>
+    <message>
+        <source>every worker is full of pods</source>
+        <translation>todos los workers están llenos de pods</translation>
+    </message>
+    <message>
+        <source>every worker is short of memory</source>
+        <translation>a todos los workers les falta memoria</translation>
+    </message>
+    <message>
+        <source>every worker is near a pod it must avoid</source>
+        <translation>cada worker está junto a un pod que debe evitar</translation>
+    </message>
+    <message>
+        <source>its host port is taken on every worker</source>
+        <translation>su puerto del host está ocupado en cada worker</translation>
+    </message>
+    <message>
+        <source>every worker {reasons}</source>
+        <translation>cada worker {reasons}</translation>
     </message>
 </context>
 <context>

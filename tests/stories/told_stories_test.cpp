@@ -310,6 +310,27 @@ private Q_SLOTS:
                     .contains(QRegularExpression("^The side of control-plane-[23] goes on")));
     }
 
+    void aTaintIsNamedAndSoIsItsRemoval() {
+        told_stories::Demonstration told(1, 1);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        const auto taint = [&](const char* effect) {
+            base::Json node = base::Json::parse(R"({"apiVersion": "v1", "kind": "Node",
+                "metadata": {"name": "worker-1"}, "spec": {"taints": [{"key": "gpu"}]}})");
+            node["spec"]["taints"][0]["effect"] = effect;
+            return told.after(cluster::ApplyObjects{{node}, "node"}, 90);
+        };
+        QVERIFY(taint("NoSchedule").endsWith("No pod has been evicted."));
+        const QString evicted = taint("NoExecute");
+        QVERIFY(evicted.contains("gpu:NoExecute") && evicted.contains("Remove the taint"));
+    }
+
+    void aWorkerThatIsLostWithoutQuorumIsNamed() {
+        told_stories::Demonstration told(1, 1);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        told.after(cluster::PowerOff{"control-plane-1"}, 30);
+        QVERIFY(told.after(cluster::PowerOff{"worker-1"}, 30).startsWith("2 pods stopped"));
+    }
+
     // MAQUETA_STORY_SEEDS tries more of them.
     void everyActionGetsOneTrueStory() {
         const auto seeds =

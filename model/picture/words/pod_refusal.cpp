@@ -18,7 +18,7 @@ struct RefusalCause {
     Cause kind = Cause::Other;
 };
 
-constexpr const char* noNodeReady = MAQUETA_TEXT("Trouble", "no node is ready");
+constexpr const char* noNodeReady = MAQUETA_TEXT("Trouble", "no worker is ready");
 constexpr const char* isNotReady = MAQUETA_TEXT("Trouble", "is not ready");
 constexpr const char* lacksMemory = MAQUETA_TEXT("Trouble", "lacks memory");
 constexpr const char* lacksLabel = MAQUETA_TEXT("Trouble", "lacks a label");
@@ -27,26 +27,27 @@ constexpr const char* lacksVolume = MAQUETA_TEXT("Trouble", "lacks its volume");
 constexpr const char* diskInUse = MAQUETA_TEXT("Trouble", "another pod holds its volume");
 constexpr const char* volumeGone = MAQUETA_TEXT("Trouble", "the volume of its claim is gone");
 constexpr const char* noVolume = MAQUETA_TEXT("Trouble", "its claim has no volume");
-constexpr const char* allCordoned = MAQUETA_TEXT("Trouble", "every node is cordoned");
+constexpr const char* allCordoned = MAQUETA_TEXT("Trouble", "every worker is cordoned");
 constexpr const char* isCordoned = MAQUETA_TEXT("Trouble", "is cordoned");
 constexpr const char* noWorker = MAQUETA_TEXT("Trouble", "there is no worker");
 
-// The first that fits counts, so a special reason stands before the general one.
+// The first that fits counts, so a special reason stands before the general one. They speak of
+// workers, because a control plane may have room and refuse the pod only for its taint.
 constexpr RefusalCause refusalCauses[] = {
-    {"Insufficient cpu", MAQUETA_TEXT("Trouble", "no node has {cpu} free"),
+    {"Insufficient cpu", MAQUETA_TEXT("Trouble", "no worker has {cpu} free"),
      MAQUETA_TEXT("Trouble", "lacks CPU")},
-    {"Insufficient memory", MAQUETA_TEXT("Trouble", "no node has {memory} of memory free"),
+    {"Insufficient memory", MAQUETA_TEXT("Trouble", "no worker has {memory} of memory free"),
      lacksMemory},
-    {"Insufficient ephemeral-storage", MAQUETA_TEXT("Trouble", "no node has enough disk free"),
+    {"Insufficient ephemeral-storage", MAQUETA_TEXT("Trouble", "no worker has enough disk free"),
      MAQUETA_TEXT("Trouble", "lacks disk space")},
-    {"Insufficient ", MAQUETA_TEXT("Trouble", "no node has enough {rest} free"),
+    {"Insufficient ", MAQUETA_TEXT("Trouble", "no worker has enough {rest} free"),
      MAQUETA_TEXT("Trouble", "lacks {rest}")},
-    {"Too many pods", MAQUETA_TEXT("Trouble", "every node is full of pods"),
+    {"Too many pods", MAQUETA_TEXT("Trouble", "every worker is full of pods"),
      MAQUETA_TEXT("Trouble", "is full of pods")},
     {"{node.kubernetes.io/not-ready", noNodeReady, isNotReady},
     {"{node.kubernetes.io/unreachable", noNodeReady, isNotReady},
     {"{node.kubernetes.io/memory-pressure",
-     MAQUETA_TEXT("Trouble", "every node is short of memory"), lacksMemory},
+     MAQUETA_TEXT("Trouble", "every worker is short of memory"), lacksMemory},
     {"{node.kubernetes.io/unschedulable", allCordoned, isCordoned},
     {"untolerated taint", MAQUETA_TEXT("Trouble", "it tolerates no node's taint"),
      MAQUETA_TEXT("Trouble", "has a taint")},
@@ -63,13 +64,13 @@ constexpr RefusalCause refusalCauses[] = {
      MAQUETA_TEXT("Trouble", "is not the one it asks for")},
     {"affinity terms conflict",
      MAQUETA_TEXT("Trouble", "its affinity rules contradict each other")},
-    {"anti-affinity rules", MAQUETA_TEXT("Trouble", "every node is near a pod it must avoid"),
+    {"anti-affinity rules", MAQUETA_TEXT("Trouble", "every worker is near a pod it must avoid"),
      MAQUETA_TEXT("Trouble", "is near a pod it must avoid")},
     {"pod affinity rules", MAQUETA_TEXT("Trouble", "no node is near the pod it must join"),
      MAQUETA_TEXT("Trouble", "is far from the pod it must join")},
     {"topology spread", MAQUETA_TEXT("Trouble", "its pods would be spread unevenly"),
      MAQUETA_TEXT("Trouble", "would upset the spread")},
-    {"free ports", MAQUETA_TEXT("Trouble", "its host port is taken on every node"),
+    {"free ports", MAQUETA_TEXT("Trouble", "its host port is taken on every worker"),
      MAQUETA_TEXT("Trouble", "has its port taken")},
     {"max volume count", MAQUETA_TEXT("Trouble", "no node can attach another volume"),
      MAQUETA_TEXT("Trouble", "is full of volumes")},
@@ -161,7 +162,7 @@ SchedulerRefusal plainRefusal(std::string_view message, const PodPicture& pod) {
                 {},
                 {{"one", list}, {"other", found[i].said(found[i].cause->among, pod)}}};
     return {{named ? MAQUETA_TEXT("Trouble", "its node {reasons}")
-                   : MAQUETA_TEXT("Trouble", "every node {reasons}"),
+                   : MAQUETA_TEXT("Trouble", "every worker {reasons}"),
              {},
              {{"reasons", std::move(list)}}}};
 }

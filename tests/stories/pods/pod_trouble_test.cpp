@@ -71,7 +71,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("said");
         QTest::newRow("large") << R"({"resources": {"requests": {"cpu": "8"}}})"
                                << "{}"
-                               << "Pending: no node has 8 CPUs free";
+                               << "Pending: no worker has 8 CPUs free";
         QTest::newRow("choosy") << "{}"
                                 << R"({"nodeSelector": {"disk": "ssd"}})"
                                 << "Pending: no node has disk=ssd";
@@ -191,13 +191,13 @@ private Q_SLOTS:
                     .plain.text());
         };
         QCOMPARE(plain(""), "there is no worker");
-        QCOMPARE(plain("4 Insufficient cpu, "), "no node has 500m of CPU free");
+        QCOMPARE(plain("4 Insufficient cpu, "), "no worker has 500m of CPU free");
         QCOMPARE(plain("4 Insufficient nvidia.com/gpu, "),
-                 "no node has enough nvidia.com/gpu free");
+                 "no worker has enough nvidia.com/gpu free");
         QCOMPARE(plain("4 node(s) had untolerated taint {gpu: }, "),
                  "it tolerates no node's taint");
         QCOMPARE(plain("1 node(s) were unschedulable, 3 Insufficient cpu, "),
-                 "every node lacks CPU or is cordoned");
+                 "every worker lacks CPU or is cordoned");
         QCOMPARE(plain("1 Too many pods, 3 node(s) didn't satisfy plugin(s) [NodeAffinity], "),
                  "its node is full of pods");
     }
