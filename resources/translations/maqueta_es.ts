@@ -1229,6 +1229,14 @@
         <source>calls an undeclared Service</source>
         <translation>llama a un Service no declarado</translation>
     </message>
+    <message>
+        <source>from {callers}</source>
+        <translation>de {callers}</translation>
+    </message>
+    <message>
+        <source>and {caller}</source>
+        <translation>y {caller}</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>

@@ -113,10 +113,14 @@ private Q_SLOTS:
             allowed.find({"NetworkPolicy", "default", "a"})->as<application::Policy>()->says.text(),
             "lets in a");
         const QString whole = "envFrom: [{configMapRef: {name: all}}]";
-        const QString one = object("v1", "ConfigMap", "all", "data: {C_ADDR: 'c:80'}") + unit("c") +
-                            unit("a", whole);
-        QCOMPARE(edges(figure(one)), "a>c");
-        QCOMPARE(edges(figure(one + unit("b", whole))), "a?c b?c");
+        const auto taking = [&](const QString& data) {
+            return object("v1", "ConfigMap", "all", "data: " + data) + unit("c") + unit("a", whole);
+        };
+        const QString twoKeys = taking("{C_ADDR: 'c:80', LEVEL: info}");
+        QCOMPARE(edges(figure(twoKeys)), "a>c");
+        QCOMPARE(edges(figure(twoKeys + unit("b", whole))), "a?c b?c");
+        // Nobody takes this one for another key.
+        QCOMPARE(edges(figure(taking("{C_ADDR: 'c:80'}") + unit("b", whole))), "a>c b>c");
     }
 
     void addressesAreReadFromLookupsSecretsAndNamedConfigMaps() {

@@ -54,7 +54,7 @@ class LayeredTest : public QObject {
     // It has groups, circles, blocks that call themselves, and blocks without links.
     static Input anyGraph(std::uint64_t seed) {
         sim::Rng rng(seed);
-        Input input{.pageWidth = seed % 3 == 0 ? page : 0};
+        Input input{.pageWidth = seed % 3 == 0 ? page : 0, .stems = seed % 2 == 0};
         const std::uint64_t count = 1 + rng.below(30), groups = rng.below(4);
         for (std::uint64_t i = 0; i < count; ++i) {
             const std::uint64_t group = rng.below(groups + 1);
@@ -178,6 +178,60 @@ private Q_SLOTS:
         Input input = shop(2000);
         for (auto& one : input.links) one.style = 0;
         QCOMPARE(crossingsOf(route(input, place(input))), 0U);
+    }
+
+    void theirLinesComeDownInOneStem() {
+        Input input = shop(2000);
+        input.stems = true;
+        for (auto& one : input.links) one.style = 0;
+        const auto routes = route(input, place(input));
+        std::vector<Point> feet;
+        for (std::size_t l = 0; l < routes.size(); ++l)
+            if (const auto& p = routes[l].road.points;
+                input.blocks[input.links[l].to].key == "post")
+                feet.push_back(p[p.size() > 3 ? p.size() - 3 : p.size() - 1]);
+        QCOMPARE(feet.size(), 2U);
+        QVERIFY(feet.front() == feet.back());
+        QCOMPARE(crossingsOf(routes), 0U);
+    }
+
+    // Without lanes of their own, the lines from the core to the stores would cross others.
+    void aLineWithTwoHeadsLeavesByTheSide() {
+        Input input{.pageWidth = page};
+        for (const auto& [from, to] :
+             std::vector<std::pair<std::string, std::string>>{{"core", "jobs"},
+                                                              {"jobs", "core"},
+                                                              {"gate", "core"},
+                                                              {"gate", "portal"},
+                                                              {"core", "portal"},
+                                                              {"core", "scan"},
+                                                              {"core", "files"},
+                                                              {"core", "cache"},
+                                                              {"core", "sql"},
+                                                              {"jobs", "files"},
+                                                              {"jobs", "cache"},
+                                                              {"scan", "cache"},
+                                                              {"files", "cache"}}) {
+            const std::size_t caller = block(input, from, {}, 90, 32);
+            input.links.push_back({caller, block(input, to, {}, 90, 32)});
+        }
+        input.blocks[block(input, "sql")].stands = diagram::layered::Stands::Last;
+        const Placement placement = place(input);
+        const auto routes = route(input, placement);
+        QCOMPARE(crossingsOf(routes), 0U);
+        QVERIFY(routes[0].road.points == routes[1].road.reversed().points);
+        QCOMPARE(routes[0].road.points.front().y, placement.boxes[0].centre().y);
+    }
+
+    void manyPairsStandInColumns() {
+        Input input{.pageWidth = page};
+        for (int i = 0; i < 12; ++i) {
+            const std::size_t user = block(input, "user-" + std::to_string(i), {}, 70, 30);
+            link(input, user, block(input, "store-" + std::to_string(i), {}, 120 + 4 * i, 40));
+        }
+        std::set<long> middles;
+        for (const Box& box : place(input).boxes) middles.insert(std::lround(box.centre().x));
+        QCOMPARE(middles.size(), 4U);
     }
 
     void inAWindowEachCallerHasItsOwnArrowhead() {

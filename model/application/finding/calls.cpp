@@ -229,11 +229,13 @@ private:
         return known->second;
     }
 
-    // Each of the workloads that take a whole ConfigMap may read only a part of it. One that is
-    // named
-    // after the Service is taken for the Service's sake.
+    // Each of the workloads that take a whole ConfigMap may read only a part of it, unless it
+    // has a single key. One that is named after the Service is taken for the Service's sake.
     bool mayIgnore(const Entry& caller, const Mention& mention, const Entry& called) const {
         if (mention.origin != EdgeOrigin::ConfigMap && mention.origin != EdgeOrigin::Secret)
+            return false;
+        if (const Entry* source = findings_.find(mention.source);
+            source && api::Located{source->manifest()}.at("data").value.size() == 1)
             return false;
         const auto found = wholeReaders_.find(mention.source);
         return found != wholeReaders_.end() && found->second.size() > 1 &&

@@ -237,12 +237,13 @@ void Survey::planHubs() {
             if (graph_.problems[problem].kind == application::Problem::Kind::Service &&
                 plans_[i].main->podLabels())
                 callers[unitKeyOf(graph_.problems[problem])].insert(i);
-    const auto workloads = std::size_t(
-        std::ranges::count_if(graph_.nodes, [](const auto& node) { return node.podLabels(); }));
+    std::set<std::size_t> calling;
+    for (const auto& [called, its] : callers) calling.insert(its.begin(), its.end());
     std::string letter = "A";
     for (Plan& hub : plans_) {
         const std::set<std::size_t>& its = callers[hub.key];
-        if (its.size() < std::clamp(workloads * 3 / 5, leastCallers, manyCallers) || letter > "D")
+        if (its.size() < std::clamp(calling.size() * 3 / 5, leastCallers, manyCallers) ||
+            letter > "D")
             continue;
         hub.hubCallers = its.size();
         if (hub.tier != application::Tier::Entry) hub.tier = application::Tier::Rest;

@@ -41,7 +41,7 @@ public:
             addPorts(words);
             unsaid = addPaths(words);
         }
-        explainSharedTrunks();
+        explainSharedTrunks(words);
         explainShapes();
         std::vector<std::string> said{arranged_.says == Says::Names ? "" : figure_.usual,
                                       figure_.shortenedNames};
@@ -131,12 +131,28 @@ private:
                 written.emplace(figure_.calls[line].to, ports);
     }
 
+    bool nameCallers(LineWords& words, std::size_t call, double stem,
+                     const std::set<std::size_t>& callers) const {
+        std::vector<std::string> names;
+        for (const std::size_t caller : callers) names.push_back(figure_.parts[caller].name);
+        const std::string last = std::move(names.back());
+        names.pop_back();
+        return words.atStem(
+            call, stem,
+            sketch_.say({MAQUETA_TEXT("Board", "from {callers}"),
+                         {{"callers", base::joined(names, ", ")}}}),
+            sketch_.say({MAQUETA_TEXT("Board", "and {caller}"), {{"caller", last}}}));
+    }
+
     // Lines of several callers to several targets meet on one track only where each calls each.
-    // Words beside such a trunk could be taken for those of another line, so the legend has them.
-    void explainSharedTrunks() {
+    // Their names stand at its stem. Beside a track they could be taken for those of another line.
+    void explainSharedTrunks(LineWords& words) {
         struct Trunk {
             Point from, to;
             std::set<std::size_t> callers, targets;
+            std::size_t call = 0; // One of those on it.
+            Point foot;           // Where that call comes onto the track,
+            double stem = 0;      // and how far all of them have come down together.
         };
         std::vector<Trunk> tracks, trunks;
         const auto before = [](Point a, Point b) {
@@ -145,7 +161,14 @@ private:
         for (std::size_t c = 0; c < figure_.calls.size(); ++c)
             if (const std::vector<Point>& p = board_.connectors[c].road.points; p.size() > 3) {
                 const auto [from, to] = std::minmax(p[p.size() - 3], p[p.size() - 2], before);
-                tracks.push_back({from, to, {figure_.calls[c].from}, {figure_.calls[c].to}});
+                const Point foot = p[p.size() - 3];
+                tracks.push_back({from,
+                                  to,
+                                  {figure_.calls[c].from},
+                                  {figure_.calls[c].to},
+                                  c,
+                                  foot,
+                                  foot.y - p[p.size() - 4].y});
             }
         std::ranges::stable_sort(tracks, before, &Trunk::from);
         for (Trunk& track : tracks) {
@@ -158,6 +181,7 @@ private:
                 continue;
             }
             same->to = std::max(same->to, track.to, before);
+            same->stem = same->foot == track.foot ? std::min(same->stem, track.stem) : 0;
             same->callers.merge(track.callers);
             same->targets.merge(track.targets);
         }
@@ -167,9 +191,13 @@ private:
                    trunk.callers == trunk.targets;
         });
         if (trunks.empty()) return;
+        bool named = false;
+        for (const Trunk& trunk : trunks)
+            named = (trunk.stem > 0 && nameCallers(words, trunk.call, trunk.stem, trunk.callers)) ||
+                    named;
         const std::set<std::size_t>& callers = trunks.front().callers;
         sketch_.explain("Trunk",
-                        trunks.size() == 1 && callers.size() == 2
+                        trunks.size() == 1 && callers.size() == 2 && !named
                             ? MAQUETA_TEXT("Board", "both {one} and {other} call these")
                             : MAQUETA_TEXT("Board", "each calls each"),
                         {{"one", figure_.parts[*callers.begin()].name},

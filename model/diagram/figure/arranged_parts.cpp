@@ -168,7 +168,9 @@ private:
                 input.places.insert(*at);
         if (!input.places.empty()) return placed(input);
         alignLoneBlocks(input, noCallGroup);
+        input.stems = !fills();
         ArrangedParts found = best(input);
+        if (!fits(found.bounds) && std::exchange(input.stems, false)) found = best(input);
         return fills() ? stretched(input, std::move(found)) : withAir(input, std::move(found));
     }
 

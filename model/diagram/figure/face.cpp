@@ -6,7 +6,8 @@
 namespace maqueta::diagram {
 namespace {
 
-constexpr double faceRow = 17, betweenItems = 4, lidOfStore = 12, endOfQueue = 20;
+constexpr double faceRow = 17, usualPadding = 14, betweenItems = 4, lidOfStore = 12,
+                 endOfQueue = 20;
 
 Element::Form formOf(const FigurePart& part) {
     switch (part.role) {
@@ -39,7 +40,7 @@ double Face::widthOf(const Row& row) {
 }
 
 Face::Face(const FigurePart& part, Says says, const Survey& survey)
-    : part_(part), padding_(says == Says::Names ? 9 : 14) {
+    : part_(part), padding_(says == Says::Names ? 9 : usualPadding) {
     using Role = FigurePart::Role;
     constexpr std::int32_t mostBesideName = 2;
     const bool apart = says != Says::Names && part.pods > mostBesideName;
@@ -113,7 +114,7 @@ Point Face::size() const {
               : part_.role == Role::Queue || part_.role == Role::Service ? 16 + endOfQueue
                                                                          : 17;
     return {std::max(leastWidth, std::ceil(size.x)),
-            size.y + (part_.role == Role::Store ? lidOfStore : 0)};
+            size.y + (part_.role == Role::Store ? lidOfStore + usualPadding - padding_ : 0)};
 }
 
 std::size_t Face::draw(Sketch& sketch, const Box& box) const {
@@ -128,7 +129,7 @@ std::size_t Face::draw(Sketch& sketch, const Box& box) const {
     sketch[body].broken = part_.broken;
     sketch[body].hollow = part_.role == Role::Missing;
     const Point middle = box.centre() + Point{part_.role == Role::Queue ? -endOfQueue / 3 : 0,
-                                              part_.role == Role::Store ? lidOfStore / 2 : 0};
+                                              part_.role == Role::Store ? lidOfStore / 3 : 0};
     double y = middle.y - faceRow * double(rows_.size() - 1) / 2;
     for (const Row& row : rows_) {
         double x = middle.x - widthOf(row) / 2;

@@ -90,6 +90,25 @@ bool LineWords::atHead(std::size_t line, const std::vector<std::string>& texts) 
     return false;
 }
 
+bool LineWords::atStem(std::size_t line, double length, const std::string& start,
+                       const std::string& end) {
+    const std::vector<Point>& points = board_.connectors[line].road.points;
+    const Point foot = points[points.size() - 3];
+    for (const std::vector<std::string>& rows :
+         {std::vector{start + ' ' + end}, std::vector{start, end}}) {
+        Point size{0, (heightOfWords + 2) * double(rows.size()) - 2};
+        for (const std::string& row : rows) size.x = std::max(size.x, labelWidth(row, figureSoft));
+        auto corner = placeBeside(foot, foot - Point{0, length}, size, 6, length);
+        if (!corner) continue;
+        for (const std::string& row : rows) {
+            addRemark({corner->x, corner->y, size.x, heightOfWords}, row, figureSoft);
+            corner->y += heightOfWords + 2;
+        }
+        return true;
+    }
+    return false;
+}
+
 bool LineWords::atTail(std::size_t line, const std::vector<std::string>& texts) {
     constexpr Label::Style style{13, 400, false, true};
     constexpr double endless = 1e4;

@@ -16,6 +16,8 @@ public:
     bool atHead(std::size_t line, const std::vector<std::string>& texts);
     // The words stand where the line first runs alone.
     bool atTail(std::size_t line, const std::vector<std::string>& texts);
+    // Both texts stand, in one row or two, beside the upright stretch before the line's last track.
+    bool atStem(std::size_t line, double length, const std::string& start, const std::string& end);
 
 private:
     // Returns the top left corner of words beside a stretch, as near to `from` as they can be.

@@ -261,6 +261,13 @@ private:
                out_.parts[caller->second].badges.contains(survey_.badgeOf(to));
     }
 
+    // A guess names no port. Only a scraper calls the one for metrics.
+    void addLikelyPorts(const ObjectId& target, FigureCall& call) const {
+        if (const auto* service = graph_.find(target)->as<application::Service>())
+            for (const application::ServicePort& port : service->ports)
+                if (!base::contains(port.name, "metrics")) call.ports.insert(port.port);
+    }
+
     void addCall(std::size_t index) {
         const application::Edge& edge = graph_.edges[index];
         using enum EdgeType;
@@ -274,6 +281,7 @@ private:
         if (!call->edge && edge.type != Refers && edge.type != Owns) call->edge = index;
         call->dashed = call->dashed && edge.guessed;
         if (edge.port != 0 && edge.type != Selects) call->ports.insert(edge.port);
+        if (edge.origin == application::EdgeOrigin::Guess) addLikelyPorts(edge.to, *call);
         if (!edge.label.empty()) call->paths.push_back(edge.label);
         addPaths(edge.from, edge.to, *call);
     }

@@ -41,10 +41,11 @@ Net largestNet(const Lines& lines) {
 
 class CellMaker {
 public:
-    CellMaker(const Digraph& graph, const Spacing& spacing, const Indices& ranks)
-        : graph_(graph), spacing_(spacing), ranks_(ranks) {}
+    CellMaker(const Digraph& graph, const Spacing& spacing, Indices ranks)
+        : graph_(graph), spacing_(spacing), ranks_(std::move(ranks)) {}
 
     Cells run(Lanes lanes) {
+        if (spacing_.stems) findStems();
         out_.vertices = ranks_.size();
         out_.layers = 1 + std::ranges::max(ranks_);
         for (std::size_t v = 0; v < ranks_.size(); ++v) {
@@ -65,6 +66,29 @@ private:
         std::size_t upper, lower;
         int style;
     };
+
+    // A stem is a lane, so it needs a layer to pass. Each layer of targets gets one stem at most.
+    void findStems() {
+        std::map<std::tuple<std::size_t, int, std::size_t>, Lines> calls; // Of vertices, not pins.
+        for (const auto& [upper, lower, style] : downwards())
+            if (const std::size_t group = graph_.vertices[lower].group;
+                ranks_[upper] < ranks_[lower] && graph_.vertices[upper].group == group)
+                calls[{ranks_[lower], style, group}][upper].insert(lower);
+        PinSet served;
+        for (const auto& [key, lines] : calls) {
+            const Net net = largestNet(lines);
+            if (net.uppers.size() < 2 || net.lowers.size() < 2 ||
+                !served.insert(std::get<0>(key)).second)
+                continue;
+            const std::size_t layer = ranks_[net.lowers.front()];
+            if (std::ranges::any_of(net.uppers,
+                                    [&](std::size_t v) { return ranks_[v] + 1 == layer; }))
+                for (std::size_t& rank : ranks_) rank += rank >= layer ? 1 : 0;
+            for (const std::size_t upper : net.uppers)
+                for (const std::size_t lower : net.lowers)
+                    stems_[{upper, lower, std::get<1>(key)}] = net.lowers.front();
+        }
+    }
 
     void addSides(std::size_t group) {
         Cell side{.kind = Cell::Kind::Side, .first = noIndex, .group = group};
@@ -111,9 +135,11 @@ private:
         const std::vector<Downwards> arcs = downwards();
         std::map<std::pair<std::size_t, int>, int> leaving, arriving;
         for (const auto& [upper, lower, style] : arcs)
-            if (ranks_[lower] > ranks_[upper] + 1)
+            if (ranks_[lower] > ranks_[upper] + 1 && !stems_.contains({upper, lower, style}))
                 ++leaving[{upper, style}], ++arriving[{lower, style}];
-        std::map<std::tuple<bool, std::size_t, int, std::size_t>, std::size_t> lanes;
+        // By caller, target, style and group. A stem has neither caller nor target, but its key.
+        std::map<std::tuple<std::size_t, std::size_t, int, std::size_t, std::size_t>, std::size_t>
+            lanes;
         for (const auto& [upper, lower, style] : arcs) {
             const std::size_t top = ranks_[upper], bottom = ranks_[lower];
             auto& hops = out_.hops.emplace_back();
@@ -124,8 +150,11 @@ private:
                                    : rule == Lanes::OfTargets;
             const std::size_t own = out_.all[upper].group;
             const std::size_t group = own == out_.all[lower].group ? own : noIndex;
-            const auto [at, isNew] =
-                lanes.try_emplace({joins, joins ? lower : upper, style, group}, out_.all.size());
+            std::tuple key{joins ? noIndex : upper, joins || rule == Lanes::Own ? lower : noIndex,
+                           style, group, noIndex};
+            if (const auto stem = stems_.find({upper, lower, style}); stem != stems_.end())
+                key = {noIndex, noIndex, style, group, stem->second};
+            const auto [at, isNew] = lanes.try_emplace(key, out_.all.size());
             if (isNew) out_.all.push_back({Cell::Kind::Lane, top + 1, bottom - 1, group});
             Cell& lane = out_.all[at->second];
             lane.first = std::min(lane.first, top + 1);
@@ -177,7 +206,9 @@ private:
 
     const Digraph& graph_;
     const Spacing& spacing_;
-    const Indices& ranks_;
+    Indices ranks_;
+    // By caller, target and style. The first target of a stem is its key.
+    std::map<std::tuple<std::size_t, std::size_t, int>, std::size_t> stems_;
     std::map<std::tuple<std::size_t, std::size_t, bool, int>, std::size_t> pins_;
     std::map<std::size_t, Lines> lines_; // By channel.
     Cells out_;

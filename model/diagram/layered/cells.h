@@ -70,8 +70,9 @@ void stackGroups(const Digraph& graph, Indices& ranks);
 // Deals each layer that is wider than that out to several. Returns false when there is none.
 bool wrapLayers(const Digraph& graph, const Spacing& spacing, double widest, Indices& ranks);
 
-// cells.cpp. A long arc runs in a lane with others of its caller, or with others to its target.
-enum class Lanes : std::uint8_t { MostShared, OfCallers, OfTargets };
+// cells.cpp. A long arc runs in a lane with others of its caller, with others to its target, or
+// alone. For Spacing::stems, empty layers are put in, so a cell's layer may differ from its rank.
+enum class Lanes : std::uint8_t { MostShared, OfCallers, OfTargets, Own };
 Cells cellsOf(const Digraph& graph, const Spacing& spacing, const Indices& ranks, Lanes lanes);
 // Returns the least distance between the x of two neighbours.
 double distanceBetween(const Cell& left, const Cell& right, const Spacing& spacing);
@@ -90,5 +91,8 @@ struct Channels {
     double cost = 0;          // Of crossings and bends, as a length of line.
 };
 Channels channelsOf(const Cells& cells, const Digraph& graph, const std::vector<double>& xs);
+
+// sides.cpp
+void useSides(const Digraph& graph, Drawing& drawing);
 
 } // namespace maqueta::diagram::layered

@@ -6,7 +6,7 @@ namespace maqueta::diagram::layered {
 namespace {
 
 // Costs are lengths: how much longer the lines may get to avoid each.
-constexpr double costOfJog = 30, costOfJunction = 220, costOfCrossedLines = 500,
+constexpr double costOfJog = 30, costOfJunction = 220, costOfCrossedLines = 900,
                  costOfOverlap = 20'000;
 
 class ChannelRouter {
@@ -28,6 +28,8 @@ public:
                 for (const std::size_t p : pins_)
                     if (cells_.pins[p].upper == upper) straighten(p);
             for (const std::size_t p : pins_) stepAside(p);
+            for (const Net& net : cells_.nets)
+                if (net.channel == channel_) avoidCross(net);
             layTracks();
         }
         return std::move(out_);
@@ -106,21 +108,39 @@ private:
     }
 
     // Pins on both sides of a channel are either joined by one upright line, or well apart.
-    void stepAside(std::size_t pin) {
+    bool isClear(std::size_t pin, double x) const {
         const Pin& own = cells_.pins[pin];
-        const auto isClear = [&](double x) {
-            return std::ranges::none_of(pins_, [&](std::size_t other) {
-                const double apart = std::abs(x - x_[other]);
-                return cells_.pins[other].upper != own.upper && other != pin &&
-                       apart < linePitch - 0.01 && (apart > 0 || !base::isAmong(other, own.others));
-            });
-        };
-        if (reachOf(pin) == 0 || isClear(x_[pin])) return;
-        for (const double by : {4, -4, 8, -8, 11, -11, 16, -16, 22, -22})
-            if (mayMove(pin, x_[pin] + by) && isClear(x_[pin] + by)) {
+        return std::ranges::none_of(pins_, [&](std::size_t other) {
+            const double apart = std::abs(x - x_[other]);
+            return cells_.pins[other].upper != own.upper && other != pin &&
+                   apart < linePitch - 0.01 && (apart > 0 || !base::isAmong(other, own.others));
+        });
+    }
+
+    void moveByOneOf(std::size_t pin, std::initializer_list<double> distances) {
+        for (const double by : distances)
+            if (mayMove(pin, x_[pin] + by) && isClear(pin, x_[pin] + by)) {
                 x_[pin] += by;
                 return;
             }
+    }
+
+    void stepAside(std::size_t pin) {
+        if (reachOf(pin) > 0 && !isClear(pin, x_[pin]))
+            moveByOneOf(pin, {4, -4, 8, -8, 11, -11, 16, -16, 22, -22});
+    }
+
+    // A line that runs straight through a track of several callers would seem only to cross it.
+    void avoidCross(const Net& net) {
+        if (net.uppers.size() < 2 || net.lowers.size() < 2) return;
+        const auto byX = [&](std::size_t pin) { return x_[pin]; };
+        const double left = std::min(byX(std::ranges::min(net.uppers, {}, byX)),
+                                     byX(std::ranges::min(net.lowers, {}, byX)));
+        const double right = std::max(byX(std::ranges::max(net.uppers, {}, byX)),
+                                      byX(std::ranges::max(net.lowers, {}, byX)));
+        for (const std::size_t upper : net.uppers)
+            if (Span{left, right}.has(x_[upper]) && base::findBy(net.lowers, byX, x_[upper]))
+                moveByOneOf(upper, {-30, 30, -20, 20});
     }
 
     // What it costs when one net has its track above the other's.
@@ -176,7 +196,7 @@ private:
         // Where lines of several callers meet one that runs on, a reader must study the curves.
         for (const std::size_t pin : own.uppers)
             if (own.uppers.size() > 1 && span.has(x_[pin]) && runsOn(pin, own))
-                out_.cost += costOfJunction;
+                out_.cost += costOfCrossedLines;
         for (std::size_t c = cells_.vertices; c < cells_.all.size(); ++c)
             if (cells_.all[c].passes(channel_) && span.has(xs_[c]) && !base::isAmong(c, touched))
                 out_.cost += costOfCrossedLines / (cells_.all[c].kind == Cell::Kind::Lane ? 1 : 3);

@@ -64,7 +64,10 @@ struct Input {
     double pageWidth = 0;
     double pageHeight = 0;   // A layer that runs down the page wraps at it. 0 means never.
     bool rightwards = false; // Otherwise the layers follow from the top down.
-    Point stretch = {1, 1};  // Factors for the distances between blocks.
+    // Callers with the same targets join in one upright stem before their trunk branches. That is
+    // easier to follow than a shared track, and needs more height.
+    bool stems = false;
+    Point stretch = {1, 1}; // Factors for the distances between blocks.
 
     friend bool operator==(const Input&, const Input&) = default;
 };

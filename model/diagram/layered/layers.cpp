@@ -24,6 +24,9 @@ public:
             cells_.nets.empty() ? 1 : std::clamp<std::size_t>(work / count / count, 1, 16);
         best_ = attempt(orderOf(cells_, 0));
         for (std::size_t start = 1; start < starts; ++start) offer(orderOf(cells_, start));
+        // Only then can a small graph's ways to share lanes be compared.
+        constexpr std::size_t fewCells = 24;
+        if (count <= fewCells) polish();
     }
 
     double excess() const { return best_.excess; }
@@ -36,13 +39,18 @@ public:
     void polish() {
         constexpr std::size_t mostPolished = 60;
         const std::size_t count = cells_.all.size();
-        if (count > mostPolished || spacing_.forWindow || cells_.nets.empty()) return;
+        if (count > mostPolished || spacing_.forWindow || cells_.nets.empty() ||
+            std::exchange(polished_, true))
+            return;
         for (std::size_t from = 0; from < count; ++from)
             for (std::size_t to = 0; to < count; ++to) {
                 const std::size_t moved = best_.order[from];
                 const Cell &a = cells_.all[moved], &b = cells_.all[best_.order[to]];
-                if (from == to || a.group != b.group || a.last < b.first || b.last < a.first ||
-                    a.kind == Cell::Kind::Side || b.kind == Cell::Kind::Side)
+                // A lane also keeps its distance from one that begins in the next layer.
+                const std::size_t reach = a.kind == Cell::Kind::Lane && b.kind == a.kind ? 1 : 0;
+                if (from == to || a.group != b.group || a.last + reach < b.first ||
+                    b.last + reach < a.first || a.kind == Cell::Kind::Side ||
+                    b.kind == Cell::Kind::Side)
                     continue;
                 Indices order = best_.order;
                 std::erase(order, moved);
@@ -72,6 +80,7 @@ public:
         }
         for (std::size_t arc = 0; arc < graph_.arcs.size(); ++arc)
             out.roads.push_back(roadOf(arc, out.boxes));
+        if (!spacing_.forWindow) useSides(graph_, out);
         return out;
     }
 
@@ -107,10 +116,13 @@ private:
     }
 
     void measureLayers() {
+        constexpr double forWordsAtStem = 8;
         layers_.resize(cells_.layers);
         const auto raise = [](auto& value, auto least) { value = std::max(value, least); };
         for (std::size_t v = 0; v < cells_.vertices; ++v)
             raise(layers_[cells_.all[v].first].height, graph_.vertices[v].height);
+        for (Layer& layer : layers_)
+            if (layer.height == 0) layer.height = forWordsAtStem;
         for (const Arc& arc : graph_.arcs) {
             Layer& layer = layers_[cells_.all[arc.to].first];
             raise(cells_.all[arc.from].first < cells_.all[arc.to].first ? layer.words
@@ -173,6 +185,7 @@ private:
     const Spacing& spacing_;
     Cells cells_;
     Attempt best_;
+    bool polished_ = false;
     std::vector<Layer> layers_;
 };
 
@@ -181,7 +194,7 @@ std::unique_ptr<Drawer> bestDrawer(const Digraph& graph, const Spacing& spacing,
     constexpr std::size_t mostLanes = 30;
     if (spacing.forWindow) return std::make_unique<Drawer>(graph, spacing, ranks, Lanes::OfCallers);
     auto best = std::make_unique<Drawer>(graph, spacing, ranks, Lanes::MostShared);
-    for (const Lanes lanes : {Lanes::OfCallers, Lanes::OfTargets}) {
+    for (const Lanes lanes : {Lanes::OfCallers, Lanes::OfTargets, Lanes::Own}) {
         if (best->lanes() == 0 || best->lanes() > mostLanes) break;
         if (auto other = std::make_unique<Drawer>(graph, spacing, ranks, lanes);
             other->cost() < best->cost())

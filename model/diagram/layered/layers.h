@@ -61,6 +61,7 @@ struct Spacing {
     double widest = 0;       // A wider layer wraps.
     double fill = 0;         // Vertices without arcs fill the layers up to this width.
     Point stretch = {1, 1};
+    bool stems = false;     // As Input::stems.
     bool forWindow = false; // Left edges are put in line, and lines are not worth much work.
 };
 

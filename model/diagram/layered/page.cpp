@@ -16,6 +16,8 @@ struct DrawnPart {
     std::vector<std::string> groups = {};
     Drawing drawing = {};
     Box bounds = {};
+
+    bool isPair() const { return blocks.size() == 2 && !links.empty(); }
 };
 
 // Each has its blocks in the order of their keys. The visitors' comes first, and lone blocks last.
@@ -133,6 +135,7 @@ DrawnPart drawn(const Input& input, DrawnPart part, double width) {
     Spacing spacing{.widest = !across ? width : input.pageHeight > 0 ? input.pageHeight : endless};
     if (!across) spacing.fill = width - (graph.groups.empty() ? 0 : 2 * besideFrame + linePitch);
     if (!part.links.empty()) spacing.stretch = stretch;
+    spacing.stems = input.stems && !across;
     Drawing& drawing = part.drawing = drawInLayers(graph, spacing);
     if (!across && makeRoomForTitles(input, part, graph))
         if (Drawing wider = drawInLayers(graph, spacing); boundsOf(wider).w <= width)
@@ -147,6 +150,21 @@ DrawnPart drawn(const Input& input, DrawnPart part, double width) {
     return part;
 }
 
+// Many parts of two blocks, such as services with a database each, stand in columns of this width.
+// It is 0 where they are few. A wide one reaches into the room that its neighbours leave.
+double columnOfPairs(const Input& input, const std::vector<DrawnPart>& parts) {
+    constexpr std::size_t leastPairs = 6;
+    std::vector<double> widths;
+    for (const DrawnPart& part : parts)
+        if (part.isPair())
+            widths.push_back(std::max(input.blocks[part.blocks.front()].width,
+                                      input.blocks[part.blocks.back()].width));
+    if (widths.size() < leastPairs || input.rightwards) return 0;
+    std::ranges::sort(widths);
+    const double usual = widths[widths.size() * 3 / 4] + betweenParts / 2;
+    return input.pageWidth / std::max(1.0, std::floor(input.pageWidth / usual));
+}
+
 class PagePacker {
 public:
     explicit PagePacker(const Input& input) : in_(input) {
@@ -155,9 +173,12 @@ public:
     }
 
     Placement run() {
-        for (const DrawnPart& part : connectedParts(in_)) {
+        const std::vector<DrawnPart> parts = connectedParts(in_);
+        const double column = columnOfPairs(in_, parts);
+        for (const DrawnPart& part : parts) {
             DrawnPart best = drawn(in_, part, in_.pageWidth);
-            Point place = freePlace(best.bounds, part.links.empty());
+            Point place = part.isPair() && column > 0 ? placeInColumn(best.bounds, column)
+                                                      : freePlace(best.bounds, part.links.empty());
             // A frame of lone blocks takes the shape that adds least to the height.
             for (const double share : {0.62, 0.45, 0.3}) {
                 if (!part.links.empty() || part.blocks.size() == 1 || out_.bounds.empty()) break;
@@ -192,6 +213,21 @@ private:
                 if (other.x < x + size.w + apart.x - 0.5 && x < other.right() + apart.x - 0.5)
                     y = std::max(y, other.bottom() + apart.y);
             if (!best || y < best->y - 0.5 || (y < best->y + 0.5 && x < best->x)) best = {x, y};
+        }
+        return *best;
+    }
+
+    Point placeInColumn(const Box& size, double column) const {
+        std::optional<Point> best;
+        for (int i = 0; (i + 1) * column <= in_.pageWidth + 0.01; ++i) {
+            Point at{std::clamp((i + 0.5) * column - size.w / 2, 0.0,
+                                std::max(0.0, in_.pageWidth - size.w)),
+                     std::max(0.0, out_.bounds.bottom() - size.h)};
+            for (const Box& other : parts_)
+                if (other.x < at.x + size.w + betweenParts / 2 &&
+                    at.x < other.right() + betweenParts / 2)
+                    at.y = std::max(at.y, other.bottom() + betweenParts);
+            if (!best || at.y < best->y - 0.5) best = at;
         }
         return *best;
     }

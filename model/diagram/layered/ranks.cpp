@@ -135,7 +135,9 @@ void stackGroups(const Digraph& graph, Indices& ranks) {
 }
 
 bool wrapLayers(const Digraph& graph, const Spacing& spacing, double widest, Indices& ranks) {
-    const Cells cells = cellsOf(graph, spacing, ranks, Lanes::MostShared);
+    Spacing withoutStems = spacing;
+    withoutStems.stems = false;
+    const Cells cells = cellsOf(graph, withoutStems, ranks, Lanes::MostShared);
     std::vector<double> whole(cells.layers), boxes(cells.layers);
     for (const Cell& cell : cells.all)
         for (std::size_t layer = cell.first; layer <= cell.last; ++layer) {

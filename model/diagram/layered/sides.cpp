@@ -1,0 +1,79 @@
+// Moves the ends of lines from the crowded top or bottom of a box to its left or right side.
+#include "diagram/layered/cells.h"
+
+namespace maqueta::diagram::layered {
+namespace {
+
+class SideFinder {
+public:
+    SideFinder(const Digraph& graph, Drawing& drawing) : graph_(graph), drawing_(drawing) {}
+
+    // `road` begins at the vertex. The same line may be the road of the opposite arc, too.
+    void offer(std::size_t vertex, const Road road) {
+        constexpr double forPort = 40;
+        const std::vector<Point>& p = road.points;
+        const Box& box = drawing_.boxes[vertex];
+        if (p.size() < 4 || graph_.vertices[vertex].stands == Stands::First ||
+            (p[2].x > box.x - forPort && p[2].x < box.right() + forPort) ||
+            !isOneOfSeveralEnds(road, box))
+            return;
+        const Point corner{p[2].x, box.centre().y}, side = nearestIn(box, corner);
+        // Other lines may join it at p[2].
+        const Point aboveJoin{corner.x, p[2].y + (corner.y < p[2].y ? -linePitch : linePitch)};
+        if (!isFree(side, corner, vertex, road) || !isFree(corner, aboveJoin, vertex, road)) return;
+        Road moved{{side, corner}};
+        moved.points.insert(moved.points.end(), p.begin() + 3, p.end());
+        for (Road& each : drawing_.roads)
+            if (isSameLine(each, road)) each = each.points == p ? moved : moved.reversed();
+    }
+
+private:
+    static bool isSameLine(const Road& a, const Road& b) {
+        return a.points == b.points ||
+               std::equal(a.points.begin(), a.points.end(), b.points.rbegin(), b.points.rend());
+    }
+
+    // No other line ends where it does, and one ends beside it.
+    bool isOneOfSeveralEnds(const Road& road, const Box& box) const {
+        const Point own = road.points.front();
+        bool beside = false;
+        for (const Road& other : drawing_.roads) {
+            if (other.points.empty() || isSameLine(other, road)) continue;
+            for (const Point end : {other.points.front(), other.points.back()}) {
+                if (end == own) return false;
+                beside = beside || (end.y == own.y && box.contains(end));
+            }
+        }
+        return beside;
+    }
+
+    bool isFree(Point from, Point to, std::size_t vertex, const Road& road) const {
+        const Box way = grown(boxBetween(from, to), linePitch - 1.5);
+        for (std::size_t v = 0; v < drawing_.boxes.size(); ++v)
+            if (v != vertex && drawing_.boxes[v].intersects(way)) return false;
+        for (std::size_t group = 0; group < drawing_.frames.size(); ++group)
+            if (group == graph_.vertices[vertex].group ? !liesWhollyIn(way, drawing_.frames[group])
+                                                       : way.intersects(drawing_.frames[group]))
+                return false;
+        return std::ranges::none_of(drawing_.roads, [&](const Road& other) {
+            return other.crosses(way) && !isSameLine(other, road);
+        });
+    }
+
+    const Digraph& graph_;
+    Drawing& drawing_;
+};
+
+} // namespace
+
+void useSides(const Digraph& graph, Drawing& drawing) {
+    constexpr std::size_t mostArcs = 200; // The work grows with their square.
+    if (graph.arcs.size() > mostArcs) return;
+    SideFinder finder(graph, drawing);
+    for (std::size_t arc = 0; arc < graph.arcs.size(); ++arc) {
+        finder.offer(graph.arcs[arc].from, drawing.roads[arc]);
+        finder.offer(graph.arcs[arc].to, drawing.roads[arc].reversed());
+    }
+}
+
+} // namespace maqueta::diagram::layered
