@@ -201,7 +201,8 @@ Conclusion ofWorkload(const Story& story, const Picture& now, const Named& name)
                 {MAQUETA_TEXT("Story", "The update of {name} is stuck: {old} old {old|pod still "
                                        "serves|pods still serve}."),
                  fields},
-                lack.why + Sentence{MAQUETA_TEXT("Story", "Or undo the rollout.")}};
+                lack.why + (pods.ending ? Sentence{}
+                                        : Sentence{MAQUETA_TEXT("Story", "Or undo the rollout.")})};
     else if (lack.outcome != Outcome::Open)
         lack.says =
             story.goal == Goal::Deploy && pods.serving > 0 && !pods.unheard
@@ -228,12 +229,13 @@ Conclusion afterWorkloads(const Story& story, const Picture& now, const std::vec
         if (one.outcome == Outcome::Open) return plane ? *plane : one;
         if (one.outcome > worst.outcome) worst = std::move(one);
     }
-    if (names.size() > 1 && worst.outcome == Outcome::Met)
-        return {Outcome::Met,
-                {MAQUETA_TEXT("Story", "All {n} workloads are as you asked."),
-                 {number("n", names.size())}},
-                stateOf(now).why};
-    return worst;
+    if (names.size() == 1 || worst.outcome != Outcome::Met) return worst;
+    int serving = 0;
+    for (const Named& name : names) serving += podsOf(now, name).serving;
+    return {
+        Outcome::Met,
+        {MAQUETA_TEXT("Story", "The {n} workloads are as you asked."), {number("n", names.size())}},
+        {MAQUETA_TEXT("Story", "Together they run {n} {n|pod|pods}."), {number("n", serving)}}};
 }
 
 // The real kubectl drains a node itself, and asks again for each eviction that was refused.

@@ -120,6 +120,19 @@ bool holdsEvictionsBack(const Picture& now, const MachinePicture& node) {
     return unready > 2 && 100 * unready >= unhealthyPercent * inZone;
 }
 
+// A DaemonSet, and the strategy Recreate, make a new pod only when the old one has ended. Returns
+// the node that would have to confirm that, if it is silent and no other pod is on its way.
+const MachinePicture* nodeWaitedFor(const Picture& now, const Pods& pods) {
+    if (!pods.ending || (!cluster::runsOnEachNode(pods.workload->kind) &&
+                         pods.serving + pods.workload->updated > 0))
+        return nullptr;
+    const bool stuck = std::ranges::all_of(pods.all, [&](std::uint32_t index) {
+        const MachinePicture* node = now.machineAt(now.pods[index].machine);
+        return now.pods[index].isFine() || (node && !node->ready);
+    });
+    return stuck ? now.machineAt(pods.ending->machine) : nullptr;
+}
+
 // "web runs 3 of 5 pods.", and how many more are missing.
 Sentence shortageAmong(const Picture& now, const std::vector<Named>& workloads, const Pods& first) {
     int missing = 0, lacking = 0;
@@ -401,6 +414,12 @@ Conclusion lackOf(const Picture& now, const Pods& pods) {
     });
     if (node && !node->ready && cluster::hasOrdinals(workload.kind) && !earlierWaits)
         return {outcome, {}, whyNotReplaced(*pods.ending, *node)};
+    if (const MachinePicture* silent = nodeWaitedFor(now, pods))
+        return {outcome,
+                {},
+                {MAQUETA_TEXT("Story", "It waits for {node} to confirm the end of a pod. Bring it "
+                                       "back, or delete its Node."),
+                 {{"node", silent->spec.name}}}};
     cluster::Trouble trouble = troubleOfWorkload(now, workload, pods.all);
     // That a rollout has passed its deadline says less than what stops its pods.
     if (const cluster::Trouble own = troubleAmong(now, pods.all, true);

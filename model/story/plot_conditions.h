@@ -3,6 +3,7 @@
 
 #include "api/kind.h"
 #include "base/strings.h"
+#include "story/plots.h"
 #include "trace/beat_object.h"
 
 namespace maqueta::story::conditions {
@@ -10,6 +11,17 @@ namespace maqueta::story::conditions {
 using cluster::ActEffect;
 using cluster::Beat;
 namespace field = cluster::field;
+
+inline constexpr Goals requests(Goal::Request, Goal::Deploy, Goal::Update, Goal::Shrink,
+                                Goal::Replace, Goal::Drain);
+inline constexpr Goals harms(Goal::Fault, Goal::Maintenance);
+inline constexpr Goals machines(harms, Goal::Repair, Goal::Grow);
+inline constexpr Goals programs(Goal::Deploy, Goal::Update, Goal::Program, Goal::Load);
+// After these a pod may need a node.
+inline constexpr Goals placing(machines, Goal::Request, Goal::Deploy, Goal::Update, Goal::Replace,
+                               Goal::Drain, Goal::Load);
+inline constexpr Goals all(requests, machines, Goal::Other, Goal::Snapshot, Goal::Restore,
+                           Goal::Load, Goal::Program, Goal::Follow);
 
 template <ActEffect effect>
 bool isAct(const Beat& b) {
@@ -35,6 +47,9 @@ inline bool isNewDeployment(const Beat& b) {
 }
 inline bool isMore(const Beat& b) {
     return byPerson(b) && b.get(field::to) > b.get(field::from);
+}
+inline bool isForced(const Beat& b) {
+    return byPerson(b) && b.get(field::grace) == 0;
 }
 inline bool isLonePodOfPerson(const Beat& b) {
     return byPerson(b) && b.get(field::owner).empty();

@@ -13,6 +13,8 @@
 #include "story/story.h"
 #include "trace/beat_condition.h"
 
+#include <span>
+
 namespace maqueta::story {
 
 class Goals {
@@ -57,6 +59,8 @@ struct Plot {
     const char* record = "";
 };
 
+// The first rows of the table (action_plots.cpp).
+std::span<const Plot> actionPlots();
 // The first row that fits; null when the beat is no step of such a story.
 const Plot* plotFor(const cluster::Beat& beat, Goal goal);
 // For a beat that is told without its story.

@@ -54,10 +54,17 @@ void judgeService(const cluster::ServicePicture* service, bool gone, Conclusion&
 }
 
 // `out.why` already tells of pods that were evicted or created.
-void judgeTaints(const Story& story, const std::string& node, Conclusion& out) {
+void judgeTaints(const Story& story, const Picture& now, const std::string& node, Conclusion& out) {
     const auto added = story.effect->get(field::added), removed = story.effect->get(field::removed);
     if (added.empty() && removed.empty()) return;
-    const std::string taint(added.empty() ? removed.front() : added.front());
+    std::string taint(added.empty() ? removed.front() : added.front());
+    // The beat has "key:Effect", without the value.
+    if (const auto* machine = now.machine(node); machine && !added.empty())
+        for (const auto [key, effect] = base::cut(added.front(), ':');
+             const std::string& whole : machine->taints)
+            if (whole.starts_with(std::string(key) + '=') &&
+                whole.ends_with(':' + std::string(effect)))
+                taint = whole;
     out.says = {added.empty() ? MAQUETA_TEXT("Story", "{node} no longer has the taint {taint}.")
                               : MAQUETA_TEXT("Story", "{node} has the taint {taint}."),
                 {{"node", node}, {"taint", taint}}};
@@ -174,7 +181,7 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
         if (story.tally.created == 0 && state.outcome == Outcome::Met)
             out.why = {MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")};
     } else if (change == cluster::BeatKind::NodeTainted) {
-        judgeTaints(story, object.name, out);
+        judgeTaints(story, now, object.name, out);
     } else if (const auto node = story.action->get(field::node); !node.empty() && kind != "Pod") {
         out.says = {MAQUETA_TEXT("Story", "{node} is cordoned, and has no pod to evict."),
                     {{"node", std::string(node)}}};

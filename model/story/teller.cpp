@@ -189,6 +189,19 @@ void Teller::endOthers(Open& newer) {
     std::erase_if(open_, ends);
 }
 
+// A request that has waited for a repair is what the person is after, so it goes on in its place.
+void Teller::followRepairs(Open& request) {
+    const cluster::RecordSeq asked = request.actions.front();
+    const auto repairs = [&](const Open& other) {
+        return other.story->goal == Goal::Repair && other.actions.front() > asked;
+    };
+    for (const Open& other : open_)
+        if (repairs(other) && request.actions.size() < mostActions)
+            request.actions.insert(request.actions.begin() + std::ptrdiff_t(request.ownActions++),
+                                   other.actions.front());
+    std::erase_if(open_, repairs);
+}
+
 // A restore's story opens with its snapshot, and with the changes since.
 void Teller::recall(Story& restore) const {
     const auto number = restore.effect->get(field::number);
@@ -304,7 +317,10 @@ Teller::News Teller::see(const Beat& beat) {
             isOwn && std::none_of(open + 1, open_.end(), keepsCaption) && tell(*open, story, beat);
         if (told) told_ = open->actions.front();
         const bool aimed = begun || story.goal != before;
+        const bool gotThrough = told && story.steps.size() == 1 &&
+                                story.action->get(field::isRequest) && !story.workloads.empty();
         open->story = std::make_shared<const Story>(std::move(story));
+        if (gotThrough) followRepairs(*open); // It erases only what comes after `open`.
         if ((aimed || told) && open->actions.front() == told_) endOthers(*open);
         changed = true;
     }

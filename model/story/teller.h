@@ -36,6 +36,7 @@ private:
     bool noteDisturbance(const cluster::Beat& beat);
     bool begin(const cluster::Beat& beat);
     void endOthers(Open& newer);
+    void followRepairs(Open& request);
     void recall(Story& restore) const;
     bool tell(Open& open, Story& story, const cluster::Beat& beat);
 

@@ -14155,10 +14155,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Pediste {all} pods de {name}: {n} {n|funciona|funcionan} y {rest} no.</translation>
     </message>
     <message>
-        <source>All {n} workloads are as you asked.</source>
-        <translation>Las {n} cargas están como pediste.</translation>
-    </message>
-    <message>
         <source>Not over yet: {node} is being drained.</source>
         <translation>Aún no ha terminado: {node} se está drenando.</translation>
     </message>
@@ -14412,7 +14408,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>Its kubelet stops it once it has read the restored records.</source>
-        <translation>Su kubelet lo para en cuanto lee los registros restaurados.</translation>
+        <translation>Su kubelet lo detiene en cuanto lee los registros restaurados.</translation>
     </message>
     <message>
         <source>The records are back.</source>
@@ -14636,7 +14632,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>Its record is marked Terminating, and its kubelet then stops the container.</source>
-        <translation>Su registro se marca como Terminating, y después su kubelet para el contenedor.</translation>
+        <translation>Su registro se marca como Terminating, y después su kubelet detiene el contenedor.</translation>
     </message>
     <message>
         <source>delete it</source>
@@ -15200,7 +15196,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>The kubelet stops the pod</source>
-        <translation>El kubelet para el pod</translation>
+        <translation>El kubelet detiene el pod</translation>
     </message>
     <message>
         <source>The [kubelet] of {node} stops a container of {workload}.</source>
@@ -15212,7 +15208,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>A kubelet stops {workload}</source>
-        <translation>Un kubelet para {workload}</translation>
+        <translation>Un kubelet detiene {workload}</translation>
     </message>
     <message>
         <source>A kubelet reconciles its node: it stops what has no record.</source>
@@ -16144,7 +16140,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>The API server stores this desired state in etcd. That alone stops no container.</source>
-        <translation>El API server guarda este estado deseado en etcd. Eso solo no para ningún contenedor.</translation>
+        <translation>El API server guarda este estado deseado en etcd. Eso solo no detiene ningún contenedor.</translation>
     </message>
     <message>
         <source>Its last heartbeat was {silence} ago. That alone replaces no pod: a silent node may still run them.</source>
@@ -16173,6 +16169,22 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Only new pods that tolerate it may come. No pod has been evicted.</source>
         <translation>Solo pueden llegar pods nuevos que lo toleren. No se ha desalojado ningún pod.</translation>
+    </message>
+    <message>
+        <source>[You] delete a pod of {workload} by force.</source>
+        <translation>[Tú] borras a la fuerza un pod de {workload}.</translation>
+    </message>
+    <message>
+        <source>The {n} workloads are as you asked.</source>
+        <translation>Las {n} cargas están como pediste.</translation>
+    </message>
+    <message>
+        <source>Together they run {n} {n|pod|pods}.</source>
+        <translation>Entre todas ejecutan {n} {n|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>It waits for {node} to confirm the end of a pod. Bring it back, or delete its Node.</source>
+        <translation>Espera a que {node} confirme el fin de un pod. Recupéralo o borra su Node.</translation>
     </message>
 </context>
 <context>

@@ -47,6 +47,9 @@ public:
     void apply(const base::Json& object, int seconds = 30) {
         after(cluster::ApplyObjects{{object}, "object"}, seconds);
     }
+    QString firstStep() const {
+        return QString::fromStdString(heard_.teller.story()->steps.at(0)->why.text());
+    }
     // Even after 0 seconds a request has been answered.
     QString after(const cluster::Intervention& what, int seconds) {
         if (!world_.apply(what, ++acts_, heard_).ok()) return {};
@@ -315,13 +318,13 @@ private Q_SLOTS:
         told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
         const auto taint = [&](const char* effect) {
             base::Json node = base::Json::parse(R"({"apiVersion": "v1", "kind": "Node",
-                "metadata": {"name": "worker-1"}, "spec": {"taints": [{"key": "gpu"}]}})");
+                "metadata": {"name": "worker-1"}, "spec": {"taints": [{"key": "a", "value": "b"}]}})");
             node["spec"]["taints"][0]["effect"] = effect;
             return told.after(cluster::ApplyObjects{{node}, "node"}, 90);
         };
         QVERIFY(taint("NoSchedule").endsWith("No pod has been evicted."));
         const QString evicted = taint("NoExecute");
-        QVERIFY(evicted.contains("gpu:NoExecute") && evicted.contains("Remove the taint"));
+        QVERIFY(evicted.contains("a=b:NoExecute") && evicted.contains("Remove the taint"));
     }
 
     void aWorkerThatIsLostWithoutQuorumIsNamed() {
@@ -329,6 +332,37 @@ private Q_SLOTS:
         told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
         told.after(cluster::PowerOff{"control-plane-1"}, 30);
         QVERIFY(told.after(cluster::PowerOff{"worker-1"}, 30).startsWith("2 pods stopped"));
+    }
+
+    void aRequestThatWaitedForARepairGetsTheConclusion() {
+        told_stories::Demonstration told(3, 2);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        told.after(cluster::PullCable{"control-plane-1"}, 0);
+        told.after(cluster::PullCable{"control-plane-2"}, 3);
+        told.after(cluster::ScaleObject{"Deployment", "default", "web", 6}, 1);
+        QVERIFY(told.after(cluster::HealEverything{}, 90).startsWith("web runs 6 of 6"));
+    }
+
+    void anUpdateThatWaitsForASilentNodeIsStuck() {
+        for (const std::string kind : {"DaemonSet", "Deployment"}) {
+            told_stories::Demonstration told(1, 3);
+            base::Json agent = tests::Story::deployment("agent", 3, "100m", "64Mi");
+            agent["kind"] = kind;
+            agent["spec"].erase("replicas");
+            if (kind == "Deployment")
+                agent["spec"].update({{"replicas", 3}, {"strategy", {{"type", "Recreate"}}}});
+            told.apply(agent);
+            told.after(cluster::PowerOff{"worker-2"}, 90);
+            QVERIFY(told.after(cluster::SetImage{kind, "default", "agent", "", "nginx:1.28"}, 120)
+                        .contains("It waits for worker-2"));
+        }
+    }
+
+    void aForcedDeletionWaitsForNobody() {
+        told_stories::Demonstration told(1, 1);
+        told.apply(tests::Story::deployment("web", 1, "100m", "64Mi"));
+        told.after(cluster::DeleteObject{"Pod", "default", told.picture().pods[0].name, 0}, 30);
+        QVERIFY(told.firstStep().contains("at once"));
     }
 
     // MAQUETA_STORY_SEEDS tries more of them.
