@@ -1214,10 +1214,6 @@
         <translation>Service no declarado</translation>
     </message>
     <message>
-        <source>both {one} and {other} call these</source>
-        <translation>tanto {one} como {other} los llaman</translation>
-    </message>
-    <message>
         <source>no pod</source>
         <translation>sin pods</translation>
     </message>
@@ -1236,6 +1232,22 @@
     <message>
         <source>and {caller}</source>
         <translation>y {caller}</translation>
+    </message>
+    <message>
+        <source>A box is a workload with its Service.</source>
+        <translation>Cada caja es una carga con su Service.</translation>
+    </message>
+    <message>
+        <source>{one} and {other} each call {a} and {b}</source>
+        <translation>{one} y {other} llaman a {a} y a {b}</translation>
+    </message>
+    <message>
+        <source>likely call</source>
+        <translation>llamada probable</translation>
+    </message>
+    <message>
+        <source>guessed, without an address</source>
+        <translation>supuesta, sin dirección</translation>
     </message>
 </context>
 <context>

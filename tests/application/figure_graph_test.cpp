@@ -123,6 +123,18 @@ private Q_SLOTS:
         QCOMPARE(edges(figure(taking("{C_ADDR: 'c:80'}") + unit("b", whole))), "a>c b>c");
     }
 
+    void aPrometheusScrapesWhatItsMonitorsSelect() {
+        const QString version = "monitoring.coreos.com/v1";
+        const auto with = [&](const QString& monitors) {
+            return edges(
+                figure(unit("a") + object(version, "ServiceMonitor", "m", "spec: {selector: {}}") +
+                       object(version, "Prometheus", "p",
+                              "spec: {replicas: 1, serviceMonitorSelector: " + monitors + '}')));
+        };
+        QCOMPARE(with("{}"), "p?a");
+        QCOMPARE(with("{matchLabels: {team: x}}"), "");
+    }
+
     void addressesAreReadFromLookupsSecretsAndNamedConfigMaps() {
         QCOMPARE(
             edges(figure(unit("a", "args: ['--to=dnssrv+_http._tcp.b.default.svc.cluster.local']") +

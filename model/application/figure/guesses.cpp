@@ -2,6 +2,7 @@
 
 #include "api/codec/typed.h"
 #include "api/view/manifests.h"
+#include "application/figure/other_kinds.h"
 #include "application/figure/tiers.h"
 #include "base/strings.h"
 
@@ -36,6 +37,25 @@ public:
             if (policy.as<Policy>()->ingress) addAll(podsOf(peer, policy.id.ns), own);
         for (const api::Located& peer : spec.all("egress.to"))
             if (policy.as<Policy>()->egress) addAll(own, podsOf(peer, policy.id.ns));
+    }
+
+    // A Prometheus scrapes the Services of the ServiceMonitors that it selects. Only its own
+    // namespace is looked at.
+    void followMonitors(const Node& prometheus) {
+        const api::Located wanted =
+            api::Located{*prometheus.manifest}.at("spec.serviceMonitorSelector");
+        if (wanted.value.is_null()) return;
+        const std::string& ns = prometheus.id.ns;
+        for (const Node& monitor : graph_.others) {
+            const api::Located manifest{*monitor.manifest};
+            if (monitor.id.kind != "ServiceMonitor" || monitor.id.ns != ns ||
+                !selectorMatches(wanted, labelsAt(manifest.at("metadata.labels"))))
+                continue;
+            for (const Node* scraped : byNamespace_[ns])
+                for (const ObjectId& service : services_[scraped->id])
+                    if (selectorMatches(manifest.at("spec.selector"), graph_.find(service)->labels))
+                        add(prometheus, *scraped);
+        }
     }
 
     // "orders-db" belongs to "orders" or "orders-service".
@@ -152,6 +172,8 @@ void addGuessedCalls(Graph& graph) {
     CallGuesser guesser(graph);
     for (const Node& node : graph.nodes)
         if (node.as<Policy>()) guesser.followPolicy(node);
+    for (const Node& node : graph.nodes)
+        if (node.id.kind == "Prometheus") guesser.followMonitors(node);
     for (const Node& node : graph.nodes)
         if (tierOf(node) == Tier::Storage) guesser.followName(node);
     graph.sort();

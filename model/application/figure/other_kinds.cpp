@@ -8,14 +8,6 @@ namespace {
 
 using api::Located;
 
-Labels labelsAt(const Located& map) {
-    Labels labels;
-    if (map.value.is_object())
-        for (const auto& item : map.value.items())
-            labels[item.key()] = Located{item.value()}.text();
-    return labels;
-}
-
 bool asksForPods(const base::Json& spec) {
     return std::ranges::any_of(
         base::wordsOf("image imageName instances members nodeSets numberOfInstances replicas "
@@ -143,6 +135,14 @@ bool willMake(const Node& resource, const Problem& problem, const Node& holder) 
 }
 
 } // namespace
+
+Labels labelsAt(const Located& map) {
+    Labels labels;
+    if (map.value.is_object())
+        for (const auto& item : map.value.items())
+            labels[item.key()] = Located{item.value()}.text();
+    return labels;
+}
 
 void addOtherKinds(Graph& graph, bool all) {
     graph.remove([](const Node& node) { return node.as<Other>(); });

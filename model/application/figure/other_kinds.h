@@ -3,6 +3,7 @@
 // naming conventions, and count only when their target exists.
 #pragma once
 
+#include "api/view/manifests.h"
 #include "application/graph.h"
 
 namespace maqueta::application {
@@ -15,5 +16,7 @@ void addOtherKinds(Graph& graph, bool all);
 // probably make it, and drops their problems. Without custom resources, nothing will make the
 // Service that a router lacks.
 void resolveByOperators(Graph& graph);
+
+Labels labelsAt(const api::Located& map);
 
 } // namespace maqueta::application

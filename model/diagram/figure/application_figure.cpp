@@ -43,8 +43,12 @@ public:
         }
         explainSharedTrunks(words);
         explainShapes();
-        std::vector<std::string> said{arranged_.says == Says::Names ? "" : figure_.usual,
-                                      figure_.shortenedNames};
+        std::vector<std::string> said{figure_.usual, figure_.shortenedNames};
+        if (arranged_.says == Says::Names)
+            said.front() =
+                figure_.usual.empty() || survey_.options().fillsPage
+                    ? ""
+                    : sketch_.say({MAQUETA_TEXT("Board", "A box is a workload with its Service.")});
         if (!figure_.knowsCalls && std::ranges::count_if(figure_.parts, &FigurePart::pods) > 1)
             said.insert(
                 said.begin(),
@@ -108,7 +112,7 @@ private:
         return unsaid;
     }
 
-    // Lines that have joined share their words, and a box has the same words once.
+    // Lines that have joined share their words, and arrowheads side by side have them once.
     void addPorts(LineWords& words) const {
         std::map<std::tuple<std::size_t, double, double>,
                  std::pair<std::size_t, std::set<std::int32_t>>>
@@ -122,13 +126,16 @@ private:
                 continue;
             ports.insert(figure_.calls[c].ports.begin(), figure_.calls[c].ports.end());
         }
-        std::set<std::pair<std::size_t, std::set<std::int32_t>>> written;
-        for (const auto& [tip, head] : heads)
-            if (const auto& [line, ports] = head;
-                !ports.empty() && ports != std::set{figure_.usualPort} &&
-                !written.contains({figure_.calls[line].to, ports}) &&
+        std::set<std::tuple<std::size_t, bool, std::set<std::int32_t>>> written;
+        for (const auto& [tip, head] : heads) {
+            const auto& [line, ports] = head;
+            const std::vector<Point>& points = board_.connectors[line].road.points;
+            const std::tuple said{figure_.calls[line].to,
+                                  points.back().x == points[points.size() - 2].x, ports};
+            if (!ports.empty() && ports != std::set{figure_.usualPort} && !written.contains(said) &&
                 words.atHead(line, {portsText(ports, 2), portsText(ports, 1)}))
-                written.emplace(figure_.calls[line].to, ports);
+                written.insert(said);
+        }
     }
 
     bool nameCallers(LineWords& words, std::size_t call, double stem,
@@ -195,13 +202,30 @@ private:
         for (const Trunk& trunk : trunks)
             named = (trunk.stem > 0 && nameCallers(words, trunk.call, trunk.stem, trunk.callers)) ||
                     named;
-        const std::set<std::size_t>& callers = trunks.front().callers;
+        const Trunk& first = trunks.front();
+        const auto name = [&](std::size_t part) { return figure_.parts[part].name; };
+        const bool few = trunks.size() == 1 && first.callers.size() + first.targets.size() == 4;
         sketch_.explain("Trunk",
-                        trunks.size() == 1 && callers.size() == 2 && !named
-                            ? MAQUETA_TEXT("Board", "both {one} and {other} call these")
+                        few && !named
+                            ? MAQUETA_TEXT("Board", "{one} and {other} each call {a} and {b}")
                             : MAQUETA_TEXT("Board", "each calls each"),
-                        {{"one", figure_.parts[*callers.begin()].name},
-                         {"other", figure_.parts[*callers.rbegin()].name}});
+                        {{"one", name(*first.callers.begin())},
+                         {"other", name(*first.callers.rbegin())},
+                         {"a", name(*first.targets.begin())},
+                         {"b", name(*first.targets.rbegin())}});
+    }
+
+    // Why the dashed calls are not certain, if that is the same for all.
+    const char* whyGuessed() const {
+        std::set<bool> withAddress;
+        for (const Connector& line : board_.connectors)
+            if (line.dashed && line.edge)
+                withAddress.insert(survey_.graph().edges[*line.edge].origin !=
+                                   application::EdgeOrigin::Guess);
+        if (withAddress.size() > 1 || survey_.options().fillsPage)
+            return MAQUETA_TEXT("Board", "guessed");
+        return withAddress.contains(true) ? MAQUETA_TEXT("Board", "likely call")
+                                          : MAQUETA_TEXT("Board", "guessed, without an address");
     }
 
     // A slide explains only what nobody could guess.
@@ -229,7 +253,7 @@ private:
                                 : MAQUETA_TEXT("Board", "calls, at this port"),
                             {{"port", std::to_string(figure_.usualPort)}});
         if (anyLine([](const Connector& line) { return line.dashed && line.edge; }))
-            sketch_.explain("Guess", MAQUETA_TEXT("Board", "guessed"));
+            sketch_.explain("Guess", whyGuessed());
         else if (all && anyLine([](const Connector& line) { return line.dashed; }))
             sketch_.explain("Guess", MAQUETA_TEXT("Board", "calls an undeclared Service"));
         if (all && has(Role::Service))

@@ -94,6 +94,14 @@ std::string tagOf(const FigurePart& part) {
     return std::string(base::cut(name, ':').second);
 }
 
+// Returns the name of a workload's only Service, if that leads to other workloads, too.
+std::string sharedServiceOf(const Survey& survey, const FigurePart& part) {
+    const auto selects = survey.to(part.node->id, application::EdgeType::Selects);
+    if (selects.size() != 1) return {};
+    const application::ObjectId& service = survey.graph().edges[selects.front()].from;
+    return survey.from(service, application::EdgeType::Selects).size() > 1 ? service.name : "";
+}
+
 // Returns the value that six at least have, and more than half of those that have any.
 template <class Value>
 Value repeatedIn(const std::vector<Value>& values) {
@@ -157,6 +165,8 @@ void sayCommonOnce(const Survey& survey, FigureParts& figure) {
         if (part->pods == 0) part->facts.push_back(survey.say({MAQUETA_TEXT("Board", "no pod")}));
         if (served && !isServed(*part) && !own.ends_with("Job"))
             part->facts.push_back(survey.say({MAQUETA_TEXT("Board", "no Service")}));
+        if (const std::string shared = sharedServiceOf(survey, *part); !shared.empty())
+            part->facts.push_back("Service " + shared);
         if (!tag.empty() && tagOf(*part) != tag) part->facts.push_back(part->image);
     }
     std::vector<std::string> said;

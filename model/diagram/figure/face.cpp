@@ -52,12 +52,12 @@ Face::Face(const FigurePart& part, Says says, const Survey& survey)
         title.push_back({Item::Kind::Badge, *letter});
     rows_.push_back(std::move(title));
     if (apart) rows_.push_back(pods());
-    if (!part.letter.empty())
-        rows_.push_back({{Item::Kind::Text, survey.say({MAQUETA_TEXT("Board", "called by every")})},
-                         {Item::Kind::Badge, part.letter}});
     if (says != Says::Names || part.broken || part.role == Role::Group ||
         (part.role == Role::Entry && !survey.options().fillsPage))
         addFacts(says);
+    if (!part.letter.empty())
+        rows_.push_back({{Item::Kind::Text, survey.say({MAQUETA_TEXT("Board", "called by every")})},
+                         {Item::Kind::Badge, part.letter}});
 }
 
 Face::Row Face::pods() const {

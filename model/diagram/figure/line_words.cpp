@@ -7,6 +7,7 @@ namespace maqueta::diagram {
 namespace {
 
 constexpr double heightOfWords = 13, wordsBaseline = 11;
+constexpr double fromOtherLines = 18; // Nearer to another line, words could be taken for its own.
 
 Point sizeOfWords(const std::string& text, const Label::Style& style) {
     return {labelWidth(text, style), heightOfWords};
@@ -37,12 +38,17 @@ bool LineWords::isFree(const Box& place) const {
     const Box around{place.x - 3, place.y - 1, place.w + 6, place.h + 2};
     return united(board_.bounds, place).w <= std::max(pageWidth_, board_.bounds.w) &&
            std::ranges::none_of(taken_, [&](const Box& box) { return box.intersects(around); }) &&
-           std::ranges::none_of(board_.connectors,
-                                [&](const Connector& line) { return line.road.crosses(around); });
+           !isCrossed(around);
+}
+
+bool LineWords::isCrossed(const Box& place) const {
+    return std::ranges::any_of(board_.connectors,
+                               [&](const Connector& line) { return line.road.crosses(place); });
 }
 
 std::optional<Point> LineWords::placeBeside(Point from, Point to, Point size, double first,
-                                            double last, std::optional<std::size_t> alone) const {
+                                            double last, double apart,
+                                            std::optional<std::size_t> alone) const {
     constexpr double step = 4, pastFork = 20; // Nearer, words would seem to be the other branch's.
     const bool upright = from.x == to.x;
     const double length = distance(from, to), extent = upright ? size.y : size.x;
@@ -57,10 +63,12 @@ std::optional<Point> LineWords::placeBeside(Point from, Point to, Point size, do
         };
         if (alone && std::ranges::any_of(board_.connectors, sharesIt)) continue;
         const Point off = upright ? Point{size.x / 2 + 7.5, 0} : Point{0, -size.y / 2 - 5.5};
-        for (const Point centre : {middle + off, middle - off})
-            if (const Point corner = centre - size * 0.5;
-                isFree({corner.x, corner.y, size.x, size.y}))
-                return corner;
+        for (const Point aside : {off, off * -1}) {
+            const Point corner = middle + aside - size * 0.5;
+            const Box place{corner.x, corner.y, size.x, size.y};
+            const Box beyond = place.movedBy(aside * (apart / distance({}, aside)));
+            if (isFree(place) && !isCrossed(beyond)) return corner;
+        }
     }
     return {};
 }
@@ -80,7 +88,7 @@ bool LineWords::atHead(std::size_t line, const std::vector<std::string>& texts) 
     for (const std::string& text : texts) {
         const Point size = sizeOfWords(text, figureCode);
         const auto corner =
-            placeBeside(points.back(), points[points.size() - 2], size, 4, farthest);
+            placeBeside(points.back(), points[points.size() - 2], size, 4, farthest, 0);
         if (!corner) continue;
         own.label = Label{*corner + Point{0, wordsBaseline} - points.front(), text, figureCode};
         board_.bounds =
@@ -98,7 +106,7 @@ bool LineWords::atStem(std::size_t line, double length, const std::string& start
          {std::vector{start + ' ' + end}, std::vector{start, end}}) {
         Point size{0, (heightOfWords + 2) * double(rows.size()) - 2};
         for (const std::string& row : rows) size.x = std::max(size.x, labelWidth(row, figureSoft));
-        auto corner = placeBeside(foot, foot - Point{0, length}, size, 6, length);
+        auto corner = placeBeside(foot, foot - Point{0, length}, size, 6, length, fromOtherLines);
         if (!corner) continue;
         for (const std::string& row : rows) {
             addRemark({corner->x, corner->y, size.x, heightOfWords}, row, figureSoft);
@@ -117,7 +125,8 @@ bool LineWords::atTail(std::size_t line, const std::vector<std::string>& texts) 
         // Beside a track it would not be clear which of its branches is meant.
         for (std::size_t i = 1; i < points.size() && !text.empty(); i += 2) {
             const Point size = sizeOfWords(text, style);
-            if (const auto corner = placeBeside(points[i - 1], points[i], size, 4, endless, line)) {
+            if (const auto corner =
+                    placeBeside(points[i - 1], points[i], size, 4, endless, fromOtherLines, line)) {
                 addRemark({corner->x, corner->y, size.x, size.y}, text, style);
                 return true;
             }

@@ -21,8 +21,10 @@ public:
 
 private:
     // Returns the top left corner of words beside a stretch, as near to `from` as they can be.
+    // No line runs within `apart` of their far side.
     std::optional<Point> placeBeside(Point from, Point to, Point size, double first, double last,
-                                     std::optional<std::size_t> alone = {}) const;
+                                     double apart, std::optional<std::size_t> alone = {}) const;
+    bool isCrossed(const Box& place) const;
     bool isFree(const Box& place) const;
     void addRemark(const Box& place, const std::string& text, const Label::Style& style);
 

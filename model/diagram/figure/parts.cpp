@@ -30,6 +30,8 @@ public:
     FigureParts run() {
         for (const Plan& plan : survey_.plans()) addPartOf(plan);
         for (std::size_t edge = 0; edge < graph_.edges.size(); ++edge) addCall(edge);
+        for (FigureCall& call : out_.calls)
+            if (call.dashed && call.edge && call.ports.empty()) addLikelyPorts(call);
         for (std::size_t problem = 0; problem < graph_.problems.size(); ++problem)
             addProblem(problem);
         addVisitors();
@@ -261,9 +263,10 @@ private:
                out_.parts[caller->second].badges.contains(survey_.badgeOf(to));
     }
 
-    // A guess names no port. Only a scraper calls the one for metrics.
-    void addLikelyPorts(const ObjectId& target, FigureCall& call) const {
-        if (const auto* service = graph_.find(target)->as<application::Service>())
+    // A guess names no port. Few callers want the one for metrics.
+    void addLikelyPorts(FigureCall& call) const {
+        if (const auto* service =
+                graph_.find(graph_.edges[*call.edge].to)->as<application::Service>())
             for (const application::ServicePort& port : service->ports)
                 if (!base::contains(port.name, "metrics")) call.ports.insert(port.port);
     }
@@ -281,7 +284,6 @@ private:
         if (!call->edge && edge.type != Refers && edge.type != Owns) call->edge = index;
         call->dashed = call->dashed && edge.guessed;
         if (edge.port != 0 && edge.type != Selects) call->ports.insert(edge.port);
-        if (edge.origin == application::EdgeOrigin::Guess) addLikelyPorts(edge.to, *call);
         if (!edge.label.empty()) call->paths.push_back(edge.label);
         addPaths(edge.from, edge.to, *call);
     }
