@@ -114,6 +114,11 @@ Conclusion whenWhole(const Story& story, const Pods& pods) {
     const Tally& tally = story.tally;
     base::SentenceFields fields = countsOf(pods);
     const Sentence runs{MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."), fields};
+    if (cluster::runsOnEachNode(pods.workload->kind) && pods.workload->wanted == 0)
+        return {Outcome::Partly,
+                {MAQUETA_TEXT("Story", "{name} runs nowhere: no node suits it."), fields},
+                {MAQUETA_TEXT("Story", "Compare its nodeSelector, affinity and tolerations with "
+                                       "the nodes' labels and taints.")}};
     if (story.goal != Goal::Program && tally.restarted > 0)
         return {Outcome::Partly,
                 {MAQUETA_TEXT(

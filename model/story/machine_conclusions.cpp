@@ -139,6 +139,35 @@ Conclusion afterOneRepair(const Story& story, const Picture& now) {
     return {Outcome::Partly, says, firstFault(now)};
 }
 
+// Of the last change that still held when the restore began. A later one may have taken it back.
+Sentence whatWasUndone(const Story& story, const Picture& now) {
+    std::vector<Named> scaled, updated;
+    // The return of what was deleted is told instead.
+    if (base::findBy(
+            story.undone, [](const BeatRef& change) { return change->kind; },
+            BeatKind::ObjectDeleted))
+        return {};
+    for (const BeatRef& change : story.undone) {
+        const Named name = namedIn(change->object);
+        const bool scales = change->kind == BeatKind::ReplicasChanged;
+        std::vector<Named>& seen = scales ? scaled : updated;
+        const cluster::WorkloadPicture* workload = podsOf(now, name).workload;
+        if (!workload || base::isAmong(name, seen)) continue;
+        seen.push_back(name);
+        const base::SentenceFields fields{{"name", name.name},
+                                          {"image", workload->image},
+                                          number("n", workload->wanted),
+                                          number("other", change->get(field::to).value_or(0))};
+        if (scales && change->get(field::to) != workload->wanted)
+            return {MAQUETA_TEXT("Story", "{name} runs {n} {n|pod|pods} again, not {other}."),
+                    fields};
+        if (const auto image = change->get(field::image);
+            !scales && !image.empty() && image != workload->image)
+            return {MAQUETA_TEXT("Story", "{name} runs {image} again."), fields};
+    }
+    return {};
+}
+
 const cluster::SnapshotPicture* snapshotOf(const Story& story, const Picture& now) {
     return base::findBy(now.snapshots, &cluster::SnapshotPicture::number,
                         static_cast<std::uint32_t>(causeOf(story).get(field::number).value_or(0)));
@@ -347,17 +376,15 @@ Conclusion afterRestore(const Story& story, const Picture& now) {
     // What the person had changed matters more than the pod that happened to start first.
     std::vector<Named> named = story.workloads;
     if (!story.followed.empty()) named.push_back({story.followed.ns, story.workload});
+    Sentence undone = whatWasUndone(story, now);
     for (const Named& each : named)
-        if (const Pods pods = podsOf(now, each); pods.workload && pods.workload->lasts()) {
-            says = says + Sentence{each == story.tally.otherImage
-                                       ? MAQUETA_TEXT("Story", "{name} runs {image} again.")
-                                       : MAQUETA_TEXT("Story", "{name} runs {n} of {all}."),
-                                   {{"name", each.name},
-                                    {"image", pods.workload->image},
-                                    number("n", pods.serving),
-                                    number("all", pods.workload->wanted)}};
-            break;
-        }
+        if (const Pods pods = podsOf(now, each);
+            undone.empty() && pods.workload && pods.workload->lasts())
+            undone = {MAQUETA_TEXT("Story", "{name} runs {n} of {all}."),
+                      {{"name", each.name},
+                       number("n", pods.serving),
+                       number("all", pods.workload->wanted)}};
+    says = says + undone;
     const Named& orphan = story.tally.orphan;
     Sentence why;
     if (!orphan.empty() && !podsOf(now, orphan).workload)

@@ -163,8 +163,9 @@ constexpr Plot ofReactions[] = {
     {BeatKind::PodCreated, ofDaemonSet, placing, Milestone::Created, Move::Writes,
      MAQUETA_TEXT("Story", "A new pod gets a record"),
      MAQUETA_TEXT("Story", "The [Controller Manager] creates a pod of {workload}."),
-     MAQUETA_TEXT("Story", "A DaemonSet asks for one pod on each node. The controller writes only "
-                           "records; we follow one."),
+     MAQUETA_TEXT(
+         "Story",
+         "A DaemonSet asks for one pod on each node that suits it. We follow this new record."),
      MAQUETA_TEXT("Story", "creates a record"), MAQUETA_TEXT("Story", "new pod: no node")},
     {BeatKind::PodCreated, byController, placing, Milestone::Created, Move::Writes,
      MAQUETA_TEXT("Story", "A new pod gets a record"),

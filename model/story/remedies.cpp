@@ -83,7 +83,7 @@ Sentence whyNotReplaced(const cluster::PodPicture& pod, const MachinePicture& no
     const bool local = !pod.volumeNode.empty();
     return {node.exists && local
                 ? MAQUETA_TEXT("Story", "A StatefulSet replaces {pod} only when {node} confirms "
-                                        "its end. Its volume is there too: bring it back.")
+                                        "its end. Bring that node back: it has the volume.")
             : node.exists
                 ? MAQUETA_TEXT("Story", "A StatefulSet replaces {pod} only when {node} confirms "
                                         "its end. Bring it back, or delete its Node.")

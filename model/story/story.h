@@ -130,7 +130,6 @@ struct Tally {
     std::optional<sim::Time> lastPodReady = {};
     Named ownerless = {};        // A pod that was deleted, and that nobody replaces.
     std::string registered = {}; // A node that had no record.
-    Named otherImage = {};       // A workload whose image was changed after the restored snapshot.
     Named orphan = {};           // A workload whose containers were stopped for lack of a record.
 };
 
@@ -143,6 +142,8 @@ struct Story {
     std::vector<Named> workloads = {};                   // That it asks for, or takes pods from.
     Named followed = {}, lost = {};                      // Pods.
     std::string workload = {};                           // Of these two.
+    std::vector<BeatRef> undone =
+        {}; // A restore's: the changes since its snapshot, the last first.
     Tally tally = {};
 };
 

@@ -223,7 +223,7 @@ void Teller::recall(Story& restore) const {
         if (workload.empty() || change->beat->kind == BeatKind::ObjectCreated) continue;
         const bool deletes = change->beat->kind == BeatKind::ObjectDeleted;
         if (deletes) deletion = change.get();
-        if (change->beat->get(field::changed) == "image") restore.tally.otherImage = workload;
+        restore.undone.insert(restore.undone.begin(), change->beat);
         restore.workloads.insert(deletes ? restore.workloads.begin() : restore.workloads.end(),
                                  workload);
     }

@@ -1449,10 +1449,6 @@
         <translation>Lease libre en %1</translation>
     </message>
     <message>
-        <source>gives up in %1</source>
-        <translation>se rinde en %1</translation>
-    </message>
-    <message>
         <source>rev %1</source>
         <translation>rev %1</translation>
     </message>
@@ -2462,6 +2458,10 @@
     <message>
         <source>no Node</source>
         <translation>sin Node</translation>
+    </message>
+    <message>
+        <source>deadline in %1</source>
+        <translation>plazo: %1</translation>
     </message>
 </context>
 <context>
@@ -15987,10 +15987,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>El [Controller Manager] cuenta {count} de {replicas} pods de {workload} y crea más.</translation>
     </message>
     <message>
-        <source>A DaemonSet asks for one pod on each node. The controller writes only records; we follow one.</source>
-        <translation>Un DaemonSet pide un pod en cada nodo. El controlador solo escribe registros; seguimos uno.</translation>
-    </message>
-    <message>
         <source>You ask the cluster: {act}.</source>
         <translation>Pides al clúster: {act}.</translation>
     </message>
@@ -16085,10 +16081,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Only certain nodes may take this pod.</source>
         <translation>Solo ciertos nodos pueden aceptar este pod.</translation>
-    </message>
-    <message>
-        <source>A StatefulSet replaces {pod} only when {node} confirms its end. Its volume is there too: bring it back.</source>
-        <translation>Un StatefulSet solo sustituye {pod} cuando {node} confirma su fin. Su volumen también está allí: recupéralo.</translation>
     </message>
     <message>
         <source>{pod} keeps its record while the Node {node} has one, and its data was on that machine.</source>
@@ -16197,6 +16189,26 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>It waits for {node} to confirm the end of a pod. Bring it back, or delete its Node.</source>
         <translation>Espera a que {node} confirme el fin de un pod. Recupéralo o borra su Node.</translation>
+    </message>
+    <message>
+        <source>{name} runs nowhere: no node suits it.</source>
+        <translation>{name} no se ejecuta en ningún sitio: ningún nodo le sirve.</translation>
+    </message>
+    <message>
+        <source>Compare its nodeSelector, affinity and tolerations with the nodes&apos; labels and taints.</source>
+        <translation>Compara su nodeSelector, su afinidad y sus tolerancias con las etiquetas y los taints de los nodos.</translation>
+    </message>
+    <message>
+        <source>{name} runs {n} {n|pod|pods} again, not {other}.</source>
+        <translation>{name} vuelve a ejecutar {n} {n|pod|pods}, no {other}.</translation>
+    </message>
+    <message>
+        <source>A DaemonSet asks for one pod on each node that suits it. We follow this new record.</source>
+        <translation>Un DaemonSet pide un pod en cada nodo que le sirve. Seguimos este registro nuevo.</translation>
+    </message>
+    <message>
+        <source>A StatefulSet replaces {pod} only when {node} confirms its end. Bring that node back: it has the volume.</source>
+        <translation>Un StatefulSet reemplaza {pod} solo cuando {node} confirma su fin. Recupera ese nodo: tiene el volumen.</translation>
     </message>
 </context>
 <context>

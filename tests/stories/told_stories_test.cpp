@@ -365,6 +365,29 @@ private Q_SLOTS:
         QVERIFY(told.firstStep().contains("at once"));
     }
 
+    void aRestoreNamesOnlyAChangeThatStillHeld() {
+        told_stories::Demonstration told(1, 2);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        told.after(cluster::SaveSnapshot{}, 5);
+        const cluster::SetImage update{"Deployment", "default", "web", "", "nginx:1.28"};
+        told.after(cluster::ScaleObject{"Deployment", "default", "web", 5}, 30);
+        told.after(update, 60);
+        told.after(cluster::UndoRollout{"default", "web"}, 60);
+        QVERIFY(told.after(cluster::RestoreSnapshot{1}, 120).contains("2 pods again, not 5."));
+        told.after(update, 60);
+        QVERIFY(told.after(cluster::RestoreSnapshot{1}, 120)
+                    .contains(QRegularExpression("web runs \\S+ again")));
+    }
+
+    void aDaemonSetThatSuitsNoNodeIsNoSuccess() {
+        told_stories::Demonstration told(1, 1);
+        base::Json agent = tests::Story::deployment("agent", 1, "100m", "64Mi");
+        agent["kind"] = "DaemonSet";
+        agent["spec"].erase("replicas");
+        agent["spec"]["template"]["spec"]["nodeSelector"]["disk"] = "ssd";
+        QVERIFY(told.after(cluster::ApplyObjects{{agent}, "agent"}, 30).contains("runs nowhere"));
+    }
+
     // MAQUETA_STORY_SEEDS tries more of them.
     void everyActionGetsOneTrueStory() {
         const auto seeds =

@@ -290,7 +290,7 @@ QString ringText(const diagram::Ring& ring) {
     case diagram::Wait::Kind::NodeGrace: return CanvasText::tr("NotReady in %1").arg(time);
     case diagram::Wait::Kind::Toleration: return CanvasText::tr("replaced in %1").arg(time);
     case diagram::Wait::Kind::LeaderLease: return CanvasText::tr("Lease free in %1").arg(time);
-    case diagram::Wait::Kind::Progress: return CanvasText::tr("gives up in %1").arg(time);
+    case diagram::Wait::Kind::Progress: return CanvasText::tr("deadline in %1").arg(time);
     }
     return {};
 }
