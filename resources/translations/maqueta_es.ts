@@ -1249,6 +1249,10 @@
         <source>guessed, without an address</source>
         <translation>supuesta, sin dirección</translation>
     </message>
+    <message>
+        <source>Every call between these workloads is a guess.</source>
+        <translation>Todas las llamadas entre estas cargas son supuestas.</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>

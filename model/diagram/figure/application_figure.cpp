@@ -53,12 +53,27 @@ public:
             said.insert(
                 said.begin(),
                 sketch_.say({MAQUETA_TEXT("Board", "No call between these workloads is known.")}));
+        if (hasOnlyGuesses())
+            said.insert(said.begin(),
+                        sketch_.say({MAQUETA_TEXT(
+                            "Board", "Every call between these workloads is a guess.")}));
         std::erase(said, "");
         board_.common = base::joined(said, " · ");
         return unsaid;
     }
 
 private:
+    // The dashes of a short line are easily missed.
+    bool hasOnlyGuesses() const {
+        std::size_t calls = 0, guesses = 0;
+        for (const FigureCall& call : figure_.calls) {
+            const bool ofPods = figure_.parts[call.from].pods > 0;
+            calls += ofPods;
+            guesses += ofPods && call.dashed && call.edge;
+        }
+        return guesses > 1 && guesses == calls;
+    }
+
     void addFrame(const layered::Frame& frame) {
         const auto known = figure_.frames.find(frame.group);
         const std::string& title = known == figure_.frames.end() ? frame.group : known->second;

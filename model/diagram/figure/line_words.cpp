@@ -7,6 +7,7 @@ namespace maqueta::diagram {
 namespace {
 
 constexpr double heightOfWords = 13, wordsBaseline = 11;
+constexpr double nearFork = 16;       // Far along a line, words could be taken for those of a box.
 constexpr double fromOtherLines = 18; // Nearer to another line, words could be taken for its own.
 
 Point sizeOfWords(const std::string& text, const Label::Style& style) {
@@ -106,7 +107,7 @@ bool LineWords::atStem(std::size_t line, double length, const std::string& start
          {std::vector{start + ' ' + end}, std::vector{start, end}}) {
         Point size{0, (heightOfWords + 2) * double(rows.size()) - 2};
         for (const std::string& row : rows) size.x = std::max(size.x, labelWidth(row, figureSoft));
-        auto corner = placeBeside(foot, foot - Point{0, length}, size, 6, length, fromOtherLines);
+        auto corner = placeBeside(foot, foot - Point{0, length}, size, 6, nearFork, fromOtherLines);
         if (!corner) continue;
         for (const std::string& row : rows) {
             addRemark({corner->x, corner->y, size.x, heightOfWords}, row, figureSoft);
@@ -119,14 +120,13 @@ bool LineWords::atStem(std::size_t line, double length, const std::string& start
 
 bool LineWords::atTail(std::size_t line, const std::vector<std::string>& texts) {
     constexpr Label::Style style{13, 400, false, true};
-    constexpr double endless = 1e4;
     const std::vector<Point> points = board_.connectors[line].road.points;
     for (const std::string& text : texts)
         // Beside a track it would not be clear which of its branches is meant.
         for (std::size_t i = 1; i < points.size() && !text.empty(); i += 2) {
             const Point size = sizeOfWords(text, style);
-            if (const auto corner =
-                    placeBeside(points[i - 1], points[i], size, 4, endless, fromOtherLines, line)) {
+            if (const auto corner = placeBeside(points[i - 1], points[i], size, 4, 3 * nearFork,
+                                                fromOtherLines, line)) {
                 addRemark({corner->x, corner->y, size.x, size.y}, text, style);
                 return true;
             }
