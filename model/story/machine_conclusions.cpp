@@ -194,10 +194,9 @@ Conclusion afterFault(const Story& story, const Picture& now) {
         // The control plane was broken before, and what is new is the worker.
         if (plane->outcome == Outcome::Failed && cause.get(field::role) == "worker" &&
             !cause.get(field::count) && hit && !hit->on && podsOn(now, *hit) > 0)
-            return {Outcome::Failed,
-                    {MAQUETA_TEXT("Story", "{n} {n|pod|pods} stopped with {machine}."),
-                     {{"machine", machine}, number("n", podsOn(now, *hit))}},
-                    plane->says};
+            plane->why = {MAQUETA_TEXT("Story", "{n} {n|pod|pods} stopped with {machine}. Nothing "
+                                                "is replaced until the control plane works again."),
+                          {{"machine", machine}, number("n", podsOn(now, *hit))}};
         return *plane;
     }
     if (Obstacle worker = workerObstacle(now)) return *worker;

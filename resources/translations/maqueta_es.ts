@@ -16135,10 +16135,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Una actualización sustituye pods. Solo quedan los de la versión deseada.</translation>
     </message>
     <message>
-        <source>{n} {n|pod|pods} stopped with {machine}.</source>
-        <translation>{n} {n|pod se paró|pods se pararon} con {machine}.</translation>
-    </message>
-    <message>
         <source>{name} runs {image} again.</source>
         <translation>{name} vuelve a ejecutar {image}.</translation>
     </message>
@@ -16213,6 +16209,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>A StatefulSet replaces {pod} only when {node} confirms its end. Bring that node back: it has the volume.</source>
         <translation>Un StatefulSet reemplaza {pod} solo cuando {node} confirma su fin. Recupera ese nodo: tiene el volumen.</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod|pods} stopped with {machine}. Nothing is replaced until the control plane works again.</source>
+        <translation>{n} {n|pod se detuvo|pods se detuvieron} con {machine}. Nada se reemplaza hasta que vuelva el control plane.</translation>
     </message>
 </context>
 <context>

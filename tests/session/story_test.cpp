@@ -163,7 +163,8 @@ private Q_SLOTS:
             "metadata": {"name": "worker-1"},
             "spec": {"taints": [{"key": "a", "effect": "NoExecute"}]}})");
         act(player, cluster::ApplyObjects{.objects = {tainted}, .title = "taint"});
-        begins(concluded(player, 120), "web runs 2 of 3 pods. The obstacle: ");
+        begins(concluded(player, 120),
+               "worker-1 has the taint a:NoExecute. web runs 2 of 3 pods. The obstacle: ");
     }
 
     void aDeletedNodeGetsTheStoryOfItsPods() {

@@ -318,7 +318,8 @@ private Q_SLOTS:
         told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
         const auto taint = [&](const char* effect) {
             base::Json node = base::Json::parse(R"({"apiVersion": "v1", "kind": "Node",
-                "metadata": {"name": "worker-1"}, "spec": {"taints": [{"key": "a", "value": "b"}]}})");
+                "metadata": {"name": "worker-1"},
+                "spec": {"taints": [{"key": "a", "value": "b"}]}})");
             node["spec"]["taints"][0]["effect"] = effect;
             return told.after(cluster::ApplyObjects{{node}, "node"}, 90);
         };
@@ -331,7 +332,7 @@ private Q_SLOTS:
         told_stories::Demonstration told(1, 1);
         told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
         told.after(cluster::PowerOff{"control-plane-1"}, 30);
-        QVERIFY(told.after(cluster::PowerOff{"worker-1"}, 30).startsWith("2 pods stopped"));
+        QVERIFY(told.after(cluster::PowerOff{"worker-1"}, 30).contains("2 pods stopped"));
     }
 
     void aRequestThatWaitedForARepairGetsTheConclusion() {
