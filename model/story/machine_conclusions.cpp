@@ -194,9 +194,10 @@ Conclusion afterFault(const Story& story, const Picture& now) {
         // The control plane was broken before, and what is new is the worker.
         if (plane->outcome == Outcome::Failed && cause.get(field::role) == "worker" &&
             !cause.get(field::count) && hit && !hit->on && podsOn(now, *hit) > 0)
-            plane->why = {MAQUETA_TEXT("Story", "{n} {n|pod|pods} stopped with {machine}. Nothing "
-                                                "is replaced until the control plane works again."),
-                          {{"machine", machine}, number("n", podsOn(now, *hit))}};
+            plane->why = {
+                MAQUETA_TEXT("Story", "{n} {n|pod|pods} stopped with {machine}. No replacement "
+                                      "runs until the control plane works again."),
+                {{"machine", machine}, number("n", podsOn(now, *hit))}};
         return *plane;
     }
     if (Obstacle worker = workerObstacle(now)) return *worker;

@@ -16211,8 +16211,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Un StatefulSet reemplaza {pod} solo cuando {node} confirma su fin. Recupera ese nodo: tiene el volumen.</translation>
     </message>
     <message>
-        <source>{n} {n|pod|pods} stopped with {machine}. Nothing is replaced until the control plane works again.</source>
-        <translation>{n} {n|pod se detuvo|pods se detuvieron} con {machine}. Nada se reemplaza hasta que vuelva el control plane.</translation>
+        <source>{n} {n|pod|pods} stopped with {machine}. No replacement runs until the control plane works again.</source>
+        <translation>{n} {n|pod se detuvo|pods se detuvieron} con {machine}. No habrá reemplazos hasta que vuelva el control plane.</translation>
     </message>
 </context>
 <context>

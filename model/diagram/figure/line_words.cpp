@@ -103,8 +103,8 @@ bool LineWords::atStem(std::size_t line, double length, const std::string& start
                        const std::string& end) {
     const std::vector<Point>& points = board_.connectors[line].road.points;
     const Point foot = points[points.size() - 3];
-    for (const std::vector<std::string>& rows :
-         {std::vector{start + ' ' + end}, std::vector{start, end}}) {
+    const std::string whole = start + ' ' + end;
+    for (const std::vector<std::string>& rows : {std::vector{whole}, std::vector{start, end}}) {
         Point size{0, (heightOfWords + 2) * double(rows.size()) - 2};
         for (const std::string& row : rows) size.x = std::max(size.x, labelWidth(row, figureSoft));
         auto corner = placeBeside(foot, foot - Point{0, length}, size, 6, nearFork, fromOtherLines);
