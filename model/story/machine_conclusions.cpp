@@ -119,6 +119,13 @@ Sentence whyEmpty(const Picture& now, const MachinePicture& machine) {
                        "It has only the pods of DaemonSets, or pods that end. Pods never move.")};
 }
 
+Sentence workerIsBack(const Picture& now, const MachinePicture& worker) {
+    const int pods = podsOn(now, worker);
+    return {pods == 0 ? MAQUETA_TEXT("Story", "{machine} is back, and gets no pod back.")
+                      : MAQUETA_TEXT("Story", "{machine} is back, with {n} {n|pod|pods}."),
+            {{"machine", worker.spec.name}, number("n", pods)}};
+}
+
 // Other faults are left.
 Conclusion afterOneRepair(const Story& story, const Picture& now) {
     const cluster::Beat& cause = causeOf(story);
@@ -129,6 +136,8 @@ Conclusion afterOneRepair(const Story& story, const Picture& now) {
     const bool isBack = back && back->on && back->plugged && (back->ready || !back->spec.isNode());
     if (const auto count = cause.get(field::count); count && isBack)
         says = {MAQUETA_TEXT("Story", "{n} machines are back."), {number("n", *count)}};
+    else if (isBack && cause.get(field::role) == "worker")
+        says = workerIsBack(now, *back);
     else if (isBack && !cause.get(field::role).empty())
         says = {MAQUETA_TEXT("Story", "{machine} is back."),
                 {{"machine", std::string(cause.get(field::machine))}}};
@@ -194,10 +203,10 @@ Conclusion afterFault(const Story& story, const Picture& now) {
         // The control plane was broken before, and what is new is the worker.
         if (plane->outcome == Outcome::Failed && cause.get(field::role) == "worker" &&
             !cause.get(field::count) && hit && !hit->on && podsOn(now, *hit) > 0)
-            plane->why = {
-                MAQUETA_TEXT("Story", "{n} {n|pod|pods} stopped with {machine}. No replacement "
-                                      "runs until the control plane works again."),
-                {{"machine", machine}, number("n", podsOn(now, *hit))}};
+            plane->why = {MAQUETA_TEXT("Story",
+                                       "{n} {n|pod|pods} stopped with {machine}. No replacement "
+                                       "runs until the control plane works again."),
+                          {{"machine", machine}, number("n", podsOn(now, *hit))}};
         return *plane;
     }
     if (Obstacle worker = workerObstacle(now)) return *worker;
@@ -268,24 +277,15 @@ Conclusion afterRepair(const Story& story, const Picture& now) {
             lack->says = Sentence{MAQUETA_TEXT("Story", "No fault is left.")} + lack->says;
         return *lack;
     }
-    if (back && back->spec.role == cluster::Role::Worker && !cause.get(field::role).empty()) {
-        const int pods = podsOn(now, *back);
-        if (pods == 0)
-            return {Outcome::Met,
-                    {MAQUETA_TEXT("Story", "{machine} is back, and gets no pod back."),
-                     {{"machine", back->spec.name}}},
-                    whyEmpty(now, *back)};
-        return {Outcome::Met,
-                {MAQUETA_TEXT("Story", "{machine} is back, with {n} {n|pod|pods}."),
-                 {{"machine", back->spec.name}, number("n", pods)}},
-                {MAQUETA_TEXT("Story", "Its kubelet runs what the records give to its node.")}};
-    }
-    const bool jobsFail = std::ranges::any_of(now.workloads, [](const auto& workload) {
-        return !workload.lasts() && workload.failed > 0;
-    });
+    if (back && back->spec.role == cluster::Role::Worker && !cause.get(field::role).empty())
+        return {Outcome::Met, workerIsBack(now, *back),
+                podsOn(now, *back) == 0
+                    ? whyEmpty(now, *back)
+                    : Sentence{MAQUETA_TEXT(
+                          "Story", "Its kubelet runs what the records give to its node.")}};
+    // A Job may fail, or a call lead nowhere, so this does not say that everything works.
     return {Outcome::Met,
-            {jobsFail ? MAQUETA_TEXT("Story", "No fault is left.")
-                      : MAQUETA_TEXT("Story", "Everything works.")},
+            {MAQUETA_TEXT("Story", "No fault is left.")},
             Sentence{MAQUETA_TEXT("Story", "etcd has {n} of {all} {all|member|members}."),
                      {number("n", largestSide(now)), number("all", now.etcdMembers)}} +
                 howPodsAre(story, now)};

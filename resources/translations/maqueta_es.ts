@@ -1253,6 +1253,10 @@
         <source>Every call between these workloads is a guess.</source>
         <translation>Todas las llamadas entre estas cargas son supuestas.</translation>
     </message>
+    <message>
+        <source>scrapes, among other targets</source>
+        <translation>recoge métricas, entre otros destinos</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>
@@ -14377,10 +14381,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Its kubelet runs what the records give to its node.</source>
         <translation>Su kubelet ejecuta lo que los registros asignan a su nodo.</translation>
-    </message>
-    <message>
-        <source>Everything works.</source>
-        <translation>Todo funciona.</translation>
     </message>
     <message>
         <source>etcd has {n} of {all} {all|member|members}.</source>

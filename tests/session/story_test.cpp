@@ -238,7 +238,7 @@ private Q_SLOTS:
         act(player, powerCut("worker-2"));
         begins(concluded(player, 490), "Every workload is down: no worker is left.");
         act(player, cluster::HealEverything{});
-        begins(concluded(player, 600), "Everything works.");
+        begins(concluded(player, 600), "No fault is left. etcd has");
     }
 
     // Playback lingers on the milliseconds in which the API's objects disagree with each other.

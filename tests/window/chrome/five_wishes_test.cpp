@@ -87,7 +87,7 @@ private Q_SLOTS:
     }
 
     void restoresWhatWasDeleted() {
-        awaitCaption("Everything works.");
+        awaitCaption("No fault is left. etcd has");
         click(control("snapshotButton"));
         QTRY_VERIFY_WITH_TIMEOUT(control("restoreButton")->isVisible(), tests::waitMs);
         stage_.session().act(cluster::DeleteObject{"Deployment", "default", "hello", {}});
