@@ -232,15 +232,17 @@ private:
 
     // Why the dashed calls are not certain, if that is the same for all.
     const char* whyGuessed() const {
-        std::set<bool> withAddress;
-        for (const Connector& line : board_.connectors)
-            if (line.dashed && line.edge)
-                withAddress.insert(survey_.graph().edges[*line.edge].origin !=
-                                   application::EdgeOrigin::Guess);
-        if (withAddress.size() > 1 || survey_.options().fillsPage)
-            return MAQUETA_TEXT("Board", "guessed");
-        return withAddress.contains(true) ? MAQUETA_TEXT("Board", "likely call")
-                                          : MAQUETA_TEXT("Board", "guessed, without an address");
+        std::set<std::string_view> reasons;
+        for (const Connector& line : board_.connectors) {
+            if (!line.dashed || !line.edge) continue;
+            const application::Edge& edge = survey_.graph().edges[*line.edge];
+            reasons.insert(isScrape(edge) ? MAQUETA_TEXT("Board", "scrapes, among other targets")
+                           : edge.origin == application::EdgeOrigin::Guess
+                               ? MAQUETA_TEXT("Board", "guessed, without an address")
+                               : MAQUETA_TEXT("Board", "likely call"));
+        }
+        return reasons.size() > 1 || survey_.options().fillsPage ? MAQUETA_TEXT("Board", "guessed")
+                                                                 : reasons.begin()->data();
     }
 
     // A slide explains only what nobody could guess.

@@ -263,12 +263,13 @@ private:
                out_.parts[caller->second].badges.contains(survey_.badgeOf(to));
     }
 
-    // A guess names no port. Few callers want the one for metrics.
+    // A guess names no port. Only a scraper wants the one for metrics.
     void addLikelyPorts(FigureCall& call) const {
-        if (const auto* service =
-                graph_.find(graph_.edges[*call.edge].to)->as<application::Service>())
+        const application::Edge& edge = graph_.edges[*call.edge];
+        if (const auto* service = graph_.find(edge.to)->as<application::Service>())
             for (const application::ServicePort& port : service->ports)
-                if (!base::contains(port.name, "metrics")) call.ports.insert(port.port);
+                if (isScrape(edge) || !base::contains(port.name, "metrics"))
+                    call.ports.insert(port.port);
     }
 
     void addCall(std::size_t index) {

@@ -58,6 +58,10 @@ struct FigureParts {
     std::int64_t usualBytes = 0;
 };
 
+inline bool isScrape(const application::Edge& call) {
+    return call.guessed && call.from.kind == "Prometheus";
+}
+
 FigureParts partsOf(const Survey& survey);
 // Puts one part in the place of each group.
 FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey);
