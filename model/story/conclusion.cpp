@@ -114,11 +114,6 @@ Conclusion whenWhole(const Story& story, const Pods& pods) {
     const Tally& tally = story.tally;
     base::SentenceFields fields = countsOf(pods);
     const Sentence runs{MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."), fields};
-    if (cluster::runsOnEachNode(pods.workload->kind) && pods.workload->wanted == 0)
-        return {Outcome::Partly,
-                {MAQUETA_TEXT("Story", "{name} runs nowhere: no node suits it."), fields},
-                {MAQUETA_TEXT("Story", "Compare its nodeSelector, affinity and tolerations with "
-                                       "the nodes' labels and taints.")}};
     if (story.goal != Goal::Program && tally.restarted > 0)
         return {Outcome::Partly,
                 {MAQUETA_TEXT(
@@ -185,6 +180,16 @@ Conclusion ofWorkload(const Story& story, const Picture& now, const Named& name)
     const Pods pods = podsOf(now, name);
     if (!pods.workload) return withoutRecord(story, now, name, pods);
     if (!pods.workload->lasts()) return ofJob(now, pods);
+    // Its controller counts the nodes, so without one the number says nothing.
+    if (cluster::runsOnEachNode(pods.workload->kind) && pods.workload->wanted == 0 &&
+        pods.all.empty())
+        return controlPlaneObstacle(now, story.action->at)
+            .value_or(Conclusion{
+                Outcome::Partly,
+                {MAQUETA_TEXT("Story", "{name} runs nowhere: no node suits it."),
+                 {{"name", name.name}}},
+                {MAQUETA_TEXT("Story", "Compare its nodeSelector, affinity and tolerations with "
+                                       "the nodes' labels and taints.")}});
     const bool updates = pods.old > 0 && !pods.workload->paused && story.goal == Goal::Update;
     if (!pods.lacks() && !updates && pods.serving == pods.workload->wanted) {
         const auto* node = pods.ending ? now.machineAt(pods.ending->machine) : nullptr;

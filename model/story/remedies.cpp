@@ -45,7 +45,9 @@ Sentence remedyForNoNode(const Picture& now, const cluster::PodPicture& pod) {
     const auto keepsItAway = [&](const MachinePicture& node) {
         return node.spec.servesPods() && node.ready &&
                std::ranges::any_of(node.taints, [&](const auto& taint) {
-                   return !taint.ends_with("PreferNoSchedule") && !pod.tolerates(taint);
+                   // The cluster would set its own taints again.
+                   return !taint.starts_with("node.kubernetes.io/") &&
+                          !taint.ends_with("PreferNoSchedule") && !pod.tolerates(taint);
                });
     };
     if (const auto node = std::ranges::find_if(now.machines, keepsItAway);

@@ -1234,10 +1234,6 @@
         <translation>y {caller}</translation>
     </message>
     <message>
-        <source>A box is a workload with its Service.</source>
-        <translation>Cada caja es una carga con su Service.</translation>
-    </message>
-    <message>
         <source>{one} and {other} each call {a} and {b}</source>
         <translation>{one} y {other} llaman a {a} y a {b}</translation>
     </message>
@@ -1256,6 +1252,10 @@
     <message>
         <source>scrapes, among other targets</source>
         <translation>recoge métricas, entre otros destinos</translation>
+    </message>
+    <message>
+        <source>Workloads are shown by name only.</source>
+        <translation>Las cargas se muestran solo por su nombre.</translation>
     </message>
 </context>
 <context>

@@ -387,6 +387,13 @@ private Q_SLOTS:
         agent["spec"].erase("replicas");
         agent["spec"]["template"]["spec"]["nodeSelector"]["disk"] = "ssd";
         QVERIFY(told.after(cluster::ApplyObjects{{agent}, "agent"}, 30).contains("runs nowhere"));
+        told.after(
+            cluster::CrashProcess{"control-plane-1", cluster::ProcessKind::ControllerManager, true},
+            90);
+        agent["metadata"]["name"] = "other";
+        agent["spec"]["template"]["spec"].erase("nodeSelector");
+        QVERIFY(told.after(cluster::ApplyObjects{{agent}, "other"}, 90)
+                    .startsWith("No Controller Manager"));
     }
 
     // MAQUETA_STORY_SEEDS tries more of them.

@@ -48,7 +48,7 @@ public:
             said.front() =
                 figure_.usual.empty() || survey_.options().fillsPage
                     ? ""
-                    : sketch_.say({MAQUETA_TEXT("Board", "A box is a workload with its Service.")});
+                    : sketch_.say({MAQUETA_TEXT("Board", "Workloads are shown by name only.")});
         if (!figure_.knowsCalls && std::ranges::count_if(figure_.parts, &FigurePart::pods) > 1)
             said.insert(
                 said.begin(),
