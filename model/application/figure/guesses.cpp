@@ -49,6 +49,7 @@ public:
         for (const Node& monitor : graph_.others) {
             const api::Located manifest{*monitor.manifest};
             if (monitor.id.kind != "ServiceMonitor" || monitor.id.ns != ns ||
+                manifest.at("spec.selector").value.is_null() ||
                 !selectorMatches(wanted, labelsAt(manifest.at("metadata.labels"))))
                 continue;
             for (const Node* scraped : byNamespace_[ns])
