@@ -72,6 +72,7 @@ void Scheduler::onNode(const api::Versioned& before, const api::Versioned& now, 
     if (!queue_.hasUnschedulable()) return;
     NodeInfo alone;
     alone.setNode(node);
+    alone.slot = cache_.find(node->meta.name)->slot; // Plugins read its labels from columns.
     if (!before) return retryAfter(NodeAdd, &alone, out);
     const auto& was = before.as<api::Node>();
     if (!(was.allocatable == node->allocatable)) retryAfter(NodeAllocatableUpdate, &alone, out);
