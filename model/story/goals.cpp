@@ -190,8 +190,10 @@ void takeOver(Story& newer, const Story& older) {
 
 bool givesWay(const Story& older, const Story& newer) {
     using enum Goal;
+    // A Service or a ConfigMap often belongs to the workload before it. A Node's change never does.
+    const bool ofNode = newer.answer && newer.answer->get(field::target).starts_with("Node ");
     return !older.steps.empty() && Goals(ofWorkloads, Program).has(older.goal) &&
-           !Goals(Other, Request, Snapshot, Load, Follow).has(newer.goal);
+           (ofNode || !Goals(Other, Request, Snapshot, Load, Follow).has(newer.goal));
 }
 
 bool supersedes(const Story& newer, const Story& older) {

@@ -244,6 +244,11 @@ bool isKubectlCutOff(const Picture& now) {
 
 Sentence firstFault(const Picture& now) {
     const cluster::FaultPicture& fault = now.faults.front();
+    if (now.faults.size() > 1)
+        return {MAQUETA_TEXT("Story", "{n} faults are left. One of them: {fault}."),
+                {number("n", now.faults.size())},
+                {{"fault", fault.isCut() ? Sentence{MAQUETA_TEXT("Story", "the network is split")}
+                                         : fault.says}}};
     if (fault.isCut()) return {MAQUETA_TEXT("Story", "The network is still split.")};
     return {MAQUETA_TEXT("Story", "This is still broken: {fault}."), {}, {{"fault", fault.says}}};
 }
@@ -286,6 +291,15 @@ Obstacle storeObstacle(const Picture& now) {
     if (!served)
         return stopped({MAQUETA_TEXT("Story", "No API server works: nothing can change.")},
                        MAQUETA_TEXT("Story", "Only an API server may read and write etcd."));
+    const auto isCutOff = [&](const ProcessPicture& p) {
+        return p.kind == ProcessKind::ApiServer && hasMajority(now, p) &&
+               areCutApart(now, balancer->machine, p.machine);
+    };
+    if (!reached && std::ranges::any_of(now.processes, isCutOff))
+        return stopped(
+            {MAQUETA_TEXT("Story", "The split keeps the load balancer from etcd's majority.")},
+            MAQUETA_TEXT("Story", "kubectl and every kubelet go through it, so neither is heard. "
+                                  "Repair the network."));
     if (!reached)
         return stopped(
             {MAQUETA_TEXT("Story", "The load balancer reaches no working API server.")},

@@ -69,6 +69,9 @@ inline bool deletesAPod(const Beat& b) {
 inline bool changesAPod(const Beat& b) {
     return changesItsTarget(b) && b.get(field::target).starts_with("Pod ");
 }
+inline bool changesANode(const Beat& b) {
+    return changesItsTarget(b) && b.get(field::target).starts_with("Node ");
+}
 // The teller has joined the switches of one instant.
 inline bool ofSeveral(const Beat& b) {
     return b.get(field::count) > 1;

@@ -188,7 +188,7 @@ constexpr Plot ofReactions[] = {
     {BeatKind::PodScheduled, nullptr, placing, Milestone::Scheduled, Move::Writes,
      MAQUETA_TEXT("Story", "The Scheduler picks {node}"),
      MAQUETA_TEXT("Story", "The [Scheduler] picks {node} for the {workload} pod."),
-     MAQUETA_TEXT("Story", "No node that fits has more points. The Scheduler only writes the "
+     MAQUETA_TEXT("Story", "It scores the nodes that fit, and takes the best. It only writes the "
                            "record, and never talks to the node."),
      MAQUETA_TEXT("Story", "writes “{node}”"), MAQUETA_TEXT("Story", "{workload} pod: on {node}")},
     {BeatKind::ContainerStarted, When(field::restarts, "0"), Goals(Restore), Milestone::Started,

@@ -196,6 +196,17 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
             out.why = {MAQUETA_TEXT(
                 "Story",
                 "Its controller does not count it any more, and has created another pod.")};
+    } else if (kind == "Node" && !gone && verb != "unchanged" && verb != "deleted") {
+        out.says = {MAQUETA_TEXT("Story", "The record of {name} is changed."), named};
+        if (story.tally.created + story.tally.deleted == 0 && state.outcome == Outcome::Met)
+            out.why =
+                story.followed.empty()
+                    ? Sentence{MAQUETA_TEXT(
+                          "Story",
+                          "Pods that run stay where they are. Labels count when a pod is placed.")}
+                    : Sentence{MAQUETA_TEXT("Story",
+                                            "A pod of {workload} had waited, and has a node now."),
+                               {{"workload", story.workload}}};
     } else if (kind == "Service") {
         const auto service = std::ranges::find_if(now.services, [&](const auto& each) {
             return each.name == object.name && each.ns == object.ns;

@@ -13,7 +13,7 @@ namespace topic {
 constexpr std::string_view acted = "acted", election = "election", load = "load",
                            process = "process", removal = "removal", request = "request",
                            repair = "repair", restore = "restore", room = "room", member = "member",
-                           waiting = "waiting", writes = "writes";
+                           waiting = "waiting", writes = "writes", nodeEdit = "nodeEdit";
 } // namespace topic
 
 // After this long, what waited for a repair or a new leader has happened, retries included.
@@ -123,7 +123,8 @@ BecauseMemory::Link BecauseMemory::podCause(const Beat& beat) const {
         newest({last(beat.object), comesFromOwner(beat) ? last(beat.get(field::owner)) : Link{}});
     Link news = last(topic::restore);
     if (beat.part == "scheduler") {
-        if (known.kind == PodUnschedulable) news = newest({news, last(topic::room)});
+        if (known.kind == PodUnschedulable)
+            news = newest({news, last(topic::room), last(topic::nodeEdit)});
         news = newest({news, last("Lease kube-scheduler")});
     } else if (beat.part == "kubelet" && !is(beat, {PodReady, PodNotReady})) {
         const std::string_view ns = base::cut(base::cut(beat.object, ' ').second, '/').first;
@@ -131,6 +132,8 @@ BecauseMemory::Link BecauseMemory::podCause(const Beat& beat) const {
                        last("program " + keyOf(ns, '/', beat.get(field::workload)))});
     } else if (comesFromOwner(beat)) {
         news = newest({news, last("Lease kube-controller-manager")});
+        if (beat.get(field::owner).starts_with("DaemonSet"))
+            news = newest({news, last(topic::nodeEdit)});
     }
     return news.seq > known.seq && beat.at - news.at < aftermath ? news : Link{};
 }
@@ -167,7 +170,10 @@ void BecauseMemory::link(Beat& beat) {
 }
 
 void BecauseMemory::changedBy(std::int64_t act, std::string_view object) {
-    if (const Link* request = requests_.find(act)) last_.set(object, *request);
+    const Link* request = requests_.find(act);
+    if (!request) return;
+    last_.set(object, *request);
+    if (object.starts_with("Node ")) last_.set(topic::nodeEdit, *request);
 }
 
 void BecauseMemory::lostWith(std::string_view node, std::string_view owner) {
@@ -238,6 +244,7 @@ void BecauseMemory::remember(const Beat& beat) {
     if (beat.object.empty() || beat.kind == RequestAnswered) return;
 
     note(topic::room, is(beat, {NodeReady, NodeTainted, NodeChanged, PodEnded}));
+    note(topic::nodeEdit, beat.kind == NodeTainted && beat.get(field::act));
     note(topic::waiting, beat.kind == PodUnschedulable);
     note(topic::load, beat.kind == ObjectCreated && objectKind(beat) == "HorizontalPodAutoscaler");
     if (beat.kind == NodeNotReady) troubled_.set(beat.get(field::name), link);

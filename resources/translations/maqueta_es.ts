@@ -2400,10 +2400,6 @@
         <translation>Snapshot</translation>
     </message>
     <message>
-        <source>%1 records</source>
-        <translation>%1 registros</translation>
-    </message>
-    <message>
         <source>Running on the workers</source>
         <translation>En marcha en los workers</translation>
     </message>
@@ -2470,6 +2466,10 @@
     <message>
         <source>deadline in %1</source>
         <translation>plazo: %1</translation>
+    </message>
+    <message>
+        <source>%1 workloads</source>
+        <translation>%1 cargas de trabajo</translation>
     </message>
 </context>
 <context>
@@ -15703,10 +15703,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Borras {kind} {name}</translation>
     </message>
     <message>
-        <source>No node that fits has more points. The Scheduler only writes the record, and never talks to the node.</source>
-        <translation>Ningún nodo apto tiene más puntos. El Scheduler solo escribe el registro, y nunca habla con el nodo.</translation>
-    </message>
-    <message>
         <source>You did this: {act}.</source>
         <translation>Has hecho esto: {act}.</translation>
     </message>
@@ -16213,6 +16209,42 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>{n} {n|pod|pods} stopped with {machine}. No replacement runs until the control plane works again.</source>
         <translation>{n} {n|pod se detuvo|pods se detuvieron} con {machine}. No habrá reemplazos hasta que vuelva el control plane.</translation>
+    </message>
+    <message>
+        <source>The Scheduler and DaemonSets choose nodes by the labels in such records.</source>
+        <translation>El Scheduler y los DaemonSets eligen los nodos por las etiquetas de estos registros.</translation>
+    </message>
+    <message>
+        <source>{n} faults are left. One of them: {fault}.</source>
+        <translation>Quedan {n} fallos. Uno de ellos: {fault}.</translation>
+    </message>
+    <message>
+        <source>the network is split</source>
+        <translation>la red está dividida</translation>
+    </message>
+    <message>
+        <source>The split keeps the load balancer from etcd&apos;s majority.</source>
+        <translation>La división separa el balanceador de la mayoría de etcd.</translation>
+    </message>
+    <message>
+        <source>kubectl and every kubelet go through it, so neither is heard. Repair the network.</source>
+        <translation>kubectl y cada kubelet pasan por él, así que nadie los oye. Repara la red.</translation>
+    </message>
+    <message>
+        <source>It scores the nodes that fit, and takes the best. It only writes the record, and never talks to the node.</source>
+        <translation>Puntúa los nodos aptos y elige el mejor. Solo escribe el registro, y nunca habla con el nodo.</translation>
+    </message>
+    <message>
+        <source>The record of {name} is changed.</source>
+        <translation>El registro de {name} ha cambiado.</translation>
+    </message>
+    <message>
+        <source>Pods that run stay where they are. Labels count when a pod is placed.</source>
+        <translation>Los pods en marcha siguen donde están. Las etiquetas cuentan al colocar un pod.</translation>
+    </message>
+    <message>
+        <source>A pod of {workload} had waited, and has a node now.</source>
+        <translation>Un pod de {workload} esperaba, y ya tiene nodo.</translation>
     </message>
 </context>
 <context>

@@ -328,6 +328,30 @@ private Q_SLOTS:
         QVERIFY(evicted.contains("a=b:NoExecute") && evicted.contains("Remove the taint"));
     }
 
+    void aLabelIsTheCauseOfWhatItLetsRun() {
+        for (const std::string kind : {"DaemonSet", "Deployment"}) {
+            told_stories::Demonstration told(1, 2);
+            base::Json agent = tests::Story::deployment("agent", 1, "100m", "64Mi");
+            agent["kind"] = kind;
+            agent["spec"].erase("replicas");
+            agent["spec"]["template"]["spec"]["nodeSelector"]["disk"] = "ssd";
+            told.apply(agent);
+            const base::Json node = base::Json::parse(R"({"apiVersion": "v1", "kind": "Node",
+                "metadata": {"name": "worker-2", "labels": {"disk": "ssd"}}})");
+            const QString said = told.after(cluster::ApplyObjects{{node}, "node"}, 60);
+            QVERIFY(said.startsWith("The record of worker-2 is changed."));
+            QVERIFY(said.contains(kind == "DaemonSet" ? "1 pod was created" : "has a node now"));
+        }
+    }
+
+    void aSplitThatCutsOffTheLoadBalancerIsNamed() {
+        told_stories::Demonstration told(3, 1);
+        QVERIFY(told.after(cluster::CutNetwork{{"control-plane-1", "load-balancer"},
+                                               {"control-plane-2", "control-plane-3"}},
+                           90)
+                    .startsWith("The split keeps the load balancer"));
+    }
+
     void aWorkerThatIsLostWithoutQuorumIsNamed() {
         told_stories::Demonstration told(1, 1);
         told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));

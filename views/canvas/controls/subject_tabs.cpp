@@ -71,7 +71,11 @@ Line workloadsLine(const cluster::Picture& now) {
             const cluster::PodLook look = now.pods[pod].look;
             return look == cluster::PodLook::Ready || look == cluster::PodLook::Succeeded;
         });
-        const bool recorded = !pods.empty() && !now.pods[pods.front()].onlyRunning;
+        // The last pods of a workload that was deleted are not missing.
+        const bool recorded = std::ranges::any_of(pods, [&](std::uint32_t pod) {
+            return !now.pods[pod].onlyRunning &&
+                   now.pods[pod].look != cluster::PodLook::Terminating;
+        });
         if (recorded && well < std::ssize(pods))
             return lacks(plates[i].name, int(well), int(pods.size()));
     }

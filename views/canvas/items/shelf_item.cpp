@@ -97,7 +97,7 @@ void PhotoItem::draw(Drawing& d) {
         if (!rest)
             d.stroke(hexagon(at, 0.42 * px), workloadHue(shown[i].first, d.look().theme), 1.5);
         d.label(at + QPointF(0.8 * px, 0),
-                rest ? CanvasText::tr("%1 records")
+                rest ? CanvasText::tr("%1 workloads")
                            .arg(i == 0 ? QString::number(all) : QStringLiteral("+%1").arg(all - i))
                      : toQString(each.name) +
                            (each.lasts() ? QStringLiteral(" ×%1").arg(each.wanted) : QString()),
