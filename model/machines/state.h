@@ -207,7 +207,8 @@ struct StaticPodsState {
 struct ReporterState {
     // Members that asked for votes, and have heard of no leader since.
     std::set<network::ProcessId> campaigning;
-    sim::Time electedAt; // when etcd's last leader was
+    std::set<std::int64_t> writing; // Acts that have stored something since their last answer.
+    sim::Time electedAt;            // when etcd's last leader was
     // Whether the cluster takes changes, as was told last.
     enum class Writes : std::uint8_t { NotYet, Taken, Stopped } writes = Writes::NotYet;
 };

@@ -236,7 +236,7 @@ constexpr Plot ofActions[] = {
     {BeatKind::NetworkCut, nullptr, all, Milestone::Action, Move::Hand,
      MAQUETA_TEXT("Story", "The network is split"),
      MAQUETA_TEXT("Story", "[You] split the network (a partition)."),
-     MAQUETA_TEXT("Story", "Every machine works, but messages are lost at the cut.")},
+     MAQUETA_TEXT("Story", "That stops no machine, but messages are lost at the cut.")},
     {BeatKind::FaultInjected, nullptr, all, Milestone::Action, Move::Hand,
      MAQUETA_TEXT("Story", "A fault on {machine}"),
      MAQUETA_TEXT("Story", "[You] cause a fault: {text}."),

@@ -6,6 +6,7 @@
 #include "story/machine_conclusions.h"
 #include "story/obstacles.h"
 #include "story/request_conclusions.h"
+#include "story/visits.h"
 #include "story/words.h"
 #include "trace/beat_object.h"
 
@@ -85,12 +86,11 @@ Conclusion ofJob(const Picture& now, const Pods& pods) {
     const cluster::WorkloadPicture& job = *pods.workload;
     const base::SentenceFields named{{"name", job.name}, {"schedule", job.schedule}};
     if (cluster::runsOnce(job.kind) && !job.ended && !job.suspended && job.failed > 0)
-        return {
-            Outcome::Open,
-            {MAQUETA_TEXT("Story", "Not over yet: the Job {name} tries again."), named},
-            {MAQUETA_TEXT("Story",
-                          "{n} of its pods {n|has|have} failed. It gives up at its backoffLimit."),
-             {number("n", job.failed)}}};
+        return {Outcome::Open,
+                {MAQUETA_TEXT("Story", "Not over yet: the Job {name} tries again."), named},
+                {MAQUETA_TEXT("Story", "{n} of its pods {n|has|have} failed. It gives up when that "
+                                       "exceeds its backoffLimit."),
+                 {number("n", job.failed)}}};
     if (const cluster::Trouble trouble = troubleOfWorkload(now, job, pods.all); isFailure(trouble))
         return {Outcome::Failed,
                 {MAQUETA_TEXT("Story", "{name} does not get its work done."), named},
@@ -315,28 +315,8 @@ Named aimOf(const Beat& action) {
 }
 
 Conclusion afterLoad(const Story& story, const Picture& now) {
-    if (effectOf(*story.action) != cluster::ActEffect::LoadChanges) {
-        const auto* group = base::findBy(now.visitors, &cluster::VisitorsPicture::name,
-                                         story.action->get(field::name));
-        if (!group) return stateOf(now);
-        constexpr sim::Duration settling = sim::seconds(10); // Queues take a while to fill.
-        if (!group->answeredOfThousand || now.now - story.action->at < settling) return {};
-        const std::int64_t answered = *group->answeredOfThousand;
-        const Conclusion state = stateOf(now);
-        return {answered == 1000 ? Outcome::Met
-                : answered == 0  ? Outcome::Failed
-                                 : Outcome::Partly,
-                {answered == 1000 ? MAQUETA_TEXT("Story", "All visitors of {name} get an answer.")
-                 : answered == 0  ? MAQUETA_TEXT("Story", "No visitor of {name} gets an answer.")
-                                  : MAQUETA_TEXT("Story", "Some visitors of {name} get no answer."),
-                 {{"name", group->name}}},
-                answered == 1000    ? Sentence{MAQUETA_TEXT("Story", "{n} come each second."),
-                                            {number("n", group->perSecond)}}
-                : firstLacking(now) ? state.says
-                                    : Sentence{MAQUETA_TEXT(
-                                          "Story", "Its pods may be too few, or out of reach. The "
-                                                   "Traffic view shows where a visit fails.")}};
-    }
+    if (effectOf(*story.action) != cluster::ActEffect::LoadChanges)
+        return afterVisitors(story, now);
     const Named name = aimOf(*story.action);
     Conclusion out = afterWorkloads(story, now, {name});
     const cluster::WorkloadPicture* workload = podsOf(now, name).workload;
@@ -395,16 +375,6 @@ Conclusion ofGoal(const Story& story, const Picture& now) {
     return stateOf(now);
 }
 
-Sentence visitorsSince(const Story& story, const Picture& now) {
-    if (now.visitors.empty() || story.action->kind != cluster::BeatKind::Acted) return {};
-    std::int64_t lost = -story.action->get(field::lost).value_or(0);
-    for (const cluster::VisitorsPicture& group : now.visitors)
-        lost += group.timedOut + group.refused;
-    if (lost <= 0) return {MAQUETA_TEXT("Story", "Visitors lost nothing.")};
-    return {MAQUETA_TEXT("Story", "Since your action, {n} {n|visit|visits} failed in all."),
-            {number("n", lost)}};
-}
-
 } // namespace
 
 Conclusion conclusionOf(const Story& story, const Picture& now) {
@@ -443,8 +413,11 @@ Conclusion conclusionOf(const Story& story, const Picture& now) {
                out.says,
                {MAQUETA_TEXT("Story", "But your kubectl is cut off from the load balancer, so you "
                                       "can ask for nothing.")}};
-    if (!base::isAmong(story.goal, std::array{Load, Follow, Snapshot, Grow, Request, Other}))
-        out.why = std::move(out.why) + visitorsSince(story, now);
+    if (base::isAmong(story.goal, std::array{Load, Follow, Snapshot, Other})) return out;
+    const bool visitsFail = failingVisits(now).has_value();
+    if (visitsFail && out.outcome == Outcome::Met) out.outcome = Outcome::Partly;
+    if (visitsFail || (story.goal != Grow && story.goal != Request))
+        out.why = std::move(out.why) + visitsSince(story, now);
     return out;
 }
 

@@ -71,13 +71,15 @@ void noteAnswer(Story& story, const Beat& beat) {
     const bool refused = story.answer && !story.answer->get(field::ok);
     const bool remarks = story.answer && (story.answer->field(field::warnings.name) ||
                                           story.answer->field(field::lacks.name));
+    if (story.answer && beat.get(field::unchanged) && !refused) return;
     if (refused ? story.answer->object == beat.object : !remarks || !beat.get(field::ok))
         story.answer = std::make_shared<const Beat>(beat);
     // Most changes of a template make no beat of their own.
     const std::string_view target = beat.get(field::target), verb = beat.get(field::verb);
     const std::string_view kind = target.substr(0, target.find(' '));
-    if (!beat.get(field::ok) || verb == "deleted" || kind == "Pod" || !api::info(kind).hasPods())
-        return;
+    if (!beat.get(field::ok) || beat.get(field::unchanged)) return;
+    story.tally.nodes += kind == "Node";
+    if (verb == "deleted" || kind == "Pod" || !api::info(kind).hasPods()) return;
     addWorkload(story, namedIn(target));
     if (story.goal == Goal::Request) story.goal = Goal::Update;
 }

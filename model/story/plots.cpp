@@ -77,7 +77,7 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT("Story", "The [{process}] on {machine} starts again."),
      MAQUETA_TEXT(
          "Story",
-         "Its machine restarts a process that has ended. It remembers only what is on a disk.")},
+         "A process that has ended is restarted on its machine. It has to read its state again.")},
     // Nodes.
     {BeatKind::NodeNotReady, isSilentWorker, harms, Milestone::NodeLost, Move::Writes,
      MAQUETA_TEXT("Story", "{name} is marked NotReady"),

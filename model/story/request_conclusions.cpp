@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "story/conclusion.h"
 #include "story/obstacles.h"
+#include "story/visits.h"
 #include "story/words.h"
 
 #include <algorithm>
@@ -19,8 +20,11 @@ namespace field = cluster::field;
 Sentence podsAfter(const Story& story, const Picture& now, const Conclusion& state) {
     const Tally& tally = story.tally;
     if (tally.created + tally.deleted == 0)
-        return state.outcome == Outcome::Failed || firstLacking(now) ? state.says
-                                                                     : podsThatRun(now);
+        return state.outcome == Outcome::Failed || firstLacking(now)
+                   ? Sentence{MAQUETA_TEXT("Story", "Meanwhile: {state}"),
+                              {},
+                              {{"state", state.says}}}
+                   : podsThatRun(now);
     return Sentence{
                tally.created == 0
                    ? MAQUETA_TEXT("Story", "As a result, {gone} {gone|pod was|pods were} deleted.")
@@ -33,7 +37,8 @@ Sentence podsAfter(const Story& story, const Picture& now, const Conclusion& sta
 }
 
 // A Service is there to lead to pods. `service` is null when the picture does not have it.
-void judgeService(const cluster::ServicePicture* service, bool gone, Conclusion& out) {
+void judgeService(const Picture& now, const cluster::ServicePicture* service, bool gone,
+                  Conclusion& out) {
     if (gone)
         out.why = {MAQUETA_TEXT("Story",
                                 "Its name and address lead to no pod any more. The pods run on.")};
@@ -41,6 +46,14 @@ void judgeService(const cluster::ServicePicture* service, bool gone, Conclusion&
     if (service->ready > 0) {
         out.why = {MAQUETA_TEXT("Story", "It leads to {n} Ready {n|pod|pods}."),
                    {number("n", service->ready)}};
+        if (const auto step = failingVisits(now);
+            step && step->end == cluster::FlowEnd::Lost &&
+            step->service == service->ns + '/' + service->name)
+            out = {
+                Outcome::Partly,
+                {MAQUETA_TEXT("Story", "The Service {name} leads to Ready pods, but loses visits."),
+                 {{"name", service->name}}},
+                {MAQUETA_TEXT("Story", "Compare its targetPort with the pods' port.")}};
         return;
     }
     out = {Outcome::Partly,
@@ -154,8 +167,10 @@ Sentence podsThatRun(const Picture& now) {
 Conclusion afterRequest(const Story& story, const Picture& now) {
     const Beat& answer = *story.answer;
     // Of several objects, the conclusion names the one that the first step has named.
-    const std::string_view verb = answer.get(field::verb),
-                           target = story.effect ? story.effect->object : answer.get(field::target);
+    const Beat& first = story.steps.empty() ? answer : *story.steps.front()->beat;
+    const std::string_view verb =
+                               answer.get(field::unchanged) ? "unchanged" : answer.get(field::verb),
+                           target = story.effect ? story.effect->object : first.get(field::target);
     const std::string_view kind = target.substr(0, target.find(' '));
     const auto change = story.effect ? story.effect->kind : answer.kind;
     const bool gone = change == cluster::BeatKind::ObjectDeleted;
@@ -197,7 +212,10 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
                 "Story",
                 "Its controller does not count it any more, and has created another pod.")};
     } else if (kind == "Node" && !gone && verb != "unchanged" && verb != "deleted") {
-        out.says = {MAQUETA_TEXT("Story", "The record of {name} is changed."), named};
+        out.says = {story.tally.nodes > 1
+                        ? MAQUETA_TEXT("Story", "The records of {n} nodes are changed.")
+                        : MAQUETA_TEXT("Story", "The record of {name} is changed."),
+                    {named.back(), number("n", story.tally.nodes)}};
         if (story.tally.created + story.tally.deleted == 0 && state.outcome == Outcome::Met)
             out.why =
                 story.followed.empty()
@@ -211,7 +229,7 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
         const auto service = std::ranges::find_if(now.services, [&](const auto& each) {
             return each.name == object.name && each.ns == object.ns;
         });
-        judgeService(service == now.services.end() ? nullptr : &*service, gone, out);
+        judgeService(now, service == now.services.end() ? nullptr : &*service, gone, out);
     }
     if (Obstacle lack = story.tally.deleted > 0 ? lackAmong(now, story.workloads) : Obstacle()) {
         // The pods may have been missing before, so the change has to be named.

@@ -123,6 +123,7 @@ struct Tally {
     int deleted = 0;
     int restarted = 0; // containers
     int elections = 0;
+    int nodes = 0;              // whose records the person has changed
     bool podsDisturbed = false; // By whatever cause.
     std::optional<std::int64_t> leastAvailable = {};
     // When these happened first.

@@ -252,6 +252,7 @@ bool Teller::tell(Open& open, Story& story, const Beat& beat) {
     if (opens &&
         !(beat.kind == BeatKind::RequestAnswered ? beat.get(field::ok) : story.goal == Goal::Drain))
         return false;
+    if (opens && beat.get(field::unchanged) && story.goal != Goal::Drain) return false;
     const Plot* ofEffect = opens && story.effect ? plotFor(*story.effect, story.goal) : nullptr;
     const bool byEffect = ofEffect && ofEffect->milestone == Milestone::Action;
     const Plot* plot = byEffect ? ofEffect : plotFor(beat, story.goal);
@@ -289,8 +290,7 @@ bool Teller::tell(Open& open, Story& story, const Beat& beat) {
     story.steps.push_back(std::make_shared<const Step>(std::move(step)));
     if (beat.kind == BeatKind::SnapshotSaved)
         keepLast(snapshots_, story.steps.back(), mostSnapshots);
-    if (opens && plot->move == Move::Asks && beat.get(field::verb) != "unchanged")
-        keepLast(changes_, story.steps.back(), mostChanges);
+    if (opens && plot->move == Move::Asks) keepLast(changes_, story.steps.back(), mostChanges);
     return true;
 }
 

@@ -73,6 +73,7 @@ using Ages = std::vector<std::optional<std::int64_t>>;
     X(ok, bool, "ok")                                                                              \
     X(verb, std::string, "verb")                                                                   \
     X(code, std::int64_t, "code")                                                                  \
+    X(unchanged, bool, "unchanged") \
     X(stored, bool, "stored")                                                                      \
     X(warnings, std::string, "warnings") \
     X(lacks, std::string, "lacks")                                                                 \

@@ -14795,10 +14795,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>[Tú] divides la red (una partición).</translation>
     </message>
     <message>
-        <source>Every machine works, but messages are lost at the cut.</source>
-        <translation>Todas las máquinas funcionan, pero los mensajes se pierden en el corte.</translation>
-    </message>
-    <message>
         <source>A fault on {machine}</source>
         <translation>Un fallo en {machine}</translation>
     </message>
@@ -15101,10 +15097,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>The [{process}] on {machine} starts again.</source>
         <translation>El [{process}] de {machine} arranca de nuevo.</translation>
-    </message>
-    <message>
-        <source>Its machine restarts a process that has ended. It remembers only what is on a disk.</source>
-        <translation>Su máquina reinicia un proceso que ha terminado. Solo recuerda lo que está en un disco.</translation>
     </message>
     <message>
         <source>{name} is marked NotReady</source>
@@ -15683,10 +15675,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Aún no ha terminado: el Job {name} vuelve a intentarlo.</translation>
     </message>
     <message>
-        <source>{n} of its pods {n|has|have} failed. It gives up at its backoffLimit.</source>
-        <translation>Pods suyos que han fallado: {n}. Se rinde al llegar a su backoffLimit.</translation>
-    </message>
-    <message>
         <source>No visitor gets an answer.</source>
         <translation>Ningún visitante recibe respuesta.</translation>
     </message>
@@ -16015,10 +16003,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Un StatefulSet solo reemplaza {pod} cuando su registro desaparece. Borra el Node {node}.</translation>
     </message>
     <message>
-        <source>Its pods may be too few, or out of reach. The Traffic view shows where a visit fails.</source>
-        <translation>Puede que sus pods sean pocos, o inalcanzables. La vista Tráfico muestra dónde falla una visita.</translation>
-    </message>
-    <message>
         <source>So far</source>
         <translation>Hasta ahora</translation>
     </message>
@@ -16245,6 +16229,70 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>A pod of {workload} had waited, and has a node now.</source>
         <translation>Un pod de {workload} esperaba, y ya tiene nodo.</translation>
+    </message>
+    <message>
+        <source>That stops no machine, but messages are lost at the cut.</source>
+        <translation>Eso no detiene ninguna máquina, pero los mensajes se pierden en el corte.</translation>
+    </message>
+    <message>
+        <source>{n} of its pods {n|has|have} failed. It gives up when that exceeds its backoffLimit.</source>
+        <translation>{n|Ha|Han} fallado {n} de sus pods. Se rinde al superar su backoffLimit.</translation>
+    </message>
+    <message>
+        <source>A process that has ended is restarted on its machine. It has to read its state again.</source>
+        <translation>Un proceso que termina se reinicia en su máquina. Tiene que volver a leer su estado.</translation>
+    </message>
+    <message>
+        <source>Meanwhile: {state}</source>
+        <translation>Mientras tanto: {state}</translation>
+    </message>
+    <message>
+        <source>The Service {name} leads to Ready pods, but loses visits.</source>
+        <translation>El Service {name} lleva a pods Ready, pero pierde visitas.</translation>
+    </message>
+    <message>
+        <source>Compare its targetPort with the pods&apos; port.</source>
+        <translation>Compara su targetPort con el puerto de los pods.</translation>
+    </message>
+    <message>
+        <source>The records of {n} nodes are changed.</source>
+        <translation>Han cambiado los registros de {n} nodos.</translation>
+    </message>
+    <message>
+        <source>a NetworkPolicy blocks them</source>
+        <translation>una NetworkPolicy las bloquea</translation>
+    </message>
+    <message>
+        <source>the Service {service} has no pod for them</source>
+        <translation>el Service {service} no tiene pod para ellas</translation>
+    </message>
+    <message>
+        <source>{name} is not found</source>
+        <translation>no se encuentra {name}</translation>
+    </message>
+    <message>
+        <source>DNS does not answer</source>
+        <translation>el DNS no responde</translation>
+    </message>
+    <message>
+        <source>no worker answers</source>
+        <translation>ningún worker responde</translation>
+    </message>
+    <message>
+        <source>a pod of {name} does not answer</source>
+        <translation>un pod de {name} no responde</translation>
+    </message>
+    <message>
+        <source>{name} does not answer</source>
+        <translation>{name} no responde</translation>
+    </message>
+    <message>
+        <source>Visits fail: {cause}.</source>
+        <translation>Fallan visitas: {cause}.</translation>
+    </message>
+    <message>
+        <source>The Traffic view shows where.</source>
+        <translation>La vista Tráfico muestra dónde.</translation>
     </message>
 </context>
 <context>

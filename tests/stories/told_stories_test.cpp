@@ -352,6 +352,36 @@ private Q_SLOTS:
                     .startsWith("The split keeps the load balancer"));
     }
 
+    void aWrongPortIsNoSuccessWhileVisitsFail() {
+        told_stories::Demonstration told(1, 1);
+        base::Json web = tests::Story::deployment("web", 2, "100m", "64Mi");
+        web["spec"]["template"]["spec"]["containers"][0]["ports"][0]["containerPort"] = 80;
+        told.apply(web);
+        base::Json service = base::Json::parse(R"({"apiVersion": "v1", "kind": "Service",
+            "metadata": {"name": "web"},
+            "spec": {"selector": {"app": "web"}, "ports": [{"port": 80, "targetPort": 80}]}})");
+        told.apply(service);
+        QVERIFY(told.after(cluster::SetVisitors{.to = "service/default/web", .perSecond = 10}, 30)
+                    .startsWith("All visitors"));
+        service["spec"]["ports"][0]["targetPort"] = 8081;
+        const QString said = told.after(cluster::ApplyObjects{{service}, "web"}, 30);
+        QVERIFY(said.contains("targetPort") && said.endsWith("a pod of web does not answer."));
+        service["spec"]["ports"][0]["targetPort"] = 80;
+        told.apply(service);
+        QVERIFY(told.after(cluster::ScaleObject{"Deployment", "default", "web", 0}, 60)
+                    .endsWith("the Service web has no pod for them."));
+    }
+
+    void aWriteThatChangesNothingIsNotTold() {
+        told_stories::Demonstration told(1, 1);
+        const base::Json web = tests::Story::deployment("web", 2, "100m", "64Mi");
+        told.apply(web);
+        QVERIFY(told.after(cluster::ScaleObject{"Deployment", "default", "web", 2}, 5)
+                    .startsWith("Deployment web was already as you ask."));
+        const base::Json api = tests::Story::deployment("api", 1, "100m", "64Mi");
+        QVERIFY(told.after(cluster::ApplyObjects{{web, api}, "both"}, 30).startsWith("api runs 1"));
+    }
+
     void aWorkerThatIsLostWithoutQuorumIsNamed() {
         told_stories::Demonstration told(1, 1);
         told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));

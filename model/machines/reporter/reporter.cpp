@@ -247,6 +247,7 @@ void Reporter::rejoined(network::ProcessId self, std::uint64_t leaderId, std::ui
 
 void Reporter::note(network::ProcessId self, const KubectlRequestEnd& end) {
     if (end.answer) observer().onAnswer(end.act, end.answer);
+    const bool wrote = own_.writing.erase(static_cast<std::int64_t>(end.act)) > 0;
     if (isBookkeeping(end)) return;
     const std::string who = end.client.empty() ? "kubectl" : end.client.str();
     Beat b = partBeat(self, BeatKind::RequestAnswered, who, end.title.str(), {});
@@ -290,6 +291,9 @@ void Reporter::note(network::ProcessId self, const KubectlRequestEnd& end) {
         b.fields.insert(b.fields.end(), quorum.begin(), quorum.end());
     }
     if (end.object) b.fields.emplace_back(field::target, objectText(*end.object.object));
+    // kubectl says "configured" of any patch, but the API server stores none that changes nothing.
+    if (written && !wrote && end.verb != "created" && end.verb != "evicted")
+        b.fields.emplace_back(field::unchanged, true);
     addWay(b, self);
     std::string warnings;
     for (const base::Text& warning : end.warnings) {

@@ -257,6 +257,7 @@ void Reporter::note(network::ProcessId self, const api::Note& note) {
         Change c = changeOf(w_, *written);
         const std::int64_t act =
             written->client.valid() ? w_.actUnderWay(w_.process(written->client)) : 0;
+        if (act != 0) own_.writing.insert(act);
         if (!c.worthABeat && act != 0) {
             step_.because().changedBy(act, objectText(now));
             // A pod with other labels may leave its owner, which then replaces it.
