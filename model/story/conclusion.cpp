@@ -5,6 +5,7 @@
 #include "picture/words/workload_trouble.h"
 #include "story/machine_conclusions.h"
 #include "story/obstacles.h"
+#include "story/plot_conditions.h"
 #include "story/request_conclusions.h"
 #include "story/visits.h"
 #include "story/words.h"
@@ -145,11 +146,18 @@ Conclusion whenWhole(const Story& story, const Pods& pods) {
                  : MAQUETA_TEXT("Story", "New pods have replaced the old ones."),
              fields}};
     }
+    if (const BeatRef& change = story.effect ? story.effect : story.answer;
+        change && conditions::isOwnedByDeployment(*change))
+        return {Outcome::Met,
+                runs,
+                {MAQUETA_TEXT("Story", "The Deployment decides on its ReplicaSets, and its desired "
+                                       "state has not changed.")}};
     if (story.goal == Goal::Replace && tally.created > 0)
         return {Outcome::Met,
                 runs,
-                {MAQUETA_TEXT("Story", "Its controller has replaced the pod, because the desired "
-                                       "state has not changed.")}};
+                {MAQUETA_TEXT("Story", "Its controller has replaced {n} {n|pod|pods}, because the "
+                                       "desired state has not changed."),
+                 {number("n", tally.created)}}};
     if (story.goal == Goal::Program && tally.restarted > 0)
         return {Outcome::Met,
                 runs,
@@ -173,7 +181,10 @@ Conclusion whenWhole(const Story& story, const Pods& pods) {
                 {MAQUETA_TEXT("Story", "Its rollout is paused, so a new template waits.")}};
     return {Outcome::Met,
             runs,
-            {MAQUETA_TEXT("Story", "What runs is the desired state. The controllers keep it so.")}};
+            {story.goal == Goal::Update
+                 ? MAQUETA_TEXT("Story", "The change is stored, and no pod had to be replaced.")
+                 : MAQUETA_TEXT("Story",
+                                "What runs is the desired state. The controllers keep it so.")}};
 }
 
 Conclusion ofWorkload(const Story& story, const Picture& now, const Named& name) {
@@ -241,11 +252,23 @@ Conclusion afterWorkloads(const Story& story, const Picture& now, const std::vec
     }
     if (names.size() == 1 || worst.outcome != Outcome::Met) return worst;
     int serving = 0;
-    for (const Named& name : names) serving += podsOf(now, name).serving;
-    return {
-        Outcome::Met,
-        {MAQUETA_TEXT("Story", "The {n} workloads are as you asked."), {number("n", names.size())}},
-        {MAQUETA_TEXT("Story", "Together they run {n} {n|pod|pods}."), {number("n", serving)}}};
+    bool gone = true;
+    for (const Named& name : names) {
+        const Pods pods = podsOf(now, name);
+        serving += pods.serving;
+        gone = gone && !pods.workload && pods.all.empty();
+    }
+    const Sentence all{
+        names.size() == 2 ? MAQUETA_TEXT("Story", "{first} and {second}")
+                          : MAQUETA_TEXT("Story", "{first} and {n} others"),
+        {{"first", names[0].name}, {"second", names[1].name}, number("n", names.size() - 1)}};
+    if (gone)
+        return {Outcome::Met,
+                {MAQUETA_TEXT("Story", "{names} are gone."), {}, {{"names", all}}},
+                {MAQUETA_TEXT("Story", "No desired state asks for their pods any more.")}};
+    return {Outcome::Met,
+            {MAQUETA_TEXT("Story", "{names} are as you asked."), {}, {{"names", all}}},
+            {MAQUETA_TEXT("Story", "Together they run {n} {n|pod|pods}."), {number("n", serving)}}};
 }
 
 // The real kubectl drains a node itself, and asks again for each eviction that was refused.
@@ -278,7 +301,7 @@ Conclusion afterDrain(const Story& story, const Picture& now) {
                     "A PodDisruptionBudget allows no loss. Run more pods, or loosen the budget.")}};
     if (story.tally.deleted == 0)
         return {Outcome::Met,
-                {MAQUETA_TEXT("Story", "{node} is cordoned."), fields},
+                Sentence{MAQUETA_TEXT("Story", "{node} is cordoned."), fields} + otherNodes(story),
                 {MAQUETA_TEXT("Story", "It gets no new pods. Those that are on it keep running.")}};
     // A Job that fails, or a pod without an owner, is not the drain's failure.
     std::vector<Named> lasting = story.workloads;
@@ -430,7 +453,8 @@ Conclusion stateOf(const Picture& now) {
         if (lack.says.empty()) lack.says = shortageOf(pods);
         return lack;
     }
-    const Sentence pods = podsThatRun(now);
+    const Sentence pods{MAQUETA_TEXT("Story", "{n} {n|pod runs|pods run}."),
+                        {number("n", servingPods(now))}};
     if (!now.faults.empty()) return {Outcome::Partly, firstFault(now), pods};
     if (Obstacle node = nodeObstacle(now)) return *node;
     const cluster::VisitsPicture visits = now.visits();

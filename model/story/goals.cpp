@@ -60,6 +60,7 @@ std::optional<Goal> goalOfWrite(const Story& story, const Beat& beat) {
     if (beat.kind == PodCreated) return Goal::Deploy;
     if (beat.kind == PodDeleted || beat.kind == PodEnded) return Goal::Replace;
     if (!conditions::isWorkloadOfPerson(beat)) return {};
+    if (conditions::isOwnedByDeployment(beat)) return Goal::Replace;
     if (beat.kind == ObjectChanged) return Goal::Update;
     return beat.kind == ObjectCreated || conditions::isMore(beat) ? Goal::Deploy : Goal::Shrink;
 }
@@ -80,8 +81,9 @@ void noteAnswer(Story& story, const Beat& beat) {
     if (!beat.get(field::ok) || beat.get(field::unchanged)) return;
     story.tally.nodes += kind == "Node";
     if (verb == "deleted" || kind == "Pod" || !api::info(kind).hasPods()) return;
-    addWorkload(story, namedIn(target));
-    if (story.goal == Goal::Request) story.goal = Goal::Update;
+    const bool owned = conditions::isOwnedByDeployment(beat);
+    addWorkload(story, namedIn(owned ? beat.get(field::owner) : target));
+    if (story.goal == Goal::Request) story.goal = owned ? Goal::Replace : Goal::Update;
 }
 
 } // namespace
@@ -117,15 +119,18 @@ void aim(Story& story, const Beat& beat) {
     if (beat.kind == BeatKind::Acted) return;
     if (conditions::byPerson(beat)) {
         const auto goal = goalOfWrite(story, beat);
+        const Named workload =
+            cluster::objectKind(beat) == "Pod"
+                ? workloadOfPod(beat)
+                : namedIn(conditions::isOwnedByDeployment(beat) ? beat.get(field::owner)
+                                                                : beat.object);
         // Of several objects, the first workload decides.
         if (!story.effect || (goal && story.goal == Goal::Request)) keep();
         if (goal && story.goal == Goal::Request) {
             story.goal = *goal;
-            if (conditions::isWorkloadOfPerson(beat)) story.workload = cluster::objectName(beat);
+            if (conditions::isWorkloadOfPerson(beat)) story.workload = workload.name;
         }
-        if (goal && story.goal != Goal::Drain)
-            addWorkload(story, cluster::objectKind(beat) == "Pod" ? workloadOfPod(beat)
-                                                                  : namedIn(beat.object));
+        if (goal && story.goal != Goal::Drain) addWorkload(story, workload);
     } else if (const auto goal = goalOfHand(beat); goal && story.goal == Goal::Other) {
         story.goal = *goal;
         keep();
@@ -154,6 +159,10 @@ void count(Story& story, const Beat& beat) {
     case BeatKind::ContainerStarted: tally.restarted += beat.get(field::restarts) > 0; break;
     case BeatKind::NodeRegistered:
         if (!beat.get(field::existed)) tally.registered = cluster::objectName(beat);
+        break;
+    case BeatKind::ObjectDeleted:
+        tally.targetGone =
+            tally.targetGone || (story.answer && story.answer->get(field::target) == beat.object);
         break;
     case BeatKind::PodReady: tally.lastPodReady = beat.at; break;
     case BeatKind::OrphanEnded:

@@ -16,15 +16,33 @@ using cluster::Beat;
 using cluster::Picture;
 namespace field = cluster::field;
 
+// People expect more of some kinds than they do.
+const char* purposeOf(std::string_view kind) {
+    if (kind == "ConfigMap" || kind == "Secret")
+        return MAQUETA_TEXT("Story", "Pods can refer to it. A container that runs keeps the "
+                                     "environment that it started with.");
+    if (kind == "ResourceQuota" || kind == "LimitRange")
+        return MAQUETA_TEXT("Story", "It applies to new pods. Those that exist stay as they are.");
+    if (kind == "PodDisruptionBudget")
+        return MAQUETA_TEXT(
+            "Story", "It limits evictions, as in a drain. It prevents no deletion and no failure.");
+    if (kind == "NetworkPolicy")
+        return MAQUETA_TEXT("Story",
+                            "It decides which connections its pods may have, and stops no pod.");
+    return nullptr;
+}
+
 // What a request about something else than a workload has meant for the pods.
 Sentence podsAfter(const Story& story, const Picture& now, const Conclusion& state) {
     const Tally& tally = story.tally;
+    if (story.goal != Goal::Request)
+        return {MAQUETA_TEXT("Story", "The picture leaves its pods out.")};
     if (tally.created + tally.deleted == 0)
         return state.outcome == Outcome::Failed || firstLacking(now)
                    ? Sentence{MAQUETA_TEXT("Story", "Meanwhile: {state}"),
                               {},
                               {{"state", state.says}}}
-                   : podsThatRun(now);
+                   : Sentence{MAQUETA_TEXT("Story", "No pod was created or deleted for it.")};
     return Sentence{
                tally.created == 0
                    ? MAQUETA_TEXT("Story", "As a result, {gone} {gone|pod was|pods were} deleted.")
@@ -160,8 +178,10 @@ Sentence remarkIn(const Beat* answer) {
             {{"lacks", {lacks->c_str()}}}};
 }
 
-Sentence podsThatRun(const Picture& now) {
-    return {MAQUETA_TEXT("Story", "{n} {n|pod runs|pods run}."), {number("n", servingPods(now))}};
+Sentence otherNodes(const Story& story) {
+    if (story.tally.nodes < 2) return {};
+    return {MAQUETA_TEXT("Story", "The same holds for {n} more {n|node|nodes}."),
+            {number("n", story.tally.nodes - 1)}};
 }
 
 Conclusion afterRequest(const Story& story, const Picture& now) {
@@ -173,7 +193,7 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
                            target = story.effect ? story.effect->object : first.get(field::target);
     const std::string_view kind = target.substr(0, target.find(' '));
     const auto change = story.effect ? story.effect->kind : answer.kind;
-    const bool gone = change == cluster::BeatKind::ObjectDeleted;
+    const bool gone = change == cluster::BeatKind::ObjectDeleted || story.tally.targetGone;
     const Conclusion state = stateOf(now);
     if (state.outcome == Outcome::Open &&
         (story.tally.created + story.tally.deleted > 0 || (gone && kind == "Node")))
@@ -212,10 +232,7 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
                 "Story",
                 "Its controller does not count it any more, and has created another pod.")};
     } else if (kind == "Node" && !gone && verb != "unchanged" && verb != "deleted") {
-        out.says = {story.tally.nodes > 1
-                        ? MAQUETA_TEXT("Story", "The records of {n} nodes are changed.")
-                        : MAQUETA_TEXT("Story", "The record of {name} is changed."),
-                    {named.back(), number("n", story.tally.nodes)}};
+        out.says = {MAQUETA_TEXT("Story", "The record of {name} is changed."), named};
         if (story.tally.created + story.tally.deleted == 0 && state.outcome == Outcome::Met)
             out.why =
                 story.followed.empty()
@@ -225,12 +242,19 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
                     : Sentence{MAQUETA_TEXT("Story",
                                             "A pod of {workload} had waited, and has a node now."),
                                {{"workload", story.workload}}};
+    } else if (verb == "deleted" && !gone) {
+        out.outcome = kind == "Namespace" ? Outcome::Open : Outcome::Partly;
+        out.why = {MAQUETA_TEXT("Story", "Its record stays until no finalizer holds it.")};
+    } else if (const char* purpose = purposeOf(kind);
+               purpose && !gone && state.outcome == Outcome::Met) {
+        out.why = {purpose};
     } else if (kind == "Service") {
         const auto service = std::ranges::find_if(now.services, [&](const auto& each) {
             return each.name == object.name && each.ns == object.ns;
         });
         judgeService(now, service == now.services.end() ? nullptr : &*service, gone, out);
     }
+    if (kind == "Node") out.says = out.says + otherNodes(story);
     if (Obstacle lack = story.tally.deleted > 0 ? lackAmong(now, story.workloads) : Obstacle()) {
         // The pods may have been missing before, so the change has to be named.
         const bool taints = change == cluster::BeatKind::NodeTainted;

@@ -13,6 +13,8 @@ Conclusion refusalOf(const Story& story, const cluster::Beat& answer, const clus
 Conclusion afterRequest(const Story& story, const cluster::Picture& now);
 // What the API server or the model has to say of an object that was accepted.
 base::Sentence remarkIn(const cluster::Beat* answer);
-base::Sentence podsThatRun(const cluster::Picture& now);
+
+// "The same holds for 2 more nodes.", after a command that has changed several. Else nothing.
+base::Sentence otherNodes(const Story& story);
 
 } // namespace maqueta::story

@@ -124,6 +124,7 @@ struct Tally {
     int restarted = 0; // containers
     int elections = 0;
     int nodes = 0;              // whose records the person has changed
+    bool targetGone = false;    // The object that the answer names has left etcd since.
     bool podsDisturbed = false; // By whatever cause.
     std::optional<std::int64_t> leastAvailable = {};
     // When these happened first.

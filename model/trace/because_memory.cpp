@@ -253,9 +253,10 @@ void BecauseMemory::remember(const Beat& beat) {
         last_.erase(beat.object);
     else
         last_.set(beat.object, link);
-    // A pod that is going is what its owner will answer to.
+    // An owner answers to a pod that is going, and to a ReplicaSet that a person deletes.
     const std::string_view owner = beat.get(field::owner);
-    note(owner, !owner.empty() && is(beat, {PodDeleted, PodEnded}));
+    const bool meddles = beat.get(field::act) && beat.kind == ObjectDeleted;
+    note(owner, !owner.empty() && (meddles || is(beat, {PodDeleted, PodEnded})));
 }
 
 } // namespace maqueta::cluster

@@ -14135,10 +14135,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Los pods nuevos han sustituido a los antiguos.</translation>
     </message>
     <message>
-        <source>Its controller has replaced the pod, because the desired state has not changed.</source>
-        <translation>Su controlador ha sustituido el pod, porque el estado deseado no ha cambiado.</translation>
-    </message>
-    <message>
         <source>The kubelet has restarted the container. The pod is the same one.</source>
         <translation>El kubelet ha reiniciado el contenedor. El pod es el mismo.</translation>
     </message>
@@ -16159,10 +16155,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>[Tú] borras a la fuerza un pod de {workload}.</translation>
     </message>
     <message>
-        <source>The {n} workloads are as you asked.</source>
-        <translation>Las {n} cargas están como pediste.</translation>
-    </message>
-    <message>
         <source>Together they run {n} {n|pod|pods}.</source>
         <translation>Entre todas ejecutan {n} {n|pod|pods}.</translation>
     </message>
@@ -16255,10 +16247,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Compara su targetPort con el puerto de los pods.</translation>
     </message>
     <message>
-        <source>The records of {n} nodes are changed.</source>
-        <translation>Han cambiado los registros de {n} nodos.</translation>
-    </message>
-    <message>
         <source>a NetworkPolicy blocks them</source>
         <translation>una NetworkPolicy las bloquea</translation>
     </message>
@@ -16293,6 +16281,70 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>The Traffic view shows where.</source>
         <translation>La vista Tráfico muestra dónde.</translation>
+    </message>
+    <message>
+        <source>The Deployment decides on its ReplicaSets, and its desired state has not changed.</source>
+        <translation>El Deployment decide sobre sus ReplicaSets, y su estado deseado no ha cambiado.</translation>
+    </message>
+    <message>
+        <source>Its controller has replaced {n} {n|pod|pods}, because the desired state has not changed.</source>
+        <translation>Su controlador ha sustituido {n} {n|pod|pods}, porque el estado deseado no ha cambiado.</translation>
+    </message>
+    <message>
+        <source>The change is stored, and no pod had to be replaced.</source>
+        <translation>El cambio está guardado, y no hubo que sustituir ningún pod.</translation>
+    </message>
+    <message>
+        <source>{first} and {second}</source>
+        <translation>{first} y {second}</translation>
+    </message>
+    <message>
+        <source>{first} and {n} others</source>
+        <translation>{first} y {n} más</translation>
+    </message>
+    <message>
+        <source>{names} are gone.</source>
+        <translation>{names} ya no existen.</translation>
+    </message>
+    <message>
+        <source>No desired state asks for their pods any more.</source>
+        <translation>Ningún estado deseado pide ya sus pods.</translation>
+    </message>
+    <message>
+        <source>{names} are as you asked.</source>
+        <translation>{names} están como pediste.</translation>
+    </message>
+    <message>
+        <source>Pods can refer to it. A container that runs keeps the environment that it started with.</source>
+        <translation>Los pods pueden usarlo. Un contenedor en marcha conserva el entorno con el que arrancó.</translation>
+    </message>
+    <message>
+        <source>It applies to new pods. Those that exist stay as they are.</source>
+        <translation>Se aplica a los pods nuevos. Los que existen siguen igual.</translation>
+    </message>
+    <message>
+        <source>It limits evictions, as in a drain. It prevents no deletion and no failure.</source>
+        <translation>Limita los desalojos, como al drenar un nodo. No impide borrados ni fallos.</translation>
+    </message>
+    <message>
+        <source>It decides which connections its pods may have, and stops no pod.</source>
+        <translation>Decide qué conexiones pueden tener sus pods, y no detiene ninguno.</translation>
+    </message>
+    <message>
+        <source>The picture leaves its pods out.</source>
+        <translation>La imagen no muestra sus pods.</translation>
+    </message>
+    <message>
+        <source>No pod was created or deleted for it.</source>
+        <translation>No se ha creado ni borrado ningún pod por ello.</translation>
+    </message>
+    <message>
+        <source>The same holds for {n} more {n|node|nodes}.</source>
+        <translation>Lo mismo vale para {n} {n|nodo|nodos} más.</translation>
+    </message>
+    <message>
+        <source>Its record stays until no finalizer holds it.</source>
+        <translation>Su registro sigue hasta que ningún finalizer lo retenga.</translation>
     </message>
 </context>
 <context>

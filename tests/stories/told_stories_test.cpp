@@ -382,6 +382,29 @@ private Q_SLOTS:
         QVERIFY(told.after(cluster::ApplyObjects{{web, api}, "both"}, 30).startsWith("api runs 1"));
     }
 
+    void aDeploymentPutsItsReplicaSetBack() {
+        told_stories::Demonstration told(1, 1);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        const std::string pod = told.picture().pods[0].name, set = pod.substr(0, pod.rfind('-'));
+        const QString back = "web runs 2 of 2 pods. The Deployment decides";
+        QVERIFY(told.after(cluster::DeleteObject{"ReplicaSet", "default", set, {}}, 60)
+                    .startsWith(back));
+        QVERIFY(
+            told.after(cluster::ScaleObject{"ReplicaSet", "default", set, 5}, 60).startsWith(back));
+    }
+
+    void aDeletionIsOverWhenTheRecordHasLeft() {
+        told_stories::Demonstration told(1, 1);
+        told.apply(base::Json::parse(R"({"apiVersion": "v1", "kind": "Namespace",
+            "metadata": {"name": "team"}})"));
+        QVERIFY(told.after(cluster::DeleteObject{"Namespace", "", "team", {}}, 60)
+                    .startsWith("Namespace team is deleted."));
+        told.apply(base::Json::parse(R"({"apiVersion": "v1", "kind": "ConfigMap",
+            "metadata": {"name": "held", "finalizers": ["example.com/hold"]}})"));
+        QVERIFY(told.after(cluster::DeleteObject{"ConfigMap", "default", "held", {}}, 60)
+                    .contains("finalizer"));
+    }
+
     void aWorkerThatIsLostWithoutQuorumIsNamed() {
         told_stories::Demonstration told(1, 1);
         told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));

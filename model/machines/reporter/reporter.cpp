@@ -291,6 +291,9 @@ void Reporter::note(network::ProcessId self, const KubectlRequestEnd& end) {
         b.fields.insert(b.fields.end(), quorum.begin(), quorum.end());
     }
     if (end.object) b.fields.emplace_back(field::target, objectText(*end.object.object));
+    if (const api::OwnerReference* owner = end.object ? end.object->meta.controller() : nullptr)
+        b.fields.emplace_back(field::owner,
+                              objectText(owner->kind, end.object->meta.ns, owner->name));
     // kubectl says "configured" of any patch, but the API server stores none that changes nothing.
     if (written && !wrote && end.verb != "created" && end.verb != "evicted")
         b.fields.emplace_back(field::unchanged, true);

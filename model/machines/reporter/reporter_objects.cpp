@@ -260,9 +260,8 @@ void Reporter::note(network::ProcessId self, const api::Note& note) {
         if (act != 0) own_.writing.insert(act);
         if (!c.worthABeat && act != 0) {
             step_.because().changedBy(act, objectText(now));
-            // A pod with other labels may leave its owner, which then replaces it.
-            if (const api::OwnerReference* owner = now.meta.controller();
-                owner && now.kind == api::Kind::Pod)
+            // Its owner may replace a pod with other labels, or set a ReplicaSet back.
+            if (const api::OwnerReference* owner = now.meta.controller())
                 step_.because().changedBy(act, objectText(owner->kind, now.meta.ns, owner->name));
         }
         if (const auto* pod = api::objectCast<api::Pod>(&now);
