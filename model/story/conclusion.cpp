@@ -187,6 +187,23 @@ Conclusion whenWhole(const Story& story, const Pods& pods) {
                                 "What runs is the desired state. The controllers keep it so.")}};
 }
 
+// The counts may be right while another pod than those that serve cannot run.
+const cluster::PodPicture* stuckAmong(const Picture& now, const Pods& pods) {
+    for (const std::uint32_t index : pods.all)
+        if (const cluster::PodPicture& pod = now.pods[index];
+            pod.look != cluster::PodLook::Terminating && pod.phase != "Failed" && !pod.isFine() &&
+            !pod.onlyRunning && isFailure(now.troubleOf(pod)))
+            return &pod;
+    return nullptr;
+}
+
+// All its pods are well, and none has been replaced for a while.
+bool keepsOldPods(const Story& story, const Picture& now, const Pods& pods) {
+    constexpr sim::Duration quiet = sim::seconds(30);
+    return !pods.workload->isDeployment() && pods.serving == std::ssize(pods.all) &&
+           now.now - story.tally.lastPodReady.value_or(story.action->at) > quiet;
+}
+
 Conclusion ofWorkload(const Story& story, const Picture& now, const Named& name) {
     const Pods pods = podsOf(now, name);
     if (!pods.workload) return withoutRecord(story, now, name, pods);
@@ -201,7 +218,21 @@ Conclusion ofWorkload(const Story& story, const Picture& now, const Named& name)
                  {{"name", name.name}}},
                 {MAQUETA_TEXT("Story", "Compare its nodeSelector, affinity and tolerations with "
                                        "the nodes' labels and taints.")}});
-    const bool updates = pods.old > 0 && !pods.workload->paused && story.goal == Goal::Update;
+    const cluster::PodPicture* stuck = stuckAmong(now, pods);
+    const bool updates =
+        pods.old > 0 && !pods.workload->paused && (story.goal == Goal::Update || stuck);
+    if (stuck && !updates && !pods.lacks() && cluster::hasOrdinals(pods.workload->kind))
+        return {Outcome::Partly,
+                {MAQUETA_TEXT("Story", "{name} removes no pod while {pod} is not Ready."),
+                 {{"name", name.name}, {"pod", stuck->name}}},
+                lackOf(now, pods).why};
+    if (updates && keepsOldPods(story, now, pods))
+        return {Outcome::Partly,
+                {MAQUETA_TEXT("Story", "{name} keeps {n} old {n|pod|pods}."),
+                 {{"name", name.name}, number("n", pods.old)}},
+                {MAQUETA_TEXT(
+                    "Story",
+                    "Look at its updateStrategy: OnDelete and a partition leave old pods alone.")}};
     if (!pods.lacks() && !updates && pods.serving == pods.workload->wanted) {
         const auto* node = pods.ending ? now.machineAt(pods.ending->machine) : nullptr;
         if (story.goal != Goal::Shrink || !node || !node->ready) return whenWhole(story, pods);

@@ -67,8 +67,11 @@ Sentence costOf(const Story& story, const Picture& now) {
 }
 
 Conclusion afterReplacement(const Story& story, const Picture& now) {
-    Sentence why{
-        MAQUETA_TEXT("Story", "Pods never move: these are new ones, made from the desired state.")};
+    Sentence why =
+        story.tally.ownerless.empty()
+            ? Sentence{MAQUETA_TEXT(
+                  "Story", "Pods never move: these are new ones, made from the desired state.")}
+            : ownerlessIn(story);
     for (const Named& each : story.workloads)
         if (const Pods pods = podsOf(now, each); pods.workload && pods.running > pods.serving) {
             why = {MAQUETA_TEXT("Story", "The old containers run on, unheard: {name} runs {n} "
@@ -80,7 +83,7 @@ Conclusion afterReplacement(const Story& story, const Picture& now) {
             {MAQUETA_TEXT("Story", "{n} {n|pod was|pods were} replaced after {span}."),
              {number("n", story.tally.created)},
              {{"span", spanOf(story.tally.lastPodReady.value_or(now.now) - story.action->at)}}},
-            story.tally.ownerless.empty() ? why : ownerlessIn(story)};
+            why};
 }
 
 Conclusion afterCut(const Story& story, const Picture& now) {

@@ -213,7 +213,7 @@ int podsOn(const Picture& now, const MachinePicture& machine) {
 
 Sentence ownerlessIn(const Story& story) {
     if (story.tally.ownerless.empty()) return {};
-    return {MAQUETA_TEXT("Story", "{name} had no owner, and is gone for good."),
+    return {MAQUETA_TEXT("Story", "{name} had no owner, so nothing replaces it."),
             {{"name", story.tally.ownerless.name}}};
 }
 

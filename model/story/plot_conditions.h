@@ -87,9 +87,18 @@ inline bool isSilentWorker(const Beat& b) {
     return base::isAmong(b.get(field::role), {"worker", ""}) &&
            b.get(field::reason) == "NodeStatusUnknown" && b.get(field::silence).has_value();
 }
+inline bool byTaint(const Beat& b) {
+    return b.part == "taint-eviction-controller";
+}
+inline bool byDaemonSet(const Beat& b) {
+    return b.part == "daemonset-controller";
+}
+inline bool removesATaint(const Beat& b) {
+    return byPerson(b) && b.get(field::added).empty() && !b.get(field::removed).empty();
+}
 // A ReplicaSet replaces its pod at once, so that is the one to follow.
 inline bool isEvicted(const Beat& b) {
-    return b.part == "taint-eviction-controller" && b.get(field::owner).starts_with("ReplicaSet");
+    return byTaint(b) && b.get(field::owner).starts_with("ReplicaSet");
 }
 inline bool isCollected(const Beat& b) {
     return b.part == "pod-garbage-collector" && !b.get(field::node).empty();
@@ -97,6 +106,9 @@ inline bool isCollected(const Beat& b) {
 inline bool isCollectedReplica(const Beat& b) {
     return isCollected(b) && !b.get(field::owner).empty() &&
            !b.get(field::owner).starts_with("DaemonSet");
+}
+inline bool isCollectedFromANode(const Beat& b) {
+    return isCollectedReplica(b) && b.get(field::existed);
 }
 inline bool ofDaemonSet(const Beat& b) {
     return b.get(field::owner).starts_with("DaemonSet");

@@ -17,8 +17,14 @@ using cluster::Picture;
 namespace field = cluster::field;
 
 // People expect more of some kinds than they do.
-const char* purposeOf(std::string_view kind) {
-    if (kind == "ConfigMap" || kind == "Secret")
+const char* purposeOf(std::string_view kind, bool gone) {
+    const bool isRead = kind == "ConfigMap" || kind == "Secret";
+    if (gone)
+        return isRead ? MAQUETA_TEXT(
+                            "Story",
+                            "Pods that use it run on. But a new pod that needs it cannot start.")
+                      : nullptr;
+    if (isRead)
         return MAQUETA_TEXT("Story", "Pods can refer to it. A container that runs keeps the "
                                      "environment that it started with.");
     if (kind == "ResourceQuota" || kind == "LimitRange")
@@ -33,12 +39,12 @@ const char* purposeOf(std::string_view kind) {
 }
 
 // What a request about something else than a workload has meant for the pods.
-Sentence podsAfter(const Story& story, const Picture& now, const Conclusion& state) {
+Sentence podsAfter(const Story& story, const Picture& now, const Conclusion& state, bool ofNode) {
     const Tally& tally = story.tally;
     if (story.goal != Goal::Request)
         return {MAQUETA_TEXT("Story", "The picture leaves its pods out.")};
     if (tally.created + tally.deleted == 0)
-        return state.outcome == Outcome::Failed || firstLacking(now)
+        return ofNode && firstLacking(now)
                    ? Sentence{MAQUETA_TEXT("Story", "Meanwhile: {state}"),
                               {},
                               {{"state", state.says}}}
@@ -102,7 +108,8 @@ void judgeTaints(const Story& story, const Picture& now, const std::string& node
     if (story.tally.created + story.tally.deleted > 0) return;
     out.why = {
         added.empty()
-            ? MAQUETA_TEXT("Story", "It keeps no new pod away any more. Pods that run do not move.")
+            ? MAQUETA_TEXT("Story",
+                           "That taint keeps no new pod away any more. Pods that run do not move.")
         : taint.ends_with("PreferNoSchedule")
             ? MAQUETA_TEXT("Story",
                            "The Scheduler prefers other nodes for new pods. Pods that run stay.")
@@ -210,7 +217,7 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
          : verb == "unchanged" ? MAQUETA_TEXT("Story", "{object} was already as you ask.")
                                : MAQUETA_TEXT("Story", "{object} is stored in etcd."),
          named},
-        podsAfter(story, now, state)};
+        podsAfter(story, now, state, kind == "Node")};
     if (change == cluster::BeatKind::NodeChanged) {
         out.says = {MAQUETA_TEXT("Story", "{name} takes new pods again."), named};
         if (story.tally.created == 0 && state.outcome == Outcome::Met)
@@ -244,9 +251,10 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
                                {{"workload", story.workload}}};
     } else if (verb == "deleted" && !gone) {
         out.outcome = kind == "Namespace" ? Outcome::Open : Outcome::Partly;
-        out.why = {MAQUETA_TEXT("Story", "Its record stays until no finalizer holds it.")};
-    } else if (const char* purpose = purposeOf(kind);
-               purpose && !gone && state.outcome == Outcome::Met) {
+        out.why = {kind == "PersistentVolumeClaim"
+                       ? MAQUETA_TEXT("Story", "It stays Terminating while a pod uses it.")
+                       : MAQUETA_TEXT("Story", "Its record stays until no finalizer holds it.")};
+    } else if (const char* purpose = purposeOf(kind, gone)) {
         out.why = {purpose};
     } else if (kind == "Service") {
         const auto service = std::ranges::find_if(now.services, [&](const auto& each) {

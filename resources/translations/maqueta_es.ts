@@ -15623,10 +15623,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>un registro nuevo</translation>
     </message>
     <message>
-        <source>Its record leaves etcd. Whatever watches such records will react.</source>
-        <translation>Su registro sale de etcd. Quien vigila esos registros reaccionará.</translation>
-    </message>
-    <message>
         <source>The [Controller Manager] deletes the record of a pod of {workload}.</source>
         <translation>El [Controller Manager] borra el registro de un pod de {workload}.</translation>
     </message>
@@ -15923,10 +15919,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>{pod} aún tiene la plantilla anterior. Borra ese pod.</translation>
     </message>
     <message>
-        <source>{name} had no owner, and is gone for good.</source>
-        <translation>{name} no tenía dueño, y se ha perdido.</translation>
-    </message>
-    <message>
         <source>The load balancer reaches no working API server.</source>
         <translation>El balanceador no alcanza ningún API server que funcione.</translation>
     </message>
@@ -15965,10 +15957,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>The pod may not stay under the node&apos;s NoExecute taint. To evict is to delete: pods never move.</source>
         <translation>El pod no puede seguir bajo el taint NoExecute del nodo. Desalojar es borrar: un pod nunca se mueve.</translation>
-    </message>
-    <message>
-        <source>The [Controller Manager] counts {count} of {replicas} {workload} pods and creates more.</source>
-        <translation>El [Controller Manager] cuenta {count} de {replicas} pods de {workload} y crea más.</translation>
     </message>
     <message>
         <source>You ask the cluster: {act}.</source>
@@ -16137,10 +16125,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>{node} has the taint {taint}.</source>
         <translation>{node} tiene el taint {taint}.</translation>
-    </message>
-    <message>
-        <source>It keeps no new pod away any more. Pods that run do not move.</source>
-        <translation>Ya no aparta a los pods nuevos. Los que ya se ejecutan no se mueven.</translation>
     </message>
     <message>
         <source>The Scheduler prefers other nodes for new pods. Pods that run stay.</source>
@@ -16345,6 +16329,62 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Its record stays until no finalizer holds it.</source>
         <translation>Su registro sigue hasta que ningún finalizer lo retenga.</translation>
+    </message>
+    <message>
+        <source>You remove a taint</source>
+        <translation>Quitas un taint</translation>
+    </message>
+    <message>
+        <source>[You] remove a taint from {name}.</source>
+        <translation>[Tú] quitas un taint de {name}.</translation>
+    </message>
+    <message>
+        <source>Pods need no toleration for it any more.</source>
+        <translation>Los pods ya no necesitan tolerarlo.</translation>
+    </message>
+    <message>
+        <source>Its record leaves etcd. That alone stops no container.</source>
+        <translation>Su registro sale de etcd. Eso por sí solo no detiene ningún contenedor.</translation>
+    </message>
+    <message>
+        <source>{name} removes no pod while {pod} is not Ready.</source>
+        <translation>{name} no quita ningún pod mientras {pod} no esté Ready.</translation>
+    </message>
+    <message>
+        <source>{name} keeps {n} old {n|pod|pods}.</source>
+        <translation>{name} conserva {n} {n|pod antiguo|pods antiguos}.</translation>
+    </message>
+    <message>
+        <source>Look at its updateStrategy: OnDelete and a partition leave old pods alone.</source>
+        <translation>Mira su updateStrategy: OnDelete y una partition no tocan los pods antiguos.</translation>
+    </message>
+    <message>
+        <source>{name} had no owner, so nothing replaces it.</source>
+        <translation>{name} no tenía dueño, así que nada lo sustituye.</translation>
+    </message>
+    <message>
+        <source>A DaemonSet keeps pods only on nodes that suit it, and {node} no longer does.</source>
+        <translation>Un DaemonSet solo mantiene pods en los nodos que le sirven, y {node} ya no le sirve.</translation>
+    </message>
+    <message>
+        <source>Its node {node} is marked out-of-service, so nobody waits for its kubelet.</source>
+        <translation>Su nodo {node} está marcado como out-of-service, así que nadie espera a su kubelet.</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] counts {count} of {replicas} {workload} pods and creates the rest.</source>
+        <translation>El [Controller Manager] cuenta {count} de {replicas} pods de {workload} y crea el resto.</translation>
+    </message>
+    <message>
+        <source>Pods that use it run on. But a new pod that needs it cannot start.</source>
+        <translation>Los pods que lo usan siguen en marcha. Pero un pod nuevo que lo necesite no puede arrancar.</translation>
+    </message>
+    <message>
+        <source>That taint keeps no new pod away any more. Pods that run do not move.</source>
+        <translation>Ese taint ya no aparta a los pods nuevos. Los que están en marcha no se mueven.</translation>
+    </message>
+    <message>
+        <source>It stays Terminating while a pod uses it.</source>
+        <translation>Sigue en Terminating mientras un pod lo use.</translation>
     </message>
 </context>
 <context>

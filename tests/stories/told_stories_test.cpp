@@ -405,6 +405,27 @@ private Q_SLOTS:
                     .contains("finalizer"));
     }
 
+    void rightCountsAreNoSuccessWhileAnotherPodIsStuck() {
+        told_stories::Demonstration told(1, 2);
+        base::Json db = tests::Story::deployment("db", 2, "100m", "64Mi");
+        db["kind"] = "StatefulSet";
+        told.apply(db, 60);
+        for (const char* node : {"worker-1", "worker-2"}) told.after(cluster::Cordon{node}, 1);
+        told.after(cluster::DeleteObject{"Pod", "default", "db-0", {}}, 60);
+        QVERIFY(told.after(cluster::ScaleObject{"StatefulSet", "default", "db", 1}, 60)
+                    .startsWith("db removes no pod while db-0 is not Ready."));
+    }
+
+    void anUpdateOnDeleteDoesNotWaitForEver() {
+        told_stories::Demonstration told(1, 2);
+        base::Json db = tests::Story::deployment("db", 2, "100m", "64Mi");
+        db["kind"] = "StatefulSet";
+        db["spec"]["updateStrategy"]["type"] = "OnDelete";
+        told.apply(db, 60);
+        QVERIFY(told.after(cluster::SetImage{"StatefulSet", "default", "db", "", "nginx:1.28"}, 60)
+                    .startsWith("db keeps 2 old pods."));
+    }
+
     void aWorkerThatIsLostWithoutQuorumIsNamed() {
         told_stories::Demonstration told(1, 1);
         told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));

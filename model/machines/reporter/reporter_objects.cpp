@@ -215,10 +215,11 @@ Change replicasChange(const api::Object& before, const api::Object& now) {
 Change deletion(const Machines& world, const api::Object& object) {
     Change c{BeatKind::ObjectDeleted, "is gone", {}, !isQuiet(object)};
     if (const auto* pod = api::objectCast<api::Pod>(&object)) {
+        const api::ClusterView view(world.storeRoot());
         c.kind = BeatKind::PodEnded;
         c.fields.emplace_back(field::node, pod->nodeName.str());
-        c.fields.emplace_back(field::workload,
-                              api::ClusterView(world.storeRoot()).workloadOf(*pod).name);
+        c.fields.emplace_back(field::workload, view.workloadOf(*pod).name);
+        c.fields.emplace_back(field::existed, view.node(pod->nodeName) != nullptr);
     }
     return c;
 }
