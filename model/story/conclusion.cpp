@@ -302,11 +302,6 @@ Conclusion afterWorkloads(const Story& story, const Picture& now, const std::vec
             {MAQUETA_TEXT("Story", "Together they run {n} {n|pod|pods}."), {number("n", serving)}}};
 }
 
-// The real kubectl drains a node itself, and asks again for each eviction that was refused.
-bool waitsForBudget(const Story& story) {
-    return story.goal == Goal::Drain && story.answer && isHeldByBudget(*story.answer);
-}
-
 Conclusion afterDrain(const Story& story, const Picture& now) {
     const std::string node =
         cluster::valueOf(story.effect->field("node") ? "node" : "name", *story.effect);
@@ -323,13 +318,6 @@ Conclusion afterDrain(const Story& story, const Picture& now) {
                                        "pods, or loosen the budget."),
                  {{"budget", drain->blocked.front().budget}}}};
     }
-    if (const auto* machine = now.machine(node); machine && waitsForBudget(story))
-        return {Outcome::Partly,
-                {MAQUETA_TEXT("Story", "{n} {n|pod stays|pods stay} on {node}."),
-                 {fields.front(), number("n", podsOn(now, *machine))}},
-                {MAQUETA_TEXT(
-                    "Story",
-                    "A PodDisruptionBudget allows no loss. Run more pods, or loosen the budget.")}};
     if (story.tally.deleted == 0)
         return {Outcome::Met,
                 Sentence{MAQUETA_TEXT("Story", "{node} is cordoned."), fields} + otherNodes(story),
@@ -433,7 +421,7 @@ Conclusion ofGoal(const Story& story, const Picture& now) {
 
 Conclusion conclusionOf(const Story& story, const Picture& now) {
     const bool asks = story.action->get(field::isRequest);
-    if (asks && story.answer && !story.answer->get(field::ok) && !waitsForBudget(story))
+    if (asks && story.answer && !story.answer->get(field::ok))
         return refusalOf(story, *story.answer, now);
     const sim::Time last = story.steps.empty() ? story.action->at : story.steps.back()->beat->at;
     if (story.goal != Goal::Follow && now.now - last < reaction) {

@@ -128,11 +128,6 @@ const cluster::PodPicture* podOf(const Beat& answer, const Picture& now) {
 
 } // namespace
 
-bool isHeldByBudget(const Beat& answer) {
-    constexpr int tooManyRequests = 429;
-    return answer.get(field::code) == tooManyRequests;
-}
-
 Conclusion refusalOf(const Story& story, const Beat& answer, const Picture& now) {
     const std::string_view why = answer.get(field::why);
     const Sentence late{
@@ -157,7 +152,8 @@ Conclusion refusalOf(const Story& story, const Beat& answer, const Picture& now)
                 {MAQUETA_TEXT("Story", "No answer has reached kubectl.")},
                 store ? store->says : late};
     }
-    if (const auto* pod = isHeldByBudget(answer) ? podOf(answer, now) : nullptr;
+    constexpr int tooManyRequests = 429; // A budget refuses an eviction with this code.
+    if (const auto* pod = answer.get(field::code) == tooManyRequests ? podOf(answer, now) : nullptr;
         pod && pod->machine >= 0)
         return {
             Outcome::Partly,

@@ -6,8 +6,6 @@
 
 namespace maqueta::story {
 
-// Whether it refuses an eviction for the sake of a PodDisruptionBudget.
-bool isHeldByBudget(const cluster::Beat& answer);
 Conclusion refusalOf(const Story& story, const cluster::Beat& answer, const cluster::Picture& now);
 // The story must have its answer.
 Conclusion afterRequest(const Story& story, const cluster::Picture& now);

@@ -110,6 +110,10 @@ bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
     if (milestone == Milestone::Restarted)
         return effect.kind == BeatKind::ProcessCrashed && effect.machine == beat.machine &&
                effect.get(field::process) == beat.part;
+    // What a new taint does to the other workloads says more.
+    if (effect.kind == BeatKind::NodeTainted && !effect.get(field::added).empty() &&
+        beat.get(field::owner).starts_with("DaemonSet"))
+        return false;
     if (milestone == Milestone::Election && hasTold(story, Milestone::Leader)) return false;
     using enum Milestone;
     return effect.get(field::silent).empty() ||
