@@ -16,9 +16,9 @@ namespace field = cluster::field;
 constexpr std::size_t mostWorkloads = 200;
 constexpr Goals ofWorkloads(Goal::Deploy, Goal::Update, Goal::Shrink, Goal::Replace);
 
-void addWorkload(Story& story, Named workload) {
-    if (story.workloads.size() < mostWorkloads && !base::isAmong(workload, story.workloads))
-        story.workloads.push_back(std::move(workload));
+void addWorkload(std::vector<Named>& all, Named workload) {
+    if (all.size() < mostWorkloads && !base::isAmong(workload, all))
+        all.push_back(std::move(workload));
 }
 
 Named workloadOfPod(const Beat& beat) {
@@ -82,7 +82,7 @@ void noteAnswer(Story& story, const Beat& beat) {
     story.tally.nodes += kind == "Node";
     if (verb == "deleted" || kind == "Pod" || !api::info(kind).hasPods()) return;
     const bool owned = conditions::isOwnedByDeployment(beat);
-    addWorkload(story, namedIn(owned ? beat.get(field::owner) : target));
+    addWorkload(story.workloads, namedIn(owned ? beat.get(field::owner) : target));
     if (story.goal == Goal::Request) story.goal = owned ? Goal::Replace : Goal::Update;
 }
 
@@ -130,7 +130,7 @@ void aim(Story& story, const Beat& beat) {
             story.goal = *goal;
             if (conditions::isWorkloadOfPerson(beat)) story.workload = workload.name;
         }
-        if (goal && story.goal != Goal::Drain) addWorkload(story, workload);
+        if (goal && story.goal != Goal::Drain) addWorkload(story.workloads, workload);
     } else if (const auto goal = goalOfHand(beat); goal && story.goal == Goal::Other) {
         story.goal = *goal;
         keep();
@@ -154,7 +154,7 @@ void count(Story& story, const Beat& beat) {
             break;
         ++tally.deleted;
         if (beat.get(field::owner).empty()) tally.ownerless = namedIn(beat.object);
-        if (!ofWorkloads.has(story.goal)) addWorkload(story, workloadOfPod(beat));
+        if (!ofWorkloads.has(story.goal)) addWorkload(story.workloads, workloadOfPod(beat));
         break;
     case BeatKind::ContainerStarted: tally.restarted += beat.get(field::restarts) > 0; break;
     case BeatKind::NodeRegistered:
@@ -164,10 +164,10 @@ void count(Story& story, const Beat& beat) {
         tally.targetGone =
             tally.targetGone || (story.answer && story.answer->get(field::target) == beat.object);
         break;
+    case BeatKind::PodScheduled: ++tally.scheduled; break;
+    case BeatKind::PodPreempted: ++tally.preempted; break;
     case BeatKind::PodReady: tally.lastPodReady = beat.at; break;
-    case BeatKind::OrphanEnded:
-        if (tally.orphan.empty()) tally.orphan = workloadOfPod(beat);
-        break;
+    case BeatKind::OrphanEnded: addWorkload(tally.orphans, workloadOfPod(beat)); break;
     case BeatKind::RolloutProgress:
         for (const auto available : {beat.get(field::from), beat.get(field::available)})
             if (available)
@@ -196,7 +196,7 @@ bool joins(const Story& newer, const Story& older) {
 }
 
 void takeOver(Story& newer, const Story& older) {
-    for (const Named& workload : older.workloads) addWorkload(newer, workload);
+    for (const Named& workload : older.workloads) addWorkload(newer.workloads, workload);
 }
 
 bool givesWay(const Story& older, const Story& newer) {
@@ -215,6 +215,8 @@ bool supersedes(const Story& newer, const Story& older) {
         });
     const Beat& now = newer.effect ? *newer.effect : *newer.action;
     const Beat& before = older.effect ? *older.effect : *older.action;
+    if (before.kind == BeatKind::ObjectDeleted && cluster::objectKind(before) == "Node")
+        return newer.goal == Goal::Repair && now.get(field::machine) == cluster::objectName(before);
     if (newer.goal == Goal::Repair && older.goal == Goal::Fault)
         return now.get(field::machine).empty() ||
                now.get(field::machine) == before.get(field::machine);

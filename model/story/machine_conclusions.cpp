@@ -29,8 +29,10 @@ Sentence since(const Story& story, const char* pattern, std::optional<sim::Time>
 Sentence howPodsAre(const Story& story, const Picture& now) {
     const int pods = servingPods(now);
     if (pods == 0) return {};
-    return {story.tally.podsDisturbed ? MAQUETA_TEXT("Story", "{n} {n|pod runs|pods run}.")
-                                      : MAQUETA_TEXT("Story", "No pod stopped."),
+    // The fault before a repair may have stopped some.
+    return {story.tally.podsDisturbed || story.goal == Goal::Repair
+                ? MAQUETA_TEXT("Story", "{n} {n|pod runs|pods run}.")
+                : MAQUETA_TEXT("Story", "No pod stopped."),
             {number("n", pods)}};
 }
 
@@ -86,11 +88,13 @@ Conclusion afterReplacement(const Story& story, const Picture& now) {
             why};
 }
 
+// Without a leader there would have been an obstacle.
+const std::string& leaderOf(const Picture& now) {
+    return now.machines[now.processes.at(std::size_t(now.etcdLeader)).machine].spec.name;
+}
+
 Conclusion afterCut(const Story& story, const Picture& now) {
     const cluster::Beat& cut = causeOf(story);
-    // Without a leader there would have been an obstacle.
-    const MachinePicture& leader =
-        now.machines[now.processes.at(std::size_t(now.etcdLeader)).machine];
     Sentence bridged;
     for (const MachinePicture& m : now.machines)
         if (m.spec.role == cluster::Role::LoadBalancer &&
@@ -101,7 +105,7 @@ Conclusion afterCut(const Story& story, const Picture& now) {
     return {
         Outcome::Met,
         {MAQUETA_TEXT("Story", "The side of {machine} goes on, with {n} of {all} etcd members."),
-         {{"machine", leader.spec.name},
+         {{"machine", leaderOf(now)},
           number("n", largestSide(now)),
           number("all", now.etcdMembers)}},
         howPodsAre(story, now) + (bridged.empty() ? costOf(story, now) : bridged)};
@@ -116,10 +120,10 @@ Obstacle anyLack(const Picture& now) {
 Sentence whyEmpty(const Picture& now, const MachinePicture& machine) {
     const bool bare =
         cluster::podTableOf(now)->on(std::size_t(&machine - now.machines.data())).empty();
-    return {bare ? MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")
-                 : MAQUETA_TEXT(
-                       "Story",
-                       "It has only the pods of DaemonSets, or pods that end. Pods never move.")};
+    return {bare
+                ? MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")
+                : MAQUETA_TEXT("Story",
+                               "Pods never move. Only new pods come here, such as a DaemonSet's.")};
 }
 
 Sentence workerIsBack(const Picture& now, const MachinePicture& worker) {
@@ -225,7 +229,13 @@ Conclusion afterFault(const Story& story, const Picture& now) {
             if (const Named name{now.pods[pod].ns, now.pods[pod].workload};
                 !base::isAmong(name, workloads))
                 workloads.push_back(name);
-    if (Obstacle lack = lackAmong(now, workloads)) return *lack;
+    if (Obstacle lack = lackAmong(now, workloads)) {
+        if (cause.kind == BeatKind::NetworkCut && lack->outcome != Outcome::Open)
+            lack->why =
+                afterCut(story, now).says +
+                Sentence{MAQUETA_TEXT("Story", "It cannot replace every pod. Repair the network.")};
+        return *lack;
+    }
     if (story.tally.created > 0) return afterReplacement(story, now);
     if (cause.kind == BeatKind::NetworkCut) return afterCut(story, now);
     if (hit && hit->spec.role == cluster::Role::Client)
@@ -286,12 +296,18 @@ Conclusion afterRepair(const Story& story, const Picture& now) {
                     ? whyEmpty(now, *back)
                     : Sentence{MAQUETA_TEXT(
                           "Story", "Its kubelet runs what the records give to its node.")}};
+    Sentence says{MAQUETA_TEXT("Story", "No fault is left.")};
+    if (story.goal == Goal::Maintenance && story.tally.leader)
+        says = {MAQUETA_TEXT("Story", "etcd's leader is on {machine}."),
+                {{"machine", leaderOf(now)}}};
+    const Sentence why =
+        stepAt(story, Milestone::Stopped)
+            ? Sentence{MAQUETA_TEXT(
+                  "Story", "Containers whose pods were deleted in the meantime have stopped.")}
+            : Sentence{MAQUETA_TEXT("Story", "etcd has {n} of {all} {all|member|members}."),
+                       {number("n", largestSide(now)), number("all", now.etcdMembers)}};
     // A Job may fail, or a call lead nowhere, so this does not say that everything works.
-    return {Outcome::Met,
-            {MAQUETA_TEXT("Story", "No fault is left.")},
-            Sentence{MAQUETA_TEXT("Story", "etcd has {n} of {all} {all|member|members}."),
-                     {number("n", largestSide(now)), number("all", now.etcdMembers)}} +
-                howPodsAre(story, now)};
+    return {Outcome::Met, says, why + howPodsAre(story, now)};
 }
 
 Conclusion afterNewMachine(const Story& story, const Picture& now) {
@@ -357,7 +373,8 @@ Conclusion afterRestore(const Story& story, const Picture& now) {
         if (!node.ready && !workerObstacle(now))
             return {
                 Outcome::Partly,
-                {MAQUETA_TEXT("Story", "The records are back, but {name} runs on without one."),
+                {MAQUETA_TEXT("Story",
+                              "The records are back, but a container of {name} runs without one."),
                  named},
                 {MAQUETA_TEXT("Story",
                               "The kubelet of {node} is out of reach, so it has not read them."),
@@ -388,11 +405,12 @@ Conclusion afterRestore(const Story& story, const Picture& now) {
                        number("n", pods.serving),
                        number("all", pods.workload->wanted)}};
     says = says + undone;
-    const Named& orphan = story.tally.orphan;
+    const auto orphan = std::ranges::find_if(
+        story.tally.orphans, [&](const Named& each) { return !podsOf(now, each).workload; });
     Sentence why;
-    if (!orphan.empty() && !podsOf(now, orphan).workload)
+    if (orphan != story.tally.orphans.end())
         why = {MAQUETA_TEXT("Story", "{name} was not in the snapshot, and is gone."),
-               {{"name", orphan.name}}};
+               {{"name", orphan->name}}};
     else if (!story.tally.registered.empty())
         why = {MAQUETA_TEXT("Story", "{node} was not in the snapshot, and has registered again."),
                {{"node", story.tally.registered}}};

@@ -177,6 +177,8 @@ Pods podsOf(const Picture& now, const Named& workload) {
             out.old += serves(pod) && old;
             out.running += pod.running;
             if (pod.look == PodLook::Terminating && !out.ending) out.ending = &now.pods[i];
+            out.unready =
+                out.unready || (pod.running && !serves(pod) && pod.look != PodLook::Terminating);
             if (pod.running && !serves(pod))
                 if (const MachinePicture* node = now.machineAt(now.pods[i].machine))
                     out.unheard = out.unheard || !node->ready;
@@ -190,6 +192,8 @@ Sentence shortageOf(const Pods& pods) {
                 ? MAQUETA_TEXT(
                       "Story",
                       "The cluster counts {n} of {all} {name} pods, though {run} {run|runs|run}.")
+            : pods.unready
+                ? MAQUETA_TEXT("Story", "{n} of {all} {name} {all|pod|pods} {n|is|are} Ready.")
                 : MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
             {{"name", pods.workload->name},
              number("n", pods.serving),
@@ -291,6 +295,11 @@ Obstacle storeObstacle(const Picture& now) {
     if (!served)
         return stopped({MAQUETA_TEXT("Story", "No API server works: nothing can change.")},
                        MAQUETA_TEXT("Story", "Only an API server may read and write etcd."));
+    if (!reached && (!isAlive(*balancer) || !now.machines[balancer->machine].plugged))
+        return stopped(
+            {MAQUETA_TEXT("Story", "Without the load balancer nobody reaches an API server.")},
+            MAQUETA_TEXT("Story",
+                         "kubectl and every kubelet depend on that way. Repair the fault."));
     const auto isCutOff = [&](const ProcessPicture& p) {
         return p.kind == ProcessKind::ApiServer && hasMajority(now, p) &&
                areCutApart(now, balancer->machine, p.machine);

@@ -16,6 +16,7 @@ struct Pods {
     int serving = 0;                                    // They run, and are Ready.
     int old = 0;                                        // Of these, with a replaced template.
     int running = 0;                                    // Also those that the API does not count.
+    bool unready = false;                               // Some run, and are not Ready.
     bool unheard = false;                               // Some run on a node that is not Ready.
     const cluster::PodPicture* ending = nullptr;        // The first that is Terminating.
 

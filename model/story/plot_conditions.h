@@ -51,7 +51,8 @@ inline bool isNewDeployment(const Beat& b) {
 inline bool isMore(const Beat& b) {
     return byPerson(b) && b.get(field::to) > b.get(field::from);
 }
-inline bool isForced(const Beat& b) {
+// It is forced, or the pod has no node, or has ended.
+inline bool hasNoGrace(const Beat& b) {
     return byPerson(b) && b.get(field::grace) == 0;
 }
 inline bool isLonePodOfPerson(const Beat& b) {
@@ -92,6 +93,9 @@ inline bool byTaint(const Beat& b) {
 }
 inline bool byDaemonSet(const Beat& b) {
     return b.part == "daemonset-controller";
+}
+inline bool byStatefulSet(const Beat& b) {
+    return b.part == "statefulset-controller";
 }
 inline bool removesATaint(const Beat& b) {
     return byPerson(b) && b.get(field::added).empty() && !b.get(field::removed).empty();

@@ -105,6 +105,11 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT(
          "Story",
          "The PodDisruptionBudget {budget} allows no further loss now. The drain tries again.")},
+    {BeatKind::RequestAnswered, When(field::code, "429"), Goals(Drain), Milestone::Blocked,
+     Move::Hand, MAQUETA_TEXT("Story", "A budget holds a pod"),
+     MAQUETA_TEXT("Story", "[You] may not evict the next pod yet."),
+     MAQUETA_TEXT("Story",
+                  "A PodDisruptionBudget allows no further loss now. kubectl tries again.")},
     {BeatKind::PodDeleted, byPerson, Goals(Drain), Milestone::Deleted, Move::Asks,
      MAQUETA_TEXT("Story", "You evict a pod"),
      MAQUETA_TEXT("Story", "[You] evict a pod of {workload} from {node}."),
@@ -129,6 +134,14 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT("Story", "The [Controller Manager] deletes a pod of {workload}."),
      MAQUETA_TEXT("Story",
                   "A DaemonSet keeps pods only on nodes that suit it, and {node} no longer does."),
+     MAQUETA_TEXT("Story", "marks its record"),
+     MAQUETA_TEXT("Story", "{workload} pod: Terminating")},
+    {BeatKind::PodDeleted, byStatefulSet, Goals(Request), Milestone::Deleted, Move::Writes,
+     MAQUETA_TEXT("Story", "A pod is deleted"),
+     MAQUETA_TEXT("Story", "The [Controller Manager] deletes a pod of {workload}."),
+     MAQUETA_TEXT(
+         "Story",
+         "A StatefulSet deletes a pod that has failed, or that it does not need any more."),
      MAQUETA_TEXT("Story", "marks its record"),
      MAQUETA_TEXT("Story", "{workload} pod: Terminating")},
     {BeatKind::PodEnded, isCollectedFromANode, Goals(harms, Request), Milestone::Deleted,
@@ -198,6 +211,10 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT(
          "Story",
          "The pod stays a record (Pending). The Scheduler tries again when the cluster changes.")},
+    {BeatKind::PodPreempted, nullptr, Goals(Deploy, Update), Milestone::Blocked, Move::Alone,
+     MAQUETA_TEXT("Story", "Another pod has to go"),
+     MAQUETA_TEXT("Story", "The [Scheduler] deletes another pod from {node}."),
+     MAQUETA_TEXT("Story", "That one has a lower priority, so it has to make room (preemption).")},
     {BeatKind::PodScheduled, When(field::feasible, "1"), placing, Milestone::Scheduled,
      Move::Writes, MAQUETA_TEXT("Story", "The Scheduler picks {node}"),
      MAQUETA_TEXT("Story", "The [Scheduler] picks {node} for the {workload} pod."),
@@ -220,9 +237,8 @@ constexpr Plot ofReactions[] = {
     {BeatKind::ContainerStarted, When(field::restarts, "0"), placing, Milestone::Started,
      Move::Hears, MAQUETA_TEXT("Story", "The kubelet starts the pod"),
      MAQUETA_TEXT("Story", "The [kubelet] of {node} starts a container of {workload}."),
-     MAQUETA_TEXT(
-         "Story",
-         "It watches the API server for records that name its node. Only now does the pod run."),
+     MAQUETA_TEXT("Story", "It watches the API server for records that name its node. Until now "
+                           "the pod was only a record."),
      MAQUETA_TEXT("Story", "a pod for you")},
     {BeatKind::ContainerStarted, nullptr, Goals(Program, Load, Repair, Maintenance),
      Milestone::Started, Move::Alone, MAQUETA_TEXT("Story", "The kubelet restarts it"),
@@ -251,7 +267,7 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT("Story", "A health check fails"),
      MAQUETA_TEXT("Story", "The [kubelet] of {node} gets no good answer from {workload}."),
      MAQUETA_TEXT("Story",
-                  "The {probe} probe has failed too often, so the kubelet ends the container.")},
+                  "Its probe ({probe}) has failed too often, so the kubelet ends the container.")},
     // A request that is followed. Its answer is the conclusion.
     {BeatKind::RequestStep, isInnerFailure, all, Milestone::InnerFailure, Move::Routes,
      MAQUETA_TEXT("Story", "A call behind it fails"),

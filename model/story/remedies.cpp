@@ -12,15 +12,31 @@ using cluster::MachinePicture;
 using cluster::Picture;
 using cluster::PodLook;
 
-Sentence remedyAtVolume(const Picture& now, const std::string& name) {
+bool hasTaintAgainst(const MachinePicture& node, const cluster::PodPicture& pod) {
+    return node.spec.servesPods() && node.ready &&
+           std::ranges::any_of(node.taints, [&](const auto& taint) {
+               // The cluster would set its own taints again.
+               return !taint.starts_with("node.kubernetes.io/") &&
+                      !taint.ends_with("PreferNoSchedule") && !pod.tolerates(taint);
+           });
+}
+
+Sentence remedyAtVolume(const Picture& now, const cluster::PodPicture& pod) {
+    const std::string& name = pod.volumeNode;
     const MachinePicture* node = now.machine(name);
     return {
         !node || !node->exists
             ? MAQUETA_TEXT("Story", "Its volume is tied to {node}, and no machine has that name.")
+        : node->on && !node->registered
+            ? MAQUETA_TEXT(
+                  "Story",
+                  "Its volume is on {node}. Restart that machine, so that it registers again.")
         : !node->ready || !node->registered
             ? MAQUETA_TEXT("Story", "Its volume is on {node}. Bring that node back.")
         : node->unschedulable
             ? MAQUETA_TEXT("Story", "Its volume is on {node}. Uncordon that node.")
+        : hasTaintAgainst(*node, pod)
+            ? MAQUETA_TEXT("Story", "Its volume is on {node}. Remove the taint there.")
             : MAQUETA_TEXT("Story", "Its volume is on {node}, so it can run only there."),
         {{"node", name}}};
 }
@@ -32,8 +48,10 @@ Sentence remedyForNoNode(const Picture& now, const cluster::PodPicture& pod) {
         return m.allocatableCpuMilli >= pod.cpuMilli && m.allocatableMemory >= pod.memory;
     });
     if (!fitsAnEmptyNode) return {MAQUETA_TEXT("Story", "Let the pod request less.")};
-    if (!pod.volumeNode.empty()) return remedyAtVolume(now, pod.volumeNode);
+    if (!pod.volumeNode.empty()) return remedyAtVolume(now, pod);
     // A new worker would lack the label, or the volume, as the others do.
+    if (names("node affinity/selector") && !names("volume"))
+        return {MAQUETA_TEXT("Story", "Label a node to match, or change what the pod asks for.")};
     if (names("node affinity") || names("volume zone") || names("satisfy plugin"))
         return {MAQUETA_TEXT("Story", "Only certain nodes may take this pod.")};
     if (names("node.kubernetes.io/unreachable"))
@@ -42,14 +60,7 @@ Sentence remedyForNoNode(const Picture& now, const cluster::PodPicture& pod) {
                     : MAQUETA_TEXT("Story", "Bring a worker back, or add one.")};
     if (names("were unschedulable"))
         return {MAQUETA_TEXT("Story", "Uncordon a worker, or add one.")};
-    const auto keepsItAway = [&](const MachinePicture& node) {
-        return node.spec.servesPods() && node.ready &&
-               std::ranges::any_of(node.taints, [&](const auto& taint) {
-                   // The cluster would set its own taints again.
-                   return !taint.starts_with("node.kubernetes.io/") &&
-                          !taint.ends_with("PreferNoSchedule") && !pod.tolerates(taint);
-               });
-    };
+    const auto keepsItAway = [&](const MachinePicture& node) { return hasTaintAgainst(node, pod); };
     if (const auto node = std::ranges::find_if(now.machines, keepsItAway);
         node != now.machines.end())
         return {MAQUETA_TEXT("Story", "Remove the taint of {node}, or add a worker."),

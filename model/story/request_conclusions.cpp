@@ -19,6 +19,8 @@ namespace field = cluster::field;
 // People expect more of some kinds than they do.
 const char* purposeOf(std::string_view kind, bool gone) {
     const bool isRead = kind == "ConfigMap" || kind == "Secret";
+    if (gone && kind == "NetworkPolicy")
+        return MAQUETA_TEXT("Story", "It limits no connection any more.");
     if (gone)
         return isRead ? MAQUETA_TEXT(
                             "Story",
@@ -35,6 +37,14 @@ const char* purposeOf(std::string_view kind, bool gone) {
     if (kind == "NetworkPolicy")
         return MAQUETA_TEXT("Story",
                             "It decides which connections its pods may have, and stops no pod.");
+    if (kind == "PersistentVolumeClaim")
+        return MAQUETA_TEXT("Story", "It asks for a volume, which pods can name.");
+    if (kind == "Ingress")
+        return MAQUETA_TEXT(
+            "Story",
+            "Its rules lead requests to Services. The Traffic view shows whether they arrive.");
+    if (kind == "Namespace")
+        return MAQUETA_TEXT("Story", "It groups objects, and has no machines of its own.");
     return nullptr;
 }
 
@@ -43,6 +53,13 @@ Sentence podsAfter(const Story& story, const Picture& now, const Conclusion& sta
     const Tally& tally = story.tally;
     if (story.goal != Goal::Request)
         return {MAQUETA_TEXT("Story", "The picture leaves its pods out.")};
+    if (tally.created + tally.deleted == 0 && tally.scheduled > 0)
+        return Sentence{
+                   MAQUETA_TEXT(
+                       "Story",
+                       "{n} {n|pod that had waited has|pods that had waited have} a node now."),
+                   {number("n", tally.scheduled)}} +
+               (state.outcome == Outcome::Met ? Sentence{} : state.says);
     if (tally.created + tally.deleted == 0)
         return ofNode && firstLacking(now)
                    ? Sentence{MAQUETA_TEXT("Story", "Meanwhile: {state}"),
@@ -105,7 +122,7 @@ void judgeTaints(const Story& story, const Picture& now, const std::string& node
     out.says = {added.empty() ? MAQUETA_TEXT("Story", "{node} no longer has the taint {taint}.")
                               : MAQUETA_TEXT("Story", "{node} has the taint {taint}."),
                 {{"node", node}, {"taint", taint}}};
-    if (story.tally.created + story.tally.deleted > 0) return;
+    if (story.tally.created + story.tally.deleted + story.tally.scheduled > 0) return;
     out.why = {
         added.empty()
             ? MAQUETA_TEXT("Story",
@@ -216,13 +233,14 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
         podsAfter(story, now, state, kind == "Node")};
     if (change == cluster::BeatKind::NodeChanged) {
         out.says = {MAQUETA_TEXT("Story", "{name} takes new pods again."), named};
-        if (story.tally.created == 0 && state.outcome == Outcome::Met)
+        if (story.tally.created + story.tally.scheduled == 0 && state.outcome == Outcome::Met)
             out.why = {MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")};
     } else if (change == cluster::BeatKind::NodeTainted) {
         judgeTaints(story, now, object.name, out);
-    } else if (const auto node = story.action->get(field::node); !node.empty() && kind != "Pod") {
+    } else if (const auto* node = now.machine(story.action->get(field::node));
+               node && node->unschedulable && kind != "Pod") {
         out.says = {MAQUETA_TEXT("Story", "{node} is cordoned, and has no pod to evict."),
-                    {{"node", std::string(node)}}};
+                    {{"node", node->spec.name}}};
     } else if (kind == "Pod" && verb == "deleted") {
         const bool stays = now.pod(object.ns, object.name) != nullptr;
         out.outcome = stays ? Outcome::Partly : Outcome::Met;
@@ -236,15 +254,10 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
                 "Its controller does not count it any more, and has created another pod.")};
     } else if (kind == "Node" && !gone && verb != "unchanged" && verb != "deleted") {
         out.says = {MAQUETA_TEXT("Story", "The record of {name} is changed."), named};
-        if (story.tally.created + story.tally.deleted == 0 && state.outcome == Outcome::Met)
-            out.why =
-                story.followed.empty()
-                    ? Sentence{MAQUETA_TEXT(
-                          "Story",
-                          "Pods that run stay where they are. Labels count when a pod is placed.")}
-                    : Sentence{MAQUETA_TEXT("Story",
-                                            "A pod of {workload} had waited, and has a node now."),
-                               {{"workload", story.workload}}};
+        if (story.tally.created + story.tally.deleted + story.tally.scheduled == 0 &&
+            state.outcome == Outcome::Met)
+            out.why = {MAQUETA_TEXT(
+                "Story", "Pods that run stay where they are. Labels count when a pod is placed.")};
     } else if (verb == "deleted" && !gone) {
         out.outcome = kind == "Namespace" ? Outcome::Open : Outcome::Partly;
         out.why = {kind == "PersistentVolumeClaim"

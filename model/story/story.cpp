@@ -18,6 +18,12 @@ Said saidOf(const base::Sentence& says, const std::function<std::string(const ch
 }
 
 // The second line is read faster, or by those who have the time.
+const Step* stepAt(const Story& story, Milestone milestone) {
+    for (const auto& step : story.steps)
+        if (step->milestone == milestone) return step.get();
+    return nullptr;
+}
+
 int readingLength(const Step& step) {
     return static_cast<int>(step.says.text().size() + step.why.text().size() / 2);
 }

@@ -121,6 +121,8 @@ struct Step {
 struct Tally {
     int created = 0; // pods
     int deleted = 0;
+    int scheduled = 0;
+    int preempted = 0;
     int restarted = 0; // containers
     int elections = 0;
     int nodes = 0;              // whose records the person has changed
@@ -132,7 +134,8 @@ struct Tally {
     std::optional<sim::Time> lastPodReady = {};
     Named ownerless = {};        // A pod that was deleted, and that nobody replaces.
     std::string registered = {}; // A node that had no record.
-    Named orphan = {};           // A workload whose containers were stopped for lack of a record.
+    std::vector<Named> orphans =
+        {}; // Workloads whose containers were stopped for lack of a record.
 };
 
 struct Story {
@@ -166,6 +169,8 @@ struct Said {
 };
 // `localOf` gives each pattern in the reader's language.
 Said saidOf(const base::Sentence& says, const std::function<std::string(const char*)>& localOf);
+// The step that fills this milestone, or null.
+const Step* stepAt(const Story& story, Milestone milestone);
 // How many characters people need the time for.
 int readingLength(const Step& step);
 

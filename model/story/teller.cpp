@@ -27,11 +27,6 @@ void keepLast(std::vector<T>& list, T item, std::size_t most) {
     list.push_back(std::move(item));
 }
 
-bool hasTold(const Story& story, Milestone milestone) {
-    return std::ranges::any_of(story.steps,
-                               [&](const auto& step) { return step->milestone == milestone; });
-}
-
 // The pods of a Job come and go by themselves, and show nothing of what a fault has done.
 bool isRetryOfJob(const Story& story, const Beat& beat) {
     using enum Goal;
@@ -43,6 +38,7 @@ bool isRetryOfJob(const Story& story, const Beat& beat) {
 bool switchesMore(const Story& story, const Beat& beat) {
     using enum BeatKind;
     return story.effect && story.steps.size() == 1 && story.action->at == beat.at &&
+           story.steps.front()->beat->kind == story.effect->kind &&
            base::isAmong(story.effect->kind,
                          std::array{PowerLost, PowerBack, CablePulled, CablePlugged}) &&
            (beat.kind == story.effect->kind ||
@@ -102,10 +98,10 @@ bool takeUp(Story& story, Milestone milestone, const Beat& beat) {
 
 // A fault that also silences workers has no room for every step of the control plane.
 bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
-    if (hasTold(story, milestone) || story.steps.size() == mostSteps) return false;
+    if (stepAt(story, milestone) || story.steps.size() == mostSteps) return false;
     if (milestone == Milestone::Action) return story.steps.empty();
     // The drain of a node that is cordoned already begins with an eviction.
-    if (!hasTold(story, Milestone::Action) && story.goal != Goal::Drain) return false;
+    if (!stepAt(story, Milestone::Action) && story.goal != Goal::Drain) return false;
     const Beat& effect = story.effect ? *story.effect : *story.action;
     if (milestone == Milestone::Restarted)
         return effect.kind == BeatKind::ProcessCrashed && effect.machine == beat.machine &&
@@ -114,7 +110,7 @@ bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
     if (effect.kind == BeatKind::NodeTainted && !effect.get(field::added).empty() &&
         beat.get(field::owner).starts_with("DaemonSet"))
         return false;
-    if (milestone == Milestone::Election && hasTold(story, Milestone::Leader)) return false;
+    if (milestone == Milestone::Election && stepAt(story, Milestone::Leader)) return false;
     using enum Milestone;
     return effect.get(field::silent).empty() ||
            !base::isAmong(milestone,
@@ -207,7 +203,7 @@ void Teller::followRepairs(Open& request) {
 }
 
 // A restore's story opens with its snapshot, and with the changes since.
-void Teller::recall(Story& restore) const {
+void Teller::recall(Story& restore) {
     const auto number = restore.effect->get(field::number);
     const auto snapshot = std::ranges::find_if(
         snapshots_, [&](const auto& step) { return step->beat->get(field::number) == number; });
@@ -215,10 +211,10 @@ void Teller::recall(Story& restore) const {
     Step saved = **snapshot;
     saved.milestone = Milestone::Snapshot;
     restore.steps.push_back(std::make_shared<const Step>(std::move(saved)));
-    std::vector<std::shared_ptr<const Step>> since;
-    std::ranges::copy_if(changes_, std::back_inserter(since), [&](const auto& change) {
-        return change->beat->seq > (*snapshot)->beat->seq;
-    });
+    const auto later = std::ranges::find_if(
+        changes_, [&](const auto& change) { return change->beat->seq > (*snapshot)->beat->seq; });
+    const std::vector since(later, changes_.end());
+    changes_.erase(later, changes_.end()); // The next restore does not undo them again.
     if (since.empty()) return;
     // What was deleted comes first, because its return is what people look for.
     const Step* deletion = nullptr;
@@ -250,7 +246,7 @@ bool Teller::tell(Open& open, Story& story, const Beat& beat) {
         return true;
     }
     const bool ofRequest = story.action->get(field::isRequest);
-    const bool opens = ofRequest && !hasTold(story, Milestone::Action);
+    const bool opens = ofRequest && !stepAt(story, Milestone::Action);
     // A request is told once it is answered, so that no client waits while people read. Only a
     // drain is answered when all is over.
     if (opens &&

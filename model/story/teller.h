@@ -37,7 +37,7 @@ private:
     bool begin(const cluster::Beat& beat);
     void endOthers(Open& newer);
     void followRepairs(Open& request);
-    void recall(Story& restore) const;
+    void recall(Story& restore);
     bool tell(Open& open, Story& story, const cluster::Beat& beat);
 
     std::vector<Open> open_; // The oldest comes first.

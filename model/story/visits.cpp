@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "story/conclusion.h"
 #include "story/obstacles.h"
+#include "story/words.h"
 
 namespace maqueta::story {
 namespace {
@@ -31,8 +32,7 @@ Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture&
     case FlowEnd::AnswerLost: break;
     }
     return {step.to.empty() ? MAQUETA_TEXT("Story", "no worker answers")
-            : pod           ? MAQUETA_TEXT("Story", "a pod of {name} does not answer")
-                            : MAQUETA_TEXT("Story", "{name} does not answer"),
+                            : MAQUETA_TEXT("Story", "they get no answer from {name}"),
             fields};
 }
 
@@ -75,19 +75,18 @@ Conclusion afterVisitors(const Story& story, const Picture& now) {
     constexpr sim::Duration settling = sim::seconds(10); // Queues take a while to fill.
     if (!group->answeredOfThousand || now.now - story.action->at < settling) return {};
     const base::SentenceFields fields{{"name", group->name}, number("n", group->perSecond)};
-    if (*group->answeredOfThousand == 1000)
+    const std::int64_t answered = *group->answeredOfThousand;
+    if (answered == 1000 || !failingVisits(now))
         return {Outcome::Met,
                 {MAQUETA_TEXT("Story", "All visitors of {name} get an answer."), fields},
-                {MAQUETA_TEXT("Story", "{n} come each second."), fields}};
-    const bool none = *group->answeredOfThousand == 0;
-    return {none ? Outcome::Failed : Outcome::Partly,
-            {none ? MAQUETA_TEXT("Story", "No visitor of {name} gets an answer.")
-                  : MAQUETA_TEXT("Story", "Some visitors of {name} get no answer."),
+                Sentence{MAQUETA_TEXT("Story", "{n} come each second."), fields} +
+                    visitsSince(story, now)};
+    return {answered == 0 ? Outcome::Failed : Outcome::Partly,
+            {answered == 0 ? MAQUETA_TEXT("Story", "No visitor of {name} gets an answer.")
+                           : MAQUETA_TEXT("Story", "Some visitors of {name} get no answer."),
              fields},
             visitsSince(story, now) +
-                (firstLacking(now)
-                     ? stateOf(now).says
-                     : Sentence{MAQUETA_TEXT("Story", "The Traffic view shows where.")})};
+                Sentence{MAQUETA_TEXT("Story", "The Traffic view shows where.")}};
 }
 
 } // namespace maqueta::story

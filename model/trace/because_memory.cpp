@@ -243,7 +243,7 @@ void BecauseMemory::remember(const Beat& beat) {
     note(topic::removal, beat.kind == ObjectDeleted || beat.get(field::verb) == "deleted");
     if (beat.object.empty() || beat.kind == RequestAnswered) return;
 
-    note(topic::room, is(beat, {NodeReady, NodeTainted, NodeChanged, PodEnded}));
+    note(topic::room, is(beat, {NodeRegistered, NodeReady, NodeTainted, NodeChanged, PodEnded}));
     note(topic::nodeEdit, beat.kind == NodeTainted && beat.get(field::act));
     note(topic::waiting, beat.kind == PodUnschedulable);
     note(topic::load, beat.kind == ObjectCreated && objectKind(beat) == "HorizontalPodAutoscaler");

@@ -14611,10 +14611,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>[Tú] borras {name} ({kind}).</translation>
     </message>
     <message>
-        <source>Only its record leaves etcd. Its pods are still there.</source>
-        <translation>Solo su registro sale de etcd. Sus pods siguen ahí.</translation>
-    </message>
-    <message>
         <source>delete {name}</source>
         <translation>borra {name}</translation>
     </message>
@@ -14641,10 +14637,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>[You] delete a pod of {workload}.</source>
         <translation>[Tú] borras un pod de {workload}.</translation>
-    </message>
-    <message>
-        <source>Its record is marked Terminating, and its kubelet then stops the container.</source>
-        <translation>Su registro se marca como Terminating, y después su kubelet detiene el contenedor.</translation>
     </message>
     <message>
         <source>delete it</source>
@@ -15295,10 +15287,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>El kubelet arranca el pod</translation>
     </message>
     <message>
-        <source>It watches the API server for records that name its node. Only now does the pod run.</source>
-        <translation>Vigila el API server en busca de registros con su nodo. Solo ahora se ejecuta el pod.</translation>
-    </message>
-    <message>
         <source>The kubelet restarts it</source>
         <translation>El kubelet lo reinicia</translation>
     </message>
@@ -15357,10 +15345,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>The readiness probe fails, so the pod gets no requests until it passes again.</source>
         <translation>La sonda de readiness falla, y el pod no recibe peticiones hasta que vuelva a superarla.</translation>
-    </message>
-    <message>
-        <source>The {probe} probe has failed too often, so the kubelet ends the container.</source>
-        <translation>La sonda {probe} ha fallado demasiadas veces, y el kubelet termina el contenedor.</translation>
     </message>
     <message>
         <source>A call behind it fails</source>
@@ -15501,10 +15485,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>The node stays cordoned until you uncordon it.</source>
         <translation>El nodo sigue acordonado hasta un uncordon.</translation>
-    </message>
-    <message>
-        <source>The records are back, but {name} runs on without one.</source>
-        <translation>Los registros han vuelto, pero {name} sigue en marcha sin registro.</translation>
     </message>
     <message>
         <source>The kubelet of {node} is out of reach, so it has not read them.</source>
@@ -15747,10 +15727,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>[Tú] pausas la actualización de {name}.</translation>
     </message>
     <message>
-        <source>Its pods keep running. A change of its template waits until you resume.</source>
-        <translation>Sus pods siguen en marcha. Un cambio de su plantilla espera hasta que la reanudes.</translation>
-    </message>
-    <message>
         <source>You resume the rollout</source>
         <translation>Reanudas la actualización</translation>
     </message>
@@ -15773,10 +15749,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>[You] delete the pod {name}.</source>
         <translation>[Tú] borras el pod {name}.</translation>
-    </message>
-    <message>
-        <source>Its record is marked Terminating, and leaves etcd when no container of it runs.</source>
-        <translation>Su registro se marca como Terminating, y sale de etcd cuando no corre ningún contenedor suyo.</translation>
     </message>
     <message>
         <source>[You] delete a pod that is Terminating already.</source>
@@ -15879,10 +15851,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>El registro del pod ha cambiado.</translation>
     </message>
     <message>
-        <source>They were orphaned, not deleted. A ReplicaSet that is left still replaces pods.</source>
-        <translation>Han quedado huérfanos, no borrados. Un ReplicaSet que quede sigue reemplazando pods.</translation>
-    </message>
-    <message>
         <source>{name} runs for now, but has been restarted {times} {times|time|times}.</source>
         <translation>{name} corre por ahora, pero se ha reiniciado {times} {times|vez|veces}.</translation>
     </message>
@@ -15893,10 +15861,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Your request is on its way.</source>
         <translation>Tu petición está en camino.</translation>
-    </message>
-    <message>
-        <source>It has only the pods of DaemonSets, or pods that end. Pods never move.</source>
-        <translation>Solo tiene pods de DaemonSets, o pods que terminan. Un pod nunca se mueve.</translation>
     </message>
     <message>
         <source>No fault is left.</source>
@@ -16135,10 +16099,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Solo pueden llegar pods nuevos que lo toleren. No se ha desalojado ningún pod.</translation>
     </message>
     <message>
-        <source>[You] delete a pod of {workload} by force.</source>
-        <translation>[Tú] borras a la fuerza un pod de {workload}.</translation>
-    </message>
-    <message>
         <source>Together they run {n} {n|pod|pods}.</source>
         <translation>Entre todas ejecutan {n} {n|pod|pods}.</translation>
     </message>
@@ -16203,10 +16163,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Los pods en marcha siguen donde están. Las etiquetas cuentan al colocar un pod.</translation>
     </message>
     <message>
-        <source>A pod of {workload} had waited, and has a node now.</source>
-        <translation>Un pod de {workload} esperaba, y ya tiene nodo.</translation>
-    </message>
-    <message>
         <source>That stops no machine, but messages are lost at the cut.</source>
         <translation>Eso no detiene ninguna máquina, pero los mensajes se pierden en el corte.</translation>
     </message>
@@ -16249,14 +16205,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>no worker answers</source>
         <translation>ningún worker responde</translation>
-    </message>
-    <message>
-        <source>a pod of {name} does not answer</source>
-        <translation>un pod de {name} no responde</translation>
-    </message>
-    <message>
-        <source>{name} does not answer</source>
-        <translation>{name} no responde</translation>
     </message>
     <message>
         <source>Visits fail: {cause}.</source>
@@ -16385,6 +16333,142 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>It stays Terminating while a pod uses it.</source>
         <translation>Sigue en Terminating mientras un pod lo use.</translation>
+    </message>
+    <message>
+        <source>That stops no pod. A change of its template waits until you resume.</source>
+        <translation>Eso no detiene ningún pod. Un cambio de su plantilla espera hasta que lo reanudes.</translation>
+    </message>
+    <message>
+        <source>Its record is marked Terminating, and stays until its kubelet confirms the end.</source>
+        <translation>Su registro se marca como Terminating, y sigue hasta que su kubelet confirme el fin.</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s leader is on {machine}.</source>
+        <translation>El líder de etcd está en {machine}.</translation>
+    </message>
+    <message>
+        <source>Containers whose pods were deleted in the meantime have stopped.</source>
+        <translation>Los contenedores de los pods borrados entretanto se han detenido.</translation>
+    </message>
+    <message>
+        <source>{n} of {all} {name} {all|pod|pods} {n|is|are} Ready.</source>
+        <translation>{n} de {all} {all|pod|pods} de {name} {n|está|están} Ready.</translation>
+    </message>
+    <message>
+        <source>Without the load balancer nobody reaches an API server.</source>
+        <translation>Sin el balanceador nadie llega a un API server.</translation>
+    </message>
+    <message>
+        <source>Another pod has to go</source>
+        <translation>Otro pod tiene que irse</translation>
+    </message>
+    <message>
+        <source>The [Scheduler] deletes another pod from {node}.</source>
+        <translation>El [Scheduler] borra otro pod de {node}.</translation>
+    </message>
+    <message>
+        <source>That one has a lower priority, so it has to make room (preemption).</source>
+        <translation>Ese tiene menor prioridad, así que debe dejar sitio (preemption).</translation>
+    </message>
+    <message>
+        <source>It watches the API server for records that name its node. Until now the pod was only a record.</source>
+        <translation>Vigila en el API server los registros que nombran su nodo. Hasta ahora el pod era solo un registro.</translation>
+    </message>
+    <message>
+        <source>Its probe ({probe}) has failed too often, so the kubelet ends the container.</source>
+        <translation>Su sonda ({probe}) ha fallado demasiadas veces, así que el kubelet termina el contenedor.</translation>
+    </message>
+    <message>
+        <source>It limits no connection any more.</source>
+        <translation>Ya no limita ninguna conexión.</translation>
+    </message>
+    <message>
+        <source>So it creates no further pod.</source>
+        <translation>Así que no crea más pods.</translation>
+    </message>
+    <message>
+        <source>Check its probe: the kubelet ends a container that fails it.</source>
+        <translation>Revisa su sonda: el kubelet termina el contenedor que no la supera.</translation>
+    </message>
+    <message>
+        <source>To make room, {n} {n|pod|pods} of lower priority had to go.</source>
+        <translation>Para dejar sitio, {n|tuvo|tuvieron} que irse {n} {n|pod|pods} de menor prioridad.</translation>
+    </message>
+    <message>
+        <source>The evicted pods of {node} are still terminating.</source>
+        <translation>Los pods desalojados de {node} siguen en Terminating.</translation>
+    </message>
+    <message>
+        <source>It is out of reach, and cannot confirm that they have stopped. Bring it back, or delete its Node.</source>
+        <translation>No responde, y no puede confirmar que se han detenido. Recupéralo, o borra su Node.</translation>
+    </message>
+    <message>
+        <source>It cannot replace every pod. Repair the network.</source>
+        <translation>No puede sustituir todos los pods. Repara la red.</translation>
+    </message>
+    <message>
+        <source>[You] may not evict the next pod yet.</source>
+        <translation>[Tú] aún no puedes desalojar el siguiente pod.</translation>
+    </message>
+    <message>
+        <source>A PodDisruptionBudget allows no further loss now. kubectl tries again.</source>
+        <translation>Un PodDisruptionBudget no permite ahora más pérdidas. kubectl lo reintenta.</translation>
+    </message>
+    <message>
+        <source>Label a node to match, or change what the pod asks for.</source>
+        <translation>Etiqueta un nodo para que coincida, o cambia lo que pide el pod.</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod that had waited has|pods that had waited have} a node now.</source>
+        <translation>{n} {n|pod que esperaba ya tiene|pods que esperaban ya tienen} nodo.</translation>
+    </message>
+    <message>
+        <source>they get no answer from {name}</source>
+        <translation>no reciben respuesta de {name}</translation>
+    </message>
+    <message>
+        <source>What it owned was orphaned, not deleted. A ReplicaSet that is left still replaces pods.</source>
+        <translation>Lo que le pertenecía queda huérfano, no borrado. Un ReplicaSet que quede sigue reemplazando pods.</translation>
+    </message>
+    <message>
+        <source>For a while no pod was available.</source>
+        <translation>Durante un tiempo no hubo ningún pod disponible.</translation>
+    </message>
+    <message>
+        <source>Pods never move. Only new pods come here, such as a DaemonSet&apos;s.</source>
+        <translation>Los pods nunca se mueven. Aquí solo llegan pods nuevos, como los de un DaemonSet.</translation>
+    </message>
+    <message>
+        <source>The records are back, but a container of {name} runs without one.</source>
+        <translation>Los registros han vuelto, pero un contenedor de {name} sigue sin el suyo.</translation>
+    </message>
+    <message>
+        <source>Its volume is on {node}. Restart that machine, so that it registers again.</source>
+        <translation>Su volumen está en {node}. Reinicia esa máquina, para que vuelva a registrarse.</translation>
+    </message>
+    <message>
+        <source>Its volume is on {node}. Remove the taint there.</source>
+        <translation>Su volumen está en {node}. Quita el taint de ese nodo.</translation>
+    </message>
+    <message>
+        <source>A StatefulSet deletes a pod that has failed, or that it does not need any more.</source>
+        <translation>Un StatefulSet borra un pod que ha fallado, o que ya no necesita.</translation>
+    </message>
+    <message>
+        <source>It asks for a volume, which pods can name.</source>
+        <translation>Pide un volumen, que los pods pueden nombrar.</translation>
+    </message>
+    <message>
+        <source>Its rules lead requests to Services. The Traffic view shows whether they arrive.</source>
+        <translation>Sus reglas llevan las peticiones a los Services. La vista Tráfico muestra si llegan.</translation>
+    </message>
+    <message>
+        <source>It groups objects, and has no machines of its own.</source>
+        <translation>Agrupa objetos, y no tiene máquinas propias.</translation>
+    </message>
+    <message>
+        <source>You asked for {n}, but its autoscaler decides that number.</source>
+        <translation>Pediste {n}, pero ese número lo decide su autoescalador.</translation>
     </message>
 </context>
 <context>

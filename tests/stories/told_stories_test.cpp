@@ -340,7 +340,8 @@ private Q_SLOTS:
                 "metadata": {"name": "worker-2", "labels": {"disk": "ssd"}}})");
             const QString said = told.after(cluster::ApplyObjects{{node}, "node"}, 60);
             QVERIFY(said.startsWith("The record of worker-2 is changed."));
-            QVERIFY(said.contains(kind == "DaemonSet" ? "1 pod was created" : "has a node now"));
+            QVERIFY(
+                said.contains(kind == "DaemonSet" ? "1 pod was created" : "waited has a node now"));
         }
     }
 
@@ -365,7 +366,7 @@ private Q_SLOTS:
                     .startsWith("All visitors"));
         service["spec"]["ports"][0]["targetPort"] = 8081;
         const QString said = told.after(cluster::ApplyObjects{{service}, "web"}, 30);
-        QVERIFY(said.contains("targetPort") && said.endsWith("a pod of web does not answer."));
+        QVERIFY(said.contains("targetPort") && said.endsWith("no answer from web."));
         service["spec"]["ports"][0]["targetPort"] = 80;
         told.apply(service);
         QVERIFY(told.after(cluster::ScaleObject{"Deployment", "default", "web", 0}, 60)
@@ -424,6 +425,33 @@ private Q_SLOTS:
         told.apply(db, 60);
         QVERIFY(told.after(cluster::SetImage{"StatefulSet", "default", "db", "", "nginx:1.28"}, 60)
                     .startsWith("db keeps 2 old pods."));
+    }
+
+    void aPreemptionIsTold() {
+        told_stories::Demonstration told(1, 1);
+        told.apply(tests::Story::deployment("web", 3, "1", "64Mi"));
+        told.apply(base::Json::parse(R"({"apiVersion": "scheduling.k8s.io/v1",
+            "kind": "PriorityClass", "metadata": {"name": "high"}, "value": 1000})"));
+        base::Json urgent = tests::Story::deployment("urgent", 1, "1500m", "64Mi");
+        urgent["spec"]["template"]["spec"]["priorityClassName"] = "high";
+        QVERIFY(told.after(cluster::ApplyObjects{{urgent}, "urgent"}, 90)
+                    .contains("1 pod of lower priority"));
+    }
+
+    void aDrainWaitsForASilentNode() {
+        told_stories::Demonstration told(1, 2);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        told.after(cluster::PullCable{"worker-2"}, 90);
+        QVERIFY(told.after(cluster::Drain{"worker-2"}, 60).contains("still terminating"));
+    }
+
+    void aSecondRestoreHasNothingToUndo() {
+        told_stories::Demonstration told(1, 1);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        told.after(cluster::SaveSnapshot{}, 5);
+        told.after(cluster::ScaleObject{"Deployment", "default", "web", 5}, 30);
+        QVERIFY(told.after(cluster::RestoreSnapshot{1}, 120).contains("not 5"));
+        QVERIFY(!told.after(cluster::RestoreSnapshot{1}, 120).contains("not 5"));
     }
 
     void aWorkerThatIsLostWithoutQuorumIsNamed() {

@@ -18,7 +18,7 @@ StoryParts partsOf(const story::Story* story) {
             if (out.workloads.size() < mostRecordCards && !base::isAmong(each, out.workloads))
                 out.workloads.push_back(each);
     if (story->goal == story::Goal::Shrink) out.deleted = out.workloads;
-    if (!story->tally.orphan.empty()) out.deleted.push_back(story->tally.orphan);
+    out.deleted.insert(out.deleted.end(), story->tally.orphans.begin(), story->tally.orphans.end());
     if (story->goal == story::Goal::Restore)
         out.snapshot =
             static_cast<std::uint32_t>(story->effect->get(cluster::field::number).value_or(0));
