@@ -61,7 +61,7 @@ std::optional<Goal> goalOfWrite(const Story& story, const Beat& beat) {
     if (beat.kind == PodDeleted || beat.kind == PodEnded) return Goal::Replace;
     if (!conditions::isWorkloadOfPerson(beat)) return {};
     if (conditions::isOwnedByDeployment(beat)) return Goal::Replace;
-    if (beat.kind == ObjectChanged) return Goal::Update;
+    if (beat.kind == ObjectChanged || conditions::hasNewTemplate(beat)) return Goal::Update;
     return beat.kind == ObjectCreated || conditions::isMore(beat) ? Goal::Deploy : Goal::Shrink;
 }
 
@@ -80,9 +80,11 @@ void noteAnswer(Story& story, const Beat& beat) {
     const std::string_view kind = target.substr(0, target.find(' '));
     if (!beat.get(field::ok) || beat.get(field::unchanged)) return;
     story.tally.nodes += kind == "Node";
-    if (verb == "deleted" || kind == "Pod" || !api::info(kind).hasPods()) return;
+    if (kind == "Pod" || !api::info(kind).hasPods()) return;
     const bool owned = conditions::isOwnedByDeployment(beat);
     addWorkload(story.workloads, namedIn(owned ? beat.get(field::owner) : target));
+    // With a finalizer, a deletion begins as a change of the record.
+    if (verb == "deleted" && story.steps.empty() && !owned) story.goal = Goal::Shrink;
     if (story.goal == Goal::Request) story.goal = owned ? Goal::Replace : Goal::Update;
 }
 

@@ -79,9 +79,10 @@ Obstacle vacancyOf(const Picture& now, ProcessKind kind, sim::Time since) {
                            {number("n", lease.wholeSeconds())}}};
     return Conclusion{
         Outcome::Failed,
-        {schedules ? MAQUETA_TEXT("Story", "No Scheduler works: new pods wait.")
-                   : MAQUETA_TEXT("Story",
-                                  "No Controller Manager works: no pod is created or replaced.")},
+        {schedules
+             ? MAQUETA_TEXT("Story", "No Scheduler works: new pods wait.")
+             : MAQUETA_TEXT("Story",
+                            "No Controller Manager works: pods do not follow the desired state.")},
         podsRunOn(now) + Sentence{MAQUETA_TEXT("Story", "Bring one back.")}};
 }
 

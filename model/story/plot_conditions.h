@@ -48,6 +48,9 @@ inline bool isOwnedByDeployment(const Beat& b) {
 inline bool isNewDeployment(const Beat& b) {
     return byPerson(b) && b.get(field::replicas) > 0;
 }
+inline bool hasNewTemplate(const Beat& b) {
+    return byPerson(b) && base::isAmong(b.get(field::how), {"template", "undo"});
+}
 inline bool isMore(const Beat& b) {
     return byPerson(b) && b.get(field::to) > b.get(field::from);
 }

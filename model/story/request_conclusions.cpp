@@ -51,8 +51,6 @@ const char* purposeOf(std::string_view kind, bool gone) {
 // What a request about something else than a workload has meant for the pods.
 Sentence podsAfter(const Story& story, const Picture& now, const Conclusion& state, bool ofNode) {
     const Tally& tally = story.tally;
-    if (story.goal != Goal::Request)
-        return {MAQUETA_TEXT("Story", "The picture leaves its pods out.")};
     if (tally.created + tally.deleted == 0 && tally.scheduled > 0)
         return Sentence{
                    MAQUETA_TEXT(
@@ -231,7 +229,10 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
                                : MAQUETA_TEXT("Story", "{object} is stored in etcd."),
          named},
         podsAfter(story, now, state, kind == "Node")};
-    if (change == cluster::BeatKind::NodeChanged) {
+    if (story.goal != Goal::Request) {
+        out.why = {
+            MAQUETA_TEXT("Story", "The picture leaves these pods out. kubectl can list them.")};
+    } else if (change == cluster::BeatKind::NodeChanged) {
         out.says = {MAQUETA_TEXT("Story", "{name} takes new pods again."), named};
         if (story.tally.created + story.tally.scheduled == 0 && state.outcome == Outcome::Met)
             out.why = {MAQUETA_TEXT("Story", "Pods never move. Only new pods will come here.")};

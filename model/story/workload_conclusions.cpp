@@ -247,8 +247,8 @@ Conclusion ofWorkload(const Story& story, const Picture& now, const Named& name)
                 {MAQUETA_TEXT("Story", "Compare its nodeSelector, affinity and tolerations with "
                                        "the nodes' labels and taints.")}});
     const cluster::PodPicture* stuck = stuckAmong(now, pods);
-    const bool updates =
-        pods.old > 0 && !pods.workload->paused && (story.goal == Goal::Update || stuck);
+    const bool updates = pods.old > 0 && !pods.workload->paused &&
+                         (stuck || Goals(Goal::Deploy, Goal::Update, Goal::Shrink).has(story.goal));
     if (stuck && !updates && !pods.lacks() && cluster::hasOrdinals(pods.workload->kind))
         return {Outcome::Partly,
                 {MAQUETA_TEXT("Story", "{name} removes no pod while {pod} is not Ready."),

@@ -14459,10 +14459,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Ningún Scheduler trabaja: los pods nuevos esperan.</translation>
     </message>
     <message>
-        <source>No Controller Manager works: no pod is created or replaced.</source>
-        <translation>Ningún Controller Manager trabaja: no se crea ni se sustituye ningún pod.</translation>
-    </message>
-    <message>
         <source>Bring one back.</source>
         <translation>Recupera uno.</translation>
     </message>
@@ -16263,10 +16259,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Decide qué conexiones pueden tener sus pods, y no detiene ninguno.</translation>
     </message>
     <message>
-        <source>The picture leaves its pods out.</source>
-        <translation>La imagen no muestra sus pods.</translation>
-    </message>
-    <message>
         <source>No pod was created or deleted for it.</source>
         <translation>No se ha creado ni borrado ningún pod por ello.</translation>
     </message>
@@ -16469,6 +16461,18 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>You asked for {n}, but its autoscaler decides that number.</source>
         <translation>Pediste {n}, pero ese número lo decide su autoescalador.</translation>
+    </message>
+    <message>
+        <source>No Controller Manager works: pods do not follow the desired state.</source>
+        <translation>Ningún Controller Manager trabaja: los pods no siguen el estado deseado.</translation>
+    </message>
+    <message>
+        <source>The picture leaves these pods out. kubectl can list them.</source>
+        <translation>La imagen no muestra estos pods. kubectl puede listarlos.</translation>
+    </message>
+    <message>
+        <source>[You] ask for {to} {name} {to|pod|pods}, with another template.</source>
+        <translation>[Tú] pides {to} {to|pod|pods} de {name}, con otra plantilla.</translation>
     </message>
 </context>
 <context>

@@ -178,7 +178,7 @@ Change deploymentChange(const Machines& world, const api::Deployment* before,
     if (!c.worthABeat) return c;
     c.fields.emplace_back(field::image, firstImage(*now.podTemplate->spec));
     addLimits(c.fields, now);
-    if (c.kind == BeatKind::ObjectChanged)
+    if (c.kind == BeatKind::ObjectChanged || c.kind == BeatKind::ReplicasChanged)
         c.fields.emplace_back(field::how, rolloutChange(world.storeRoot(), *before, now));
     return c;
 }

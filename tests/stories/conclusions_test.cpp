@@ -1,0 +1,319 @@
+// What is concluded after certain actions, in the words that a class reads.
+#include "stories/story.h"
+#include "story/conclusion.h"
+#include "story/teller.h"
+#include "test_program.h"
+
+#include <QRegularExpression>
+
+using namespace maqueta;
+
+namespace conclusions {
+
+using cluster::Picture;
+
+class Listener final : public cluster::Observer {
+public:
+    void onBeat(const cluster::Beat& beat) override { teller.see(beat); }
+
+    story::Teller teller;
+};
+
+// A cluster whose conclusions are read aloud.
+class Demonstration {
+public:
+    Demonstration(int planes, int workers)
+        : world_(cluster::makeTopology(planes, workers, 0), {}, 1) {
+        world_.runUntil(sim::Time{} + sim::seconds(40), heard_);
+    }
+    Picture picture() const { return cluster::pictureOf(world_); }
+    void apply(const base::Json& object, int seconds = 30) {
+        after(cluster::ApplyObjects{{object}, "object"}, seconds);
+    }
+    QString firstStep() const {
+        return QString::fromStdString(heard_.teller.story()->steps.at(0)->why.text());
+    }
+    // Even after 0 seconds a request has been answered.
+    QString after(const cluster::Intervention& what, int seconds) {
+        if (!world_.apply(what, ++acts_, heard_).ok()) return {};
+        world_.runUntil(world_.now() + sim::seconds(seconds) + sim::milliseconds(100), heard_);
+        const auto story = heard_.teller.story();
+        const story::Conclusion end = story::conclusionOf(*story, picture());
+        const QString said = QString::fromStdString(end.says.text() + ' ' + end.why.text());
+        qInfo() << said;
+        return said;
+    }
+
+private:
+    cluster::World world_;
+    Listener heard_;
+    std::uint64_t acts_ = 0;
+};
+
+} // namespace conclusions
+
+class ConclusionsTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void noTimerIsNamedWhileEvictionsAreHeldBack() {
+        conclusions::Demonstration told(1, 8);
+        told.apply(tests::Story::deployment("web", 8, "500m", "64Mi"));
+        // Three of the four workers of zone a.
+        QVERIFY(told.after(cluster::CutNetwork{{"worker-1", "worker-3", "worker-5"},
+                                               {"load-balancer", "control-plane-1"}},
+                           900)
+                    .contains("too many nodes are silent."));
+    }
+
+    void aPodWithALocalVolumeIsHelpedOnlyByItsNode() {
+        conclusions::Demonstration told(1, 1);
+        base::Json set = tests::Story::deployment("kv", 1, "100m", "64Mi");
+        set["kind"] = "StatefulSet";
+        set["spec"]["serviceName"] = "kv";
+        set["spec"]["volumeClaimTemplates"] = base::Json::parse(R"([{"metadata": {"name": "d"},
+            "spec": {"accessModes": ["ReadWriteOnce"],
+                     "resources": {"requests": {"storage": "1Gi"}}}}])");
+        told.apply(set);
+        QVERIFY(told.after(cluster::Drain{"worker-1", 60}, 90).endsWith("Uncordon that node."));
+        const QString added =
+            told.after(cluster::AddMachine{told.picture().another(cluster::Role::Worker)}, 90);
+        QVERIFY(added.contains("does not help") && added.endsWith("Uncordon that node."));
+    }
+
+    void aWorkloadDoesNotTakeTheCaptionFromANewerAction() {
+        conclusions::Demonstration told(3, 2);
+        told.apply(tests::Story::deployment("web", 1, "100m", "64Mi"), 0);
+        QVERIFY(told.after(cluster::AddMachine{told.picture().another(cluster::Role::Worker)}, 90)
+                    .startsWith("worker-3"));
+    }
+
+    void aSplitNamesTheSideThatGoesOn() {
+        conclusions::Demonstration told(3, 2);
+        QVERIFY(told.after(cluster::CutNetwork{{"control-plane-1"},
+                                               {"control-plane-2", "control-plane-3"}},
+                           90)
+                    .contains(QRegularExpression("^The side of control-plane-[23] goes on")));
+    }
+
+    void aTaintIsNamedAndSoIsItsRemoval() {
+        conclusions::Demonstration told(1, 1);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        const auto taint = [&](const char* effect) {
+            base::Json node = base::Json::parse(R"({"apiVersion": "v1", "kind": "Node",
+                "metadata": {"name": "worker-1"},
+                "spec": {"taints": [{"key": "a", "value": "b"}]}})");
+            node["spec"]["taints"][0]["effect"] = effect;
+            return told.after(cluster::ApplyObjects{{node}, "node"}, 90);
+        };
+        QVERIFY(taint("NoSchedule").endsWith("No pod has been evicted."));
+        const QString evicted = taint("NoExecute");
+        QVERIFY(evicted.contains("a=b:NoExecute") && evicted.contains("Remove the taint"));
+    }
+
+    void aLabelIsTheCauseOfWhatItLetsRun() {
+        for (const std::string kind : {"DaemonSet", "Deployment"}) {
+            conclusions::Demonstration told(1, 2);
+            base::Json agent = tests::Story::deployment("agent", 1, "100m", "64Mi");
+            agent["kind"] = kind;
+            agent["spec"].erase("replicas");
+            agent["spec"]["template"]["spec"]["nodeSelector"]["disk"] = "ssd";
+            told.apply(agent);
+            const base::Json node = base::Json::parse(R"({"apiVersion": "v1", "kind": "Node",
+                "metadata": {"name": "worker-2", "labels": {"disk": "ssd"}}})");
+            const QString said = told.after(cluster::ApplyObjects{{node}, "node"}, 60);
+            QVERIFY(said.startsWith("The record of worker-2 is changed."));
+            QVERIFY(
+                said.contains(kind == "DaemonSet" ? "1 pod was created" : "waited has a node now"));
+        }
+    }
+
+    void aSplitThatCutsOffTheLoadBalancerIsNamed() {
+        conclusions::Demonstration told(3, 1);
+        QVERIFY(told.after(cluster::CutNetwork{{"control-plane-1", "load-balancer"},
+                                               {"control-plane-2", "control-plane-3"}},
+                           90)
+                    .startsWith("The split keeps the load balancer"));
+    }
+
+    void aWrongPortIsNoSuccessWhileVisitsFail() {
+        conclusions::Demonstration told(1, 1);
+        base::Json web = tests::Story::deployment("web", 2, "100m", "64Mi");
+        web["spec"]["template"]["spec"]["containers"][0]["ports"][0]["containerPort"] = 80;
+        told.apply(web);
+        base::Json service = base::Json::parse(R"({"apiVersion": "v1", "kind": "Service",
+            "metadata": {"name": "web"},
+            "spec": {"selector": {"app": "web"}, "ports": [{"port": 80, "targetPort": 80}]}})");
+        told.apply(service);
+        QVERIFY(told.after(cluster::SetVisitors{.to = "service/default/web", .perSecond = 10}, 30)
+                    .startsWith("All visitors"));
+        service["spec"]["ports"][0]["targetPort"] = 8081;
+        const QString said = told.after(cluster::ApplyObjects{{service}, "web"}, 30);
+        QVERIFY(said.contains("targetPort") && said.endsWith("no answer from web."));
+        service["spec"]["ports"][0]["targetPort"] = 80;
+        told.apply(service);
+        QVERIFY(told.after(cluster::ScaleObject{"Deployment", "default", "web", 0}, 60)
+                    .endsWith("the Service web has no pod for them."));
+    }
+
+    void aWriteThatChangesNothingIsNotTold() {
+        conclusions::Demonstration told(1, 1);
+        const base::Json web = tests::Story::deployment("web", 2, "100m", "64Mi");
+        told.apply(web);
+        QVERIFY(told.after(cluster::ScaleObject{"Deployment", "default", "web", 2}, 5)
+                    .startsWith("Deployment web was already as you ask."));
+        const base::Json api = tests::Story::deployment("api", 1, "100m", "64Mi");
+        QVERIFY(told.after(cluster::ApplyObjects{{web, api}, "both"}, 30).startsWith("api runs 1"));
+    }
+
+    void aDeploymentPutsItsReplicaSetBack() {
+        conclusions::Demonstration told(1, 1);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        const std::string pod = told.picture().pods[0].name, set = pod.substr(0, pod.rfind('-'));
+        const QString back = "web runs 2 of 2 pods. The Deployment decides";
+        QVERIFY(told.after(cluster::DeleteObject{"ReplicaSet", "default", set, {}}, 60)
+                    .startsWith(back));
+        QVERIFY(
+            told.after(cluster::ScaleObject{"ReplicaSet", "default", set, 5}, 60).startsWith(back));
+    }
+
+    void aDeletionIsOverWhenTheRecordHasLeft() {
+        conclusions::Demonstration told(1, 1);
+        told.apply(base::Json::parse(R"({"apiVersion": "v1", "kind": "Namespace",
+            "metadata": {"name": "team"}})"));
+        QVERIFY(told.after(cluster::DeleteObject{"Namespace", "", "team", {}}, 60)
+                    .startsWith("Namespace team is deleted."));
+        told.apply(base::Json::parse(R"({"apiVersion": "v1", "kind": "ConfigMap",
+            "metadata": {"name": "held", "finalizers": ["example.com/hold"]}})"));
+        QVERIFY(told.after(cluster::DeleteObject{"ConfigMap", "default", "held", {}}, 60)
+                    .contains("finalizer"));
+    }
+
+    void rightCountsAreNoSuccessWhileAnotherPodIsStuck() {
+        conclusions::Demonstration told(1, 2);
+        base::Json db = tests::Story::deployment("db", 2, "100m", "64Mi");
+        db["kind"] = "StatefulSet";
+        told.apply(db, 60);
+        for (const char* node : {"worker-1", "worker-2"}) told.after(cluster::Cordon{node}, 1);
+        told.after(cluster::DeleteObject{"Pod", "default", "db-0", {}}, 60);
+        QVERIFY(told.after(cluster::ScaleObject{"StatefulSet", "default", "db", 1}, 60)
+                    .startsWith("db removes no pod while db-0 is not Ready."));
+    }
+
+    void anUpdateOnDeleteDoesNotWaitForEver() {
+        conclusions::Demonstration told(1, 2);
+        base::Json db = tests::Story::deployment("db", 2, "100m", "64Mi");
+        db["kind"] = "StatefulSet";
+        db["spec"]["updateStrategy"]["type"] = "OnDelete";
+        told.apply(db, 60);
+        QVERIFY(told.after(cluster::SetImage{"StatefulSet", "default", "db", "", "nginx:1.28"}, 60)
+                    .startsWith("db keeps 2 old pods."));
+    }
+
+    void aPreemptionIsTold() {
+        conclusions::Demonstration told(1, 1);
+        told.apply(tests::Story::deployment("web", 3, "1", "64Mi"));
+        told.apply(base::Json::parse(R"({"apiVersion": "scheduling.k8s.io/v1",
+            "kind": "PriorityClass", "metadata": {"name": "high"}, "value": 1000})"));
+        base::Json urgent = tests::Story::deployment("urgent", 1, "1500m", "64Mi");
+        urgent["spec"]["template"]["spec"]["priorityClassName"] = "high";
+        QVERIFY(told.after(cluster::ApplyObjects{{urgent}, "urgent"}, 90)
+                    .contains("1 pod of lower priority"));
+    }
+
+    void aDrainWaitsForASilentNode() {
+        conclusions::Demonstration told(1, 2);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        told.after(cluster::PullCable{"worker-2"}, 90);
+        QVERIFY(told.after(cluster::Drain{"worker-2"}, 60).contains("still terminating"));
+    }
+
+    void aSecondRestoreHasNothingToUndo() {
+        conclusions::Demonstration told(1, 1);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        told.after(cluster::SaveSnapshot{}, 5);
+        told.after(cluster::ScaleObject{"Deployment", "default", "web", 5}, 30);
+        QVERIFY(told.after(cluster::RestoreSnapshot{1}, 120).contains("not 5"));
+        QVERIFY(!told.after(cluster::RestoreSnapshot{1}, 120).contains("not 5"));
+    }
+
+    void morePodsWithAnotherImageAreAnUpdate() {
+        conclusions::Demonstration told(1, 2);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        base::Json web = tests::Story::deployment("web", 4, "100m", "64Mi");
+        web["spec"]["template"]["spec"]["containers"][0]["image"] = "nginx:1.28";
+        QVERIFY(told.after(cluster::ApplyObjects{{web}, "web"}, 90)
+                    .startsWith("web is updated: 4 pods run nginx:1.28."));
+    }
+
+    void aWorkerThatIsLostWithoutQuorumIsNamed() {
+        conclusions::Demonstration told(1, 1);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        told.after(cluster::PowerOff{"control-plane-1"}, 30);
+        QVERIFY(told.after(cluster::PowerOff{"worker-1"}, 30).contains("2 pods stopped"));
+    }
+
+    void aRequestThatWaitedForARepairGetsTheConclusion() {
+        conclusions::Demonstration told(3, 2);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        told.after(cluster::PullCable{"control-plane-1"}, 0);
+        told.after(cluster::PullCable{"control-plane-2"}, 3);
+        told.after(cluster::ScaleObject{"Deployment", "default", "web", 6}, 1);
+        QVERIFY(told.after(cluster::HealEverything{}, 90).startsWith("web runs 6 of 6"));
+    }
+
+    void anUpdateThatWaitsForASilentNodeIsStuck() {
+        for (const std::string kind : {"DaemonSet", "Deployment"}) {
+            conclusions::Demonstration told(1, 3);
+            base::Json agent = tests::Story::deployment("agent", 3, "100m", "64Mi");
+            agent["kind"] = kind;
+            agent["spec"].erase("replicas");
+            if (kind == "Deployment")
+                agent["spec"].update({{"replicas", 3}, {"strategy", {{"type", "Recreate"}}}});
+            told.apply(agent);
+            told.after(cluster::PowerOff{"worker-2"}, 90);
+            QVERIFY(told.after(cluster::SetImage{kind, "default", "agent", "", "nginx:1.28"}, 120)
+                        .contains("It waits for worker-2"));
+        }
+    }
+
+    void aForcedDeletionWaitsForNobody() {
+        conclusions::Demonstration told(1, 1);
+        told.apply(tests::Story::deployment("web", 1, "100m", "64Mi"));
+        told.after(cluster::DeleteObject{"Pod", "default", told.picture().pods[0].name, 0}, 30);
+        QVERIFY(told.firstStep().contains("at once"));
+    }
+
+    void aRestoreNamesOnlyAChangeThatStillHeld() {
+        conclusions::Demonstration told(1, 2);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        told.after(cluster::SaveSnapshot{}, 5);
+        const cluster::SetImage update{"Deployment", "default", "web", "", "nginx:1.28"};
+        told.after(cluster::ScaleObject{"Deployment", "default", "web", 5}, 30);
+        told.after(update, 60);
+        told.after(cluster::UndoRollout{"default", "web"}, 60);
+        QVERIFY(told.after(cluster::RestoreSnapshot{1}, 120).contains("2 pods again, not 5."));
+        told.after(update, 60);
+        QVERIFY(told.after(cluster::RestoreSnapshot{1}, 120)
+                    .contains(QRegularExpression("web runs \\S+ again")));
+    }
+
+    void aDaemonSetThatSuitsNoNodeIsNoSuccess() {
+        conclusions::Demonstration told(1, 1);
+        base::Json agent = tests::Story::deployment("agent", 1, "100m", "64Mi");
+        agent["kind"] = "DaemonSet";
+        agent["spec"].erase("replicas");
+        agent["spec"]["template"]["spec"]["nodeSelector"]["disk"] = "ssd";
+        QVERIFY(told.after(cluster::ApplyObjects{{agent}, "agent"}, 30).contains("runs nowhere"));
+        told.after(
+            cluster::CrashProcess{"control-plane-1", cluster::ProcessKind::ControllerManager, true},
+            90);
+        agent["metadata"]["name"] = "other";
+        agent["spec"]["template"]["spec"].erase("nodeSelector");
+        QVERIFY(told.after(cluster::ApplyObjects{{agent}, "other"}, 90)
+                    .startsWith("No Controller Manager"));
+    }
+};
+
+MAQUETA_TEST(ConclusionsTest)
+#include "conclusions_test.moc"
