@@ -4,6 +4,7 @@
 #include "picture/pod_table.h"
 #include "story/conclusion.h"
 #include "story/obstacles.h"
+#include "story/plot_conditions.h"
 #include "story/words.h"
 
 #include <algorithm>
@@ -159,9 +160,8 @@ Conclusion afterOneRepair(const Story& story, const Picture& now) {
 Sentence whatWasUndone(const Story& story, const Picture& now) {
     std::vector<Named> scaled, updated;
     // The return of what was deleted is told instead.
-    if (base::findBy(
-            story.undone, [](const BeatRef& change) { return change->kind; },
-            BeatKind::ObjectDeleted))
+    if (std::ranges::any_of(story.undone,
+                            [](const auto& change) { return conditions::isDeletion(*change); }))
         return {};
     for (const BeatRef& change : story.undone) {
         const Named name = namedIn(change->object);
@@ -175,11 +175,11 @@ Sentence whatWasUndone(const Story& story, const Picture& now) {
                                           number("n", workload->wanted),
                                           number("other", change->get(field::to).value_or(0))};
         if (scales && change->get(field::to) != workload->wanted)
-            return {MAQUETA_TEXT("Story", "{name} runs {n} {n|pod|pods} again, not {other}."),
+            return {MAQUETA_TEXT("Story", "{name} is at {n} {n|pod|pods} again, not {other}."),
                     fields};
         if (const auto image = change->get(field::image);
             !scales && !image.empty() && image != workload->image)
-            return {MAQUETA_TEXT("Story", "{name} runs {image} again."), fields};
+            return {MAQUETA_TEXT("Story", "{name} asks for {image} again."), fields};
     }
     return {};
 }
@@ -250,7 +250,7 @@ Conclusion afterFault(const Story& story, const Picture& now) {
     if (crashed)
         says = {
             crashed->running && needsLease && !crashed->leads
-                ? MAQUETA_TEXT("Story", "The {process} on {machine} is a standby now.")
+                ? MAQUETA_TEXT("Story", "The {process} on {machine} runs again, as a standby.")
             : crashed->running
                 ? MAQUETA_TEXT("Story", "The {process} on {machine} runs again.")
                 : MAQUETA_TEXT("Story", "The cluster works without the {process} on {machine}."),
@@ -334,6 +334,12 @@ Conclusion afterNewMachine(const Story& story, const Picture& now) {
              {number("all", now.etcdMembers), number("n", now.etcdQuorum),
               number("spare", now.etcdMembers - now.etcdQuorum)}}};
     const Obstacle lack = anyLack(now);
+    // Its not-ready taint goes a moment after it is Ready.
+    if (lack && std::ranges::any_of(added->taints, [](const auto& taint) {
+            return taint.starts_with("node.kubernetes.io/not-ready");
+        }))
+        return {Outcome::Open,
+                {MAQUETA_TEXT("Story", "Not over yet: {machine} is joining."), named}};
     if (lack && lack->outcome == Outcome::Open) return *lack;
     const int pods = podsOn(now, *added);
     const Sentence says{

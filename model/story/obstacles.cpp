@@ -433,9 +433,10 @@ Conclusion lackOf(const Picture& now, const Pods& pods) {
     const Outcome outcome = pods.serving == 0 ? Outcome::Failed : Outcome::Partly;
     const MachinePicture* node = pods.ending ? now.machineAt(pods.ending->machine) : nullptr;
     // A StatefulSet takes its pods in order, so an earlier one that waits for a node comes first.
-    const bool earlierWaits = std::ranges::any_of(pods.all, [&](std::uint32_t index) {
-        return now.pods[index].look == PodLook::Waiting && &now.pods[index] < pods.ending;
-    });
+    const auto ends = [&](std::uint32_t index) { return &now.pods[index] == pods.ending; };
+    const bool earlierWaits =
+        std::any_of(pods.all.begin(), std::ranges::find_if(pods.all, ends),
+                    [&](std::uint32_t index) { return now.pods[index].look == PodLook::Waiting; });
     if (node && !node->ready && cluster::hasOrdinals(workload.kind) && !earlierWaits)
         return {outcome, {}, whyNotReplaced(*pods.ending, *node)};
     if (const MachinePicture* silent = nodeWaitedFor(now, pods))

@@ -65,6 +65,10 @@ inline bool deletesItsTarget(const Beat& b) {
     return !b.get(field::target).empty() && b.get(field::verb) == "deleted" &&
            !b.get(field::target).starts_with("Status ");
 }
+// With a finalizer it has no beat of its own.
+inline bool isDeletion(const Beat& b) {
+    return b.kind == cluster::BeatKind::ObjectDeleted || deletesItsTarget(b);
+}
 inline bool changesItsTarget(const Beat& b) {
     return !b.get(field::target).empty() &&
            base::isAmong(b.get(field::verb),
@@ -102,10 +106,6 @@ inline bool byStatefulSet(const Beat& b) {
 }
 inline bool removesATaint(const Beat& b) {
     return byPerson(b) && b.get(field::added).empty() && !b.get(field::removed).empty();
-}
-// A ReplicaSet replaces its pod at once, so that is the one to follow.
-inline bool isEvicted(const Beat& b) {
-    return byTaint(b) && b.get(field::owner).starts_with("ReplicaSet");
 }
 inline bool isCollected(const Beat& b) {
     return b.part == "pod-garbage-collector" && !b.get(field::node).empty();

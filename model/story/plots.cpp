@@ -115,14 +115,7 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT("Story", "[You] evict a pod of {workload} from {node}."),
      MAQUETA_TEXT("Story", "To evict is to delete: a pod never moves. We follow this one."),
      MAQUETA_TEXT("Story", "evict it"), MAQUETA_TEXT("Story", "{workload} pod: Terminating")},
-    {BeatKind::PodDeleted, isEvicted, harms, Milestone::Deleted, Move::Writes,
-     MAQUETA_TEXT("Story", "A pod is evicted"),
-     MAQUETA_TEXT("Story", "The [Controller Manager] evicts a pod of {workload} from {node}."),
-     MAQUETA_TEXT("Story", "The pod may not stay under the node's NoExecute taint. To evict is to "
-                           "delete: pods never move."),
-     MAQUETA_TEXT("Story", "marks its record"),
-     MAQUETA_TEXT("Story", "{workload} pod: Terminating")},
-    {BeatKind::PodDeleted, byTaint, Goals(Request), Milestone::Deleted, Move::Writes,
+    {BeatKind::PodDeleted, byTaint, Goals(harms, Request), Milestone::Deleted, Move::Writes,
      MAQUETA_TEXT("Story", "A pod is evicted"),
      MAQUETA_TEXT("Story", "The [Controller Manager] evicts a pod of {workload} from {node}."),
      MAQUETA_TEXT("Story", "The pod may not stay under the node's NoExecute taint. To evict is to "

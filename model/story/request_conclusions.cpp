@@ -64,6 +64,12 @@ Sentence podsAfter(const Story& story, const Picture& now, const Conclusion& sta
                               {},
                               {{"state", state.says}}}
                    : Sentence{MAQUETA_TEXT("Story", "No pod was created or deleted for it.")};
+    if (tally.created + tally.deleted == 1 && !story.workload.empty() && tally.ownerless.empty())
+        return Sentence{tally.created == 1
+                            ? MAQUETA_TEXT("Story", "As a result, a pod of {name} was created.")
+                            : MAQUETA_TEXT("Story", "As a result, a pod of {name} was deleted."),
+                        {{"name", story.workload}}} +
+               (state.outcome == Outcome::Met ? Sentence{} : state.says);
     return Sentence{
                tally.created == 0
                    ? MAQUETA_TEXT("Story", "As a result, {gone} {gone|pod was|pods were} deleted.")

@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "base/strings.h"
 #include "story/goals.h"
+#include "story/plot_conditions.h"
 #include "story/plots.h"
 #include "story/words.h"
 #include "trace/beat_object.h"
@@ -106,6 +107,13 @@ bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
     if (milestone == Milestone::Restarted)
         return effect.kind == BeatKind::ProcessCrashed && effect.machine == beat.machine &&
                effect.get(field::process) == beat.part;
+    // A ReplicaSet replaces its pod at once, so that is the one to follow on a node that has any.
+    if (conditions::byTaint(beat) && story.goal != Goal::Request &&
+        !beat.get(field::owner).starts_with("ReplicaSet")) {
+        const Step* lost = stepAt(story, Milestone::NodeLost);
+        return lost && lost->beat->get(field::replicas) == 0 &&
+               cluster::objectName(*lost->beat) == beat.get(field::node);
+    }
     // What a new taint does to the other workloads says more.
     if (effect.kind == BeatKind::NodeTainted && !effect.get(field::added).empty() &&
         beat.get(field::owner).starts_with("DaemonSet"))
@@ -221,7 +229,7 @@ void Teller::recall(Story& restore) {
     for (const auto& change : since) {
         const Named& workload = change->ways.front().back().workload;
         if (workload.empty() || change->beat->kind == BeatKind::ObjectCreated) continue;
-        const bool deletes = change->beat->kind == BeatKind::ObjectDeleted;
+        const bool deletes = conditions::isDeletion(*change->beat);
         if (deletes) deletion = change.get();
         restore.undone.insert(restore.undone.begin(), change->beat);
         restore.workloads.insert(deletes ? restore.workloads.begin() : restore.workloads.end(),

@@ -83,8 +83,8 @@ Conclusion ofJob(const Picture& now, const Pods& pods) {
     if (cluster::runsOnce(job.kind) && !job.ended && !job.suspended && job.failed > 0)
         return {Outcome::Open,
                 {MAQUETA_TEXT("Story", "Not over yet: the Job {name} tries again."), named},
-                {MAQUETA_TEXT("Story", "{n} of its pods {n|has|have} failed. It gives up when that "
-                                       "exceeds its backoffLimit."),
+                {MAQUETA_TEXT("Story", "{n} of its pods {n|has|have} failed. It waits longer each "
+                                       "time, and gives up beyond its backoffLimit."),
                  {number("n", job.failed)}}};
     if (const cluster::Trouble trouble = troubleOfWorkload(now, job, pods.all); isFailure(trouble))
         return {Outcome::Failed,

@@ -15547,10 +15547,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Todas las cargas funcionan.</translation>
     </message>
     <message>
-        <source>The {process} on {machine} is a standby now.</source>
-        <translation>El {process} de {machine} queda en espera.</translation>
-    </message>
-    <message>
         <source>The API server stores this desired state in etcd. No pod has changed yet.</source>
         <translation>El API server guarda este estado deseado en etcd. Aún no ha cambiado ningún pod.</translation>
     </message>
@@ -16059,10 +16055,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Una actualización sustituye pods. Solo quedan los de la versión deseada.</translation>
     </message>
     <message>
-        <source>{name} runs {image} again.</source>
-        <translation>{name} vuelve a ejecutar {image}.</translation>
-    </message>
-    <message>
         <source>They tolerate an unreachable node for {span}, in case it comes back.</source>
         <translation>Toleran un nodo inalcanzable durante {span}, por si vuelve.</translation>
     </message>
@@ -16111,10 +16103,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Compara su nodeSelector, su afinidad y sus tolerancias con las etiquetas y los taints de los nodos.</translation>
     </message>
     <message>
-        <source>{name} runs {n} {n|pod|pods} again, not {other}.</source>
-        <translation>{name} vuelve a ejecutar {n} {n|pod|pods}, no {other}.</translation>
-    </message>
-    <message>
         <source>A DaemonSet asks for one pod on each node that suits it. We follow this new record.</source>
         <translation>Un DaemonSet pide un pod en cada nodo que le sirve. Seguimos este registro nuevo.</translation>
     </message>
@@ -16161,10 +16149,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>That stops no machine, but messages are lost at the cut.</source>
         <translation>Eso no detiene ninguna máquina, pero los mensajes se pierden en el corte.</translation>
-    </message>
-    <message>
-        <source>{n} of its pods {n|has|have} failed. It gives up when that exceeds its backoffLimit.</source>
-        <translation>{n|Ha|Han} fallado {n} de sus pods. Se rinde al superar su backoffLimit.</translation>
     </message>
     <message>
         <source>A process that has ended is restarted on its machine. It has to read its state again.</source>
@@ -16473,6 +16457,30 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>[You] ask for {to} {name} {to|pod|pods}, with another template.</source>
         <translation>[Tú] pides {to} {to|pod|pods} de {name}, con otra plantilla.</translation>
+    </message>
+    <message>
+        <source>{name} is at {n} {n|pod|pods} again, not {other}.</source>
+        <translation>{name} vuelve a tener {n} {n|pod|pods}, no {other}.</translation>
+    </message>
+    <message>
+        <source>{name} asks for {image} again.</source>
+        <translation>{name} vuelve a pedir {image}.</translation>
+    </message>
+    <message>
+        <source>The {process} on {machine} runs again, as a standby.</source>
+        <translation>El {process} de {machine} vuelve a funcionar, en espera.</translation>
+    </message>
+    <message>
+        <source>As a result, a pod of {name} was created.</source>
+        <translation>Por eso se creó un pod de {name}.</translation>
+    </message>
+    <message>
+        <source>As a result, a pod of {name} was deleted.</source>
+        <translation>Por eso se borró un pod de {name}.</translation>
+    </message>
+    <message>
+        <source>{n} of its pods {n|has|have} failed. It waits longer each time, and gives up beyond its backoffLimit.</source>
+        <translation>{n|Ha|Han} fallado {n} de sus pods. Cada vez espera más, y se rinde al superar su backoffLimit.</translation>
     </message>
 </context>
 <context>

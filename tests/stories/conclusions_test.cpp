@@ -30,6 +30,7 @@ public:
     void apply(const base::Json& object, int seconds = 30) {
         after(cluster::ApplyObjects{{object}, "object"}, seconds);
     }
+    std::size_t steps() const { return heard_.teller.story()->steps.size(); }
     QString firstStep() const {
         return QString::fromStdString(heard_.teller.story()->steps.at(0)->why.text());
     }
@@ -123,8 +124,8 @@ private Q_SLOTS:
                 "metadata": {"name": "worker-2", "labels": {"disk": "ssd"}}})");
             const QString said = told.after(cluster::ApplyObjects{{node}, "node"}, 60);
             QVERIFY(said.startsWith("The record of worker-2 is changed."));
-            QVERIFY(
-                said.contains(kind == "DaemonSet" ? "1 pod was created" : "waited has a node now"));
+            QVERIFY(said.contains(kind == "DaemonSet" ? "a pod of agent was created"
+                                                      : "waited has a node now"));
         }
     }
 
@@ -246,6 +247,15 @@ private Q_SLOTS:
                     .startsWith("web is updated: 4 pods run nginx:1.28."));
     }
 
+    void aNodeWithoutAReplicaSetStillTellsAnEviction() {
+        conclusions::Demonstration told(1, 2);
+        base::Json db = tests::Story::deployment("db", 2, "100m", "64Mi");
+        db["kind"] = "StatefulSet";
+        told.apply(db, 60);
+        QVERIFY(told.after(cluster::PowerOff{"worker-1"}, 500).contains("only when worker-1"));
+        QCOMPARE(told.steps(), 3U);
+    }
+
     void aWorkerThatIsLostWithoutQuorumIsNamed() {
         conclusions::Demonstration told(1, 1);
         told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
@@ -295,7 +305,7 @@ private Q_SLOTS:
         QVERIFY(told.after(cluster::RestoreSnapshot{1}, 120).contains("2 pods again, not 5."));
         told.after(update, 60);
         QVERIFY(told.after(cluster::RestoreSnapshot{1}, 120)
-                    .contains(QRegularExpression("web runs \\S+ again")));
+                    .contains(QRegularExpression("web asks for \\S+ again")));
     }
 
     void aDaemonSetThatSuitsNoNodeIsNoSuccess() {

@@ -92,6 +92,15 @@ Fields countsBeside(const api::ClusterView& view, const api::Pod& pod) {
     return {{field::count, others}, {field::replicas, set->replicas}};
 }
 
+// The user's pods on that node that a ReplicaSet would replace.
+std::int64_t replicasOn(const api::ClusterView& view, std::string_view node) {
+    return std::ranges::count_if(view.all<api::Pod>(), [&](const api::Pod* pod) {
+        const api::OwnerReference* owner = pod->meta.controller();
+        return pod->nodeName == node && owner && owner->kind == "ReplicaSet" &&
+               !pod->meta.terminating() && !api::isSystemObject(*pod);
+    });
+}
+
 Change podChange(const Machines& world, const api::Pod* before, const api::Pod& now) {
     Change c;
     if (!before) {
@@ -287,6 +296,9 @@ void Reporter::note(network::ProcessId self, const api::Note& note) {
             if (const auto silence = sinceRenewal(now.meta.name))
                 b.fields.emplace_back(field::silence, silence->wholeSeconds());
             b.fields.emplace_back(field::patience, w_.timeouts().nodeGrace.wholeSeconds());
+            constexpr std::uint32_t mostCounted = 100; // Counting reads every pod.
+            if (w_.machineCount() <= mostCounted)
+                b.fields.emplace_back(field::replicas, replicasOn(w_.storeRoot(), now.meta.name));
         }
         if (const api::OwnerReference* owner = now.meta.controller())
             b.fields.emplace_back(field::owner, objectText(owner->kind, now.meta.ns, owner->name));

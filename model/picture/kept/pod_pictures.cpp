@@ -374,6 +374,8 @@ void PodPictures::findStrangers(const World& world) {
         out->look = PodLook::Unknown;
         out->running = true;
         out->onlyRunning = true;
+        out->system = api::isAddOn("DaemonSet", out->ns, out->workload) ||
+                      api::isAddOn("Deployment", out->ns, out->workload);
         strangers_.push_back(out);
     }
 }
@@ -461,6 +463,7 @@ void PodPictures::list(Picture& picture) {
             rows.push_back(pod.row);
         }
         for (const auto& stranger : strangers_) {
+            if (!picture.scope.shows(stranger->ns, stranger->system)) continue;
             elements.push_back(&stranger);
             rows.push_back(PodRow::of(*stranger));
         }
