@@ -283,6 +283,10 @@ Conclusion afterRepair(const Story& story, const Picture& now) {
         cause.get(field::count) ? nullptr : now.machine(cause.get(field::machine));
     if (Obstacle node = back ? nodeObstacle(*back) : Obstacle()) return *node;
     if (Obstacle node = now.faults.empty() ? nodeObstacle(now) : Obstacle()) return *node;
+    if (!now.faults.empty() && cause.kind == BeatKind::Maintenance)
+        return {Outcome::Partly,
+                {MAQUETA_TEXT("Story", "The result: {text}."), {}, {{"text", sentenceIn(cause)}}},
+                firstFault(now)};
     if (!now.faults.empty() && story.goal == Goal::Maintenance) return stateOf(now);
     if (!now.faults.empty()) return afterOneRepair(story, now);
     if (Obstacle lack = anyLack(now)) {

@@ -168,7 +168,8 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT("Story", "stop this pod")},
     {BeatKind::OrphanEnded, nullptr, Goals(Restore, Repair, Maintenance), Milestone::Stopped,
      Move::Hears, MAQUETA_TEXT("Story", "A kubelet stops {workload}"),
-     MAQUETA_TEXT("Story", "The [kubelet] of {node} stops a container of {workload}."),
+     MAQUETA_TEXT("Story",
+                  "The [kubelet] of {node} stops a {workload} container that has no record."),
      MAQUETA_TEXT("Story", "A kubelet reconciles its node: it stops what has no record."),
      MAQUETA_TEXT("Story", "no record of it")},
     // The pod that is followed.

@@ -16482,6 +16482,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>{n} of its pods {n|has|have} failed. It waits longer each time, and gives up beyond its backoffLimit.</source>
         <translation>{n|Ha|Han} fallado {n} de sus pods. Cada vez espera más, y se rinde al superar su backoffLimit.</translation>
     </message>
+    <message>
+        <source>The [kubelet] of {node} stops a {workload} container that has no record.</source>
+        <translation>El [kubelet] de {node} detiene un contenedor de {workload} sin registro.</translation>
+    </message>
 </context>
 <context>
     <name>SubjectText</name>

@@ -5,6 +5,7 @@
 #include "views/style/as_is.h"
 
 #include <QEvent>
+#include <QLayout>
 
 namespace maqueta::views {
 namespace {
@@ -95,6 +96,7 @@ void WhatHappenedCard::fill() {
                               concludes || i < current_));
     }
     list_->setCurrentRow(std::min(current_, rows) - 1);
+    layout()->activate(); // The storyboard's button may just have taken a part of the list's room.
     list_->scrollToItem(list_->currentItem());
 }
 
