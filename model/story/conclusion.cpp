@@ -127,10 +127,10 @@ Conclusion conclusionOf(const Story& story, const Picture& now) {
                {MAQUETA_TEXT("Story", "But your kubectl is cut off from the load balancer, so you "
                                       "can ask for nothing.")}};
     if (base::isAmong(story.goal, std::array{Load, Follow, Snapshot, Other})) return out;
-    const bool visitsFail = failingVisits(now).has_value();
-    if (visitsFail && out.outcome == Outcome::Met) out.outcome = Outcome::Partly;
-    if (visitsFail || (story.goal != Grow && story.goal != Request))
-        out.why = std::move(out.why) + visitsSince(story, now);
+    if (failingVisits(now) && out.outcome == Outcome::Met) out.outcome = Outcome::Partly;
+    out.why =
+        std::move(out.why) +
+        (story.goal == Grow || story.goal == Request ? visitsNow(now) : visitsSince(story, now));
     return out;
 }
 

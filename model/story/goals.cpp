@@ -145,7 +145,10 @@ void count(Story& story, const Beat& beat) {
     Tally& tally = story.tally;
     const auto first = [&](std::optional<sim::Time>& time) { time = time.value_or(beat.at); };
     switch (beat.kind) {
-    case BeatKind::PodCreated: ++tally.created; break;
+    case BeatKind::PodCreated:
+        ++tally.created;
+        addWorkload(tally.touched, workloadOfPod(beat));
+        break;
     case BeatKind::PodEnded:
         if (!conditions::isCollected(beat) && !conditions::byPerson(beat)) break;
         [[fallthrough]];
@@ -155,6 +158,7 @@ void count(Story& story, const Beat& beat) {
             (conditions::isCollected(beat) || conditions::byPerson(beat)))
             break;
         ++tally.deleted;
+        addWorkload(tally.touched, workloadOfPod(beat));
         if (beat.get(field::owner).empty()) tally.ownerless = namedIn(beat.object);
         if (!ofWorkloads.has(story.goal)) addWorkload(story.workloads, workloadOfPod(beat));
         break;

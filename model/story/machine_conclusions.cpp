@@ -291,7 +291,7 @@ Conclusion afterRepair(const Story& story, const Picture& now) {
     if (!now.faults.empty()) return afterOneRepair(story, now);
     if (Obstacle lack = anyLack(now)) {
         if (lack->outcome != Outcome::Open && story.goal == Goal::Repair)
-            lack->says = Sentence{MAQUETA_TEXT("Story", "No fault is left.")} + lack->says;
+            lack->says = Sentence{MAQUETA_TEXT("Story", "The repair is not enough.")} + lack->says;
         return *lack;
     }
     if (back && back->spec.role == cluster::Role::Worker && !cause.get(field::role).empty())

@@ -161,7 +161,7 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT("Story", "marks its record"),
      MAQUETA_TEXT("Story", "{workload} pod: Terminating")},
     {BeatKind::PodStopping, nullptr, Goals(Shrink, Request, Load, Repair), Milestone::Stopped,
-     Move::Hears, MAQUETA_TEXT("Story", "The kubelet stops the pod"),
+     Move::Hears, MAQUETA_TEXT("Story", "A kubelet stops the deleted pod"),
      MAQUETA_TEXT("Story", "The [kubelet] of {node} stops a container of {workload}."),
      MAQUETA_TEXT("Story",
                   "The pod was deleted. The program gets a signal (SIGTERM) and time to finish."),

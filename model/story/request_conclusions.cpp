@@ -64,20 +64,22 @@ Sentence podsAfter(const Story& story, const Picture& now, const Conclusion& sta
                               {},
                               {{"state", state.says}}}
                    : Sentence{MAQUETA_TEXT("Story", "No pod was created or deleted for it.")};
-    if (tally.created + tally.deleted == 1 && !story.workload.empty() && tally.ownerless.empty())
-        return Sentence{tally.created == 1
-                            ? MAQUETA_TEXT("Story", "As a result, a pod of {name} was created.")
-                            : MAQUETA_TEXT("Story", "As a result, a pod of {name} was deleted."),
-                        {{"name", story.workload}}} +
-               (state.outcome == Outcome::Met ? Sentence{} : state.says);
-    return Sentence{
-               tally.created == 0
-                   ? MAQUETA_TEXT("Story", "As a result, {gone} {gone|pod was|pods were} deleted.")
-               : tally.deleted == 0
-                   ? MAQUETA_TEXT("Story", "As a result, {made} {made|pod was|pods were} created.")
-                   : MAQUETA_TEXT("Story", "As a result, {gone} {gone|pod was|pods were} deleted "
-                                           "and {made} created."),
-               {number("gone", tally.deleted), number("made", tally.created)}} +
+    const bool ofOne = tally.touched.size() == 1 && tally.ownerless.empty();
+    const char* pattern =
+        tally.created > 0 && tally.deleted > 0
+            ? MAQUETA_TEXT(
+                  "Story",
+                  "As a result, {gone} {gone|pod was|pods were} deleted and {made} created.")
+        : tally.created > 0
+            ? (ofOne
+                   ? MAQUETA_TEXT("Story", "As a result, {name} has got {made} {made|pod|pods}.")
+                   : MAQUETA_TEXT("Story", "As a result, {made} {made|pod was|pods were} created."))
+        : ofOne ? MAQUETA_TEXT("Story", "As a result, {name} has lost {gone} {gone|pod|pods}.")
+                : MAQUETA_TEXT("Story", "As a result, {gone} {gone|pod was|pods were} deleted.");
+    return Sentence{pattern,
+                    {number("gone", tally.deleted),
+                     number("made", tally.created),
+                     {"name", tally.touched.front().name}}} +
            ownerlessIn(story) + (state.outcome == Outcome::Met ? Sentence{} : state.says);
 }
 
@@ -175,14 +177,17 @@ Conclusion refusalOf(const Story& story, const Beat& answer, const Picture& now)
     }
     constexpr int tooManyRequests = 429; // A budget refuses an eviction with this code.
     if (const auto* pod = answer.get(field::code) == tooManyRequests ? podOf(answer, now) : nullptr;
-        pod && pod->machine >= 0)
+        pod && pod->machine >= 0) {
+        const Obstacle lack = lackAmong(now, story.workloads);
         return {
             Outcome::Partly,
             {MAQUETA_TEXT("Story", "A pod of {workload} may not be evicted, and stays on {node}."),
              {{"workload", pod->workload}, {"node", now.machineAt(pod->machine)->spec.name}}},
-            {MAQUETA_TEXT(
+            Sentence{MAQUETA_TEXT(
                 "Story",
-                "A PodDisruptionBudget allows no loss. Run more pods, or loosen the budget.")}};
+                "A PodDisruptionBudget allows no loss. Run more pods, or loosen the budget.")} +
+                (lack && lack->outcome != Outcome::Open ? lack->says : Sentence{})};
+    }
     const bool partly = !story.steps.empty();
     return {partly ? Outcome::Partly : Outcome::Failed,
             {partly ? MAQUETA_TEXT("Story", "A part of your request has failed.")

@@ -132,8 +132,9 @@ struct Tally {
     // When these happened first.
     std::optional<sim::Time> leader = {}, scheduler = {}, controllerManager = {}, processBack = {};
     std::optional<sim::Time> lastPodReady = {};
-    Named ownerless = {};        // A pod that was deleted, and that nobody replaces.
-    std::string registered = {}; // A node that had no record.
+    Named ownerless = {};            // A pod that was deleted, and that nobody replaces.
+    std::vector<Named> touched = {}; // Workloads whose pods were created or deleted.
+    std::string registered = {};     // A node that had no record.
     std::vector<Named> orphans =
         {}; // Workloads whose containers were stopped for lack of a record.
 };

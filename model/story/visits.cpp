@@ -55,11 +55,17 @@ std::optional<cluster::FlowStep<std::string_view>> failingVisits(const Picture& 
     return worst;
 }
 
-Sentence visitsSince(const Story& story, const Picture& now) {
-    if (now.visitors.empty() || story.action->kind != cluster::BeatKind::Acted) return {};
+Sentence visitsNow(const Picture& now) {
     if (const auto step = failingVisits(now))
         return {
             MAQUETA_TEXT("Story", "Visits fail: {cause}."), {}, {{"cause", causeOf(*step, now)}}};
+    return now.visitors.empty() ? Sentence{}
+                                : Sentence{MAQUETA_TEXT("Story", "All visitors get an answer.")};
+}
+
+Sentence visitsSince(const Story& story, const Picture& now) {
+    if (now.visitors.empty() || story.action->kind != cluster::BeatKind::Acted) return {};
+    if (failingVisits(now)) return visitsNow(now);
     std::int64_t lost = -story.action->get(field::lost).value_or(0);
     for (const cluster::VisitorsPicture& group : now.visitors)
         lost += group.timedOut + group.refused;

@@ -11,6 +11,8 @@ std::optional<cluster::FlowStep<std::string_view>> failingVisits(const cluster::
 // How many visits were lost since the action, and where they fail if they still do. Nothing
 // without visitors.
 base::Sentence visitsSince(const Story& story, const cluster::Picture& now);
+// "All visitors get an answer.", or where they fail. Nothing without visitors.
+base::Sentence visitsNow(const cluster::Picture& now);
 // After visitors were sent, or told to leave.
 Conclusion afterVisitors(const Story& story, const cluster::Picture& now);
 

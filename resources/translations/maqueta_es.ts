@@ -15187,10 +15187,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Reconcilia: el estado deseado ya no tiene sitio para este pod.</translation>
     </message>
     <message>
-        <source>The kubelet stops the pod</source>
-        <translation>El kubelet detiene el pod</translation>
-    </message>
-    <message>
         <source>The [kubelet] of {node} stops a container of {workload}.</source>
         <translation>El [kubelet] de {node} detiene un contenedor de {workload}.</translation>
     </message>
@@ -16471,20 +16467,28 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>El {process} de {machine} vuelve a funcionar, en espera.</translation>
     </message>
     <message>
-        <source>As a result, a pod of {name} was created.</source>
-        <translation>Por eso se creó un pod de {name}.</translation>
-    </message>
-    <message>
-        <source>As a result, a pod of {name} was deleted.</source>
-        <translation>Por eso se borró un pod de {name}.</translation>
-    </message>
-    <message>
         <source>{n} of its pods {n|has|have} failed. It waits longer each time, and gives up beyond its backoffLimit.</source>
         <translation>{n|Ha|Han} fallado {n} de sus pods. Cada vez espera más, y se rinde al superar su backoffLimit.</translation>
     </message>
     <message>
         <source>The [kubelet] of {node} stops a {workload} container that has no record.</source>
         <translation>El [kubelet] de {node} detiene un contenedor de {workload} sin registro.</translation>
+    </message>
+    <message>
+        <source>The repair is not enough.</source>
+        <translation>La reparación no basta.</translation>
+    </message>
+    <message>
+        <source>A kubelet stops the deleted pod</source>
+        <translation>Un kubelet detiene el pod borrado</translation>
+    </message>
+    <message>
+        <source>As a result, {name} has got {made} {made|pod|pods}.</source>
+        <translation>Por eso {name} ha recibido {made} {made|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>As a result, {name} has lost {gone} {gone|pod|pods}.</source>
+        <translation>Por eso {name} ha perdido {gone} {gone|pod|pods}.</translation>
     </message>
 </context>
 <context>

@@ -124,7 +124,7 @@ private Q_SLOTS:
                 "metadata": {"name": "worker-2", "labels": {"disk": "ssd"}}})");
             const QString said = told.after(cluster::ApplyObjects{{node}, "node"}, 60);
             QVERIFY(said.startsWith("The record of worker-2 is changed."));
-            QVERIFY(said.contains(kind == "DaemonSet" ? "a pod of agent was created"
+            QVERIFY(said.contains(kind == "DaemonSet" ? "agent has got 1 pod"
                                                       : "waited has a node now"));
         }
     }
@@ -152,7 +152,8 @@ private Q_SLOTS:
         const QString said = told.after(cluster::ApplyObjects{{service}, "web"}, 30);
         QVERIFY(said.contains("targetPort") && said.endsWith("no answer from web."));
         service["spec"]["ports"][0]["targetPort"] = 80;
-        told.apply(service);
+        QVERIFY(told.after(cluster::ApplyObjects{{service}, "web"}, 30)
+                    .endsWith("All visitors get an answer."));
         QVERIFY(told.after(cluster::ScaleObject{"Deployment", "default", "web", 0}, 60)
                     .endsWith("the Service web has no pod for them."));
     }

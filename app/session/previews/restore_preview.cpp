@@ -53,7 +53,8 @@ QStringList onlyIn(const store::Root& root, const ObjectsByUid& others) {
     const api::ClusterView view(root);
     std::map<std::string, int> pods;
     for (const api::Pod* pod : view.all<api::Pod>())
-        if (pod->meta.controller()) ++pods[view.workloadOf(*pod).text()];
+        if (pod->meta.controller() && !others.contains(pod->meta.uid.view()))
+            ++pods[view.workloadOf(*pod).text()];
     QStringList names;
     for (const auto& [uid, object] : objectsIn(root)) {
         if (others.contains(uid) || !isPeoples(*object)) continue;
