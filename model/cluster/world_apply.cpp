@@ -1,4 +1,5 @@
 // Interventions: each checks first, and only then changes the world.
+#include "api/codec/parts.h"
 #include "api/kinds/pod.h"
 #include "api/validation/name_rules.h"
 #include "api/view/cluster_view.h"
@@ -306,6 +307,20 @@ std::string workloadOf(const World& w, const Intervention& act) {
     return program ? of(*program) : std::string();
 }
 
+// The one label that a patch sets ("disk=ssd") or removes ("disk"). Such a write makes no beat.
+void addLabel(Beat& acted, const Intervention& act) {
+    const auto* request = std::get_if<ClientRequest>(&act);
+    if (!request || request->method != "PATCH" || !request->body) return;
+    const base::Json& labels = api::codec::at(api::codec::at(*request->body, "metadata"), "labels");
+    if (!labels.is_object() || labels.size() != 1) return;
+    const auto label = labels.begin();
+    if (label->is_string())
+        acted.fields.emplace_back(field::added,
+                                  Names{label.key() + '=' + label->get<std::string>()});
+    else
+        acted.fields.emplace_back(field::removed, Names{label.key()});
+}
+
 } // namespace
 
 Status World::carryOut(const Intervention& act, std::uint64_t number, Observer& observer) {
@@ -320,6 +335,7 @@ Status World::carryOut(const Intervention& act, std::uint64_t number, Observer& 
         b.fields.emplace_back(field::session, session);
     if (const std::string workload = workloadOf(*this, act); !workload.empty())
         b.fields.emplace_back(field::workload, workload);
+    addLabel(b, act);
     std::int64_t lost = 0;
     for (const VisitorGroup& group : traffic()->groups)
         if (group.wish.perSecond > 0) lost += group.all.timedOut + group.all.refused;

@@ -140,6 +140,16 @@ void judgeTaints(const Story& story, const Picture& now, const std::string& node
                            "Only new pods that tolerate it may come. No pod has been evicted.")};
 }
 
+// After a command that has changed one label of `what`.
+std::optional<Sentence> labelled(const Story& story, Sentence what) {
+    const auto added = story.action->get(field::added), removed = story.action->get(field::removed);
+    if (added.empty() && removed.empty()) return {};
+    return Sentence{added.empty() ? MAQUETA_TEXT("Story", "{what} no longer has the label {label}.")
+                                  : MAQUETA_TEXT("Story", "{what} has the label {label}."),
+                    {{"label", std::string(added.empty() ? removed.front() : added.front())}},
+                    {{"what", std::move(what)}}};
+}
+
 // An answer names its pod as "pod/web-1". Null unless exactly one namespace has such a pod.
 const cluster::PodPicture* podOf(const Beat& answer, const Picture& now) {
     const std::string name(base::cut(answer.object, '/').second);
@@ -259,13 +269,16 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
         out.says = {stays ? MAQUETA_TEXT("Story", "The pod is still terminating.")
                           : MAQUETA_TEXT("Story", "The pod is gone.")};
     } else if (kind == "Pod") {
-        out.says = {MAQUETA_TEXT("Story", "The pod's record is changed.")};
+        out.says = labelled(story, {MAQUETA_TEXT("Story", "The pod")})
+                       .value_or(Sentence{MAQUETA_TEXT("Story", "The pod's record is changed.")});
         if (story.tally.created > 0 && story.tally.deleted == 0)
             out.why = {MAQUETA_TEXT(
                 "Story",
                 "Its controller does not count it any more, and has created another pod.")};
     } else if (kind == "Node" && !gone && verb != "unchanged" && verb != "deleted") {
-        out.says = {MAQUETA_TEXT("Story", "The record of {name} is changed."), named};
+        out.says = labelled(story, base::verbatim(object.name))
+                       .value_or(Sentence{MAQUETA_TEXT("Story", "The record of {name} is changed."),
+                                          named});
         if (story.tally.created + story.tally.deleted + story.tally.scheduled == 0 &&
             state.outcome == Outcome::Met)
             out.why = {MAQUETA_TEXT(

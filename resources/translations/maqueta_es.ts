@@ -16490,6 +16490,18 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>As a result, {name} has lost {gone} {gone|pod|pods}.</source>
         <translation>Por eso {name} ha perdido {gone} {gone|pod|pods}.</translation>
     </message>
+    <message>
+        <source>{what} no longer has the label {label}.</source>
+        <translation>{what} ya no tiene la etiqueta {label}.</translation>
+    </message>
+    <message>
+        <source>{what} has the label {label}.</source>
+        <translation>{what} tiene la etiqueta {label}.</translation>
+    </message>
+    <message>
+        <source>The pod</source>
+        <translation>El pod</translation>
+    </message>
 </context>
 <context>
     <name>SubjectText</name>

@@ -257,6 +257,22 @@ private Q_SLOTS:
         QCOMPARE(told.steps(), 3U);
     }
 
+    void aLabelOfKubectlIsNamed() {
+        conclusions::Demonstration told(1, 1);
+        const auto label = [&](const base::Json& value) {
+            cluster::ClientRequest patch;
+            patch.method = "PATCH";
+            patch.path = "/api/v1/nodes/worker-1";
+            patch.contentType = "application/merge-patch+json";
+            base::Json body;
+            body["metadata"]["labels"]["disk"] = value;
+            patch.body = std::make_shared<const base::Json>(body);
+            return told.after(patch, 10);
+        };
+        QVERIFY(label("ssd").startsWith("worker-1 has the label disk=ssd."));
+        QVERIFY(label(nullptr).startsWith("worker-1 no longer has the label disk."));
+    }
+
     void aWorkerThatIsLostWithoutQuorumIsNamed() {
         conclusions::Demonstration told(1, 1);
         told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
