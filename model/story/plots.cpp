@@ -107,7 +107,7 @@ constexpr Plot ofReactions[] = {
          "The PodDisruptionBudget {budget} allows no further loss now. The drain tries again.")},
     {BeatKind::RequestAnswered, When(field::code, "429"), Goals(Drain), Milestone::Blocked,
      Move::Hand, MAQUETA_TEXT("Story", "A budget holds a pod"),
-     MAQUETA_TEXT("Story", "[You] may not evict the next pod yet."),
+     MAQUETA_TEXT("Story", "[You] may not evict one of the pods yet."),
      MAQUETA_TEXT("Story",
                   "A PodDisruptionBudget allows no further loss now. kubectl tries again.")},
     {BeatKind::PodDeleted, byPerson, Goals(Drain), Milestone::Deleted, Move::Asks,
@@ -182,9 +182,9 @@ constexpr Plot ofReactions[] = {
     {BeatKind::PodCreated, When(field::count, "*"), placing, Milestone::Created, Move::Writes,
      MAQUETA_TEXT("Story", "A new pod gets a record"),
      MAQUETA_TEXT("Story", "The [Controller Manager] counts {count} of {replicas} {workload} pods "
-                           "and creates the rest."),
-     MAQUETA_TEXT("Story", "Its ReplicaSet controller reconciles with the desired state. It writes "
-                           "only records; we follow one."),
+                           "and creates another."),
+     MAQUETA_TEXT("Story", "Its ReplicaSet controller reconciles with the desired state, record by "
+                           "record. We follow this one."),
      MAQUETA_TEXT("Story", "creates a record"), MAQUETA_TEXT("Story", "new pod: no node")},
     {BeatKind::PodCreated, ofDaemonSet, placing, Milestone::Created, Move::Writes,
      MAQUETA_TEXT("Story", "A new pod gets a record"),

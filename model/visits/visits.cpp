@@ -1,3 +1,5 @@
+#include "api/kinds/node.h"
+#include "api/view/cluster_view.h"
 #include "visits/traffic_step.h"
 
 #include "api/kinds/pod.h"
@@ -47,6 +49,12 @@ void Visits::begin() {
     readRules();
     state().looks = true;
     lookAtNodes();
+    // The balancer's checks are faster than the Controller Manager's, also without any visit.
+    const api::ClusterView view(w_.storeRoot());
+    for (auto& [machine, stale] : state().stale)
+        if (const api::Node* node = view.node(w_.machine(network::MachineId{machine}).spec.name);
+            stale.silentSince != sim::Time::never() && !(node && node->ready()))
+            stale.silentSince = now() - sim::longestRun;
     schedule(EventKind::TrafficLook, now() + sim::seconds(1));
 }
 

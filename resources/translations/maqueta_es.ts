@@ -15599,10 +15599,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>El [Controller Manager] crea un pod de {workload} con la versión deseada.</translation>
     </message>
     <message>
-        <source>Its ReplicaSet controller reconciles with the desired state. It writes only records; we follow one.</source>
-        <translation>Su controlador de ReplicaSets reconcilia con el estado deseado. Solo escribe registros; seguimos uno.</translation>
-    </message>
-    <message>
         <source>new pod: no node</source>
         <translation>pod nuevo sin nodo</translation>
     </message>
@@ -16291,10 +16287,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Su nodo {node} está marcado como out-of-service, así que nadie espera a su kubelet.</translation>
     </message>
     <message>
-        <source>The [Controller Manager] counts {count} of {replicas} {workload} pods and creates the rest.</source>
-        <translation>El [Controller Manager] cuenta {count} de {replicas} pods de {workload} y crea el resto.</translation>
-    </message>
-    <message>
         <source>Pods that use it run on. But a new pod that needs it cannot start.</source>
         <translation>Los pods que lo usan siguen en marcha. Pero un pod nuevo que lo necesite no puede arrancar.</translation>
     </message>
@@ -16377,10 +16369,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>It cannot replace every pod. Repair the network.</source>
         <translation>No puede sustituir todos los pods. Repara la red.</translation>
-    </message>
-    <message>
-        <source>[You] may not evict the next pod yet.</source>
-        <translation>[Tú] aún no puedes desalojar el siguiente pod.</translation>
     </message>
     <message>
         <source>A PodDisruptionBudget allows no further loss now. kubectl tries again.</source>
@@ -16501,6 +16489,18 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>The pod</source>
         <translation>El pod</translation>
+    </message>
+    <message>
+        <source>[You] may not evict one of the pods yet.</source>
+        <translation>[Tú] aún no puedes desalojar uno de los pods.</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] counts {count} of {replicas} {workload} pods and creates another.</source>
+        <translation>El [Controller Manager] cuenta {count} de {replicas} pods de {workload} y crea uno más.</translation>
+    </message>
+    <message>
+        <source>Its ReplicaSet controller reconciles with the desired state, record by record. We follow this one.</source>
+        <translation>Su controlador de ReplicaSets reconcilia con el estado deseado, registro a registro. Seguimos este.</translation>
     </message>
 </context>
 <context>

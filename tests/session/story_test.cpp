@@ -54,7 +54,7 @@ private Q_SLOTS:
         const QStringList said = watched(player, 50);
         QCOMPARE(said.size(), 4);
         QCOMPARE(said[0], "You ask for 5 web pods.");
-        QCOMPARE(said[1], "The Controller Manager counts 3 of 5 web pods and creates the rest.");
+        QCOMPARE(said[1], "The Controller Manager counts 3 of 5 web pods and creates another.");
         const QString node = said[2].section(' ', 3, 3);
         QCOMPARE(said[3], "The kubelet of " + node + " starts a container of web.");
         QCOMPARE(player.moment()->frame.caption.bold, "web runs 5 of 5 pods.");

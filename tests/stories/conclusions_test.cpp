@@ -273,6 +273,17 @@ private Q_SLOTS:
         QVERIFY(label(nullptr).startsWith("worker-1 no longer has the label disk."));
     }
 
+    void newVisitorsAvoidANodeThatIsLongGone() {
+        conclusions::Demonstration told(1, 2);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        told.apply(base::Json::parse(R"({"apiVersion": "v1", "kind": "Service",
+            "metadata": {"name": "web"},
+            "spec": {"selector": {"app": "web"}, "ports": [{"port": 80}]}})"));
+        told.after(cluster::PowerOff{"worker-2"}, 90);
+        QVERIFY(told.after(cluster::SetVisitors{.to = "service/default/web", .perSecond = 10}, 30)
+                    .endsWith("Visitors lost nothing."));
+    }
+
     void aWorkerThatIsLostWithoutQuorumIsNamed() {
         conclusions::Demonstration told(1, 1);
         told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
