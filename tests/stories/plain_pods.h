@@ -119,6 +119,9 @@ inline PlainPods plainPods(const cluster::World& world,
         out.loads[i][3] = runtime.usedMemoryBytes(now);
         for (const auto& record : runtime.pods()) {
             if (known.contains(record->uid.str()) || !record->anyRunning(now)) continue;
+            if (api::isAddOn("DaemonSet", record->ns, record->workload) ||
+                api::isAddOn("Deployment", record->ns, record->workload))
+                continue;
             cluster::PodPicture p;
             p.ns = record->ns.str();
             p.name = record->name.str();

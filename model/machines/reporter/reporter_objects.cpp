@@ -95,9 +95,8 @@ Fields countsBeside(const api::ClusterView& view, const api::Pod& pod) {
 // The user's pods on that node that a ReplicaSet would replace.
 std::int64_t replicasOn(const api::ClusterView& view, std::string_view node) {
     return std::ranges::count_if(view.all<api::Pod>(), [&](const api::Pod* pod) {
-        const api::OwnerReference* owner = pod->meta.controller();
-        return pod->nodeName == node && owner && owner->kind == "ReplicaSet" &&
-               !pod->meta.terminating() && !api::isSystemObject(*pod);
+        return pod->nodeName == node && !pod->meta.terminating() && !api::isSystemObject(*pod) &&
+               api::objectCast<api::ReplicaSet>(view.controllerOf(*pod));
     });
 }
 
