@@ -81,6 +81,8 @@ Sentence remedyFor(const Picture& now, const Pods& pods, const cluster::Trouble&
                     {{"pod", pod.name}}};
     if (base::contains(trouble.word, "Image"))
         return {MAQUETA_TEXT("Story", "Check the image's name.")};
+    if (trouble.word == "CreateContainerConfigError")
+        return {MAQUETA_TEXT("Story", "Provide what it needs.")};
     if (base::contains(pods.workload->complaint.message, "exceeded quota"))
         return {MAQUETA_TEXT("Story", "Raise the ResourceQuota, or ask for less.")};
     for (const std::uint32_t index : pods.all) {

@@ -288,6 +288,11 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
         out.why = {kind == "PersistentVolumeClaim"
                        ? MAQUETA_TEXT("Story", "It stays Terminating while a pod uses it.")
                        : MAQUETA_TEXT("Story", "Its record stays until no finalizer holds it.")};
+    } else if (change == cluster::BeatKind::ObjectCreated &&
+               base::isAmong(kind, {"ConfigMap", "Secret"}) && !now.workloads.empty()) {
+        out.why = Sentence{MAQUETA_TEXT("Story", "Any pod that waited for it can start now.")} +
+                  (firstLacking(now) ? state.says
+                                     : Sentence{MAQUETA_TEXT("Story", "Every workload runs.")});
     } else if (const char* purpose = purposeOf(kind, gone)) {
         out.why = {purpose};
     } else if (kind == "Service") {

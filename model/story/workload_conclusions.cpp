@@ -281,8 +281,9 @@ Conclusion ofWorkload(const Story& story, const Picture& now, const Named& name)
                 {MAQUETA_TEXT("Story", "The update of {name} is stuck: {old} old {old|pod still "
                                        "serves|pods still serve}."),
                  fields},
-                lack.why + (pods.ending ? Sentence{}
-                                        : Sentence{MAQUETA_TEXT("Story", "Or undo the rollout.")})};
+                lack.why + (pods.ending
+                                ? Sentence{}
+                                : Sentence{MAQUETA_TEXT("Story", "You can undo the rollout.")})};
     else if (lack.outcome != Outcome::Open)
         lack.says =
             story.goal == Goal::Deploy && pods.serving > 0 && !pods.unheard && !pods.unready

@@ -14163,10 +14163,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>La actualización de {name} está atascada: {old} {old|pod antiguo sigue|pods antiguos siguen} sirviendo.</translation>
     </message>
     <message>
-        <source>Or undo the rollout.</source>
-        <translation>O deshaz el rollout.</translation>
-    </message>
-    <message>
         <source>You asked for {all} {name} pods: {n} {n|runs|run}, and {rest} {rest|does|do} not.</source>
         <translation>Pediste {all} pods de {name}: {n} {n|funciona|funcionan} y {rest} no.</translation>
     </message>
@@ -16501,6 +16497,18 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Its ReplicaSet controller reconciles with the desired state, record by record. We follow this one.</source>
         <translation>Su controlador de ReplicaSets reconcilia con el estado deseado, registro a registro. Seguimos este.</translation>
+    </message>
+    <message>
+        <source>Provide what it needs.</source>
+        <translation>Proporciona lo que necesita.</translation>
+    </message>
+    <message>
+        <source>You can undo the rollout.</source>
+        <translation>Puedes deshacer el rollout.</translation>
+    </message>
+    <message>
+        <source>Any pod that waited for it can start now.</source>
+        <translation>Todo pod que lo esperara ya puede arrancar.</translation>
     </message>
 </context>
 <context>

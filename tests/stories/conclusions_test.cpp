@@ -284,6 +284,20 @@ private Q_SLOTS:
                     .endsWith("Visitors lost nothing."));
     }
 
+    void aMissingConfigMapLetsItsPodsStart() {
+        conclusions::Demonstration told(1, 1);
+        base::Json web = tests::Story::deployment("web", 2, "100m", "64Mi");
+        web["spec"]["template"]["spec"]["containers"][0]["envFrom"][0]["configMapRef"]["name"] =
+            "cfg";
+        const base::Json first = tests::Story::deployment("first", 1, "100m", "64Mi");
+        QVERIFY(told.after(cluster::ApplyObjects{{first, web}, "both"}, 60)
+                    .endsWith("Provide what it needs."));
+        const base::Json config = base::Json::parse(R"({"apiVersion": "v1", "kind": "ConfigMap",
+            "metadata": {"name": "cfg"}})");
+        QVERIFY(told.after(cluster::ApplyObjects{{config}, "cfg"}, 60)
+                    .endsWith("can start now. Every workload runs."));
+    }
+
     void aWorkerThatIsLostWithoutQuorumIsNamed() {
         conclusions::Demonstration told(1, 1);
         told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
