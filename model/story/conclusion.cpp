@@ -128,9 +128,9 @@ Conclusion conclusionOf(const Story& story, const Picture& now) {
                                       "can ask for nothing.")}};
     if (base::isAmong(story.goal, std::array{Load, Follow, Snapshot, Other})) return out;
     if (failingVisits(now) && out.outcome == Outcome::Met) out.outcome = Outcome::Partly;
-    out.why =
-        std::move(out.why) +
-        (story.goal == Grow || story.goal == Request ? visitsNow(now) : visitsSince(story, now));
+    out.why = std::move(out.why) + (story.goal == Grow || story.goal == Request
+                                        ? visitsNow(story, now)
+                                        : visitsSince(story, now));
     return out;
 }
 

@@ -236,7 +236,12 @@ Conclusion afterFault(const Story& story, const Picture& now) {
                 Sentence{MAQUETA_TEXT("Story", "It cannot replace every pod. Repair the network.")};
         return *lack;
     }
-    if (story.tally.created > 0) return afterReplacement(story, now);
+    if (story.tally.created > 0) {
+        Conclusion replaced = afterReplacement(story, now);
+        if (cause.kind == BeatKind::NetworkCut && largestSide(now) < now.etcdMembers)
+            return {Outcome::Met, afterCut(story, now).says, replaced.says + replaced.why};
+        return replaced;
+    }
     if (cause.kind == BeatKind::NetworkCut) return afterCut(story, now);
     if (hit && hit->spec.role == cluster::Role::Client)
         return {Outcome::Met,

@@ -13,6 +13,9 @@ using cluster::FlowEnd;
 using cluster::Picture;
 namespace field = cluster::field;
 
+// Rules take a while to spread, and queues to fill.
+constexpr sim::Duration settling = sim::seconds(10);
+
 Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture& now) {
     const auto [ns, name] = base::cut(step.to, '/');
     const cluster::PodPicture* pod = now.pod(ns, name);
@@ -55,17 +58,18 @@ std::optional<cluster::FlowStep<std::string_view>> failingVisits(const Picture& 
     return worst;
 }
 
-Sentence visitsNow(const Picture& now) {
+Sentence visitsNow(const Story& story, const Picture& now) {
     if (const auto step = failingVisits(now))
         return {
             MAQUETA_TEXT("Story", "Visits fail: {cause}."), {}, {{"cause", causeOf(*step, now)}}};
-    return now.visitors.empty() ? Sentence{}
-                                : Sentence{MAQUETA_TEXT("Story", "All visitors get an answer.")};
+    return now.visitors.empty() || now.now - story.action->at < settling
+               ? Sentence{}
+               : Sentence{MAQUETA_TEXT("Story", "All visitors get an answer.")};
 }
 
 Sentence visitsSince(const Story& story, const Picture& now) {
     if (now.visitors.empty() || story.action->kind != cluster::BeatKind::Acted) return {};
-    if (failingVisits(now)) return visitsNow(now);
+    if (failingVisits(now)) return visitsNow(story, now);
     std::int64_t lost = -story.action->get(field::lost).value_or(0);
     for (const cluster::VisitorsPicture& group : now.visitors)
         lost += group.timedOut + group.refused;
@@ -78,7 +82,6 @@ Conclusion afterVisitors(const Story& story, const Picture& now) {
     const auto* group =
         base::findBy(now.visitors, &cluster::VisitorsPicture::name, story.action->get(field::name));
     if (!group) return stateOf(now);
-    constexpr sim::Duration settling = sim::seconds(10); // Queues take a while to fill.
     if (!group->answeredOfThousand || now.now - story.action->at < settling) return {};
     const base::SentenceFields fields{{"name", group->name}, number("n", group->perSecond)};
     const std::int64_t answered = *group->answeredOfThousand;

@@ -12,7 +12,7 @@ std::optional<cluster::FlowStep<std::string_view>> failingVisits(const cluster::
 // without visitors.
 base::Sentence visitsSince(const Story& story, const cluster::Picture& now);
 // "All visitors get an answer.", or where they fail. Nothing without visitors.
-base::Sentence visitsNow(const cluster::Picture& now);
+base::Sentence visitsNow(const Story& story, const cluster::Picture& now);
 // After visitors were sent, or told to leave.
 Conclusion afterVisitors(const Story& story, const cluster::Picture& now);
 

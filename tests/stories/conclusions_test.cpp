@@ -95,6 +95,13 @@ private Q_SLOTS:
                                                {"control-plane-2", "control-plane-3"}},
                            90)
                     .contains(QRegularExpression("^The side of control-plane-[23] goes on")));
+        told.after(cluster::HealEverything{}, 60);
+        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
+        const cluster::CutNetwork withWorker{
+            {"control-plane-1", "worker-1"},
+            {"control-plane-2", "control-plane-3", "load-balancer", "worker-2"}};
+        QVERIFY(told.after(withWorker, 500)
+                    .contains(QRegularExpression("^The side of .* 1 pod was replaced")));
     }
 
     void aTaintIsNamedAndSoIsItsRemoval() {
