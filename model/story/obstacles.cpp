@@ -455,7 +455,12 @@ Conclusion lackOf(const Picture& now, const Pods& pods) {
         return (pod.look == PodLook::Assigned || pod.look == PodLook::Starting) &&
                now.troubleOf(pod).empty() && pod.restarts == 0;
     });
-    if (!cluster::isFailure(trouble) || starts) {
+    // A pod that is leaving may hold the place that a new one waits for.
+    const bool makesRoom =
+        node && node->ready && std::ranges::any_of(pods.all, [&](std::uint32_t index) {
+            return now.pods[index].look == PodLook::Waiting;
+        });
+    if (!cluster::isFailure(trouble) || starts || makesRoom) {
         const bool inOrder =
             cluster::hasOrdinals(workload.kind) && starts && std::ssize(pods.all) < workload.wanted;
         if (workload.paused && !starts)

@@ -30,6 +30,10 @@ public:
     void apply(const base::Json& object, int seconds = 30) {
         after(cluster::ApplyObjects{{object}, "object"}, seconds);
     }
+    story::Outcome outcomeAfter(sim::Duration more) {
+        world_.runUntil(world_.now() + more, heard_);
+        return story::conclusionOf(*heard_.teller.story(), picture()).outcome;
+    }
     std::size_t steps() const { return heard_.teller.story()->steps.size(); }
     QString firstStep() const {
         return QString::fromStdString(heard_.teller.story()->steps.at(0)->why.text());
@@ -303,6 +307,25 @@ private Q_SLOTS:
             "metadata": {"name": "cfg"}})");
         QVERIFY(told.after(cluster::ApplyObjects{{config}, "cfg"}, 60)
                     .endsWith("can start now. Every workload runs."));
+    }
+
+    void anUpdateThatWaitsForItsOwnPodsIsNotStuck() {
+        conclusions::Demonstration told(1, 4);
+        base::Json web = tests::Story::deployment("web", 4, "100m", "64Mi");
+        web["spec"]["template"]["spec"]["affinity"] = base::Json::parse(R"({"podAntiAffinity": {
+            "requiredDuringSchedulingIgnoredDuringExecution": [{
+                "topologyKey": "kubernetes.io/hostname",
+                "labelSelector": {"matchLabels": {"app": "web"}}}]}})");
+        told.apply(web);
+        told.after(cluster::SetImage{"Deployment", "default", "web", "", "nginx:1.28"}, 0);
+        int wrong = 0;
+        story::Outcome outcome = story::Outcome::Open;
+        for (int i = 0; i < 600 && outcome != story::Outcome::Met; ++i) {
+            outcome = told.outcomeAfter(sim::milliseconds(250));
+            wrong += outcome > story::Outcome::Met;
+        }
+        QCOMPARE(outcome, story::Outcome::Met);
+        QCOMPARE(wrong, 0);
     }
 
     void aWorkerThatIsLostWithoutQuorumIsNamed() {
