@@ -150,6 +150,7 @@ void count(Story& story, const Beat& beat) {
         addWorkload(tally.touched, workloadOfPod(beat));
         break;
     case BeatKind::PodEnded:
+        tally.lastPodEnded = beat.at;
         if (!conditions::isCollected(beat) && !conditions::byPerson(beat)) break;
         [[fallthrough]];
     case BeatKind::PodDeleted:

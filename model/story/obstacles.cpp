@@ -426,10 +426,23 @@ Obstacle nodeObstacle(const Picture& now) {
     return {};
 }
 
+bool hasWaitingPod(const Picture& now, const Pods& pods) {
+    return std::ranges::any_of(
+        pods.all, [&](std::uint32_t index) { return now.pods[index].look == PodLook::Waiting; });
+}
+
+Conclusion stillReconciling(const Pods& pods) {
+    return {Outcome::Open,
+            {MAQUETA_TEXT("Story",
+                          "Not over yet: {n} of {all} {name} {all|pod|pods} {n|is|are} Ready."),
+             {{"name", pods.workload->name},
+              number("n", pods.serving),
+              number("all", pods.workload->wanted)}},
+            {MAQUETA_TEXT("Story", "The cluster is still reconciling it with the desired state.")}};
+}
+
 Conclusion lackOf(const Picture& now, const Pods& pods) {
     const cluster::WorkloadPicture& workload = *pods.workload;
-    const base::SentenceFields counts{
-        {"name", workload.name}, number("n", pods.serving), number("all", workload.wanted)};
     const Outcome outcome = pods.serving == 0 ? Outcome::Failed : Outcome::Partly;
     const MachinePicture* node = pods.ending ? now.machineAt(pods.ending->machine) : nullptr;
     // A StatefulSet takes its pods in order, so an earlier one that waits for a node comes first.
@@ -456,24 +469,17 @@ Conclusion lackOf(const Picture& now, const Pods& pods) {
                now.troubleOf(pod).empty() && pod.restarts == 0;
     });
     // A pod that is leaving may hold the place that a new one waits for.
-    const bool makesRoom =
-        node && node->ready && std::ranges::any_of(pods.all, [&](std::uint32_t index) {
-            return now.pods[index].look == PodLook::Waiting;
-        });
+    const bool makesRoom = node && node->ready && hasWaitingPod(now, pods);
     if (!cluster::isFailure(trouble) || starts || makesRoom) {
         const bool inOrder =
             cluster::hasOrdinals(workload.kind) && starts && std::ssize(pods.all) < workload.wanted;
         if (workload.paused && !starts)
             return {outcome, {}, {MAQUETA_TEXT("Story", "Its rollout is paused. Resume it.")}};
-        return {Outcome::Open,
-                {MAQUETA_TEXT("Story",
-                              "Not over yet: {n} of {all} {name} {all|pod|pods} {n|is|are} Ready."),
-                 counts},
-                {inOrder ? MAQUETA_TEXT("Story", "By default a StatefulSet creates each pod only "
-                                                 "when the one before it is Ready.")
-                         : MAQUETA_TEXT(
-                               "Story",
-                               "The cluster is still reconciling it with the desired state.")}};
+        Conclusion open = stillReconciling(pods);
+        if (inOrder)
+            open.why = {MAQUETA_TEXT("Story", "By default a StatefulSet creates each pod only "
+                                              "when the one before it is Ready.")};
+        return open;
     }
     return {outcome,
             {},

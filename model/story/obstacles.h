@@ -52,6 +52,9 @@ Obstacle workerObstacle(const cluster::Picture& now);
 // A node that works is not Ready yet.
 Obstacle nodeObstacle(const cluster::MachinePicture& machine);
 Obstacle nodeObstacle(const cluster::Picture& now);
+bool hasWaitingPod(const cluster::Picture& now, const Pods& pods); // for a node
+// "Not over yet: 3 of 4 web pods are Ready."
+Conclusion stillReconciling(const Pods& pods);
 // Why the workload lacks pods, and what helps. `says` is left to the caller unless it is open.
 Conclusion lackOf(const cluster::Picture& now, const Pods& pods);
 // The same for the first of these workloads that lacks pods, with `says`.

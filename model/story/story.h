@@ -131,7 +131,7 @@ struct Tally {
     std::optional<std::int64_t> leastAvailable = {};
     // When these happened first.
     std::optional<sim::Time> leader = {}, scheduler = {}, controllerManager = {}, processBack = {};
-    std::optional<sim::Time> lastPodReady = {};
+    std::optional<sim::Time> lastPodReady = {}, lastPodEnded = {};
     Named ownerless = {};            // A pod that was deleted, and that nobody replaces.
     std::vector<Named> touched = {}; // Workloads whose pods were created or deleted.
     std::string registered = {};     // A node that had no record.

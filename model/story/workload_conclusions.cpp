@@ -232,6 +232,13 @@ bool keepsOldPods(const Story& story, const Picture& now, const Pods& pods) {
            now.now - story.tally.lastPodReady.value_or(story.action->at) > quiet;
 }
 
+// A pod has just left its place, and the Scheduler's back-off delays the one that waits.
+bool awaitsRetry(const Story& story, const Picture& now, const Pods& pods) {
+    constexpr sim::Duration longestBackOff = sim::seconds(11);
+    return story.tally.lastPodEnded && now.now - *story.tally.lastPodEnded < longestBackOff &&
+           hasWaitingPod(now, pods);
+}
+
 Conclusion ofWorkload(const Story& story, const Picture& now, const Named& name) {
     const Pods pods = podsOf(now, name);
     if (!pods.workload) return withoutRecord(story, now, name, pods);
@@ -268,7 +275,7 @@ Conclusion ofWorkload(const Story& story, const Picture& now, const Named& name)
                 {MAQUETA_TEXT("Story", "Not over yet: {name} still has {n} {n|pod|pods}."),
                  {{"name", name.name}, number("n", pods.all.size())}}};
     }
-    Conclusion lack = lackOf(now, pods);
+    Conclusion lack = awaitsRetry(story, now, pods) ? stillReconciling(pods) : lackOf(now, pods);
     base::SentenceFields fields = countsOf(pods);
     fields.push_back(number("old", pods.old));
     fields.push_back(number("rest", pods.workload->wanted - pods.serving));

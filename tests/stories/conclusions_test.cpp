@@ -320,8 +320,8 @@ private Q_SLOTS:
         told.after(cluster::SetImage{"Deployment", "default", "web", "", "nginx:1.28"}, 0);
         int wrong = 0;
         story::Outcome outcome = story::Outcome::Open;
-        for (int i = 0; i < 600 && outcome != story::Outcome::Met; ++i) {
-            outcome = told.outcomeAfter(sim::milliseconds(250));
+        for (int i = 0; i < 15000 && outcome != story::Outcome::Met; ++i) {
+            outcome = told.outcomeAfter(sim::milliseconds(10));
             wrong += outcome > story::Outcome::Met;
         }
         QCOMPARE(outcome, story::Outcome::Met);
