@@ -15,6 +15,11 @@ bool shrinkToFit(const Drawing& d, const QString& text, Words& words, double roo
     return d.fits(text, words, room);
 }
 
+double widthOfSays(const Drawing& d, const Caption& caption, const Words& words) {
+    return d.width(caption.bold, words) +
+           (caption.actorLength > 0 ? 2 * besideActor * words.px : 0);
+}
+
 void drawSays(Drawing& d, const Caption& caption, QPointF at, const Words& words) {
     if (caption.actorLength == 0) return void(d.label(at, caption.bold, words));
     const QString before = caption.bold.left(caption.actorAt);
@@ -27,6 +32,29 @@ void drawSays(Drawing& d, const Caption& caption, QPointF at, const Words& words
     inverse.ink = d(Tone::Panel);
     d.label(at + QPointF(pad, 0), actor, inverse);
     d.label(at + QPointF(wide, 0), caption.bold.mid(caption.actorAt + caption.actorLength), words);
+}
+
+// Moves the first words of the reason behind the bold ones, so that a long reason stays large.
+// Returns false when that would not make it larger than `least`.
+bool drawRunningOn(Drawing& d, const Caption& caption, const QRectF& room, Words says, Words why,
+                   double least) {
+    const double high = room.height();
+    for (why.px = 0.31 * high; why.px > least; why.px -= 0.5) {
+        says.px = 1.1 * why.px;
+        const double taken = widthOfSays(d, caption, says) + 0.5 * why.px;
+        qsizetype cut = 0;
+        for (qsizetype next = caption.rest.indexOf(' ');
+             next > 0 && d.fits(caption.rest.left(next), why, room.width() - taken);
+             next = caption.rest.indexOf(' ', next + 1))
+            cut = next;
+        if (cut == 0 || !d.fits(caption.rest.mid(cut + 1), why, room.width())) continue;
+        drawSays(d, caption, {room.x(), room.y() + 0.3 * high}, says);
+        d.label({room.x() + taken, room.y() + 0.3 * high + 0.36 * (says.px - why.px)},
+                caption.rest.left(cut), why);
+        d.label({room.x(), room.y() + 0.73 * high}, caption.rest.mid(cut + 1), why);
+        return true;
+    }
+    return false;
 }
 
 // Both halves run on as one text, in up to three lines.
@@ -86,10 +114,12 @@ bool drawCaption(Drawing& d, const Caption& caption, QRectF room) {
     Words says{.px = 0.39 * high, .weight = semiBold, .ink = d(Tone::Ink)};
     Words why{.px = 0.31 * high, .ink = d(Tone::InkSoft)};
     const double marked = caption.actorLength > 0 ? 2 * besideActor * says.px : 0;
-    if (!shrinkToFit(d, caption.bold, says, room.width() - marked,
-                     std::max(leastPx, 0.24 * high)) ||
-        !shrinkToFit(d, caption.rest, why, room.width(), std::max(leastPx, 0.2 * high)))
-        return drawFlowing(d, caption, room);
+    const bool saysFits =
+        shrinkToFit(d, caption.bold, says, room.width() - marked, std::max(leastPx, 0.24 * high));
+    const bool whyFits =
+        shrinkToFit(d, caption.rest, why, room.width(), std::max(leastPx, 0.2 * high));
+    if (why.px < 0.26 * high && drawRunningOn(d, caption, room, says, why, why.px)) return true;
+    if (!saysFits || !whyFits) return drawFlowing(d, caption, room);
     why.px = std::min(why.px, says.px);
     const bool alone = caption.rest.isEmpty();
     drawSays(d, caption, {room.x(), room.y() + (alone ? 0.5 : 0.33) * high}, says);
