@@ -35,6 +35,7 @@ struct ContainerPicture {
     Role role = Role::Main;
     State state = State::Waiting;
     std::int32_t restarts = 0;
+    bool outOfMemory = false; // That is why it ended last.
     friend bool operator==(const ContainerPicture&, const ContainerPicture&) = default;
 };
 

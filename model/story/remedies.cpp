@@ -72,6 +72,14 @@ Sentence remedyForNoNode(const Picture& now, const cluster::PodPicture& pod) {
 
 } // namespace
 
+Sentence remedyForRestarts(const Picture& now, const Pods& pods) {
+    for (const std::uint32_t index : pods.all)
+        if (std::ranges::any_of(now.pods[index].containers,
+                                &cluster::ContainerPicture::outOfMemory))
+            return {MAQUETA_TEXT("Story", "Give it more memory.")};
+    return {MAQUETA_TEXT("Story", "The pod's logs may say why.")};
+}
+
 Sentence remedyFor(const Picture& now, const Pods& pods, const cluster::Trouble& trouble) {
     // A StatefulSet updates a pod only while the others are Ready, and never one that is not.
     for (const std::uint32_t index : pods.all)
@@ -87,8 +95,7 @@ Sentence remedyFor(const Picture& now, const Pods& pods, const cluster::Trouble&
         return {MAQUETA_TEXT("Story", "Raise the ResourceQuota, or ask for less.")};
     for (const std::uint32_t index : pods.all) {
         const cluster::PodPicture& pod = now.pods[index];
-        if (pod.restarts > 0 && !pod.isFine())
-            return {MAQUETA_TEXT("Story", "The pod's logs may say why.")};
+        if (pod.restarts > 0 && !pod.isFine()) return remedyForRestarts(now, pods);
         if (pod.look == PodLook::Waiting) return remedyForNoNode(now, pod);
     }
     return {};

@@ -6,6 +6,8 @@
 
 namespace maqueta::story {
 
+// For pods whose containers keep ending.
+base::Sentence remedyForRestarts(const cluster::Picture& now, const Pods& pods);
 // Empty when nothing is known to help.
 base::Sentence remedyFor(const cluster::Picture& now, const Pods& pods,
                          const cluster::Trouble& trouble);

@@ -301,6 +301,9 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
         });
         judgeService(now, service == now.services.end() ? nullptr : &*service, gone, out);
     }
+    if (base::isAmong(kind, {"Service", "Ingress", "NetworkPolicy"}) &&
+        out.outcome == Outcome::Met && visitsMayStillFail(story, now))
+        out.outcome = Outcome::Open;
     if (kind == "Node") out.says = out.says + otherNodes(story);
     if (Obstacle lack = story.tally.deleted > 0 ? lackAmong(now, story.workloads) : Obstacle()) {
         // The pods may have been missing before, so the change has to be named.

@@ -62,7 +62,7 @@ Sentence visitsNow(const Story& story, const Picture& now) {
     if (const auto step = failingVisits(now))
         return {
             MAQUETA_TEXT("Story", "Visits fail: {cause}."), {}, {{"cause", causeOf(*step, now)}}};
-    return now.visitors.empty() || now.now - story.action->at < settling
+    return now.visitors.empty() || visitsMayStillFail(story, now)
                ? Sentence{}
                : Sentence{MAQUETA_TEXT("Story", "All visitors get an answer.")};
 }
@@ -73,9 +73,16 @@ Sentence visitsSince(const Story& story, const Picture& now) {
     std::int64_t lost = -story.action->get(field::lost).value_or(0);
     for (const cluster::VisitorsPicture& group : now.visitors)
         lost += group.timedOut + group.refused;
+    // Before a repair they may have lost much.
+    if (lost <= 0 && (story.goal == Goal::Repair || story.goal == Goal::Restore))
+        return visitsNow(story, now);
     if (lost <= 0) return {MAQUETA_TEXT("Story", "Visitors lost nothing.")};
     return {MAQUETA_TEXT("Story", "Since your action, {n} {n|visit|visits} failed in all."),
             {number("n", lost)}};
+}
+
+bool visitsMayStillFail(const Story& story, const Picture& now) {
+    return !now.visitors.empty() && now.now - story.action->at < settling && !failingVisits(now);
 }
 
 Conclusion afterVisitors(const Story& story, const Picture& now) {

@@ -13,6 +13,8 @@ std::optional<cluster::FlowStep<std::string_view>> failingVisits(const cluster::
 base::Sentence visitsSince(const Story& story, const cluster::Picture& now);
 // "All visitors get an answer.", or where they fail. Nothing without visitors.
 base::Sentence visitsNow(const Story& story, const cluster::Picture& now);
+// None fails yet, and it is too early to say that none will.
+bool visitsMayStillFail(const Story& story, const cluster::Picture& now);
 // After visitors were sent, or told to leave.
 Conclusion afterVisitors(const Story& story, const cluster::Picture& now);
 

@@ -6,6 +6,7 @@
 #include "story/conclusion.h"
 #include "story/obstacles.h"
 #include "story/plot_conditions.h"
+#include "story/remedies.h"
 #include "story/request_conclusions.h"
 #include "story/words.h"
 
@@ -110,7 +111,10 @@ Conclusion ofJob(const Picture& now, const Pods& pods) {
 Conclusion whenWhole(const Story& story, const Picture& now, const Pods& pods) {
     const Tally& tally = story.tally;
     base::SentenceFields fields = countsOf(pods);
-    const Sentence runs{MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."), fields};
+    const Sentence runs{pods.workload->wanted == 0
+                            ? MAQUETA_TEXT("Story", "{name} asks for no pod, and runs none.")
+                            : MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
+                        fields};
     const Step* failure = stepAt(story, Milestone::Failed);
     if (story.goal != Goal::Program && tally.restarted > 0)
         return {Outcome::Partly,
@@ -118,10 +122,10 @@ Conclusion whenWhole(const Story& story, const Picture& now, const Pods& pods) {
                      "Story",
                      "{name} runs for now, but has been restarted {times} {times|time|times}."),
                  {fields.front(), number("times", tally.restarted)}},
-                {failure && failure->beat->kind == cluster::BeatKind::ProbeFailed
-                     ? MAQUETA_TEXT("Story",
-                                    "Check its probe: the kubelet ends a container that fails it.")
-                     : MAQUETA_TEXT("Story", "The pod's logs may say why.")}};
+                failure && failure->beat->kind == cluster::BeatKind::ProbeFailed
+                    ? Sentence{MAQUETA_TEXT(
+                          "Story", "Check its probe: the kubelet ends a container that fails it.")}
+                    : remedyForRestarts(now, pods)};
     if (story.goal == Goal::Update && tally.created + tally.deleted > 0) {
         fields.emplace_back("image", pods.workload->image);
         fields.push_back(number("least", tally.leastAvailable.value_or(0)));

@@ -16510,6 +16510,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>Any pod that waited for it can start now.</source>
         <translation>Todo pod que lo esperara ya puede arrancar.</translation>
     </message>
+    <message>
+        <source>Give it more memory.</source>
+        <translation>Dale más memoria.</translation>
+    </message>
+    <message>
+        <source>{name} asks for no pod, and runs none.</source>
+        <translation>{name} no pide ningún pod, y no ejecuta ninguno.</translation>
+    </message>
 </context>
 <context>
     <name>SubjectText</name>
@@ -17135,10 +17143,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>sigue en marcha sin registro</translation>
     </message>
     <message>
-        <source>lacks its volume</source>
-        <translation>carece de su volumen</translation>
-    </message>
-    <message>
         <source>no worker is ready</source>
         <translation>ningún worker está listo</translation>
     </message>
@@ -17181,6 +17185,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>every worker {reasons}</source>
         <translation>cada worker {reasons}</translation>
+    </message>
+    <message>
+        <source>cannot reach its volume</source>
+        <translation>no alcanza su volumen</translation>
     </message>
 </context>
 <context>

@@ -160,6 +160,10 @@ private Q_SLOTS:
         QVERIFY(told.after(cluster::SetVisitors{.to = "service/default/web", .perSecond = 10}, 30)
                     .startsWith("All visitors"));
         service["spec"]["ports"][0]["targetPort"] = 8081;
+        told.after(cluster::ApplyObjects{{service}, "web"}, 0);
+        for (int i = 0; i < 100; ++i)
+            QVERIFY(told.outcomeAfter(sim::milliseconds(100)) != story::Outcome::Met);
+        service["metadata"]["labels"]["again"] = "yes";
         const QString said = told.after(cluster::ApplyObjects{{service}, "web"}, 30);
         QVERIFY(said.contains("targetPort") && said.endsWith("no answer from web."));
         service["spec"]["ports"][0]["targetPort"] = 80;
@@ -293,6 +297,17 @@ private Q_SLOTS:
         told.after(cluster::PowerOff{"worker-2"}, 90);
         QVERIFY(told.after(cluster::SetVisitors{.to = "service/default/web", .perSecond = 10}, 30)
                     .endsWith("Visitors lost nothing."));
+    }
+
+    void aContainerThatLacksMemoryIsNotSentToItsLogs() {
+        conclusions::Demonstration told(1, 1);
+        base::Json web = tests::Story::deployment("web", 1, "100m", "50Mi");
+        web["spec"]["template"]["spec"]["containers"][0].update(base::Json::parse(R"({
+            "image": "polinux/stress", "resources": {"limits": {"memory": "50Mi"}},
+            "command": ["stress", "--vm", "1", "--vm-bytes", "82M", "--vm-hang", "0"]})"));
+        QVERIFY(told.after(cluster::ApplyObjects{{web}, "web"}, 90).endsWith("more memory."));
+        QVERIFY(told.after(cluster::ScaleObject{"Deployment", "default", "web", 0}, 60)
+                    .startsWith("web asks for no pod, and runs none."));
     }
 
     void aMissingConfigMapLetsItsPodsStart() {

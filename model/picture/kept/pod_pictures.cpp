@@ -173,6 +173,8 @@ std::vector<ContainerPicture> containersOf(const api::Pod& pod) {
             if (status.name != c.name) continue;
             out.state = stateOf(status);
             out.restarts = status.restartCount;
+            out.outOfMemory =
+                (status.state.finishedAt ? status.state : status.lastState).reason == "OOMKilled";
         }
     };
     for (const api::Container& c : pod.spec->initContainers)
