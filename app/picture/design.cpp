@@ -88,6 +88,21 @@ std::size_t addWorkersFor(history::History& history, const cluster::Picture& pic
     return std::size_t(workers);
 }
 
+// Manifests that are made for `kubectl apply -n` often name the namespace only in some objects.
+// Returns the one that objects of the default namespace refer to, or else the only other one.
+std::optional<std::string> namespaceMeant(const application::Graph& graph) {
+    for (const application::Problem& problem : graph.problems)
+        for (const application::Node& node : graph.nodes)
+            if (problem.target.ns == "default" && !graph.find(problem.target) &&
+                node.id.kind == problem.target.kind && node.id.name == problem.target.name)
+                return node.id.ns;
+    std::set<std::string> names;
+    for (const application::Node& node : graph.nodes)
+        if (node.as<application::Workload>()) names.insert(node.id.ns);
+    if (names.erase("default") == 0 || names.size() != 1) return {};
+    return *names.begin();
+}
+
 } // namespace
 
 base::Result<Design> Design::of(HeadlessPlan& plan, const store::Root& cluster) {
@@ -97,14 +112,10 @@ base::Result<Design> Design::of(HeadlessPlan& plan, const store::Root& cluster) 
     std::vector<manifest::ManifestObject> objects;
     for (manifest::ReviewedObject& each : plan.review.accepted)
         objects.push_back(std::move(each.manifest));
-    for (const application::Problem& problem : design.written_->problems)
-        for (const application::Node& node : design.written_->nodes)
-            if (design.remarks_.isEmpty() && problem.target.ns == "default" &&
-                !design.written_->find(problem.target) && node.id.kind == problem.target.kind &&
-                node.id.name == problem.target.name)
-                design.remarks_ << QString::fromStdString(
-                    "Objects in the default namespace name objects of " + node.id.ns +
-                    ". If they belong there, add --target-namespace " + node.id.ns + '.');
+    if (const auto meant = namespaceMeant(*design.written_))
+        design.remarks_ << QString::fromStdString(
+            "Some objects are in the default namespace. If they belong to " + *meant +
+            ", add --target-namespace " + *meant + '.');
     design.takeOutUndefined(objects, cluster);
     design.addStandIns(objects, cluster);
     std::ranges::stable_sort(objects, {}, designOrderOf);

@@ -143,6 +143,10 @@ private Q_SLOTS:
         QCOMPARE(edges(figure(unit("a", "args: [--configmap, own]") + unit("b") +
                               object("v1", "ConfigMap", "own", "data: {url: 'http://b:80'}"))),
                  "a>b");
+        QCOMPARE(
+            edges(figure(unit("a") + unit("b") +
+                         object("v1", "ConfigMap", "a-configmap", "data: {url: 'http://b:80'}"))),
+            "a>b");
         const Graph secret =
             figure(unit("a", "envFrom: [{secretRef: {name: own}}]") + unit("b") +
                    object("v1", "Secret", "own",

@@ -268,8 +268,11 @@ private:
 };
 
 // "--configmap NAME" names one, and the sidecar that Grafana's chart uses takes those with a LABEL.
+// A program that has an account of its own mostly knows the one that is named after it.
 void findReadsThroughApi(const Json& workload, std::set<std::string>& names,
                          std::set<std::string>& labels) {
+    if (!api::templateOf(workload).text("spec.serviceAccountName").empty())
+        names.insert(Located{workload}.text("metadata.name") + "-configmap");
     for (const Located& container : api::containersOf(workload)) {
         std::vector<std::string> words;
         for (const Located& argument : container.all("args")) {
