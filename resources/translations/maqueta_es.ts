@@ -1257,6 +1257,22 @@
         <source>Workloads are shown by name only.</source>
         <translation>Las cargas se muestran solo por su nombre.</translation>
     </message>
+    <message>
+        <source>{n} more workloads</source>
+        <translation>{n} cargas más</translation>
+    </message>
+    <message>
+        <source>Desired state</source>
+        <translation>Estado deseado</translation>
+    </message>
+    <message>
+        <source>Running on the workers</source>
+        <translation>En marcha en los workers</translation>
+    </message>
+    <message>
+        <source>{n} of {all}</source>
+        <translation>{n} de {all}</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>
@@ -4094,6 +4110,14 @@
     <message>
         <source>The smallest text of this slide has only %1 pt.</source>
         <translation>El texto más pequeño de esta diapositiva solo tiene %1 pt.</translation>
+    </message>
+    <message>
+        <source>1 etcd machine</source>
+        <translation>1 máquina de etcd</translation>
+    </message>
+    <message>
+        <source>%1 etcd machines</source>
+        <translation>%1 máquinas de etcd</translation>
     </message>
 </context>
 <context>

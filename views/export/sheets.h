@@ -18,7 +18,7 @@ namespace maqueta::views {
 class Sheets {
 public:
     // Only the first sheets are there when `progress` cancelled the work.
-    Sheets(const Frame& frame, const PictureOptions& options, const Progress& progress = {});
+    Sheets(const Frame& frame, const PictureOptions& wanted, const Progress& progress = {});
     // `pages` are measured in the units of a figure.
     Sheets(QString title, std::vector<std::unique_ptr<Sheet>> pages);
 

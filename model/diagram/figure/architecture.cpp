@@ -1,9 +1,7 @@
 #include "diagram/figure/architecture.h"
 
 #include "base/strings.h"
-#include "diagram/board/text_layout.h"
-#include "diagram/figure/sketch.h"
-#include "picture/pod_table.h"
+#include "diagram/figure/machine_cards.h"
 #include "story/obstacles.h"
 #include "story/words.h"
 
@@ -12,8 +10,9 @@ namespace {
 
 class Architect {
 public:
-    Architect(const cluster::Picture& picture, const LayoutOptions& options, Board& board)
-        : now_(picture), sketch_(board, options), width_(options.pageWidth) {
+    // A `low` figure does without the band of the network, and without the names of pods.
+    Architect(const cluster::Picture& picture, const LayoutOptions& options, bool low, Board& board)
+        : now_(picture), sketch_(board, options), low_(low), width_(options.pageWidth) {
         for (std::uint32_t m = 0; m < picture.machines.size(); ++m)
             if (picture.machines[m].exists) roles_[picture.machines[m].spec.role].push_back(m);
         for (const auto role : {cluster::Role::ControlPlane, cluster::Role::Etcd})
@@ -29,7 +28,8 @@ public:
         y = addRow(cluster::Role::ControlPlane, y);
         addStoreArrows(top - 11);
         y = addBalancer(y);
-        addWorkers(y);
+        if (!low_) addNetwork(y);
+        addWorkers(low_ ? y : y + 22);
     }
 
 private:
@@ -48,23 +48,6 @@ private:
     bool talks(const Drawn& from, const Drawn& to) const {
         return from.process->running && !from.process->paused &&
                story::reaches(now_, from.process->machine, *to.process);
-    }
-
-    std::size_t addMachine(std::uint32_t index, const Box& box, double roomForName) {
-        const cluster::MachinePicture& machine = now_.machines[index];
-        const base::Sentence state = unusualStateOf(now_, machine);
-        const bool failed = hasFailed(now_, machine);
-        const std::size_t card =
-            sketch_.box(Form::Frame, box, machine.spec.name, failed ? Mark::Failed : Mark::Row);
-        sketch_.write(card, box.corner() + Point{8, 17},
-                      shortened(machine.spec.name, figureBold, roomForName), figureBold);
-        if (state.empty()) return card;
-        const std::string words = sketch_.say(state);
-        sketch_.name(sketch_.box(Form::Card,
-                                 {box.x + 6, box.y - 10, labelWidth(words, figureBold) + 14, 17},
-                                 words, failed ? Mark::Failed : Mark::None),
-                     tinted(figureBold, failed ? Tint::Failed : Tint::None));
-        return card;
     }
 
     // Its process is null where the machine has none of that kind.
@@ -100,11 +83,11 @@ private:
             sketch_.explain("Crown", MAQUETA_TEXT("Board", "etcd's leader"));
         if (leads && elected)
             sketch_.explain("Lead",
-                            roles_[cluster::Role::ControlPlane].size() > 1
+                            roles_[cluster::Role::ControlPlane].size() > 1 && !low_
                                 ? MAQUETA_TEXT("Board", "holds the Lease; the others stand by")
                                 : MAQUETA_TEXT("Board", "holds the Lease"));
         if (!works) sketch_.explain("Off", MAQUETA_TEXT("Board", "does not run"));
-        return drawn_[kind].emplace_back(Drawn{process, made, box.right() - 12});
+        return drawn_[kind].emplace_back(Drawn{process, made, box.right() - 8});
     }
 
     // A narrow card has its processes one below the other.
@@ -113,17 +96,17 @@ private:
         const auto at = [&](double x, double y, double w, double h) {
             return Box{card.x + x, card.y + y, w, h};
         };
-        addMachine(machine, card, card.w - (wide ? 90 : 24));
+        sketchMachine(sketch_, now_, machine, card, card.w - (wide ? 90 : 24));
         const double half = (card.w - 42) / 2;
         addProcess(machine, Kind::Etcd, at(card.w - 76, wide ? 7 : 27, 70, 33));
         const Drawn server =
             addProcess(machine, Kind::ApiServer, at(6, card.h - 27, card.w - 12, 21));
         const Drawn scheduler =
             addProcess(machine, Kind::Scheduler,
-                       wide ? at(6, 46, half, 35) : at(19, card.h - 107, card.w - 45, 22));
-        const Drawn manager =
-            addProcess(machine, Kind::ControllerManager,
-                       wide ? at(12 + half, 46, half, 35) : at(19, card.h - 79, card.w - 45, 35));
+                       wide ? at(6, card.h - 78, half, 35) : at(19, card.h - 107, card.w - 45, 22));
+        const Drawn manager = addProcess(machine, Kind::ControllerManager,
+                                         wide ? at(12 + half, card.h - 78, half, 35)
+                                              : at(19, card.h - 79, card.w - 45, 35));
         for (const Drawn& client : {scheduler, manager}) {
             if (!client.process || !server.process || !talks(client, server)) continue;
             const Box from = boxOf(client);
@@ -146,7 +129,7 @@ private:
         const double w = std::min(widestCard, (width_ + gap) / count - gap);
         const bool stacked = now_.etcdRole == role;
         const double h = role == cluster::Role::Etcd ? 47
-                         : w >= wideCard             ? 124
+                         : w >= wideCard             ? (stacked ? 124 : 107)
                          : stacked                   ? 174
                                                      : 140;
         double x = (width_ - count * (w + gap) + gap) / 2;
@@ -157,7 +140,7 @@ private:
                 addControlPlane(machine, card);
                 continue;
             }
-            addMachine(machine, card, w - 84);
+            sketchMachine(sketch_, now_, machine, card, w - 84);
             addProcess(machine, Kind::Etcd, {card.right() - 76, y + 7, 70, 33});
         }
         return y + h;
@@ -201,7 +184,7 @@ private:
 
     // Returns the top of the virtual network.
     double addBalancer(double y) {
-        const Box pill{width_ / 2 - 62, y + 27, 124, 24};
+        const Box pill{width_ / 2 - 62, y + (low_ ? 22 : 27), 124, 24};
         for (const std::uint32_t machine : roles_[cluster::Role::LoadBalancer])
             balancer_ = addProcess(machine, Kind::LoadBalancer, pill);
         if (!balancer_.process) return pill.bottom();
@@ -229,45 +212,7 @@ private:
         return pill.bottom() + 12;
     }
 
-    // Pods have their names where all of those fit.
-    void addPods(std::uint32_t machine, const Box& room) {
-        constexpr double pitch = 18;
-        std::vector<const cluster::PodPicture*> pods;
-        const auto table = cluster::podTableOf(now_);
-        for (const std::uint32_t pod : table->on(machine))
-            if (now_.pods[pod].phase != "Succeeded") pods.push_back(&now_.pods[pod]);
-        const auto widthOf = [&](const cluster::PodPicture* pod) {
-            return std::max(pitch, labelWidth(pod->workload, figurePlain) + 3);
-        };
-        double named = 0;
-        for (const cluster::PodPicture* pod : pods) named += widthOf(pod);
-        const bool names = named <= room.w - 2;
-        const auto columns = std::size_t((room.w - 6) / pitch);
-        const std::size_t shown =
-            names || pods.size() <= 2 * columns ? pods.size() : 2 * columns - 2;
-        double x = room.x;
-        for (std::size_t i = 0; i < shown; ++i) {
-            const double cell = widthOf(pods[i]) + (room.w - named) / double(pods.size());
-            const std::size_t row = i / columns;
-            const Point at = names ? Point{x + cell / 2, room.y + 13}
-                                   : room.corner() + Point{12 + pitch * double(i % columns),
-                                                           11 + pitch * double(row)};
-            sketch_.pod(at, names ? 9 : 8, pods[i]->ns, pods[i]->workload, !pods[i]->running);
-            if (names)
-                sketch_.remark(at + Point{0, 18}, pods[i]->workload, figurePlain,
-                               Label::Align::Middle);
-            x += cell;
-        }
-        if (shown < pods.size())
-            sketch_.remark({room.right() - 4, room.y + 29},
-                           '+' + std::to_string(pods.size() - shown), figurePlain,
-                           Label::Align::Right);
-        if (!pods.empty()) sketch_.explain("Pod", MAQUETA_TEXT("Board", "pod"));
-    }
-
-    void addWorkers(double y) {
-        constexpr std::size_t mostCards = 5;
-        constexpr double widestCard = 210;
+    void addNetwork(double y) {
         const std::size_t network =
             sketch_.box(Form::Frame, {0, y, width_, 29},
                         sketch_.say({MAQUETA_TEXT("Board", "Virtual network")}), Mark::Row);
@@ -275,20 +220,22 @@ private:
         sketch_.write(network, {width_ - 11, y + 11},
                       sketch_.say({MAQUETA_TEXT("Board", "kubelets watch and report")}), figureSoft,
                       Label::Align::Right);
+    }
+
+    // The kubelets' arrows run at the height `track`.
+    void addWorkers(double track) {
+        constexpr std::size_t mostCards = 5;
+        constexpr double widestCard = 210;
         std::vector<std::uint32_t> workers = roles_[cluster::Role::Worker];
-        const std::size_t rest = workers.size() > mostCards ? workers.size() - mostCards + 1 : 0;
-        std::stable_partition(workers.begin(), workers.end(), [&](std::uint32_t m) {
-            return !unusualStateOf(now_, now_.machines[m]).empty();
-        });
-        workers.resize(workers.size() - rest);
-        std::ranges::sort(workers);
+        const std::size_t rest = keepWorkers(now_, workers, mostCards);
         const auto count = double(workers.size() + (rest > 0 ? 1 : 0));
         const double w = std::min(widestCard, (width_ + gap) / count - gap);
-        Box card{(width_ - count * (w + gap) + gap) / 2, y + 39, w, 88};
+        Box card{(width_ - count * (w + gap) + gap) / 2, track + (low_ ? 13 : 17), w,
+                 low_ ? 63.0 : 88.0};
         for (const std::uint32_t machine : workers) {
-            addMachine(machine, card, w - 68);
-            const Box ear{card.right() - 60, card.y + 6, 55, 21},
-                room{card.x + 5, card.y + 41, w - 10, 42};
+            sketchMachine(sketch_, now_, machine, card, w - 65);
+            const Box ear{card.right() - 57, card.y + 6, 53, 21},
+                room{card.x + 5, card.y + (low_ ? 37 : 41), w - 10, low_ ? 22.0 : 42.0};
             const Drawn kubelet = addProcess(machine, Kind::Kubelet, ear);
             const std::size_t pods = sketch_.box(
                 Form::Card, room, sketch_.say({MAQUETA_TEXT("Board", "pods")}), Mark::Pale);
@@ -297,22 +244,18 @@ private:
             if (kubelet.process && kubelet.process->running)
                 sketch_.arrow(kubelet.element, pods, {{x, ear.bottom()}, {x, room.y}});
             if (kubelet.process && balancer_.process && talks(kubelet, balancer_))
-                sketch_.arrow(kubelet.element, balancer_.element,
-                              {{x, ear.y},
-                               {x, y + 22},
-                               {middle, y + 22},
-                               {middle, boxOf(balancer_).bottom()}});
-            addPods(machine, room);
+                sketch_.arrow(
+                    kubelet.element, balancer_.element,
+                    {{x, ear.y}, {x, track}, {middle, track}, {middle, boxOf(balancer_).bottom()}});
+            sketchPods(sketch_, now_, machine, room);
             card.x += w + gap;
         }
-        if (rest == 0) return;
-        const std::string more =
-            sketch_.say({MAQUETA_TEXT("Board", "{n} more workers"), {{"n", std::to_string(rest)}}});
-        sketch_.name(sketch_.box(Form::Frame, card, more, Mark::Row), figurePlain);
+        if (rest > 0) sketchOtherWorkers(sketch_, rest, card);
     }
 
     const cluster::Picture& now_;
     Sketch sketch_;
+    bool low_;
     double width_;
     double storeTrack_ = 0; // Arrows to an external etcd run at this height.
     std::map<cluster::Role, std::vector<std::uint32_t>> roles_;
@@ -322,30 +265,17 @@ private:
 
 } // namespace
 
-base::Sentence unusualStateOf(const cluster::Picture& now, const cluster::MachinePicture& machine) {
-    if (!machine.on)
-        return {machine.exists ? MAQUETA_TEXT("Board", "off") : MAQUETA_TEXT("Board", "gone")};
-    if (!machine.plugged) return {MAQUETA_TEXT("Board", "no cable")};
-    for (const cluster::FaultPicture& fault : now.faults)
-        if (fault.isCut() &&
-            base::isAmong(std::uint32_t(&machine - now.machines.data()),
-                          fault.machines.size() <= fault.others.size() ? fault.machines
-                                                                       : fault.others))
-            return {MAQUETA_TEXT("Board", "cut off")};
-    if (machine.spec.isNode() && !machine.ready) return base::verbatim("NotReady");
-    return machine.unschedulable ? base::Sentence{MAQUETA_TEXT("Board", "cordoned")}
-                                 : base::Sentence();
-}
-
-bool hasFailed(const cluster::Picture& now, const cluster::MachinePicture& machine) {
-    const base::Sentence state = unusualStateOf(now, machine);
-    return !state.empty() && state.text() != "cordoned";
-}
-
 Board architectureOf(const cluster::Picture& picture, const LayoutOptions& options) {
     Board board;
-    Architect(picture, options, board).run();
-    return board;
+    Architect(picture, options, false, board).run();
+    // The page leaves room for one line of the legend.
+    constexpr std::size_t signsInLine = 3;
+    constexpr double legendLine = 22;
+    const double height = board.bounds.h + (board.signs.size() > signsInLine ? legendLine : 0);
+    if (options.pageHeight <= 0 || height <= options.pageHeight) return board;
+    Board low;
+    Architect(picture, options, true, low).run();
+    return low;
 }
 
 } // namespace maqueta::diagram

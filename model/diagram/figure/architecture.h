@@ -11,11 +11,7 @@ namespace maqueta::diagram {
 
 // It is as wide as LayoutOptions::pageWidth, or wider for more than five machines of the control
 // plane. Of more than five workers it draws four, those in trouble first, and counts the rest.
+// Where the page is too low, it leaves out the band of the network and the names of pods.
 Board architectureOf(const cluster::Picture& picture, const LayoutOptions& options);
-
-// Returns "off", "no cable", "cut off" on the smaller side of a split, "NotReady" or "cordoned", or
-// nothing for a machine that is well.
-base::Sentence unusualStateOf(const cluster::Picture& now, const cluster::MachinePicture& machine);
-bool hasFailed(const cluster::Picture& now, const cluster::MachinePicture& machine);
 
 } // namespace maqueta::diagram

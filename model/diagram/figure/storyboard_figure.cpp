@@ -2,8 +2,7 @@
 
 #include "base/strings.h"
 #include "diagram/board/text_layout.h"
-#include "diagram/figure/architecture.h"
-#include "diagram/figure/sketch.h"
+#include "diagram/figure/machine_cards.h"
 #include "picture/pod_table.h"
 #include "story/obstacles.h"
 #include "story/words.h"
@@ -35,6 +34,10 @@ std::string lookOf(const cluster::Picture& now, const std::string& name) {
     return ' ' + unusualStateOf(now, *machine).text() + base::joined(pods, "");
 }
 
+bool hasSnapshot(const story::Story& told) {
+    return told.effect && (told.goal == story::Goal::Snapshot || told.goal == story::Goal::Restore);
+}
+
 // The workloads whose records change come first. A story about machines alone has none.
 std::vector<story::Named> recordsOf(const story::Storyboard& board) {
     std::vector<story::Named> all;
@@ -50,7 +53,7 @@ std::vector<story::Named> recordsOf(const story::Storyboard& board) {
         return wanted.size() > 1 || name.name == board.story->workload;
     };
     if (std::stable_partition(all.begin(), all.end(), changes) == all.begin() &&
-        board.story->goal != story::Goal::Snapshot)
+        !hasSnapshot(*board.story))
         return {};
     return all;
 }
@@ -125,9 +128,10 @@ public:
                            figureSoft, Label::Align::Middle);
         double y = top + places.height;
         const bool cardsAbove = places.height == panelCard;
-        if (panel_.step && !panel_.step->ways.empty())
+        if (panel_.step && !panel_.step->ways.empty() && !copies())
             y = cardsAbove && addArrows(y) ? y + 24 : addWay(y);
-        if (!places.records.empty()) y = addRecords(places.records, y + 6);
+        if (!places.records.empty() || hasSnapshot(*board_.story))
+            y = addRecords(places.records, y + 6);
         return addCaption(y + 8);
     }
 
@@ -135,6 +139,19 @@ private:
     using Form = Element::Form;
     using Mark = Element::Mark;
     using Kind = cluster::ProcessKind;
+
+    // Its step copies the records into a snapshot, or back.
+    bool copies() const {
+        return panel_.step &&
+               base::isAmong(panel_.step->beat->kind, std::array{cluster::BeatKind::SnapshotSaved,
+                                                                 cluster::BeatKind::RestoreStep});
+    }
+    const cluster::SnapshotPicture* snapshot() const {
+        const story::Story& told = *board_.story;
+        if (!hasSnapshot(told)) return nullptr;
+        return base::findBy(now_.snapshots, &cluster::SnapshotPicture::number,
+                            std::uint32_t(told.effect->get(cluster::field::number).value_or(0)));
+    }
 
     bool acts(const std::string& machine, Kind kind) const {
         return panel_.step && panel_.step->actor.machine == machine &&
@@ -309,9 +326,7 @@ private:
     double addWay(double y) {
         std::vector<std::string> stops;
         for (const story::Place& place : panel_.step->ways.front())
-            if (place.kind == story::Place::Kind::Snapshot)
-                stops.push_back("Snapshot " + std::to_string(place.snapshot));
-            else if (place.kind == story::Place::Kind::Process)
+            if (place.kind == story::Place::Kind::Process)
                 stops.push_back(place.process == Kind::Etcd
                                     ? "etcd"
                                     : sketch_.say(story::nameOf(place.process)));
@@ -324,14 +339,14 @@ private:
 
     double addRecords(const std::vector<story::Named>& records, double y) {
         constexpr double width = 98, height = 22, mostWaiting = 4;
-        constexpr std::size_t most = 5;
+        const std::size_t most = hasSnapshot(*board_.story) ? 3 : 4;
         const double middle = y + height / 2;
         double x = sketch_[sketch_.remark({2, middle},
                                           sketch_.say({MAQUETA_TEXT("Board", "etcd's records")}),
                                           figureSoft)]
                        .box.right() +
                    panelGap;
-        const std::size_t named = records.size() > most ? most - 1 : records.size();
+        const std::size_t named = std::min(most, records.size());
         for (const story::Named& name : std::span(records).first(named)) {
             const cluster::WorkloadPicture* record = story::podsOf(now_, name).workload;
             const cluster::WorkloadPicture* earlier =
@@ -361,6 +376,10 @@ private:
                                        '+' + std::to_string(records.size() - named), figureSoft)]
                     .box.right() +
                 panelGap;
+        if (const cluster::SnapshotPicture* saved = snapshot()) {
+            addSnapshot(*saved, {x, y, options_.pageWidth - x, height});
+            return y + height;
+        }
         double shown = 0;
         for (const cluster::PodPicture& pod : now_.pods) {
             if (pod.machine >= 0 || shown == mostWaiting) continue;
@@ -374,11 +393,36 @@ private:
         return y + height;
     }
 
+    // It stands at the right end of the room, with an outline for each of its records.
+    void addSnapshot(const cluster::SnapshotPicture& saved, const Box& room) {
+        constexpr double width = 190, pitch = 15;
+        constexpr std::size_t mostRecords = 6;
+        const Box box{room.right() - width, room.y, width, room.h};
+        const double middle = box.centre().y;
+        const std::string name = "Snapshot " + std::to_string(saved.number);
+        const std::size_t made =
+            sketch_.box(Form::Card, box, name, copies() ? Mark::Lead : Mark::Pale);
+        sketch_.write(made, {box.x + 8, middle}, name, copies() ? figureBold : figureSoft);
+        const std::size_t all = saved.workloads ? saved.workloads->size() : 0;
+        for (std::size_t i = 0; i < std::min(all, mostRecords); ++i)
+            sketch_.pod({box.x + 100 + pitch * double(i), middle}, 6, (*saved.workloads)[i].ns,
+                        (*saved.workloads)[i].name, true);
+        if (!copies()) return;
+        const Point near{room.x, middle}, far{box.x, middle};
+        const std::size_t records = sketch_.box(Form::Remark, {room.x - 1, room.y, 1, room.h}, {});
+        if (panel_.step->beat->kind == cluster::BeatKind::SnapshotSaved)
+            sketch_.arrow(records, made, {near, far}, Tint::Lead);
+        else
+            sketch_.arrow(made, records, {far, near}, Tint::Lead);
+    }
+
     // The title of an action has said what was done, so its sentence says what that means.
     std::string sentence() const {
         const story::Step* step = panel_.step.get();
         if (!step) return sketch_.say(panel_.says);
-        if (step->milestone == story::Milestone::Action && !step->why.empty())
+        if (base::isAmong(step->milestone,
+                          std::array{story::Milestone::Action, story::Milestone::Changes}) &&
+            !step->why.empty())
             return sketch_.say(step->why);
         return story::saidOf(step->says,
                              [&](const char* pattern) {

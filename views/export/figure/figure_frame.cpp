@@ -5,6 +5,7 @@
 #include "application/figure/guesses.h"
 #include "application/graph_maker.h"
 #include "diagram/figure/architecture.h"
+#include "diagram/figure/placement.h"
 #include "diagram/figure/storyboard_figure.h"
 #include "views/canvas/hues.h"
 #include "views/style/trace_words.h"
@@ -41,6 +42,21 @@ double widthThatFills(diagram::Point room, const Frame& frame) {
 }
 
 } // namespace
+
+PictureOptions fittedToSlide(const Frame& frame, PictureOptions options) {
+    constexpr std::size_t mostMachines = 30;
+    if (!options.figure || !infoOf(options.figure->page).filled || options.isOwnFigure() ||
+        !frame.picture || frame.picture->machines.size() > mostMachines ||
+        !frame.options().notes.empty())
+        return options;
+    switch (options.subject) {
+    case cluster::Subject::ControlPlane: options.figure->kind = Figure::Architecture; break;
+    case cluster::Subject::Workloads: options.figure->kind = Figure::Placement; break;
+    case cluster::Subject::Traffic: options.subject = cluster::Subject::Application; break;
+    case cluster::Subject::Application: break;
+    }
+    return options;
+}
 
 Frame figureFrame(const Frame& frame, const PictureOptions& options) {
     const FigureOptions& figure = *options.figure;
@@ -108,6 +124,8 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
 diagram::Board ownFigure(const Frame& frame, const FigureOptions& options) {
     if (options.kind == Figure::Architecture)
         return diagram::architectureOf(*frame.picture, frame.options());
+    if (options.kind == Figure::Placement)
+        return diagram::placementOf(*frame.picture, frame.options());
     return options.storyboard ? diagram::storyboardFigure(*options.storyboard, frame.options())
                               : diagram::Board();
 }

@@ -9,9 +9,13 @@
 
 namespace maqueta::views {
 
+// A view of the machines has no room on a slide at 18 pt, so a figure stands for it: the
+// architecture, the placement or the application. None does where notes or the tiles of a large
+// cluster would be lost.
+PictureOptions fittedToSlide(const Frame& frame, PictureOptions options);
 // The options must have a figure. The result always has a picture, a graph and a layout.
 Frame figureFrame(const Frame& frame, const PictureOptions& options);
-// The architecture or the storyboard. The frame comes from figureFrame().
+// A figure that is no view. The frame comes from figureFrame().
 diagram::Board ownFigure(const Frame& frame, const FigureOptions& options);
 diagram::Layout frameLayout(const Frame& frame);
 // Returns the namespaces in which the graph has objects, sorted by name.

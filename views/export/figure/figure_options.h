@@ -47,8 +47,9 @@ constexpr const PageInfo& infoOf(Page page) {
     return figurePageTable[static_cast<std::size_t>(page)];
 }
 
-// Beside the print layouts of the four views, there are two figures of the cluster.
-enum class Figure : quint8 { View, Architecture, Storyboard };
+// Beside the print layouts of the four views, there are figures of the cluster. Placement is the
+// Workloads view on a slide.
+enum class Figure : quint8 { View, Architecture, Storyboard, Placement };
 
 struct FigureOptions {
     Figure kind = Figure::View;

@@ -106,6 +106,8 @@ QString clusterCounts(const Frame& frame) {
                         ExportText::tr("1 control-plane machine"),
                         ExportText::tr("%1 control-plane machines"));
     return dotted({first,
+                   howMany(machines(cluster::Role::Etcd), ExportText::tr("1 etcd machine"),
+                           ExportText::tr("%1 etcd machines")),
                    howMany(machines(cluster::Role::Worker), ExportText::tr("1 worker"),
                            ExportText::tr("%1 workers")),
                    readyPodsText(picture, nullptr)});

@@ -1,0 +1,131 @@
+#include "diagram/figure/machine_cards.h"
+
+#include "base/strings.h"
+#include "diagram/board/text_layout.h"
+#include "picture/pod_table.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+using PodList = std::vector<const cluster::PodPicture*>;
+
+constexpr double barePodPitch = 18, namedPodPitch = 38;
+
+double namedWidthOf(const cluster::PodPicture& pod) {
+    return std::max(barePodPitch, labelWidth(pod.workload, figurePlain) + 3);
+}
+
+// Returns false, and draws nothing, when the names do not fit.
+bool sketchNamedPods(Sketch& sketch, const PodList& pods, const Box& room) {
+    std::vector<std::pair<PodList, double>> lines; // Each with its width.
+    for (const cluster::PodPicture* pod : pods) {
+        if (namedWidthOf(*pod) > room.w - 2) return false;
+        if (lines.empty() || lines.back().second + namedWidthOf(*pod) > room.w - 2)
+            lines.emplace_back();
+        lines.back().first.push_back(pod);
+        lines.back().second += namedWidthOf(*pod);
+    }
+    if (namedPodPitch * double(lines.size()) > room.h) return false;
+    double y = room.centre().y - namedPodPitch * double(lines.size()) / 2 + 11;
+    for (const auto& [line, width] : lines) {
+        double x = room.x;
+        for (const cluster::PodPicture* pod : line) {
+            const double cell = namedWidthOf(*pod) + (room.w - width) / double(line.size());
+            sketch.pod({x + cell / 2, y}, 9, pod->ns, pod->workload, !pod->running);
+            sketch.remark({x + cell / 2, y + 18}, pod->workload, figurePlain, Label::Align::Middle);
+            x += cell;
+        }
+        y += namedPodPitch;
+    }
+    return true;
+}
+
+void sketchBarePods(Sketch& sketch, const PodList& pods, const Box& room) {
+    const auto columns = std::size_t((room.w - 6) / barePodPitch);
+    const std::size_t places = columns * std::size_t((room.h - 4) / barePodPitch);
+    const std::size_t shown = pods.size() <= places ? pods.size() : places - 2;
+    const auto at = [&](std::size_t i) {
+        const std::size_t row = i / columns;
+        return room.corner() +
+               Point{12 + barePodPitch * double(i % columns), 11 + barePodPitch * double(row)};
+    };
+    for (std::size_t i = 0; i < shown; ++i)
+        sketch.pod(at(i), 8, pods[i]->ns, pods[i]->workload, !pods[i]->running);
+    if (shown < pods.size())
+        sketch.remark({room.right() - 4, at(shown).y}, '+' + std::to_string(pods.size() - shown),
+                      figurePlain, Label::Align::Right);
+}
+
+} // namespace
+
+base::Sentence unusualStateOf(const cluster::Picture& now, const cluster::MachinePicture& machine) {
+    if (!machine.on)
+        return {machine.exists ? MAQUETA_TEXT("Board", "off") : MAQUETA_TEXT("Board", "gone")};
+    if (!machine.plugged) return {MAQUETA_TEXT("Board", "no cable")};
+    for (const cluster::FaultPicture& fault : now.faults)
+        if (fault.isCut() &&
+            base::isAmong(std::uint32_t(&machine - now.machines.data()),
+                          fault.machines.size() <= fault.others.size() ? fault.machines
+                                                                       : fault.others))
+            return {MAQUETA_TEXT("Board", "cut off")};
+    if (machine.spec.isNode() && !machine.ready) return base::verbatim("NotReady");
+    return machine.unschedulable ? base::Sentence{MAQUETA_TEXT("Board", "cordoned")}
+                                 : base::Sentence();
+}
+
+bool hasFailed(const cluster::Picture& now, const cluster::MachinePicture& machine) {
+    const base::Sentence state = unusualStateOf(now, machine);
+    return !state.empty() && state.text() != "cordoned";
+}
+
+void sketchMachine(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine,
+                   const Box& box, double roomForName) {
+    using Mark = Element::Mark;
+    const std::string& name = now.machines[machine].spec.name;
+    const base::Sentence state = unusualStateOf(now, now.machines[machine]);
+    const bool failed = hasFailed(now, now.machines[machine]);
+    const std::size_t card =
+        sketch.box(Element::Form::Frame, box, name, failed ? Mark::Failed : Mark::Row);
+    sketch.write(card, box.corner() + Point{8, 17}, shortened(name, figureBold, roomForName),
+                 figureBold);
+    if (state.empty()) return;
+    const std::string words = sketch.say(state);
+    sketch.name(sketch.box(Element::Form::Card,
+                           {box.x + 6, box.y - 10, labelWidth(words, figureBold) + 14, 17}, words,
+                           failed ? Mark::Failed : Mark::None),
+                tinted(figureBold, failed ? Tint::Failed : Tint::None));
+}
+
+void sketchPods(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine,
+                const Box& room) {
+    PodList pods;
+    const auto table = cluster::podTableOf(now);
+    for (const std::uint32_t pod : table->on(machine))
+        if (now.pods[pod].phase != "Succeeded") pods.push_back(&now.pods[pod]);
+    if (!sketchNamedPods(sketch, pods, room)) sketchBarePods(sketch, pods, room);
+    for (const cluster::PodPicture* pod : pods)
+        sketch.explain(pod->running ? "Pod" : "UnreadyPod",
+                       pod->running ? MAQUETA_TEXT("Board", "pod")
+                                    : MAQUETA_TEXT("Board", "only its record"));
+}
+
+std::size_t keepWorkers(const cluster::Picture& now, std::vector<std::uint32_t>& workers,
+                        std::size_t places) {
+    const std::size_t rest = workers.size() > places ? workers.size() - places + 1 : 0;
+    std::stable_partition(workers.begin(), workers.end(), [&](std::uint32_t machine) {
+        return !unusualStateOf(now, now.machines[machine]).empty();
+    });
+    workers.resize(workers.size() - rest);
+    std::ranges::sort(workers);
+    return rest;
+}
+
+void sketchOtherWorkers(Sketch& sketch, std::size_t count, const Box& box) {
+    const std::string more =
+        sketch.say({MAQUETA_TEXT("Board", "{n} more workers"), {{"n", std::to_string(count)}}});
+    sketch.name(sketch.box(Element::Form::Frame, box, more, Element::Mark::Row), figurePlain);
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,27 @@
+// The machines and pods of the cluster's figures.
+#pragma once
+
+#include "diagram/figure/sketch.h"
+#include "picture/picture.h"
+
+namespace maqueta::diagram {
+
+// Returns "off", "no cable", "cut off" on the smaller side of a split, "NotReady" or "cordoned", or
+// nothing for a machine that is well.
+base::Sentence unusualStateOf(const cluster::Picture& now, const cluster::MachinePicture& machine);
+bool hasFailed(const cluster::Picture& now, const cluster::MachinePicture& machine);
+
+// Draws its frame and name, and an unusual state on its upper edge.
+void sketchMachine(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine,
+                   const Box& box, double roomForName);
+// Pods have their names where all of those fit. What has no room at all is counted.
+void sketchPods(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine,
+                const Box& room);
+
+// Leaves in `workers` those that get one of `places` cards. Where there are more, those in trouble
+// stay, and the last place is for sketchOtherWorkers(). Returns how many have gone.
+std::size_t keepWorkers(const cluster::Picture& now, std::vector<std::uint32_t>& workers,
+                        std::size_t places);
+void sketchOtherWorkers(Sketch& sketch, std::size_t count, const Box& box);
+
+} // namespace maqueta::diagram
