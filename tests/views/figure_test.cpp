@@ -5,6 +5,7 @@
 #include "story/storyboard.h"
 #include "story/teller.h"
 #include "test_program.h"
+#include "views/export/figure/figure_frame.h"
 #include "views/export/picture_export.h"
 #include "views/export/sheets.h"
 #include "views/style/drawing.h"
@@ -392,6 +393,7 @@ private Q_SLOTS:
         QTest::addColumn<int>("etcd");
         QTest::newRow("a class's cluster") << 3 << 4 << 0;
         QTest::newRow("twelve workers and external etcd") << 2 << 12 << 3;
+        QTest::newRow("five control planes") << 5 << 7 << 0;
     }
     void theOtherSubjectsAreFiguresToo() {
         QFETCH(int, planes);
@@ -412,22 +414,72 @@ private Q_SLOTS:
         frame.caption.bold = "The last thing that happened";
         for (const cluster::Subject subject :
              {cluster::Subject::ControlPlane, cluster::Subject::Workloads,
-              cluster::Subject::Traffic})
-            for (const views::Page page : {views::Page::A4, views::Page::Slide}) {
-                const DrawnFigure figure(frame, subject, {.page = page});
-                QCOMPARE(figure.flaws(), QString());
-                QCOMPARE(figure.millimetres.width(), page == views::Page::A4 ? 170 : 340);
-                QVERIFY(figure.says("recommendationservice") &&
-                        figure.says("worker-2 has no power"));
-                QVERIFY(figure.texts.contains(QStringLiteral("worker-%1").arg(workers)));
-                for (const char* absent :
-                     {"kubectl", "Snapshots", "Waiting", "The last thing", "10."})
-                    QVERIFY2(!figure.says(absent), absent);
-                QCOMPARE(figure.says("etcd's leader"), subject == cluster::Subject::ControlPlane);
-                QCOMPARE(figure.says("port 80"), subject == cluster::Subject::Traffic);
-                QCOMPARE(figure.texts.contains("sends requests to"),
-                         subject == cluster::Subject::Traffic);
-            }
+              cluster::Subject::Traffic}) {
+            const DrawnFigure figure(frame, subject, {.page = views::Page::A4});
+            QCOMPARE(figure.flaws(), QString());
+            QCOMPARE(figure.millimetres.width(), 170);
+            QVERIFY(figure.says("recommendationservice") && figure.says("worker-2 has no power"));
+            QVERIFY(figure.texts.contains(QStringLiteral("worker-%1").arg(workers)));
+            for (const char* absent :
+                 {"kubectl", "Snapshots", "Waiting", "The last thing", "10.", "in use"})
+                QVERIFY2(!figure.says(absent), absent);
+            QCOMPARE(figure.says("etcd's leader"), subject == cluster::Subject::ControlPlane);
+            QCOMPARE(figure.says("port 80"), subject == cluster::Subject::Traffic);
+            QCOMPARE(figure.texts.contains("sends requests to"),
+                     subject == cluster::Subject::Traffic);
+
+            const DrawnFigure slide(frame, subject, {.page = views::Page::Slide});
+            QCOMPARE(slide.flaws(), QString());
+            QCOMPARE(slide.millimetres, QSize(340, 191));
+            QCOMPARE(slide.texts.contains("off"), subject != cluster::Subject::Traffic);
+            QCOMPARE(slide.says("etcd's leader"), subject == cluster::Subject::ControlPlane);
+            if (subject == cluster::Subject::Traffic) continue; // The chain is too long for that.
+            for (const views::Written& word : slide.words)
+                QVERIFY2(word.px / views::unitsAMillimetre / 25.4 * 72 >= 18,
+                         qPrintable(word.shown));
+        }
+    }
+
+    void aFailureMovesNoMachineOnAPage() {
+        tests::Stage stage(cluster::makeTopology(3, 6, 0));
+        stage.story().boot();
+        const auto places = [&] {
+            std::map<QString, double> lefts;
+            for (const views::Written& word :
+                 DrawnFigure(stage.here(), cluster::Subject::ControlPlane).words)
+                if (word.shown.contains(QRegularExpression("^(worker|control-plane)-\\d$")))
+                    lefts[word.shown] = std::round(word.ink.left() / 10);
+            return lefts;
+        };
+        const auto before = places();
+        QCOMPARE(before.size(), 9U);
+        stage.act(cluster::PowerOff{"worker-2"});
+        stage.act(cluster::PullCable{"control-plane-3"});
+        stage.run(sim::seconds(90));
+        QCOMPARE(places(), before);
+    }
+
+    void theTrafficFigureLeadsFromTheVisitorsThroughTheLoadBalancer() {
+        tests::Stage stage(cluster::makeTopology(1, 2, 0));
+        stage.story().boot();
+        stage.act(cluster::ApplyObjects{
+            .objects = figureObjects(
+                QString(shop_).replace("namespace: shop", "namespace: default") +
+                "---\n{apiVersion: v1, kind: Service, metadata: {name: web-out}, "
+                "spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 80}]}}\n"),
+            .title = "shop"});
+        stage.run(sim::seconds(30));
+        views::Frame frame = stage.here();
+        frame.application = application::GraphMaker().make(stage.story().world().storeRoot(), {});
+        const diagram::Layout layout = views::frameLayout(views::figureFrame(
+            frame, {.subject = cluster::Subject::Traffic, .figure = views::FigureOptions()}));
+        QStringList calls;
+        for (const diagram::CallEdge& call : layout.signs()->callEdges)
+            calls << QString::fromStdString(layout.signs()->signs[call.from].name + '>' +
+                                            layout.signs()->signs[call.to].name);
+        QCOMPARE(calls, QStringList({"web-out>recommendationservice", ">web-out"}));
+        const DrawnFigure figure(frame, cluster::Subject::Traffic);
+        QVERIFY(figure.texts.contains("Visitors") && !figure.says("1 of 1"));
     }
 };
 

@@ -23,7 +23,7 @@ using cluster::PodPicture;
 using cluster::ProcessKind;
 using cluster::ProcessPicture;
 
-constexpr double kubeletWidth = 62; // of its name beside the ear
+constexpr double kubeletWidth = 62;
 constexpr double kubeletHeight = 24;
 constexpr double noteHeight = 20;
 
@@ -351,8 +351,9 @@ private:
             at = add(std::move(shape));
         }
         if (at && card.look == WorkerLook::Cards)
-            process(*at, card.machine, ProcessKind::Kubelet, "kubelet",
-                    {card.ear.x - 8, card.box.y + 8, kubeletWidth, kubeletHeight});
+            process(
+                *at, card.machine, ProcessKind::Kubelet, "kubelet",
+                {card.box.right() - kubeletWidth - 8, card.box.y + 8, kubeletWidth, kubeletHeight});
         if (card.look == WorkerLook::Cards || !at) {
             for (const PodSlot& slot : card.pods) pod(picture_.pods[slot.pod], slot, at);
             if (at) unseen(card.podsUnseen, "machine/" + m.spec.name, *at, card.podArea);

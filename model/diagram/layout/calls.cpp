@@ -71,17 +71,27 @@ Asking whoAsks(const cluster::Picture& picture, const application::Graph& graph)
     std::map<application::ObjectId, std::size_t> numbers;
     for (std::size_t i = 0; i < picture.services.size() + picture.routers.size(); ++i)
         numbers.emplace(idOfSign(picture, i), i);
-    // A router asks through its own sign, and a workload through the first of its Services.
+    const auto isCall = [&](const application::Edge& edge) {
+        return (edge.type == EdgeType::Calls || edge.type == EdgeType::Routes) &&
+               numbers.contains(edge.to);
+    };
     Asking out;
     for (const auto& [id, number] : numbers) out.signsOf[id] = {number};
     for (const application::Edge& edge : graph.edges)
         if (edge.type == EdgeType::Selects && numbers.contains(edge.from))
             out.signsOf[edge.to].push_back(numbers[edge.from]);
+    // A router asks through its own sign. A workload asks through the first of its Services that
+    // gets requests, so that their way can be followed.
+    std::set<std::size_t> asked;
+    for (const application::Edge& edge : graph.edges)
+        if (isCall(edge) && !out.signsOf[edge.from].empty()) asked.insert(numbers[edge.to]);
+    for (auto& [id, signs] : out.signsOf)
+        std::stable_partition(signs.begin(), signs.end(), [&](std::size_t sign) {
+            return asked.contains(sign) || isEntry(picture, sign);
+        });
     std::map<std::pair<std::size_t, std::size_t>, std::size_t> known; // Indices into `asks`.
     for (const application::Edge& edge : graph.edges) {
-        if ((edge.type != EdgeType::Calls && edge.type != EdgeType::Routes) ||
-            !numbers.contains(edge.to) || out.signsOf[edge.from].empty())
-            continue;
+        if (!isCall(edge) || out.signsOf[edge.from].empty()) continue;
         const std::size_t from = out.signsOf[edge.from].front(), to = numbers[edge.to];
         const auto [at, isNew] = known.try_emplace({from, to}, out.asks.size());
         if (isNew) out.asks.push_back({.from = from, .to = to, .refused = true});
@@ -101,6 +111,12 @@ Asking whoAsks(const cluster::Picture& picture, const application::Graph& graph)
 const cluster::RouterPicture* routerAt(const cluster::Picture& picture, std::size_t sign) {
     const std::size_t services = picture.services.size();
     return sign < services ? nullptr : &picture.routers[sign - services];
+}
+
+bool isEntry(const cluster::Picture& picture, std::size_t sign) {
+    if (const cluster::RouterPicture* router = routerAt(picture, sign))
+        return router->kind != "HTTPRoute";
+    return base::isAmong(picture.services[sign].type, {"LoadBalancer", "NodePort"});
 }
 
 bool leadsToService(const cluster::Picture& picture, const cluster::RouterLine& line) {

@@ -26,6 +26,9 @@ Asking whoAsks(const cluster::Picture& picture, const application::Graph& graph)
 // Returns the router of that number, or null for a Service.
 const cluster::RouterPicture* routerAt(const cluster::Picture& picture, std::size_t sign);
 
+// Whether requests from outside the cluster can come in at this sign.
+bool isEntry(const cluster::Picture& picture, std::size_t sign);
+
 application::ObjectId idOfSign(const cluster::Picture& picture, std::size_t sign);
 // The sign at which visitors with this aim come in.
 std::optional<std::size_t> aimedAt(const cluster::Picture& picture, std::string_view to);

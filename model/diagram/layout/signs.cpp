@@ -376,19 +376,20 @@ SignBand placeSigns(FrameBuilder& frame, const Band& band) {
 SignBand placeSignsOnPage(FrameBuilder& frame, const Band& band) {
     const SignForm& form = signForms[0];
     const SignSizes sizes(frame, form);
-    const SignList& list = keptSignList(frame);
+    const SignList list = keptSignList(frame).withWayIn(frame.picture);
     SignBand out;
     out.signs = list.signs;
     out.callEdges = list.calls;
     out.policies = list.policies;
-    const double height = sizes.height(form.lines);
     layered::Input input{.pageWidth = band.width, .rightwards = true};
     for (Sign& sign : out.signs) {
-        sign.lines = form.lines;
-        sign.saysNamespace = list.namespaces > 1 && sign.kind != Sign::Kind::Visitors;
+        const bool people = sign.kind == Sign::Kind::Visitors;
+        sign.lines = !people ? form.lines : sign.name.empty() ? 1 : 2;
+        sign.saysNamespace = list.namespaces > 1 && !people;
         input.blocks.push_back({.key = sign.kindName() + '/' + sign.ns + '/' + sign.name,
-                                .width = std::max(13.5 * band.words, sizes.width(sign)),
-                                .height = height});
+                                .width = people ? sizes.pillWidth(list)
+                                                : std::max(13.5 * band.words, sizes.width(sign)),
+                                .height = sizes.height(sign.lines)});
     }
     for (const CallEdge& edge : out.callEdges)
         input.links.push_back({.from = edge.from, .to = edge.to, .style = int(edge.refused)});

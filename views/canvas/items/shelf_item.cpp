@@ -42,7 +42,7 @@ void drawCamera(Drawing& d, const QRectF& box, const QString& text, const QColor
 void ShelfItem::draw(Drawing& d) {
     const auto& plane = std::get<diagram::ControlPlaneLayout>(canvas().layout().subject);
     const bool covered = canvas().hasButtons() && canvas().frame().machines;
-    if (!covered && !plane.camera.empty())
+    if (!covered && !plane.camera.empty() && d.look().controls)
         drawCamera(d, toQt(plane.camera), partName(part()), border(d.look(), Tone::Border));
     if (const std::size_t all = canvas().picture().snapshots.size(); all > 1)
         d.label(box().center(), CanvasText::tr("%1 more…").arg(all - 1),

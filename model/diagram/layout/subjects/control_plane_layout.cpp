@@ -111,15 +111,15 @@ private:
         storeGrid_.rowGap = 1.5 * cardGap;
     }
 
-    // Each card has room for its whole name, and for a badge where the API has something to say.
+    // Each card has room for its whole name, in smaller letters beside a badge. So a failure moves
+    // no card.
     void chooseGridsOfPage() {
-        constexpr double leastCard = 224, besideName = 26, badge = 92;
+        constexpr double leastCard = 224, besideName = 26, badge = 88;
         double plane = leastCard, store = leastCard;
         for (const std::uint32_t index : controlPlanes_) {
-            const cluster::MachinePicture& m = frame_.picture.machines[index];
-            const bool calm = m.ready && m.on && !m.unschedulable;
-            plane =
-                std::max(plane, wordWidth(m.spec.name, 15, 1.04) + besideName + (calm ? 0 : badge));
+            const std::string& name = frame_.picture.machines[index].spec.name;
+            plane = std::max({plane, wordWidth(name, 15, 1.04) + besideName,
+                              wordWidth(name, 13, 1) + besideName + badge});
         }
         for (const std::uint32_t index : stores_)
             store = std::max(store, (wordWidth(frame_.picture.machines[index].spec.name, 16, 1.06) +

@@ -159,6 +159,18 @@ SignList SignList::behindGateways() const {
     return out;
 }
 
+SignList SignList::withWayIn(const cluster::Picture& picture) const {
+    if (pills > 0) return *this;
+    SignList out = *this;
+    out.signs.insert(out.signs.begin(), {Sign::Kind::Visitors, {}, {}});
+    out.urgency.insert(out.urgency.begin(), 0);
+    out.pills = 1;
+    for (CallEdge& call : out.calls) ++call.from, ++call.to;
+    for (std::size_t i = 1; i < out.signs.size(); ++i)
+        if (isEntry(picture, out.signs[i].number)) out.calls.push_back({0, i});
+    return out.calls.size() > calls.size() ? out : *this;
+}
+
 SignList SignList::only(std::size_t mostPills, std::size_t mostSigns,
                         std::size_t mostPolicies) const {
     SignOrder kept = cluster::allIndices(signs.size());

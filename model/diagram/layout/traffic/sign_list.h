@@ -30,6 +30,8 @@ struct SignList {
 
     // Keeps at most this many visitors, other signs and policies, and counts the rest.
     SignList only(std::size_t mostPills, std::size_t mostSigns, std::size_t mostPolicies) const;
+    // Without visitors it adds a sign for them, which points at every entry, if there is one.
+    SignList withWayIn(const cluster::Picture& picture) const;
     // Keeps the Gateways, their routes and the Services that these lead to.
     SignList behindGateways() const;
 };

@@ -139,9 +139,10 @@ void CardPlan::divide(const CardContent& content, WorkerCard& card) const {
     card.floor = {b.x, b.bottom() - floor_, b.w, floor_};
     const double top = card.proxy.bottom() + (proxy ? 10 : 0);
     double bottom = card.floor.y - (roomy ? 6 : 4);
-    card.bars = fold_ == Fold::None;
+    card.bars = fold_ == Fold::None && !card.onPage;
     card.load = card.why = card.taintBox = card.more = {};
-    if (roomy) {
+    // On a page only the Workloads view says what is requested.
+    if (roomy && !(card.onPage && (card.rows.kubelet || card.rows.proxyRow))) {
         const double height = card.bars ? 2 * std::max(17.0, line) : line, apart = 5;
         card.load = {x + 4, bottom - height, inside_ - 6, height};
         bottom -= height + apart;

@@ -106,13 +106,12 @@ CardGrid workerGridOnPage(const cluster::Picture& picture,
     double least = std::max(leastCard, longestRowOf(contents) * pageWords + edges);
     for (const std::uint32_t index : workers) {
         const cluster::MachinePicture& m = picture.machines[index];
-        const double name = wordWidth(m.spec.name, 15, 1);
-        // Beside a badge the zone does without the word.
-        const bool calm = m.ready && m.on && !m.unschedulable;
-        const double zone = wordWidth(
-            calm && !m.spec.zone.empty() ? "zone " + m.spec.zone : m.spec.zone, pageWords, 1);
-        const double last = !calm ? badge : extra.kubelet ? earInside : nameAt;
-        least = std::max(least, nameAt + name + zone + last + 12);
+        // A badge takes the place of the zone. The width depends on no state, so a failure moves no
+        // card.
+        const double zone =
+            wordWidth(m.spec.zone.empty() ? "" : "zone " + m.spec.zone, pageWords, 1);
+        least = std::max(least, nameAt + wordWidth(m.spec.name, 15, 1) + 12 +
+                                    std::max(badge, zone + (extra.kubelet ? earInside : nameAt)));
     }
     CardGrid grid = gridAcross(width, workers.size(), least);
     grid.cellH =

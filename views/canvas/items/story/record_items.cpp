@@ -98,10 +98,11 @@ bool RecordItem::inFocus() const {
     return PartItem::inFocus() || isTold() || canvas().spotlight().records;
 }
 
-// It is amber where that is not what the record asks for.
+// It is amber where that is not what the record asks for. An animation has only those.
 void RecordItem::drawCount(Drawing& d, const QColor& hue) {
     const cluster::WorkloadPicture* known = workload();
     const bool differs = known ? known->lasts() && running_ != known->wanted : running_ > 0;
+    if (!differs && !d.look().controls) return;
     const QRectF room = toQt(card_.count);
     Words words{.px = 14,
                 .weight = differs ? semiBold : regular,

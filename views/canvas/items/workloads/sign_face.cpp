@@ -54,7 +54,7 @@ void drawPillWords(Drawing& d, const QRectF& box, const SignFace& face, double u
                       .widest = room};
     const Words line = softWords(d, Qt::AlignHCenter);
     if (lines.count == 0) return;
-    const QString both = face.title + " · " + face.second.value(0);
+    const QString both = face.second.isEmpty() ? face.title : face.title + " · " + face.second[0];
     d.text({x, lines.baseline(0)},
            lines.count == 1 && d.fits(both, title, room) ? both : face.title, title);
     if (lines.count > 1)

@@ -124,6 +124,7 @@ void tellVisitors(SignFace& face, const cluster::Picture& picture, const diagram
     const cluster::VisitsPicture visits = picture.visits(sign.name);
     if (picture.visitors.size() <= 1) face.title = CanvasText::tr("Visitors");
     face.troubled = visits.answeredOfThousand < 1000;
+    if (picture.visitors.empty() && picture.request.empty()) return; // It only shows the way in.
     const QString rate = CanvasText::tr("%1 per s").arg(visits.perSecond);
     const QString share = CanvasText::tr("%1 answered").arg(shareText(visits.answeredOfThousand));
     face.second = visits.perSecond == 0 ? QStringList{CanvasText::tr("one request")}
@@ -144,7 +145,8 @@ SignFace faceOfSign(const CanvasScene& scene, const diagram::Sign& sign, int lin
         const cluster::ServicePicture& service = picture.services[sign.number];
         tellService(face, service, scene.look().paper);
         if (!sign.workload.empty()) face.hue = scene.hueOf(sign.ns, sign.workload);
-        if (service.type != "ExternalName")
+        const bool usual = scene.look().paper && service.ready == 1 && sign.pods == 1;
+        if (service.type != "ExternalName" && !usual)
             face.count = CanvasText::tr("%1 of %2").arg(service.ready).arg(sign.pods);
     }
     face.lines = lines;
