@@ -77,9 +77,12 @@ Conclusion afterReplacement(const Story& story, const Picture& now) {
             : ownerlessIn(story);
     for (const Named& each : story.workloads)
         if (const Pods pods = podsOf(now, each); pods.workload && pods.running > pods.serving) {
-            why = {MAQUETA_TEXT("Story", "The old containers run on, unheard: {name} runs {n} "
-                                         "times, and the cluster counts {all}."),
-                   {{"name", each.name}, number("n", pods.running), number("all", pods.serving)}};
+            why =
+                Sentence{
+                    MAQUETA_TEXT("Story", "The old containers run on, unheard: {name} runs {n} "
+                                          "times, and the cluster counts {all}."),
+                    {{"name", each.name}, number("n", pods.running), number("all", pods.serving)}} +
+                ownerlessIn(story);
             break;
         }
     return {Outcome::Met,

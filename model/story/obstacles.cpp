@@ -269,7 +269,18 @@ Obstacle storeObstacle(const Picture& now) {
             {MAQUETA_TEXT(
                 "Story",
                 "etcd and the API servers stop, and then start again with the old records.")}};
-    if (const std::size_t side = largestSide(now); side < now.etcdQuorum)
+    const std::size_t side = largestSide(now);
+    const auto votes = [&](const ProcessPicture& p) {
+        return p.membership == cluster::Membership::Voter && isAlive(p) &&
+               now.machines[p.machine].plugged;
+    };
+    if (side < now.etcdQuorum &&
+        std::size_t(std::ranges::count_if(now.processes, votes)) >= now.etcdQuorum)
+        return stopped(
+            {MAQUETA_TEXT("Story",
+                          "No side of the split has a majority of etcd: nothing can change.")},
+            MAQUETA_TEXT("Story", "No pod is replaced until you repair the network."));
+    if (side < now.etcdQuorum)
         return stopped(
             {side == 0
                  ? MAQUETA_TEXT("Story", "No member of etcd works: nothing can change.")

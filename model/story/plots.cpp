@@ -212,8 +212,8 @@ constexpr Plot ofReactions[] = {
     {BeatKind::PodScheduled, When(field::feasible, "1"), placing, Milestone::Scheduled,
      Move::Writes, MAQUETA_TEXT("Story", "The Scheduler picks {node}"),
      MAQUETA_TEXT("Story", "The [Scheduler] picks {node} for the {workload} pod."),
-     MAQUETA_TEXT("Story", "It is the only node that fits. The Scheduler writes it into the "
-                           "record, and never talks to the node."),
+     MAQUETA_TEXT("Story", "No other node suits this pod. The Scheduler writes it into the record, "
+                           "and never talks to the node."),
      MAQUETA_TEXT("Story", "writes “{node}”"), MAQUETA_TEXT("Story", "{workload} pod: on {node}")},
     {BeatKind::PodScheduled, nullptr, placing, Milestone::Scheduled, Move::Writes,
      MAQUETA_TEXT("Story", "The Scheduler picks {node}"),

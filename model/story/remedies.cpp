@@ -41,6 +41,15 @@ Sentence remedyAtVolume(const Picture& now, const cluster::PodPicture& pod) {
         {{"node", name}}};
 }
 
+// No other template would let it run.
+bool waitsForAMachine(const Picture& now, const cluster::PodPicture& pod) {
+    if (const MachinePicture* node = now.machineAt(pod.machine)) return !node->ready;
+    return std::ranges::none_of(now.machines, [&](const MachinePicture& node) {
+        return node.spec.servesPods() && node.ready && !node.unschedulable &&
+               (pod.volumeNode.empty() || pod.volumeNode == node.spec.name);
+    });
+}
+
 // For a pod that the Scheduler has refused.
 Sentence remedyForNoNode(const Picture& now, const cluster::PodPicture& pod) {
     const auto names = [&](const char* reason) { return base::contains(pod.message, reason); };
@@ -84,7 +93,8 @@ Sentence remedyFor(const Picture& now, const Pods& pods, const cluster::Trouble&
     // A StatefulSet updates a pod only while the others are Ready, and never one that is not.
     for (const std::uint32_t index : pods.all)
         if (const cluster::PodPicture& pod = now.pods[index];
-            cluster::hasOrdinals(pod.workloadKind) && !pod.isFine() && now.isOld(pod))
+            cluster::hasOrdinals(pod.workloadKind) && !pod.isFine() && now.isOld(pod) &&
+            !waitsForAMachine(now, pod))
             return {MAQUETA_TEXT("Story", "{pod} still has the earlier template. Delete that pod."),
                     {{"pod", pod.name}}};
     if (base::contains(trouble.word, "Image"))

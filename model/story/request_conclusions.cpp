@@ -83,6 +83,11 @@ Sentence podsAfter(const Story& story, const Picture& now, const Conclusion& sta
            ownerlessIn(story) + (state.outcome == Outcome::Met ? Sentence{} : state.says);
 }
 
+bool blocksVisits(const Picture& now) {
+    const auto step = failingVisits(now);
+    return step && step->end == cluster::FlowEnd::NotLetIn;
+}
+
 // A Service is there to lead to pods. `service` is null when the picture does not have it.
 void judgeService(const Picture& now, const cluster::ServicePicture* service, bool gone,
                   Conclusion& out) {
@@ -291,8 +296,12 @@ Conclusion afterRequest(const Story& story, const Picture& now) {
     } else if (change == cluster::BeatKind::ObjectCreated &&
                base::isAmong(kind, {"ConfigMap", "Secret"}) && !now.workloads.empty()) {
         out.why = Sentence{MAQUETA_TEXT("Story", "Any pod that waited for it can start now.")} +
-                  (firstLacking(now) ? state.says
+                  (firstLacking(now) ? Sentence{}
                                      : Sentence{MAQUETA_TEXT("Story", "Every workload runs.")});
+    } else if (kind == "NetworkPolicy" && !gone && blocksVisits(now)) {
+        out.says = out.says + Sentence{MAQUETA_TEXT("Story", "Visitors are blocked.")};
+        out.why = {
+            MAQUETA_TEXT("Story", "Its pods keep running, but get only what a rule allows.")};
     } else if (const char* purpose = purposeOf(kind, gone)) {
         out.why = {purpose};
     } else if (kind == "Service") {

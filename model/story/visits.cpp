@@ -76,6 +76,7 @@ Sentence visitsSince(const Story& story, const Picture& now) {
     // Before a repair they may have lost much.
     if (lost <= 0 && (story.goal == Goal::Repair || story.goal == Goal::Restore))
         return visitsNow(story, now);
+    if (lost <= 0 && story.goal == Goal::Deploy) return {}; // Nobody expects a loss then.
     if (lost <= 0) return {MAQUETA_TEXT("Story", "Visitors lost nothing.")};
     return {MAQUETA_TEXT("Story", "Since your action, {n} {n|visit|visits} failed in all."),
             {number("n", lost)}};

@@ -302,6 +302,9 @@ Conclusion ofWorkload(const Story& story, const Picture& now, const Named& name)
                                                  "{n|runs|run}, and {rest} {rest|does|do} not."),
                            fields}
                 : shortageOf(pods);
+    if (story.goal == Goal::Update && !updates && lack.outcome == Outcome::Partly &&
+        pods.workload->updated >= pods.workload->wanted && story.tally.deleted > 0)
+        lack.says = Sentence{MAQUETA_TEXT("Story", "The other version is gone.")} + lack.says;
     return lack;
 }
 
@@ -389,8 +392,15 @@ Conclusion afterDrain(const Story& story, const Picture& now) {
     if (Conclusion pods = afterWorkloads(story, now, lasting);
         !lasting.empty() && pods.outcome != Outcome::Met) {
         if (pods.outcome != Outcome::Open) pods = lackAmong(now, lasting).value_or(pods);
-        if (pods.outcome != Outcome::Open)
-            pods.says = Sentence{MAQUETA_TEXT("Story", "{node} is drained."), fields} + pods.says;
+        if (pods.outcome == Outcome::Open) return pods;
+        pods.says = Sentence{MAQUETA_TEXT("Story", "{node} is drained."), fields} + pods.says;
+        if (const auto* owner = podsOf(now, {story.lost.ns, story.workload}).workload;
+            owner && cluster::hasOrdinals(owner->kind) && !now.pod(story.lost.ns, story.lost.name))
+            pods.why =
+                Sentence{
+                    MAQUETA_TEXT("Story", "{pod} returns only when the pods before it are Ready."),
+                    {{"pod", story.lost.name}}} +
+                pods.why;
         return pods;
     }
     if (const auto* machine = now.machine(node); machine && podsOn(now, *machine) > 0)

@@ -14068,7 +14068,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>{object} is stored in etcd.</source>
-        <translation>{object} está guardado en etcd.</translation>
+        <translation>El objeto {object} está guardado en etcd.</translation>
     </message>
     <message>
         <source>{name} is still terminating.</source>
@@ -15267,10 +15267,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>El [Scheduler] elige {node} para el pod de {workload}.</translation>
     </message>
     <message>
-        <source>It is the only node that fits. The Scheduler writes it into the record, and never talks to the node.</source>
-        <translation>Es el único nodo que sirve. El Scheduler lo escribe en el registro, y nunca habla con el nodo.</translation>
-    </message>
-    <message>
         <source>writes “{node}”</source>
         <translation>escribe «{node}»</translation>
     </message>
@@ -15860,7 +15856,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>{node} is drained.</source>
-        <translation>{node} está vaciado.</translation>
+        <translation>{node} se ha vaciado.</translation>
     </message>
     <message>
         <source>Your request is on its way.</source>
@@ -16542,6 +16538,34 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>{name} asks for no pod, and runs none.</source>
         <translation>{name} no pide ningún pod, y no ejecuta ninguno.</translation>
     </message>
+    <message>
+        <source>No side of the split has a majority of etcd: nothing can change.</source>
+        <translation>Ningún lado de la partición tiene la mayoría de etcd: nada puede cambiar.</translation>
+    </message>
+    <message>
+        <source>No pod is replaced until you repair the network.</source>
+        <translation>No se sustituye ningún pod hasta que repares la red.</translation>
+    </message>
+    <message>
+        <source>No other node suits this pod. The Scheduler writes it into the record, and never talks to the node.</source>
+        <translation>Ningún otro nodo sirve para este pod. El Scheduler lo escribe en el registro, y nunca habla con el nodo.</translation>
+    </message>
+    <message>
+        <source>Visitors are blocked.</source>
+        <translation>Los visitantes quedan bloqueados.</translation>
+    </message>
+    <message>
+        <source>Its pods keep running, but get only what a rule allows.</source>
+        <translation>Sus pods siguen en marcha, pero solo reciben lo que una regla permite.</translation>
+    </message>
+    <message>
+        <source>The other version is gone.</source>
+        <translation>La otra versión ya no está.</translation>
+    </message>
+    <message>
+        <source>{pod} returns only when the pods before it are Ready.</source>
+        <translation>{pod} solo vuelve cuando los pods anteriores están Ready.</translation>
+    </message>
 </context>
 <context>
     <name>SubjectText</name>
@@ -17212,7 +17236,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>cannot reach its volume</source>
-        <translation>no alcanza su volumen</translation>
+        <translation>está separado de su volumen</translation>
     </message>
 </context>
 <context>

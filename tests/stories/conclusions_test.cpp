@@ -86,6 +86,24 @@ private Q_SLOTS:
         QVERIFY(added.contains("does not help") && added.endsWith("Uncordon that node."));
     }
 
+    void aPodIsNotDeletedForItsTemplateWhileItsNodeIsAway() {
+        conclusions::Demonstration told(1, 1);
+        base::Json db = tests::Story::deployment("db", 2, "100m", "64Mi");
+        db["kind"] = "StatefulSet";
+        told.apply(db, 60);
+        told.after(cluster::Cordon{"worker-1"}, 1);
+        told.after(cluster::DeleteObject{"Pod", "default", "db-0", {}}, 60);
+        QVERIFY(told.after(cluster::SetImage{"StatefulSet", "default", "db", "", "nginx:1.28"}, 60)
+                    .contains("Uncordon a worker"));
+    }
+
+    void aSplitWithoutAMajorityAsksForTheNetwork() {
+        conclusions::Demonstration told(3, 1);
+        told.after(cluster::PowerOff{"control-plane-3"}, 60);
+        QVERIFY(told.after(cluster::CutNetwork{{"control-plane-1"}, {"control-plane-2"}}, 60)
+                    .startsWith("No side of the split has a majority"));
+    }
+
     void aWorkloadDoesNotTakeTheCaptionFromANewerAction() {
         conclusions::Demonstration told(3, 2);
         told.apply(tests::Story::deployment("web", 1, "100m", "64Mi"), 0);
