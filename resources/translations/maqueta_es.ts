@@ -15071,10 +15071,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>escribe su nombre</translation>
     </message>
     <message>
-        <source>{process}&apos;s Lease: {machine}</source>
-        <translation>Lease del {process}: {machine}</translation>
-    </message>
-    <message>
         <source>The controllers&apos; Lease is taken</source>
         <translation>Se toma el Lease de los controladores</translation>
     </message>
@@ -16565,6 +16561,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>{pod} returns only when the pods before it are Ready.</source>
         <translation>{pod} solo vuelve cuando los pods anteriores están Ready.</translation>
+    </message>
+    <message>
+        <source>Lease: {machine}</source>
+        <translation>Lease: {machine}</translation>
     </message>
 </context>
 <context>

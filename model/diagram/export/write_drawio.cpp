@@ -132,7 +132,7 @@ std::string styleOf(const Shape& shape, std::size_t hue) {
         break;
     case ShapeKind::Network:
         style += "rounded=1;arcSize=50;fillColor=#E6ECF6;strokeColor=#7A8AA0;align=right;"
-                 "spacingRight=20;fontStyle=1;";
+                 "spacingRight=20;verticalAlign=bottom;spacingBottom=-2;fontStyle=1;";
         break;
     case ShapeKind::Tray:
         style += "rounded=1;arcSize=50;fillColor=none;dashed=1;align=left;spacingLeft=14;"
