@@ -120,6 +120,16 @@ Obstacle anyLack(const Picture& now) {
     return lacking ? lackAmong(now, {*lacking}) : Obstacle();
 }
 
+// A pod that was deleted, and whose containers still run.
+const cluster::PodPicture* firstStopping(const Picture& now) {
+    const auto table = cluster::podTableOf(now);
+    for (const std::uint32_t index : table->unwell())
+        if (const cluster::PodPicture& pod = now.pods[index];
+            pod.running && (pod.onlyRunning || pod.look == cluster::PodLook::Terminating))
+            return &pod;
+    return nullptr;
+}
+
 // It has none of the pods that podsOn() counts.
 Sentence whyEmpty(const Picture& now, const MachinePicture& machine) {
     const bool bare =
@@ -302,6 +312,11 @@ Conclusion afterRepair(const Story& story, const Picture& now) {
             lack->says = Sentence{MAQUETA_TEXT("Story", "The repair is not enough.")} + lack->says;
         return *lack;
     }
+    if (const cluster::PodPicture* pod = firstStopping(now))
+        return {Outcome::Open,
+                {MAQUETA_TEXT("Story", "Not over yet: a deleted pod of {name} still runs."),
+                 {{"name", pod->workload}}},
+                {MAQUETA_TEXT("Story", "Its kubelet stops it once it has read the records.")}};
     if (back && back->spec.role == cluster::Role::Worker && !cause.get(field::role).empty())
         return {Outcome::Met, workerIsBack(now, *back),
                 podsOn(now, *back) == 0

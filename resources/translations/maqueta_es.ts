@@ -1461,10 +1461,6 @@
         <translation>Failed</translation>
     </message>
     <message>
-        <source>NotReady in %1</source>
-        <translation>NotReady en %1</translation>
-    </message>
-    <message>
         <source>replaced in %1</source>
         <translation>relevo en %1</translation>
     </message>
@@ -2486,6 +2482,10 @@
     <message>
         <source>%1 workloads</source>
         <translation>%1 cargas de trabajo</translation>
+    </message>
+    <message>
+        <source>NotReady after %1</source>
+        <translation>NotReady tras %1</translation>
     </message>
 </context>
 <context>
@@ -16565,6 +16565,22 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Lease: {machine}</source>
         <translation>Lease: {machine}</translation>
+    </message>
+    <message>
+        <source>Not over yet: a deleted pod of {name} still runs.</source>
+        <translation>Aún no ha terminado: un pod borrado de {name} sigue en marcha.</translation>
+    </message>
+    <message>
+        <source>Its kubelet stops it once it has read the records.</source>
+        <translation>Su kubelet lo detiene en cuanto lee los registros.</translation>
+    </message>
+    <message>
+        <source>You drain {node}</source>
+        <translation>Vacías {node}</translation>
+    </message>
+    <message>
+        <source>You restore a snapshot</source>
+        <translation>Restauras un snapshot</translation>
     </message>
 </context>
 <context>

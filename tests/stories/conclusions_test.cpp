@@ -104,6 +104,20 @@ private Q_SLOTS:
                     .startsWith("No side of the split has a majority"));
     }
 
+    void aRepairIsOverWhenTheEvictedPodsHaveStopped() {
+        conclusions::Demonstration told(1, 2);
+        told.apply(tests::Story::deployment("web", 4, "100m", "64Mi"));
+        told.after(cluster::PullCable{"worker-2"}, 500);
+        told.after(cluster::HealEverything{}, 0);
+        int looks = 0;
+        while (told.outcomeAfter(sim::milliseconds(50)) != story::Outcome::Met)
+            QVERIFY(++looks < 4000);
+        const cluster::Picture end = told.picture();
+        QCOMPARE(std::count_if(end.pods.begin(), end.pods.end(),
+                               [](const auto& pod) { return pod.running; }),
+                 4);
+    }
+
     void aWorkloadDoesNotTakeTheCaptionFromANewerAction() {
         conclusions::Demonstration told(3, 2);
         told.apply(tests::Story::deployment("web", 1, "100m", "64Mi"), 0);

@@ -72,7 +72,7 @@ private Q_SLOTS:
         stage_.session().act(cluster::PowerOff{"worker-4"});
         QTRY_VERIFY_WITH_TIMEOUT(!stage_.picture().machine("worker-4")->on, waitMs);
         stage_.goTo(stage_.picture().now + sim::seconds(25));
-        QTRY_COMPARE_WITH_TIMEOUT(count("silent · NotReady in 0:.."), 1,
+        QTRY_COMPARE_WITH_TIMEOUT(count("silent · NotReady after 0:.."), 1,
                                   waitMs); // when the canvas has that moment
         QCOMPARE(count("silent( for .. s)?|. heartbeats are missing"), 0);
         QTest::mouseMove(stage_.canvas()->viewport(),

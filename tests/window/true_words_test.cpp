@@ -54,7 +54,7 @@ class TrueWordsTest : public QObject {
         stage_.canvas()->viewport()->grab();
         stage_.canvas()->recordWords(nullptr);
         return std::any_of(words.begin(), words.end(), [](const views::Written& word) {
-            return word.wanted.contains("NotReady in") || word.wanted.contains("Lease free in");
+            return word.wanted.contains("NotReady after") || word.wanted.contains("Lease free in");
         });
     }
     void openPage(app::DockPages::Page page) {
