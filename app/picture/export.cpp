@@ -182,7 +182,7 @@ void tellOfPicture(const views::Frame& frame, const ExportWish& wish) {
     const views::Sheets sheets(frame, wish.options);
     tellLines(sheets.remark());
     if (sheets.wantsOverview()) tellLines("It does not fit one page. Try --detail overview.");
-    if (sheets.wantsSplit())
+    if (wish.options.isPaperBoard() && sheets.wantsSplit())
         tellLines("Try --split, or draw less with --namespace or --side-file.");
     const auto& graph = frame.application;
     if (wish.options.isPaperBoard() && !wish.sideFile && graph &&

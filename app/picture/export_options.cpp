@@ -94,6 +94,8 @@ std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& inf
          (kind == views::Figure::Storyboard && info.format != views::PictureFormat::DrawIo)))
         return "this --subject is a still figure, so it cannot be a ." + std::string(info.name) +
                " file";
+    if (kind == views::Figure::Storyboard && arguments.value("--page") == "slide")
+        return "a storyboard is a handout, and its panels have no room on a slide";
     if (info.format == views::PictureFormat::Html) return {};
     if (!application) {
         if (info.format == views::PictureFormat::Json)

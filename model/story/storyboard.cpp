@@ -12,14 +12,16 @@ namespace {
 
 constexpr std::size_t panelsBeforeTheLast = 3;
 
-// The steps that teach most come first. A restore is understood by what it undoes.
+// The steps that teach most come first. A restore is understood by what it undoes, and a drain by
+// what it evicts.
 std::ptrdiff_t importanceOf(const Step& step, Goal goal) {
     using enum Milestone;
     constexpr std::array order{Rebuilt,   Snapshot, Changes, Action,    Leader,
                                NodeLost,  Failed,   Unfit,   Blocked,   Scheduled,
                                NodeReady, Deleted,  Created, Scheduler, ControllerManager,
                                Started,   Stopped};
-    const bool late = goal == Goal::Restore && step.milestone == Action;
+    if (goal == Goal::Drain && step.milestone == Deleted) return 0;
+    const bool late = (goal == Goal::Restore || goal == Goal::Drain) && step.milestone == Action;
     return late ? std::ssize(order) : std::ranges::find(order, step.milestone) - order.begin();
 }
 
@@ -28,6 +30,16 @@ base::Sentence leaderIn(const cluster::Picture& now) {
     return {
         MAQUETA_TEXT("Story", "{machine} leads etcd."),
         {{"machine", now.machines[now.processes[std::size_t(now.etcdLeader)].machine].spec.name}}};
+}
+
+base::Sentence titleOf(const Story& story) {
+    if (const Step* eviction =
+            story.goal == Goal::Drain ? stepAt(story, Milestone::Deleted) : nullptr)
+        return {MAQUETA_TEXT("Story", "You drain {node}"),
+                {{"node", std::string(eviction->beat->get(cluster::field::node))}}};
+    if (story.goal == Goal::Restore) return {MAQUETA_TEXT("Story", "You restore a snapshot")};
+    const Step* action = stepAt(story, Milestone::Action);
+    return (action ? action : story.steps.front().get())->title;
 }
 
 // The last panel shows when the story's last beat came, unless the conclusion had to wait longer.
@@ -46,7 +58,8 @@ Panel lastPanel(const Story& story, sim::Time now, const PictureAt& pictureAt) {
         return std::ranges::count(picture.pods, cluster::PodLook::Terminating,
                                   &cluster::PodPicture::look);
     };
-    const auto then = early ? pictureAt(last) : present;
+    const bool onlyActed = last == story.steps.front()->beat->at;
+    const auto then = !early ? present : pictureAt(onlyActed ? judged : last);
     return {ending(*then) > ending(*present) ? present : then,
             nullptr,
             {end.outcome == Outcome::Open ? MAQUETA_TEXT("Story", "So far")
@@ -59,7 +72,7 @@ Panel lastPanel(const Story& story, sim::Time now, const PictureAt& pictureAt) {
 Storyboard storyboardOf(std::shared_ptr<const Story> story, sim::Time now,
                         const PictureAt& pictureAt) {
     MAQUETA_CHECK(story && !story->steps.empty());
-    Storyboard out{.story = story, .panels = {}};
+    Storyboard out{.story = story, .title = titleOf(*story), .panels = {}};
     auto steps = story->steps;
     // What breaks or returns is seen only beside what was before.
     const bool compares =

@@ -18,6 +18,7 @@ struct Panel {
 // Its sentences may point into its story.
 struct Storyboard {
     std::shared_ptr<const Story> story;
+    base::Sentence title;
     std::vector<Panel> panels;
 };
 

@@ -343,6 +343,18 @@ private Q_SLOTS:
                  QString("control-plane-3"));
     }
 
+    void aQueueBehindALoadBalancerHasVisitors() {
+        const auto with = [](const char* type) {
+            QString yaml =
+                figureUnit("shop", "sensor", "rabbitmq:80") + figureUnit("shop", "rabbitmq");
+            yaml.replace("spec: {selector: {app: rabbitmq},",
+                         QString("spec: {type: %1, selector: {app: rabbitmq},").arg(type));
+            return DrawnFigure(frameOfManifests(yaml), cluster::Subject::Application).texts;
+        };
+        QVERIFY(with("LoadBalancer").contains("Visitors"));
+        QVERIFY(!with("NodePort").contains("Visitors")); // That port is for its administrators.
+    }
+
     void aPortThatMostCallsHaveIsSaidOnce() {
         const DrawnFigure figure(frameOfManifests(figureChain("shop", 8)),
                                  cluster::Subject::Application);
@@ -418,6 +430,7 @@ private Q_SLOTS:
             const DrawnFigure figure(frame, subject, {.page = views::Page::A4});
             QCOMPARE(figure.flaws(), QString());
             QCOMPARE(figure.millimetres.width(), 170);
+            if (subject != cluster::Subject::Traffic) QVERIFY(figure.millimetres.height() <= 245);
             QVERIFY(figure.says("recommendationservice") && figure.says("worker-2 has no power"));
             QVERIFY(figure.texts.contains(QStringLiteral("worker-%1").arg(workers)));
             for (const char* absent :

@@ -41,9 +41,11 @@ std::string outlinePattern(const char* pattern) {
 
 // Returns the glyph of a kind as the data of an SVG path.
 std::string glyphPathData(const std::string& kind) {
-    if (kind == "Works" || kind == "Spare" || kind == "Badge")
-        return kind == "Badge" ? "M-9 0a9 9 0 1 0 18 0a9 9 0 1 0-18 0"
-                               : "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0";
+    if (kind == "Badge") return "M-9 0a9 9 0 1 0 18 0a9 9 0 1 0-18 0";
+    if (kind == "Spare") return "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0";
+    if (kind == "Works") // A glyph is only stroked, so a spiral fills the dot.
+        return "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0h1a3 3 0 1 0 6 0a3 3 0 1 0-6 0h1.4"
+               "a1.6 1.6 0 1 0 3.2 0a1.6 1.6 0 1 0-3.2 0h3";
     const QPainterPath path = kind == "Crown"     ? crownGlyph()
                               : kind == "Key"     ? keyGlyph()
                               : kind == "Stopped" ? crossGlyph(4)
@@ -110,14 +112,14 @@ Encoded renderPng(const Frame& frame, const PictureOptions& options, const Progr
     return {bytes};
 }
 
-diagram::Outline renderOutline(const Frame& frame, const PictureOptions& options) {
+diagram::Outline renderOutline(const Frame& frame, const PictureOptions& asked) {
     if (!frame.picture) return {};
+    const PictureOptions options = fittedToSlide(frame, asked);
     if (options.isOwnFigure())
         return diagram::outlineOf(ownFigure(figureFrame(frame, options), *options.figure),
                                   {.only = {}, .local = {}, .glyph = glyphPathData});
-    // In a text format only the application has the layout of a page.
     Frame shown = frame;
-    if (options.isPaperBoard())
+    if (options.figure)
         shown = figureFrame(frame, options);
     else
         shown.layout = std::make_shared<const diagram::LayoutOptions>(screenLayout(frame, options));

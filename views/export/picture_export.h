@@ -66,7 +66,7 @@ QByteArray renderSvg(const Frame& frame, const PictureOptions& options,
 QByteArray renderPdf(const Frame& frame, const PictureOptions& options,
                      const Progress& progress = {});
 Encoded renderPng(const Frame& frame, const PictureOptions& options, const Progress& progress);
-diagram::Outline renderOutline(const Frame& frame, const PictureOptions& options);
+diagram::Outline renderOutline(const Frame& frame, const PictureOptions& asked);
 // Returns the file of a text format. It is empty when nothing of what was asked for is there.
 QByteArray writeText(const ExportSource& source, const PictureOptions& options,
                      PictureFormat format);

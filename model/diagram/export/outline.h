@@ -84,6 +84,7 @@ struct Shape {
     std::optional<int> hue = {};
     Shown shown = Shown::Always;
     bool dark = false; // Its words are white.
+    bool pale = false;
 };
 
 struct Line {

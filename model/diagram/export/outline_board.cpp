@@ -101,12 +101,14 @@ private:
                     .box = element.box,
                     .parent = parentOf(element)};
         if (element.broken || element.form == Form::Dangling) shape.state = ShapeState::Trouble;
-        if (element.hollow && element.form != Form::Sign) shape.state = ShapeState::Off;
+        if (element.hollow && !element.broken && element.form != Form::Sign)
+            shape.state = ShapeState::Off;
         if (element.mark == Element::Mark::Lead && element.form != Form::Remark)
             shape.state = ShapeState::Leads;
         if (element.mark == Element::Mark::Failed) shape.state = ShapeState::Trouble;
         if (element.mark == Element::Mark::Off) shape.state = ShapeState::Off;
         shape.dark = element.mark == Element::Mark::Dark;
+        shape.pale = element.mark == Element::Mark::Pale && element.form == Form::Pod;
         if (element.form == Form::Remark && board_.isFigure)
             shape.kind = ShapeKind::Words, shape.shown = Shown::WherePlaced;
         if (element.form == Form::Pod) shape.hue = element.hue;

@@ -119,6 +119,11 @@ std::string drawnStyleOf(const Shape& shape) {
     }
 }
 
+bool hasOneLine(const Shape& shape) {
+    constexpr double twoLines = 32;
+    return shape.kind == ShapeKind::Process && !shape.detail.empty() && shape.box.h < twoLines;
+}
+
 // Of two values for one key, draw.io takes the later one.
 std::string styleOf(const Shape& shape, std::size_t hue) {
     std::string style = "fontFamily=Inter;fontColor=#10151C;fontSize=" + std::to_string(nameSize);
@@ -140,7 +145,7 @@ std::string styleOf(const Shape& shape, std::size_t hue) {
         break;
     case ShapeKind::Machine:
         style += "rounded=1;absoluteArcSize=1;arcSize=24;fillColor=#FFFFFF;verticalAlign=top;"
-                 "align=left;spacingLeft=10;spacingTop=4;fontStyle=1;container=1;collapsible=0;";
+                 "align=left;spacingLeft=10;spacingTop=-1;fontStyle=1;container=1;collapsible=0;";
         break;
     case ShapeKind::Pill: style += "rounded=1;arcSize=50;fillColor=#FFFFFF;"; break;
     case ShapeKind::Plate:
@@ -148,6 +153,7 @@ std::string styleOf(const Shape& shape, std::size_t hue) {
         break;
     case ShapeKind::Process:
         style += "rounded=1;absoluteArcSize=1;arcSize=16;fillColor=#F8FAFD;";
+        if (hasOneLine(shape)) style += "fontSize=" + std::to_string(detailSize) + ";";
         break;
     case ShapeKind::Pod:
         style += "shape=hexagon;perimeter=hexagonPerimeter2;direction=south;size=0.25;fillColor=" +
@@ -168,6 +174,10 @@ std::string styleOf(const Shape& shape, std::size_t hue) {
         break;
     default: style += drawnStyleOf(shape);
     }
+    if (shape.hue && shape.state == ShapeState::Off)
+        style +=
+            "dashed=0;strokeWidth=1.5;strokeColor=" + std::string(colourOfHue(*shape.hue)) + ";";
+    if (shape.pale) style += "opacity=45;";
     if (shape.dark) style += "fillColor=#4A5565;strokeColor=#4A5565;";
     // The visitors of a page are a glyph and a word without an edge.
     if (shape.kind == ShapeKind::Pill && shape.words) style += "strokeColor=none;fillColor=none;";
@@ -179,7 +189,7 @@ std::string labelOf(const Shape& shape) {
     if (shape.kind == ShapeKind::Pod)
         return shape.label == PodName::None ? std::string() : shape.shortName;
     if (shape.words) return shape.words->text.empty() ? shape.name : shape.words->text;
-    return base::joined(linesOf(shape), "\n");
+    return base::joined(linesOf(shape), hasOneLine(shape) ? ": " : "\n");
 }
 
 std::string styleOf(const Line& line) {

@@ -52,7 +52,7 @@ Face::Face(const FigurePart& part, Says says, const Survey& survey)
         title.push_back({Item::Kind::Badge, *letter});
     rows_.push_back(std::move(title));
     if (apart) rows_.push_back(pods());
-    if (says != Says::Names || part.broken || part.role == Role::Group ||
+    if (says != Says::Names || part.broken || part.role == Role::Group || part.hasNamesake ||
         (part.role == Role::Entry && !survey.options().fillsPage))
         addFacts(says);
     if (!part.letter.empty())

@@ -35,6 +35,9 @@ public:
         for (std::size_t problem = 0; problem < graph_.problems.size(); ++problem)
             addProblem(problem);
         addVisitors();
+        for (FigurePart& part : out_.parts)
+            part.hasNamesake = part.role == Role::Entry &&
+                               std::ranges::count(out_.parts, part.name, &FigurePart::name) > 1;
         for (const FigurePart& part : out_.parts)
             if (!part.group.empty()) out_.frames[part.group] = survey_.groups().at(part.group).name;
         // Namespaces without a part are not drawn, and a frame around all the rest says nothing.
@@ -125,8 +128,9 @@ private:
         for (const application::Node* service : plan.signs) {
             home_[service->id.text()] = own;
             if (application::tierOf(*service) != application::Tier::Entry) continue;
-            if (application::isKnownStore(*plan.main)) {
-                out_.parts[own].facts.push_back(service->as<application::Service>()->type);
+            if (const std::string& type = service->as<application::Service>()->type;
+                type == "NodePort" && application::isKnownStore(*plan.main)) {
+                out_.parts[own].facts.push_back(type);
                 continue;
             }
             std::erase(out_.parts[own].services, service);

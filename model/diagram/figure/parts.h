@@ -33,6 +33,7 @@ struct FigurePart {
     std::int32_t pods = 0, unready = 0;
     std::optional<std::size_t> problem = {}; // Index into Graph::problems.
     bool broken = false;
+    bool hasNamesake = false; // Only its facts tell this entry from another.
     // Most parts call a hub, so they bear its letter in place of an arrow.
     std::set<std::string, std::greater<>> badges = {};
     std::string letter = {};

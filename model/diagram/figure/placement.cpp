@@ -25,17 +25,19 @@ std::vector<Box> evenRows(std::size_t count, std::size_t columns, const Box& roo
     return boxes;
 }
 
+std::string countOf(const Sketch& sketch, const story::Pods& pods) {
+    const std::string wanted = std::to_string(pods.workload->wanted);
+    if (!pods.lacks()) return pods.workload->lasts() ? "×" + wanted : "";
+    return sketch.say({MAQUETA_TEXT("Board", "{n} of {all}"),
+                       {{"n", std::to_string(pods.serving)}, {"all", wanted}}});
+}
+
 // A low box has no second line, and so does not say the kind.
 void sketchWorkload(Sketch& sketch, const story::Pods& pods, const Box& box) {
     const cluster::WorkloadPicture& workload = *pods.workload;
     const std::size_t card = sketch.box(Element::Form::Card, box, workload.name,
                                         pods.lacks() ? Element::Mark::Failed : Element::Mark::None);
-    const std::string wanted = std::to_string(workload.wanted);
-    const std::string count =
-        pods.lacks()       ? sketch.say({MAQUETA_TEXT("Board", "{n} of {all}"),
-                                         {{"n", std::to_string(pods.serving)}, {"all", wanted}}})
-        : workload.lasts() ? "×" + wanted
-                           : "";
+    const std::string count = countOf(sketch, pods);
     const Label::Style style = pods.lacks() ? tinted(figurePlain, Tint::Failed) : figureSoft;
     const double y = box.y + oneLineBox / 2;
     sketch.pod({box.x + 13, y}, 7, workload.ns, workload.name, false);
@@ -55,7 +57,9 @@ double sketchWorkloads(Sketch& sketch, const cluster::Picture& now, double width
     double needed = narrowest;
     for (const cluster::WorkloadPicture& workload : now.workloads) {
         all.push_back(story::podsOf(now, {workload.ns, workload.name}));
-        needed = std::clamp(labelWidth(workload.name, figureBold) + 52, needed, widest);
+        needed = std::clamp(labelWidth(workload.name, figureBold) +
+                                labelWidth(countOf(sketch, all.back()), figurePlain) + 34,
+                            needed, widest);
     }
     if (all.empty()) return 0;
     const std::size_t columns =
@@ -85,8 +89,8 @@ void sketchWorkers(Sketch& sketch, const cluster::Picture& now, Box room) {
     if (workers.empty()) return;
     sketch.remark({0, room.y + 9}, sketch.say({MAQUETA_TEXT("Board", "Running on the workers")}),
                   figureName);
-    room.y += placementHeading + 6;
-    room.h -= placementHeading + 6;
+    room.y += placementHeading + 8;
+    room.h -= placementHeading + 8;
     const auto mostRows = std::size_t(std::max(1.0, (room.h + rowGap) / (lowest + rowGap)));
     const std::size_t rest = keepWorkers(now, workers, mostColumns * mostRows),
                       count = workers.size() + (rest > 0 ? 1 : 0);

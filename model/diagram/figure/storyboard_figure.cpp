@@ -416,12 +416,13 @@ private:
             sketch_.arrow(made, records, {far, near}, Tint::Lead);
     }
 
-    // The title of an action has said what was done, so its sentence says what that means.
+    // Where the title has said who did what, the sentence says what that means.
     std::string sentence() const {
         const story::Step* step = panel_.step.get();
         if (!step) return sketch_.say(panel_.says);
         if (base::isAmong(step->milestone,
-                          std::array{story::Milestone::Action, story::Milestone::Changes}) &&
+                          std::array{story::Milestone::Action, story::Milestone::Changes,
+                                     story::Milestone::Scheduled}) &&
             !step->why.empty())
             return sketch_.say(step->why);
         return story::saidOf(step->says,
@@ -430,6 +431,13 @@ private:
                                                        : std::string(pattern);
                              })
             .text();
+    }
+
+    // The changes since a snapshot are shown with all that came of them.
+    std::string time() const {
+        const bool lasts = panel_.step && panel_.step->beat->at < now_.now;
+        return (lasts ? sim::clockText(panel_.step->beat->at, 1) + " – " : "") +
+               sim::clockText(now_.now, 1);
     }
 
     double addCaption(double y) {
@@ -442,8 +450,7 @@ private:
                                              {indent, y, options_.pageWidth - indent, line}, says)];
         Shortfall ignored;
         TextLayout text(words, ignored, {0, 12}, words.box.w, line);
-        text.sentence(sketch_.say(panel_.title), {14, 600})
-            .put(' ' + sim::clockText(now_.now, 1), figureCode);
+        text.sentence(sketch_.say(panel_.title), {14, 600}).put(' ' + time(), figureCode);
         const double bottom = y + line + text.newLine().sentence(says, figurePlain).grown();
         words.box.h = bottom - y;
         // A rule parts it from the next panel.

@@ -196,7 +196,7 @@ private:
         // Where lines of several callers meet one that runs on, a reader must study the curves.
         for (const std::size_t pin : own.uppers)
             if (own.uppers.size() > 1 && span.has(x_[pin]) && runsOn(pin, own))
-                out_.cost += costOfCrossedLines;
+                out_.cost += 2 * costOfCrossedLines;
         for (std::size_t c = cells_.vertices; c < cells_.all.size(); ++c)
             if (cells_.all[c].passes(channel_) && span.has(xs_[c]) && !base::isAmong(c, touched))
                 out_.cost += costOfCrossedLines / (cells_.all[c].kind == Cell::Kind::Lane ? 1 : 3);

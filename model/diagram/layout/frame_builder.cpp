@@ -173,7 +173,7 @@ double FrameBuilder::placeCards(const Band& band) {
     const bool adds = options.room.addWorker && layout.fit.band == Fold::None && !workers_.empty();
     const double button = adds ? 9 * words + cardGap : 0;
     const CardGrid grid =
-        onPage() ? workerGridOnPage(picture, workers_, rows_, width_) : gridBeside(button, band);
+        onPage() ? workerGridOnPage(picture, workers_, rows_, band) : gridBeside(button, band);
     cards_ = grid.fitting;
     measured.pitch = {grid.cellW + grid.columnGap, grid.cellH + grid.rowGap};
     const double bottom = band.y + std::max(grid.height(workers_.size()), 40.0);

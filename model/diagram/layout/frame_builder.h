@@ -53,7 +53,9 @@ public:
 
     // What stands above the network says what it loses at this size.
     void giveUp(Fitting fitting) { above_ = std::min(above_, fitting); }
-    Fitting fitting() const; // Valid after placeWorkers().
+    // Both are valid after placeWorkers(). The workers end at bottom().
+    Fitting fitting() const;
+    double bottom() const { return bottom_; }
 
     bool onPage() const { return options.pageWidth > 0; }
     double width() const { return width_; }

@@ -60,13 +60,13 @@ struct LayoutOptions {
     // Width of the page; 0 means a window. On a page, cards fill the width in rows and keep their
     // names whole. Scaling the window's layout instead would shrink text to 4 pt.
     double pageWidth = 0;
-    // The rest concerns the application alone.
-    double wider = 1;       // Factor for the width of units and the x of `positions`.
-    double larger = 1;      // Factor for the text of a diagram that is zoomed out.
-    std::string selected;   // The id whose calls are drawn when there are too many to draw all.
-    LocalPattern local;     // Empty: English.
     double pageHeight = 0;  // What the page leaves for the diagram. 0 means any height.
     bool fillsPage = false; // The diagram will be enlarged to the page, so it takes its shape.
+    // The rest concerns the application alone.
+    double wider = 1;     // Factor for the width of units and the x of `positions`.
+    double larger = 1;    // Factor for the text of a diagram that is zoomed out.
+    std::string selected; // The id whose calls are drawn when there are too many to draw all.
+    LocalPattern local;   // Empty: English.
     application::Detail detail = application::Detail::Normal; // Of a page.
     bool troubles = true; // Cards say why their pods do not run.
     std::function<int(const std::string& ns, const std::string& workload)> hueOf;

@@ -392,7 +392,11 @@ SignBand placeSignsOnPage(FrameBuilder& frame, const Band& band) {
                                 .height = sizes.height(sign.lines)});
     }
     for (const CallEdge& edge : out.callEdges)
-        input.links.push_back({.from = edge.from, .to = edge.to, .style = int(edge.refused)});
+        input.links.push_back({.from = edge.from,
+                               .to = edge.to,
+                               .style = edge.refused                                       ? 1
+                                        : out.signs[edge.from].kind == Sign::Kind::Service ? 0
+                                                                                           : 2});
     layered::Placement placement = layered::place(input);
     if (placement.bounds.w > band.width) {
         input.rightwards = false;

@@ -69,7 +69,7 @@ void seePods(SeenKeys& seen, const CanvasScene& scene) {
 
 void seeCards(SeenKeys& seen, const cluster::Picture& picture, const diagram::Layout& layout) {
     for (const diagram::WorkerCard& card : layout.workers) {
-        if (card.rows.proxyRow) seen.insert("Proxy");
+        if (card.rows.proxyRow && (!card.onPage || card.proxy.h > 0)) seen.insert("Proxy");
         if (card.bars) seen.insert({"Requested", "Used"});
         if (!card.taintBox.empty() && !card.taints.empty()) seen.insert("Taint");
         if (picture.machines[card.machine].unschedulable) seen.insert("Cordon");

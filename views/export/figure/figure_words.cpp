@@ -19,7 +19,7 @@
 namespace maqueta::views {
 namespace {
 
-constexpr qsizetype mostTroubles = 12;
+constexpr qsizetype mostTroubles = 12, mostTroublesOnSlide = 2;
 constexpr qsizetype mostKindsInFoot = 6;
 
 QString dotted(QStringList parts) {
@@ -129,6 +129,7 @@ QStringList podTroubles(const Frame& frame) {
              problem.kind == application::Problem::Kind::Claim))
             told.insert(problem.object);
     QStringList lines;
+    std::map<QString, qsizetype> lineOf; // Workloads with the same reason share a line.
     for (const cluster::PodPicture& pod : frame.picture->pods) {
         const base::Sentence why = frame.picture->why(pod);
         if (why.empty() || (board && !graph.find(workloadOf(pod)))) continue;
@@ -136,8 +137,15 @@ QStringList podTroubles(const Frame& frame) {
         if (board && troubleAmong(*frame.picture, index, true).empty()) continue; // It only starts.
         if (!told.insert(workloadOf(pod)).second) continue;
         // The scheduler goes on to say why preemption does not help, which adds nothing here.
-        QString line = troubleOf(pod.workload, why).section(QStringLiteral(" preemption: "), 0, 0);
-        lines << line.replace(toQString(pod.name), toQString(pod.workload));
+        const QString reason = sentenceText(why)
+                                   .section(QStringLiteral(" preemption: "), 0, 0)
+                                   .replace(toQString(pod.name), toQString(pod.workload));
+        const auto [same, isNew] = lineOf.try_emplace(reason, lines.size());
+        if (isNew)
+            lines << toQString(pod.workload) + ": " + reason;
+        else
+            lines[same->second].insert(lines[same->second].indexOf(':'),
+                                       ", " + toQString(pod.workload));
     }
     // A controller or an autoscaler can fail while no pod does.
     const auto tell = [&](const application::ObjectId& id, const cluster::Trouble& trouble) {
@@ -149,13 +157,14 @@ QStringList podTroubles(const Frame& frame) {
     return lines;
 }
 
-QStringList troublesIn(const Frame& frame, const diagram::Board* board) {
+QStringList troublesIn(const Frame& frame, const diagram::Board* board, qsizetype most) {
     QStringList lines;
     if (frame.options().subject != cluster::Subject::Application) {
         const cluster::Picture& picture = *frame.picture;
         for (const cluster::FaultPicture& fault : picture.faults) lines << sentenceText(fault.says);
         for (const cluster::MachinePicture& machine : picture.machines)
-            if (const base::Sentence why = picture.why(machine); !why.empty() && machine.on)
+            if (const base::Sentence why = picture.why(machine);
+                !why.empty() && machine.on && machine.plugged)
                 lines << troubleOf(machine.spec.name, why);
         for (const application::Problem& problem : frame.application->problems)
             if (problem.certain || problem.stopsPods()) lines << sentenceText(problem.message);
@@ -164,8 +173,8 @@ QStringList troublesIn(const Frame& frame, const diagram::Board* board) {
             if (problem.certain) lines << sentenceText(problem.message);
     }
     lines << podTroubles(frame);
-    if (const qsizetype all = lines.size(); all > mostTroubles) {
-        lines.resize(mostTroubles - 1);
+    if (const qsizetype all = lines.size(); all > most) {
+        lines.resize(most - 1);
         lines << ExportText::tr("%1 more problems have no room here.").arg(all - lines.size());
     }
     return lines;
@@ -303,8 +312,7 @@ QString figureTitle(const Frame& frame, const FigureOptions& options) {
     if (options.kind == Figure::Architecture)
         return ExportText::tr("The architecture of the cluster");
     if (options.storyboard && options.kind == Figure::Storyboard)
-        for (const auto& step : options.storyboard->story->steps)
-            if (step->milestone == story::Milestone::Action) return sentenceText(step->title);
+        return sentenceText(options.storyboard->title);
     switch (frame.options().subject) {
     case cluster::Subject::ControlPlane: return ExportText::tr("Control plane");
     case cluster::Subject::Workloads: return ExportText::tr("Workloads");
@@ -369,7 +377,9 @@ FigureWords figureWords(const Frame& frame, const diagram::Board* board,
                       .troubles = {},
                       .remarks = options.remarks,
                       .foot = {}};
-    if (options.problems && options.kind == Figure::View) words.troubles = troublesIn(frame, board);
+    const bool slide = infoOf(options.page).filled;
+    if (options.problems && options.kind == Figure::View)
+        words.troubles = troublesIn(frame, board, slide ? mostTroublesOnSlide : mostTroubles);
     if (!board || options.kind == Figure::Architecture) {
         words.counts = clusterCounts(frame);
         words.foot = board ? QString() : dotted({options.source, clusterFoot(frame)});
@@ -381,7 +391,6 @@ FigureWords figureWords(const Frame& frame, const diagram::Board* board,
         words.remarks = applicationRemarks(frame) + options.remarks;
         words.foot = dotted({options.source, applicationFoot(*board, options)});
     }
-    const bool slide = infoOf(options.page).filled;
     if (!options.titled || (slide && options.title.trimmed().isEmpty())) words.title.clear();
     if (!options.foot || slide) words.foot.clear();
     if (slide) words.counts.clear(), words.remarks.clear();

@@ -100,7 +100,7 @@ CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band
 
 CardGrid workerGridOnPage(const cluster::Picture& picture,
                           const std::vector<std::uint32_t>& workers, WorkerRows extra,
-                          double width) {
+                          const Band& band) {
     constexpr double leastCard = 210, badge = 100, edges = 28;
     const CardContents contents = contentsOf(picture, workers);
     double least = std::max(leastCard, longestRowOf(contents) * pageWords + edges);
@@ -113,9 +113,8 @@ CardGrid workerGridOnPage(const cluster::Picture& picture,
         least = std::max(least, nameAt + wordWidth(m.spec.name, 15, 1) + 12 +
                                     std::max(badge, zone + (extra.kubelet ? earInside : nameAt)));
     }
-    CardGrid grid = gridAcross(width, workers.size(), least);
-    grid.cellH =
-        planFor(contents, extra, grid.cellW, {.words = pageWords, .onPaper = true}).leastHeight();
+    CardGrid grid = gridAcross(band.width, workers.size(), least);
+    grid.cellH = planFor(contents, extra, grid.cellW, band).leastHeight();
     return grid;
 }
 

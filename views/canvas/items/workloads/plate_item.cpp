@@ -195,7 +195,9 @@ private:
         }
         const double lower = hasKind ? 0 : 0.5;
         if (!hasKind) shifted(-1).put(says_.kinds, soft_);
-        shifted(lower - 0.5).put({says_.count}, bold_);
+        // Its one hexagon says "1 of 1" on paper.
+        if (!d_.look().paper || says_.count != readyText(1, 1))
+            shifted(lower - 0.5).put({says_.count}, bold_);
         PlateLine last = shifted(lower + (versions_.empty() ? 0.5 : 0.7));
         if (!versions_.empty()) return putVersions(last);
         last.put(says_.details, soft_);
