@@ -24,7 +24,7 @@ using cluster::ProcessKind;
 using cluster::ProcessPicture;
 
 constexpr double kubeletWidth = 62;
-constexpr double kubeletHeight = 24;
+constexpr double kubeletHeight = 17;
 constexpr double noteHeight = 20;
 
 class Builder {
@@ -353,7 +353,7 @@ private:
         if (at && card.look == WorkerLook::Cards)
             process(
                 *at, card.machine, ProcessKind::Kubelet, "kubelet",
-                {card.box.right() - kubeletWidth - 8, card.box.y + 8, kubeletWidth, kubeletHeight});
+                {card.box.right() - kubeletWidth - 8, card.box.y + 3, kubeletWidth, kubeletHeight});
         if (card.look == WorkerLook::Cards || !at) {
             for (const PodSlot& slot : card.pods) pod(picture_.pods[slot.pod], slot, at);
             if (at) unseen(card.podsUnseen, "machine/" + m.spec.name, *at, card.podArea);

@@ -189,6 +189,8 @@ std::string labelOf(const Shape& shape) {
     if (shape.kind == ShapeKind::Pod)
         return shape.label == PodName::None ? std::string() : shape.shortName;
     if (shape.words) return shape.words->text.empty() ? shape.name : shape.words->text;
+    constexpr double forState = 100; // The dashes of a narrower box have to say it.
+    if (hasOneLine(shape) && shape.box.w < forState) return shape.name;
     return base::joined(linesOf(shape), hasOneLine(shape) ? ": " : "\n");
 }
 

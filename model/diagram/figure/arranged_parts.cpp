@@ -76,7 +76,9 @@ private:
                 words = {std::max(words.x, labelWidth(pathTexts(call).back(), figureCode) + 6),
                          words.y + 17};
             // On a workload's trunk an entry would seem to lead to all that the workload calls.
-            const bool alone = named || figure_.parts[call.from].role == Role::Entry;
+            const bool alone =
+                named || (figure_.parts[call.from].role == Role::Entry &&
+                          std::ranges::count(figure_.calls, call.from, &FigureCall::from) > 1);
             const int style = call.problem ? 1 : alone ? 3 + int(call.from) : call.dashed ? 2 : 0;
             input.links.push_back({blockOf[call.from],
                                    blockOf[call.to],
