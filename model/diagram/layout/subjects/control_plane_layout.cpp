@@ -164,7 +164,12 @@ private:
         placeRecordCards(cards, frame_.picture, row, words, band);
         if (row.w < 7 * words * static_cast<double>(cards.size()))
             frame_.giveUp(Fitting::CutsNames);
-        out_.tray.box = {row.right(), row.y, right - inset, row.h};
+        // The reasons of pods that are stuck may have the room that the records leave.
+        const auto& waiting =
+            frame_.counted.once<WaitingPods>([&] { return waitingPodsOf(frame_.picture); });
+        const double taken = band.cards.empty() ? row.x : band.cards.back().box.right() + cardGap;
+        const double more = waiting.stuck.empty() ? 0 : std::clamp(row.right() - taken, 0.0, right);
+        out_.tray.box = {row.right() - more, row.y, right - inset + more, row.h};
         out_.gauge = {end - gauge, topRow - 3, gauge, head + 2};
         out_.rail = {row.right(), topRow, right, head};
         // Where only one of them has room, a fault makes the rail the more important.
