@@ -73,7 +73,8 @@ Conclusion afterReplacement(const Story& story, const Picture& now) {
     Sentence why =
         story.tally.ownerless.empty()
             ? Sentence{MAQUETA_TEXT(
-                  "Story", "Pods never move: these are new ones, made from the desired state.")}
+                  "Story",
+                  "Pods never move: a replacement is a new pod, made from the desired state.")}
             : ownerlessIn(story);
     for (const Named& each : story.workloads)
         if (const Pods pods = podsOf(now, each); pods.workload && pods.running > pods.serving) {

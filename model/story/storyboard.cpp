@@ -43,7 +43,8 @@ base::Sentence titleOf(const Story& story) {
 }
 
 // The last panel shows when the story's last beat came, unless the conclusion had to wait longer.
-Panel lastPanel(const Story& story, sim::Time now, const PictureAt& pictureAt) {
+// `shown` is the time of the panel before it.
+Panel lastPanel(const Story& story, sim::Time shown, sim::Time now, const PictureAt& pictureAt) {
     const auto present = pictureAt(now);
     const Conclusion end = conclusionOf(story, *present);
     sim::Time last = story.steps.back()->beat->at;
@@ -58,8 +59,7 @@ Panel lastPanel(const Story& story, sim::Time now, const PictureAt& pictureAt) {
         return std::ranges::count(picture.pods, cluster::PodLook::Terminating,
                                   &cluster::PodPicture::look);
     };
-    const bool onlyActed = last == story.steps.front()->beat->at;
-    const auto then = !early ? present : pictureAt(onlyActed ? judged : last);
+    const auto then = !early ? present : pictureAt(last <= shown ? judged : last);
     return {ending(*then) > ending(*present) ? present : then,
             nullptr,
             {end.outcome == Outcome::Open ? MAQUETA_TEXT("Story", "So far")
@@ -101,7 +101,7 @@ Storyboard storyboardOf(std::shared_ptr<const Story> story, sim::Time now,
                 : step->beat->at;
         out.panels.push_back({pictureAt(at), step, step->title});
     }
-    out.panels.push_back(lastPanel(*story, now, pictureAt));
+    out.panels.push_back(lastPanel(*story, out.panels.back().picture->now, now, pictureAt));
     return out;
 }
 

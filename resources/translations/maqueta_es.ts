@@ -1250,10 +1250,6 @@
         <translation>Todas las llamadas entre estas cargas son supuestas.</translation>
     </message>
     <message>
-        <source>scrapes, among other targets</source>
-        <translation>recoge métricas, entre otros destinos</translation>
-    </message>
-    <message>
         <source>Workloads are shown by name only.</source>
         <translation>Las cargas se muestran solo por su nombre.</translation>
     </message>
@@ -1272,6 +1268,22 @@
     <message>
         <source>{n} of {all}</source>
         <translation>{n} de {all}</translation>
+    </message>
+    <message>
+        <source>Only calls to stores are known.</source>
+        <translation>Solo se conocen llamadas a almacenes.</translation>
+    </message>
+    <message>
+        <source>collects metrics (not all targets are shown)</source>
+        <translation>recoge métricas (no se muestran todos los destinos)</translation>
+    </message>
+    <message>
+        <source>beside a name: its own store, guessed from the names</source>
+        <translation>junto a un nombre: su propio almacén, deducido de los nombres</translation>
+    </message>
+    <message>
+        <source>beside a name: its own store</source>
+        <translation>junto a un nombre: su propio almacén</translation>
     </message>
 </context>
 <context>
@@ -4118,6 +4130,10 @@
     <message>
         <source>%1 etcd machines</source>
         <translation>%1 máquinas de etcd</translation>
+    </message>
+    <message>
+        <source>Needed, but not declared: %1</source>
+        <translation>Necesario, pero sin declarar: %1</translation>
     </message>
 </context>
 <context>
@@ -14319,10 +14335,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Siguen {n} de {all} miembros.</translation>
     </message>
     <message>
-        <source>Pods never move: these are new ones, made from the desired state.</source>
-        <translation>Los pods nunca se mueven: estos son nuevos, hechos a partir del estado deseado.</translation>
-    </message>
-    <message>
         <source>The old containers run on, unheard: {name} runs {n} times, and the cluster counts {all}.</source>
         <translation>Los contenedores antiguos siguen, aislados: {name} se ejecuta {n} veces y el clúster cuenta {all}.</translation>
     </message>
@@ -16581,6 +16593,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>You restore a snapshot</source>
         <translation>Restauras un snapshot</translation>
+    </message>
+    <message>
+        <source>Pods never move: a replacement is a new pod, made from the desired state.</source>
+        <translation>Los pods nunca se mueven: un sustituto es un pod nuevo, creado a partir del estado deseado.</translation>
     </message>
 </context>
 <context>

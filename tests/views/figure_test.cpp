@@ -343,6 +343,24 @@ private Q_SLOTS:
                  QString("control-plane-3"));
     }
 
+    void storesOfTheirOwnStandBelowTheirCallersOrBecomeASign() {
+        const auto with = [](int pairs) {
+            QString yaml = figureUnit("shop", "mail");
+            for (int i = 0; i < pairs; ++i) {
+                const QString name = QStringLiteral("part%1").arg(i);
+                yaml += figureUnit("shop", name, name + "-mongo:80") +
+                        figureUnit("shop", name + "-mongo");
+            }
+            return DrawnFigure(frameOfManifests(yaml), cluster::Subject::Application);
+        };
+        const DrawnFigure few = with(3), many = with(9);
+        QCOMPARE(few.flaws() + many.flaws(), QString());
+        QVERIFY(few.texts.contains("Inside") && few.texts.contains("Data"));
+        QVERIFY(few.says("Only calls to stores are known.") && few.says("part2-mongo"));
+        QVERIFY(many.says("its own store") && many.texts.contains("part8") &&
+                !many.says("part8-mongo"));
+    }
+
     void aQueueBehindALoadBalancerHasVisitors() {
         const auto with = [](const char* type) {
             QString yaml =

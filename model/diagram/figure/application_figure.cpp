@@ -20,6 +20,25 @@ void frameLoneParts(FigureParts& figure, const Survey& survey) {
     }
 }
 
+// A few calls to stores say nothing of how the other parts connect, so bands show them best.
+bool knowsOnlyOwnStores(const FigureParts& figure) {
+    constexpr std::size_t least = 3, mostInRow = 4;
+    const std::vector<std::size_t> own = callsToOwnStores(figure);
+    const auto isCalled = [&](std::size_t c) {
+        return base::findBy(figure.calls, &FigureCall::to, figure.calls[c].from) != nullptr;
+    };
+    const auto isInner = [&](const FigureCall& call) { return !isWayIn(figure.parts[call.from]); };
+    return own.size() >= least && own.size() <= mostInRow && std::ranges::none_of(own, isCalled) &&
+           std::ranges::count_if(figure.calls, isInner) == std::ssize(own);
+}
+
+bool hasDistinctNames(const FigureParts& figure) {
+    std::set<std::string> names;
+    return std::ranges::all_of(figure.parts, [&](const FigurePart& part) {
+        return isWayIn(part) || names.insert(part.name).second;
+    });
+}
+
 class FigureDrawer {
 public:
     FigureDrawer(const Survey& survey, const FigureParts& figure, const ArrangedParts& arranged,
@@ -52,8 +71,11 @@ public:
         if (!figure_.knowsCalls && std::ranges::count_if(figure_.parts, &FigurePart::pods) > 1)
             said.insert(
                 said.begin(),
-                sketch_.say({MAQUETA_TEXT("Board", "No call between these workloads is known.")}));
-        if (hasOnlyGuesses())
+                sketch_.say(
+                    {hasOwnStores() || !callsToOwnStores(figure_).empty()
+                         ? MAQUETA_TEXT("Board", "Only calls to stores are known.")
+                         : MAQUETA_TEXT("Board", "No call between these workloads is known.")}));
+        if (figure_.knowsCalls && hasOnlyGuesses())
             said.insert(said.begin(),
                         sketch_.say({MAQUETA_TEXT(
                             "Board", "Every call between these workloads is a guess.")}));
@@ -63,6 +85,10 @@ public:
     }
 
 private:
+    bool hasOwnStores() const {
+        return std::ranges::any_of(figure_.parts, &FigurePart::hasOwnStore);
+    }
+
     // The dashes of a short line are easily missed.
     bool hasOnlyGuesses() const {
         std::size_t calls = 0, guesses = 0;
@@ -236,10 +262,12 @@ private:
         for (const Connector& line : board_.connectors) {
             if (!line.dashed || !line.edge) continue;
             const application::Edge& edge = survey_.graph().edges[*line.edge];
-            reasons.insert(isScrape(edge) ? MAQUETA_TEXT("Board", "scrapes, among other targets")
-                           : edge.origin == application::EdgeOrigin::Guess
-                               ? MAQUETA_TEXT("Board", "guessed, without an address")
-                               : MAQUETA_TEXT("Board", "likely call"));
+            reasons.insert(
+                isScrape(edge)
+                    ? MAQUETA_TEXT("Board", "collects metrics (not all targets are shown)")
+                : edge.origin == application::EdgeOrigin::Guess
+                    ? MAQUETA_TEXT("Board", "guessed, without an address")
+                    : MAQUETA_TEXT("Board", "likely call"));
         }
         return reasons.size() > 1 || survey_.options().fillsPage ? MAQUETA_TEXT("Board", "guessed")
                                                                  : reasons.begin()->data();
@@ -286,10 +314,31 @@ private:
         if (all && anyPod(false)) sketch_.explain("FigurePod", MAQUETA_TEXT("Board", "pod"));
         if (anyPod(true)) sketch_.explain("UnreadyPod", MAQUETA_TEXT("Board", "not ready"));
         if (all && has(Role::Entry)) sketch_.explain("Entry", MAQUETA_TEXT("Board", "entry"));
+        if (hasOwnStores())
+            sketch_.explain(
+                "Store",
+                figure_.guessesOwnStores
+                    ? MAQUETA_TEXT("Board", "beside a name: its own store, guessed from the names")
+                    : MAQUETA_TEXT("Board", "beside a name: its own store"));
         if (all && has(Role::Store)) sketch_.explain("Store", MAQUETA_TEXT("Board", "store"));
         if (all && has(Role::Queue)) sketch_.explain("Queue", MAQUETA_TEXT("Board", "queue"));
         for (Board::Sign& sign : met)
             if (all || sign.key == "Trunk") board_.signs.push_back(std::move(sign));
+        keepLegendInOneLine();
+    }
+
+    // The signs go that a reader needs least, because their boxes say what they are.
+    void keepLegendInOneLine() {
+        constexpr double besideWords = 44;
+        const auto fits = [&] {
+            double width = 0;
+            for (const Board::Sign& sign : board_.signs)
+                width += besideWords + labelWidth(sign.says, figureSoft);
+            return width <= survey_.options().pageWidth;
+        };
+        for (const std::string_view key : {"Service", "Entry", "Queue", "FigurePod"})
+            if (!fits())
+                std::erase_if(board_.signs, [&](const auto& sign) { return sign.key == key; });
     }
 
     const Survey& survey_;
@@ -305,9 +354,10 @@ private:
 void drawFigure(const Survey& survey, Board& board) {
     constexpr std::size_t fewParts = 9;
     const LayoutOptions& options = survey.options();
-    FigureParts figure = partsOf(survey);
+    FigureParts figure = withOwnStoresFolded(partsOf(survey));
     if (figure.parts.empty()) return;
     // Frames that somebody has asked for go before the bands.
+    if (figure.frames.empty() && knowsOnlyOwnStores(figure)) figure.knowsCalls = false;
     const bool inBands = !figure.knowsCalls && figure.frames.empty();
     FigureParts layered = figure;
     if (figure.knowsCalls && options.positions.empty()) frameLoneParts(layered, survey);
@@ -322,6 +372,17 @@ void drawFigure(const Survey& survey, Board& board) {
         ArrangedParts arranged;
         for (const Says says : levels)
             if (!arranged.fits) arranged = arrangeParts(layered, says, survey);
+        // A slide rather loses its frames than its parts.
+        if (!arranged.fits && options.fillsPage && options.groupBy.empty() &&
+            hasDistinctNames(layered)) {
+            FigureParts bare = layered;
+            bare.frames.clear();
+            for (FigurePart& part : bare.parts) part.group.clear();
+            if (ArrangedParts one = arrangeParts(bare, Says::Names, survey); one.fits) {
+                layered = std::move(bare);
+                arranged = std::move(one);
+            }
+        }
         if ((!arranged.fits || options.larger > 1) && !layered.frames.empty()) {
             const FigureParts folded = withGroupsFolded(layered, survey);
             FigureDrawer(survey, folded, arrangeParts(folded, Says::Names, survey), board).run();

@@ -12,7 +12,11 @@ class Architect {
 public:
     // A `low` figure does without the band of the network, and without the names of pods.
     Architect(const cluster::Picture& picture, const LayoutOptions& options, bool low, Board& board)
-        : now_(picture), sketch_(board, options), low_(low), width_(options.pageWidth) {
+        : now_(picture)
+        , sketch_(board, options)
+        , low_(low)
+        , fills_(options.fillsPage)
+        , width_(options.pageWidth) {
         for (std::uint32_t m = 0; m < picture.machines.size(); ++m)
             if (picture.machines[m].exists) roles_[picture.machines[m].spec.role].push_back(m);
         for (const auto role : {cluster::Role::ControlPlane, cluster::Role::Etcd})
@@ -230,12 +234,16 @@ private:
         const std::size_t rest = keepWorkers(now_, workers, mostCards);
         const auto count = double(workers.size() + (rest > 0 ? 1 : 0));
         const double w = std::min(widestCard, (width_ + gap) / count - gap);
+        constexpr double usualRoom = 42, highestRoom = 200;
+        const double forNames = heightOfNamedPods(now_, workers, w - 10);
+        const bool named = !low_ && forNames <= (fills_ ? usualRoom : highestRoom);
+        const double head = low_ ? 37 : 41, high = low_ ? 22 : named ? forNames : usualRoom;
         Box card{(width_ - count * (w + gap) + gap) / 2, track + (low_ ? 13 : 17), w,
-                 low_ ? 63.0 : 88.0};
+                 head + high + 4};
         for (const std::uint32_t machine : workers) {
             sketchMachine(sketch_, now_, machine, card, w - 65);
             const Box ear{card.right() - 57, card.y + 6, 53, 21},
-                room{card.x + 5, card.y + (low_ ? 37 : 41), w - 10, low_ ? 22.0 : 42.0};
+                room{card.x + 5, card.y + head, w - 10, high};
             const Drawn kubelet = addProcess(machine, Kind::Kubelet, ear);
             const std::size_t pods = sketch_.box(
                 Form::Card, room, sketch_.say({MAQUETA_TEXT("Board", "pods")}), Mark::Pale);
@@ -247,7 +255,7 @@ private:
                 sketch_.arrow(
                     kubelet.element, balancer_.element,
                     {{x, ear.y}, {x, track}, {middle, track}, {middle, boxOf(balancer_).bottom()}});
-            sketchPods(sketch_, now_, machine, room);
+            sketchPods(sketch_, now_, machine, room, named);
             card.x += w + gap;
         }
         if (rest > 0) sketchOtherWorkers(sketch_, rest, card);
@@ -255,7 +263,7 @@ private:
 
     const cluster::Picture& now_;
     Sketch sketch_;
-    bool low_;
+    bool low_, fills_;
     double width_;
     double storeTrack_ = 0; // Arrows to an external etcd run at this height.
     std::map<cluster::Role, std::vector<std::uint32_t>> roles_;

@@ -11,6 +11,7 @@ using layered::Stands;
 
 // A slide may enlarge its smallest text from 18 pt to twice that.
 constexpr double mostEnlarged = 2;
+constexpr double forBandTitle = 64, aroundBand = 11, betweenBands = 9;
 
 class PartArranger {
 public:
@@ -38,6 +39,9 @@ public:
 
 private:
     bool fills() const { return survey_.options().fillsPage; }
+    Point sizeOf(std::size_t part) const {
+        return Face(figure_.parts[part], says_, survey_).size();
+    }
     bool fits(const Box& bounds) const { return enlargement(bounds) >= 0.999; }
     double enlargement(const Box& bounds) const {
         return std::min(
@@ -51,7 +55,7 @@ private:
         std::vector<std::size_t> blockOf(figure_.parts.size());
         for (const std::size_t p : parts) {
             const FigurePart& part = figure_.parts[p];
-            const Point size = Face(part, says_, survey_).size();
+            const Point size = sizeOf(p);
             const bool store = part.role == Role::Store || part.role == Role::Queue;
             blockOf[p] = input.blocks.size();
             input.blocks.push_back(
@@ -150,15 +154,31 @@ private:
         return now;
     }
 
-    // Lines are easier to follow with more room between them, where the page has it.
+    // Lines and their words are easier to follow with more room, where the page has it.
     ArrangedParts withAir(layered::Input input, ArrangedParts tight) const {
-        const Point most = input.rightwards ? Point{1.5, 1.15} : Point{1.3, 1.2};
+        const Point most = input.rightwards ? Point{1.5, 1.15} : Point{1.5, 1.45};
+        constexpr double roomyBox = 104;
         if (!fits(tight.bounds)) return tight;
-        input.stretch = {std::clamp(0.96 * page_.x / tight.bounds.w, 1.0, most.x),
-                         page_.y > 0 ? std::clamp(0.96 * page_.y / tight.bounds.h, 1.0, most.y)
-                                     : most.y};
+        layered::Input wide = input;
+        for (layered::Block& block : wide.blocks)
+            if (block.grows && !block.round) block.width = std::max(block.width, roomyBox);
+        if (ArrangedParts one = placed(wide);
+            tight.bounds.w < 0.8 * page_.x && fits(one.bounds) &&
+            one.bounds.h <= tight.bounds.h + 1 &&
+            layered::crossingsOf(one.routes) <= layered::crossingsOf(tight.routes)) {
+            input = std::move(wide);
+            tight = std::move(one);
+        }
+        const double high = page_.y > 0 ? page_.y : most.y * tight.bounds.h;
+        // A figure that is high already gains less from more height.
+        input.stretch = {std::clamp(0.98 * page_.x / tight.bounds.w, 1.0, most.x),
+                         std::clamp(0.6 * high / tight.bounds.h,
+                                    std::clamp(0.96 * high / tight.bounds.h, 1.0, 1.15), most.y)};
         ArrangedParts airy = placed(input);
-        return fits(airy.bounds) ? airy : tight;
+        return fits(airy.bounds) &&
+                       layered::crossingsOf(airy.routes) <= layered::crossingsOf(tight.routes)
+                   ? airy
+                   : tight;
     }
 
     ArrangedParts inLayers() const {
@@ -191,62 +211,140 @@ private:
             if (block.group == group) block.width = std::max(block.width, usual);
     }
 
-    std::size_t bandOf(std::size_t part) const {
-        if (std::ranges::any_of(figure_.calls, [&](const FigureCall& call) {
-                return call.from == part || call.to == part;
-            }))
-            return 0;
-        const FigurePart::Role role = figure_.parts[part].role;
-        return role == FigurePart::Role::Store || role == FigurePart::Role::Queue ? 2 : 1;
+    // `of` has the boxes of these parts and the routes of these calls. Returns its new bounds.
+    static Box put(ArrangedParts of, const std::vector<std::size_t>& parts,
+                   const std::vector<std::size_t>& calls, Point corner, ArrangedParts& out) {
+        const Point by = corner - of.bounds.corner();
+        for (std::size_t b = 0; b < parts.size(); ++b)
+            out.boxes[parts[b]] = of.boxes[b].movedBy(by);
+        for (std::size_t r = 0; r < calls.size(); ++r) {
+            layered::Route& route = out.routes[calls[r]] = std::move(of.routes[r]);
+            for (auto* points : {&route.road.points, &route.gaps})
+                for (Point& point : *points) point = point + by;
+        }
+        return of.bounds.movedBy(by);
+    }
+
+    // The blocks stand in the order of their names.
+    layered::Input bandInput(const std::vector<std::size_t>& parts,
+                             const std::vector<std::size_t>& calls) const {
+        layered::Input input = inputOf(parts, calls);
+        input.pageWidth -= forBandTitle + aroundBand;
+        for (std::size_t b = 0; b < parts.size(); ++b) {
+            input.blocks[b].key.insert(0, figure_.parts[parts[b]].name + ' ');
+            input.blocks[b].group.clear();
+        }
+        return input;
+    }
+
+    // It runs from left to right: beside the band's title, or else below it.
+    Box putWayIn(const std::vector<std::size_t>& parts, const std::vector<std::size_t>& calls,
+                 ArrangedParts& out) const {
+        constexpr double belowTitle = 20;
+        layered::Input input = bandInput(parts, calls);
+        const double beside = input.pageWidth, whole = page_.x - 2 * aroundBand;
+        input.rightwards = true;
+        ArrangedParts one = placed(input);
+        input.rightwards = one.bounds.w <= whole;
+        if (input.rightwards && !fills()) input.stretch.x = one.bounds.w < 0.8 * beside ? 1.6 : 1;
+        if (ArrangedParts other = placed(input); !input.rightwards || other.bounds.w <= beside)
+            one = std::move(other);
+        const double spare = fills() ? 0 : std::max(0.0, beside - one.bounds.w);
+        const Point corner = one.bounds.w <= beside ? Point{forBandTitle + spare / 2, aroundBand}
+                                                    : Point{aroundBand, aroundBand + belowTitle};
+        return put(std::move(one), parts, calls, corner, out);
+    }
+
+    Box putRows(const std::vector<std::size_t>& parts, double least, double y,
+                ArrangedParts& out) const {
+        layered::Input input = bandInput(parts, {});
+        const double height = std::ranges::max(input.blocks, {}, &layered::Block::height).height;
+        for (layered::Block& block : input.blocks) {
+            block.height = height;
+            block.width = std::max(block.width, least);
+        }
+        alignLoneBlocks(input, "");
+        ArrangedParts one = placed(input);
+        const bool centred = !fills() && callsToOwnStores(figure_).empty();
+        const double spare = centred ? std::max(0.0, input.pageWidth - one.bounds.w) : 0;
+        return put(std::move(one), parts, {}, {forBandTitle + spare / 2, y}, out);
+    }
+
+    // Each store stands below its caller. Returns the bounds of the callers and of the stores.
+    std::array<Box, 2> putPairs(std::vector<std::size_t> calls, double width, double y,
+                                ArrangedParts& out) const {
+        constexpr double betweenColumns = 14;
+        std::ranges::sort(calls, {},
+                          [&](std::size_t c) { return figure_.parts[figure_.calls[c].from].name; });
+        Box owner{forBandTitle, y, width, 0}, store = owner;
+        for (const std::size_t c : calls) {
+            owner.h = std::max(owner.h, sizeOf(figure_.calls[c].from).y);
+            store.h = std::max(store.h, sizeOf(figure_.calls[c].to).y);
+        }
+        store.y = owner.bottom() + 2 * aroundBand + betweenBands;
+        std::array<Box, 2> bounds;
+        for (const std::size_t c : calls) {
+            bounds = {united(bounds[0], out.boxes[figure_.calls[c].from] = owner),
+                      united(bounds[1], out.boxes[figure_.calls[c].to] = store)};
+            out.routes[c].road.points = {{owner.centre().x, owner.bottom()},
+                                         {store.centre().x, store.y}};
+            store.x = owner.x += width + betweenColumns;
+        }
+        return bounds;
     }
 
     ArrangedParts inBands() const {
-        constexpr double forTitle = 70, around = 11, between = 9, leastWidth = 117;
+        constexpr double leastWidth = 117, betweenRows = 14;
+        const std::vector<std::size_t> pairs = callsToOwnStores(figure_);
+        std::vector<std::size_t> waysIn = cluster::allIndices(figure_.calls.size());
+        std::erase_if(waysIn, [&](std::size_t c) { return base::isAmong(c, pairs); });
+        const auto hasOneOf = [&](const std::vector<std::size_t>& calls, std::size_t part) {
+            return std::ranges::any_of(calls, [&](std::size_t c) {
+                return figure_.calls[c].from == part || figure_.calls[c].to == part;
+            });
+        };
+        std::vector<std::size_t> entry, inside, data;
+        double column = fills() ? 0 : leastWidth;
+        for (std::size_t p = 0; p < figure_.parts.size(); ++p) {
+            const FigurePart::Role role = figure_.parts[p].role;
+            const bool keeps = role == FigurePart::Role::Store || role == FigurePart::Role::Queue;
+            if (hasOneOf(pairs, p))
+                column = std::max(column, sizeOf(p).x);
+            else
+                (hasOneOf(waysIn, p) ? entry : keeps ? data : inside).push_back(p);
+        }
+        ArrangedParts out{.boxes = std::vector<Box>(figure_.parts.size()),
+                          .routes = std::vector<layered::Route>(figure_.calls.size())};
+        std::array<Box, 3> bands; // Around their parts.
+        const auto nextY = [&](std::size_t band) {
+            if (!bands.at(band).empty()) return bands.at(band).bottom() + betweenRows;
+            const Box above = united(bands[0], bands[1]);
+            return above.empty() ? aroundBand : above.bottom() + 2 * aroundBand + betweenBands;
+        };
+        if (!entry.empty())
+            bands[0] = united(putWayIn(entry, waysIn, out), {forBandTitle, aroundBand, 1, 1});
+        if (!inside.empty()) bands[1] = putRows(inside, column, nextY(1), out);
+        if (!pairs.empty()) {
+            const auto [owners, stores] = putPairs(pairs, column, nextY(1), out);
+            bands = {bands[0], united(bands[1], owners), stores};
+        }
+        if (!data.empty()) bands[2] = united(bands[2], putRows(data, column, nextY(2), out));
+        frameBands(bands, out);
+        return out;
+    }
+
+    void frameBands(const std::array<Box, 3>& bands, ArrangedParts& out) const {
         const std::array titles{MAQUETA_TEXT("Board", "Entry"), MAQUETA_TEXT("Board", "Inside"),
                                 MAQUETA_TEXT("Board", "Data")};
-        ArrangedParts out{.boxes = std::vector<Box>(figure_.parts.size())};
-        double y = 0, width = fills() ? 0 : page_.x;
-        for (std::size_t band = 0; band < titles.size(); ++band) {
-            std::vector<std::size_t> parts = cluster::allIndices(figure_.parts.size());
-            std::erase_if(parts, [&](std::size_t part) { return bandOf(part) != band; });
-            if (parts.empty()) continue;
-            layered::Input input =
-                inputOf(parts, cluster::allIndices(band == 0 ? figure_.calls.size() : 0));
-            input.pageWidth -= forTitle + around;
-            input.rightwards = true;
-            double height = 0;
-            for (const layered::Block& block : input.blocks)
-                height = std::max(height, block.height);
-            for (std::size_t b = 0; b < parts.size(); ++b) {
-                layered::Block& block = input.blocks[b];
-                block.key.insert(0, figure_.parts[parts[b]].name + ' ');
-                block.group.clear();
-                if (band > 0)
-                    block.height = height,
-                    block.width = std::max(block.width, fills() ? 0 : leastWidth);
-            }
-            if (band > 0) alignLoneBlocks(input, "");
-            ArrangedParts one = placed(input);
-            input.rightwards = false;
-            if (one.bounds.w > input.pageWidth) one = placed(input);
-            const double spare = fills() ? 0 : std::max(0.0, input.pageWidth - one.bounds.w);
-            const Point by = Point{forTitle + spare / 2, y + around} - one.bounds.corner();
-            for (std::size_t b = 0; b < parts.size(); ++b)
-                out.boxes[parts[b]] = one.boxes[b].movedBy(by);
-            for (layered::Route& route : one.routes) {
-                for (auto* points : {&route.road.points, &route.gaps})
-                    for (Point& point : *points) point = point + by;
-                out.routes.push_back(std::move(route));
-            }
-            width = std::max(width, one.bounds.w + forTitle + around);
-            out.frames.push_back(
-                {survey_.say({titles[band]}), {0, y, 0, one.bounds.h + 2 * around}});
-            y = out.frames.back().box.bottom() + between;
-        }
-        if (fills()) width = std::max(width, (y - between) * page_.x / page_.y);
-        for (layered::Frame& frame : out.frames) frame.box.w = width;
-        out.bounds = {0, 0, width, y - between};
-        return out;
+        const Box all = grown(united(united(bands[0], bands[1]), bands[2]), aroundBand);
+        out.bounds = {0, 0,
+                      std::max(all.right(), fills() ? all.bottom() * page_.x / page_.y : page_.x),
+                      all.bottom()};
+        for (std::size_t band = 0; band < bands.size(); ++band)
+            if (const Box& parts = bands.at(band); !parts.empty())
+                out.frames.push_back(
+                    {survey_.say({titles.at(band)}),
+                     {0, parts.y - aroundBand, out.bounds.w, parts.h + 2 * aroundBand}});
     }
 
     const FigureParts& figure_;

@@ -48,6 +48,7 @@ Face::Face(const FigurePart& part, Says says, const Survey& survey)
     if (part.role == Role::Visitors) title.push_back({Item::Kind::Icon, "Visitors"});
     title.push_back({Item::Kind::Text, part.name,
                      part.role == Role::Missing ? Label::Style{15, 400, true} : figureName});
+    if (part.hasOwnStore) title.push_back({Item::Kind::Icon, "Store"});
     for (auto letter = part.badges.rbegin(); letter != part.badges.rend(); ++letter)
         title.push_back({Item::Kind::Badge, *letter});
     rows_.push_back(std::move(title));
@@ -143,7 +144,7 @@ std::size_t Face::draw(Sketch& sketch, const Box& box) const {
                 break;
             case Item::Kind::Icon:
                 sketch.icon(body, centre, item.text);
-                if (item.text != "Visitors")
+                if (item.text == "PersistentVolumeClaim")
                     sketch.explain(item.text, MAQUETA_TEXT("Board", "volume"));
                 break;
             case Item::Kind::Badge:

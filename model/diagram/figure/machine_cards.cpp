@@ -5,6 +5,7 @@
 #include "picture/pod_table.h"
 
 #include <algorithm>
+#include <limits>
 
 namespace maqueta::diagram {
 namespace {
@@ -17,17 +18,29 @@ double namedWidthOf(const cluster::PodPicture& pod) {
     return std::max(barePodPitch, labelWidth(pod.workload, figurePlain) + 3);
 }
 
-// Returns false, and draws nothing, when the names do not fit.
-bool sketchNamedPods(Sketch& sketch, const PodList& pods, const Box& room) {
-    std::vector<std::pair<PodList, double>> lines; // Each with its width.
+// Each line has its width. There is none if a name is wider than the room.
+std::vector<std::pair<PodList, double>> linesOfNames(const PodList& pods, double width) {
+    std::vector<std::pair<PodList, double>> lines;
     for (const cluster::PodPicture* pod : pods) {
-        if (namedWidthOf(*pod) > room.w - 2) return false;
-        if (lines.empty() || lines.back().second + namedWidthOf(*pod) > room.w - 2)
+        if (namedWidthOf(*pod) > width - 2) return {};
+        if (lines.empty() || lines.back().second + namedWidthOf(*pod) > width - 2)
             lines.emplace_back();
         lines.back().first.push_back(pod);
         lines.back().second += namedWidthOf(*pod);
     }
-    if (namedPodPitch * double(lines.size()) > room.h) return false;
+    return lines;
+}
+
+PodList podsAt(const cluster::Picture& now, std::uint32_t machine) {
+    PodList pods;
+    const auto table = cluster::podTableOf(now);
+    for (const std::uint32_t pod : table->on(machine))
+        if (now.pods[pod].phase != "Succeeded") pods.push_back(&now.pods[pod]);
+    return pods;
+}
+
+void sketchNamedPods(Sketch& sketch, const PodList& pods, const Box& room) {
+    const auto lines = linesOfNames(pods, room.w);
     double y = room.centre().y - namedPodPitch * double(lines.size()) / 2 + 11;
     for (const auto& [line, width] : lines) {
         double x = room.x;
@@ -39,7 +52,6 @@ bool sketchNamedPods(Sketch& sketch, const PodList& pods, const Box& room) {
         }
         y += namedPodPitch;
     }
-    return true;
 }
 
 void sketchBarePods(Sketch& sketch, const PodList& pods, const Box& room) {
@@ -98,13 +110,22 @@ void sketchMachine(Sketch& sketch, const cluster::Picture& now, std::uint32_t ma
                 tinted(figureBold, failed ? Tint::Failed : Tint::None));
 }
 
-void sketchPods(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine,
-                const Box& room) {
-    PodList pods;
-    const auto table = cluster::podTableOf(now);
-    for (const std::uint32_t pod : table->on(machine))
-        if (now.pods[pod].phase != "Succeeded") pods.push_back(&now.pods[pod]);
-    if (!sketchNamedPods(sketch, pods, room)) sketchBarePods(sketch, pods, room);
+double heightOfNamedPods(const cluster::Picture& now, const std::vector<std::uint32_t>& machines,
+                         double width) {
+    std::size_t most = 1;
+    for (const std::uint32_t machine : machines) {
+        const PodList pods = podsAt(now, machine);
+        const std::size_t lines = linesOfNames(pods, width).size();
+        if (lines == 0 && !pods.empty()) return std::numeric_limits<double>::infinity();
+        most = std::max(most, lines);
+    }
+    return namedPodPitch * double(most) + 4;
+}
+
+void sketchPods(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine, const Box& room,
+                bool named) {
+    const PodList pods = podsAt(now, machine);
+    named ? sketchNamedPods(sketch, pods, room) : sketchBarePods(sketch, pods, room);
     for (const cluster::PodPicture* pod : pods)
         sketch.explain(pod->running ? "Pod" : "UnreadyPod",
                        pod->running ? MAQUETA_TEXT("Board", "pod")

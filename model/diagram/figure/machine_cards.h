@@ -14,9 +14,12 @@ bool hasFailed(const cluster::Picture& now, const cluster::MachinePicture& machi
 // Draws its frame and name, and an unusual state on its upper edge.
 void sketchMachine(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine,
                    const Box& box, double roomForName);
-// Pods have their names where all of those fit. What has no room at all is counted.
-void sketchPods(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine,
-                const Box& room);
+// What the fullest of these machines needs to name its pods. Infinite if a name is wider.
+double heightOfNamedPods(const cluster::Picture& now, const std::vector<std::uint32_t>& machines,
+                         double width);
+// Without names, the pods that have no room are counted.
+void sketchPods(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine, const Box& room,
+                bool named);
 
 // Leaves in `workers` those that get one of `places` cards. Where there are more, those in trouble
 // stay, and the last place is for sketchOtherWorkers(). Returns how many have gone.

@@ -10,12 +10,6 @@ using application::EdgeType;
 using application::ObjectId;
 using Role = FigurePart::Role;
 
-FigureCall& callBetween(FigureParts& figure, std::size_t from, std::size_t to) {
-    for (FigureCall& call : figure.calls)
-        if (call.from == from && call.to == to) return call;
-    return figure.calls.emplace_back(FigureCall{from, to});
-}
-
 // "/log" of the regular expression "/log/(.*)".
 std::string beginningOf(std::string path) {
     if (const std::size_t group = path.find('('); group != std::string::npos)
@@ -159,7 +153,9 @@ private:
         if (const cluster::Trouble* trouble = survey_.troubleOf(id);
             trouble && cluster::isFailure(*trouble)) {
             part.broken = true;
-            part.facts.insert(part.facts.begin(), trouble->word);
+            const bool some = part.unready > 0 && part.unready < part.pods;
+            part.facts.insert(part.facts.begin(),
+                              (some ? std::to_string(part.unready) + ' ' : "") + trouble->word);
         }
         for (const std::size_t edge : survey_.to(id, EdgeType::Selects))
             if (const auto* service =
@@ -340,39 +336,14 @@ private:
 
 } // namespace
 
-FigureParts partsOf(const Survey& survey) {
-    return PartFinder(survey).run();
+FigureCall& callBetween(FigureParts& figure, std::size_t from, std::size_t to) {
+    for (FigureCall& call : figure.calls)
+        if (call.from == from && call.to == to) return call;
+    return figure.calls.emplace_back(FigureCall{from, to});
 }
 
-FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey) {
-    FigureParts out{
-        .parts = {}, .calls = {}, .shortenedNames = whole.shortenedNames, .knowsCalls = true};
-    std::vector<std::size_t> into;
-    std::map<std::string, std::size_t> groups, sizes;
-    for (const FigurePart& part : whole.parts) {
-        if (part.group.empty()) {
-            into.push_back(out.parts.size());
-            out.parts.push_back(part);
-            continue;
-        }
-        if (groups.emplace(part.group, out.parts.size()).second)
-            out.parts.push_back(
-                {.key = part.group, .role = Role::Group, .name = whole.frames.at(part.group)});
-        FigurePart& group = out.parts[into.emplace_back(groups[part.group])];
-        group.facts = {survey.count(++sizes[part.group], MAQUETA_TEXT("Board", "{n} part"),
-                                    MAQUETA_TEXT("Board", "{n} parts"))};
-        if (part.node) group.services.push_back(part.node);
-        group.broken = group.broken || part.broken;
-        group.badges.insert(part.badges.begin(), part.badges.end());
-        if (!part.letter.empty()) group.letter = part.letter;
-    }
-    for (const FigureCall& call : whole.calls)
-        if (into[call.from] != into[call.to]) {
-            FigureCall& folded = callBetween(out, into[call.from], into[call.to]);
-            folded.dashed = folded.dashed && call.dashed;
-            if (call.problem) folded.problem = call.problem;
-        }
-    return out;
+FigureParts partsOf(const Survey& survey) {
+    return PartFinder(survey).run();
 }
 
 } // namespace maqueta::diagram

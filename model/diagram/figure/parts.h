@@ -33,6 +33,7 @@ struct FigurePart {
     std::int32_t pods = 0, unready = 0;
     std::optional<std::size_t> problem = {}; // Index into Graph::problems.
     bool broken = false;
+    bool hasOwnStore = false; // That store has no box, and is among `services`.
     bool hasNamesake = false; // Only its facts tell this entry from another.
     // Most parts call a hub, so they bear its letter in place of an arrow.
     std::set<std::string, std::greater<>> badges = {};
@@ -54,16 +55,27 @@ struct FigureParts {
     std::map<std::string, std::string> frames = {}; // The title of each group.
     std::string usual = {}, shortenedNames = {};    // Sentences on what the parts do not say.
     bool knowsCalls = false;
+    bool guessesOwnStores = false; // Of those that are folded.
     // The legend has these, where most arrowheads or volumes would repeat them. Otherwise 0.
     std::int32_t usualPort = 0;
     std::int64_t usualBytes = 0;
 };
 
+inline bool isWayIn(const FigurePart& part) {
+    return part.role == FigurePart::Role::Visitors || part.role == FigurePart::Role::Entry;
+}
 inline bool isScrape(const application::Edge& call) {
     return call.guessed && call.from.kind == "Prometheus";
 }
 
+// Adds the call, unless the figure has it.
+FigureCall& callBetween(FigureParts& figure, std::size_t from, std::size_t to);
 FigureParts partsOf(const Survey& survey);
+
+// folded_parts.cpp. Returns the calls of workloads that call only a store, which no other calls.
+std::vector<std::size_t> callsToOwnStores(const FigureParts& figure);
+// Where there are many of those, a sign in its caller's box stands for each store.
+FigureParts withOwnStoresFolded(FigureParts whole);
 // Puts one part in the place of each group.
 FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey);
 

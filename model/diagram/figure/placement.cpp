@@ -85,7 +85,7 @@ void sketchWorkers(Sketch& sketch, const cluster::Picture& now, Box room) {
     constexpr double lowest = 54, roomy = 100, rowGap = 12, head = 27;
     std::vector<std::uint32_t> workers;
     for (std::uint32_t m = 0; m < now.machines.size(); ++m)
-        if (now.machines[m].exists && now.machines[m].spec.servesPods()) workers.push_back(m);
+        if (!now.machines[m].exists || now.machines[m].spec.servesPods()) workers.push_back(m);
     if (workers.empty()) return;
     sketch.remark({0, room.y + 9}, sketch.say({MAQUETA_TEXT("Board", "Running on the workers")}),
                   figureName);
@@ -99,11 +99,12 @@ void sketchWorkers(Sketch& sketch, const cluster::Picture& now, Box room) {
                       rows = (count + columns - 1) / columns;
     room.h = std::max(lowest, (room.h + rowGap) / double(rows) - rowGap);
     const std::vector<Box> boxes = evenRows(count, columns, room, rowGap);
+    const bool named = heightOfNamedPods(now, workers, boxes.front().w - 10) <= room.h - head;
     for (std::size_t i = 0; i < workers.size(); ++i) {
         const Box& card = boxes[i];
         sketchMachine(sketch, now, workers[i], card, card.w - 16);
         sketchPods(sketch, now, workers[i],
-                   {card.x + 5, card.y + head, card.w - 10, card.h - head - 4});
+                   {card.x + 5, card.y + head, card.w - 10, card.h - head - 4}, named);
     }
     if (rest > 0) sketchOtherWorkers(sketch, rest, boxes.back());
 }

@@ -6,6 +6,7 @@
 #include "picture/pod_table.h"
 #include "story/obstacles.h"
 #include "story/words.h"
+#include "trace/beat_object.h"
 
 #include <span>
 
@@ -140,6 +141,18 @@ private:
     using Mark = Element::Mark;
     using Kind = cluster::ProcessKind;
 
+    // The pod that its step is about. It may have none.
+    story::Named told() const { return panel_.step ? panel_.step->pod : story::Named(); }
+    bool hasToldPod(const cluster::MachinePicture* machine) const {
+        const cluster::PodPicture* pod = now_.pod(told().ns, told().name);
+        return pod && machine && now_.machineAt(pod->machine) == machine;
+    }
+    // A machine that is off is marked NotReady some time later, and a step may tell that.
+    std::string stateOf(const cluster::MachinePicture& machine) const {
+        const bool marked = panel_.step && panel_.step->milestone == story::Milestone::NodeLost &&
+                            cluster::objectName(*panel_.step->beat) == machine.spec.name;
+        return marked ? "NotReady" : sketch_.say(unusualStateOf(now_, machine));
+    }
     // Its step copies the records into a snapshot, or back.
     bool copies() const {
         return panel_.step &&
@@ -162,7 +175,7 @@ private:
     std::size_t addMachine(const std::string& name, const Box& box, bool changed) {
         const cluster::MachinePicture* machine = now_.machine(name);
         const cluster::MachinePicture* earlier = before_ ? before_->machine(name) : nullptr;
-        const std::string state = machine ? sketch_.say(unusualStateOf(now_, *machine)) : "";
+        const std::string state = machine ? stateOf(*machine) : "";
         const bool news = !before_ || !earlier || !machine ||
                           sketch_.say(unusualStateOf(*before_, *earlier)) != state;
         const bool failed = machine && hasFailed(now_, *machine);
@@ -259,7 +272,7 @@ private:
         const cluster::MachinePicture* machine = now_.machine(name);
         const cluster::ProcessPicture* member = now_.processOn(machine, Kind::Etcd);
         const bool changed = member ? hasChanged(name, Kind::Etcd)
-                                    : acts(name, Kind::Kubelet) ||
+                                    : acts(name, Kind::Kubelet) || hasToldPod(machine) ||
                                           (before_ && lookOf(*before_, name) != lookOf(now_, name));
         const std::size_t made = addMachine(name, box, changed);
         if (!machine) return;
@@ -275,7 +288,9 @@ private:
              cluster::podTableOf(now_)->on(std::size_t(machine - now_.machines.data()))) {
             const cluster::PodPicture& pod = now_.pods[index];
             const cluster::PodPicture* earlier = before_ ? before_->pod(pod.ns, pod.name) : nullptr;
-            pods.emplace_back(!earlier || earlier->machine < 0 || earlier->running != pod.running,
+            const bool isNew = !earlier || earlier->machine < 0 || earlier->running != pod.running;
+            pods.emplace_back(told().empty() || !before_ ? isNew
+                                                         : story::Named{pod.ns, pod.name} == told(),
                               &pod);
         }
         std::ranges::stable_sort(pods, {}, [](const auto& pod) { return pod.first; });
@@ -325,9 +340,13 @@ private:
 
     double addWay(double y) {
         std::vector<std::string> stops;
-        for (const story::Place& place : panel_.step->ways.front())
+        const story::Way& way = panel_.step->ways.front();
+        const bool amongMembers =
+            way.front().process == Kind::Etcd && way.back().process == Kind::Etcd;
+        for (const story::Place& place : way)
             if (place.kind == story::Place::Kind::Process)
-                stops.push_back(place.process == Kind::Etcd
+                stops.push_back(amongMembers ? place.machine
+                                : place.process == Kind::Etcd
                                     ? "etcd"
                                     : sketch_.say(story::nameOf(place.process)));
         const std::string text =

@@ -89,6 +89,7 @@ struct Channels {
     std::vector<double> pins; // Their x.
     Indices tracks;           // Each net has this one of its channel, or noIndex if it is upright.
     double cost = 0;          // Of crossings and bends, as a length of line.
+    double length = 0;        // The part of the cost that no crossing or overlap has caused.
 };
 Channels channelsOf(const Cells& cells, const Digraph& graph, const std::vector<double>& xs);
 

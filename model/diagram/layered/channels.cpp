@@ -6,8 +6,7 @@ namespace maqueta::diagram::layered {
 namespace {
 
 // Costs are lengths: how much longer the lines may get to avoid each.
-constexpr double costOfJog = 30, costOfJunction = 220, costOfCrossedLines = 900,
-                 costOfOverlap = 20'000;
+constexpr double costOfJog = 30, costOfCrossedLines = 900, costOfOverlap = 20'000;
 
 class ChannelRouter {
 public:
@@ -156,7 +155,7 @@ private:
             if (spans_[lower].has(x_[down]) && base::isAmong(down, below.lowers) &&
                 below.lowers.size() > 1)
                 // On a trunk of several callers it would seem to be one more of them.
-                cost += below.uppers.size() > 1 ? 2 * costOfCrossedLines : costOfJunction;
+                cost += (below.uppers.size() > 1 ? 2 : 1) * costOfCrossedLines;
             for (const std::size_t up : below.uppers)
                 if (cells_.pins[up].cell != cells_.pins[down].cell &&
                     std::abs(x_[up] - x_[down]) < linePitch - 0.01 &&
@@ -192,11 +191,20 @@ private:
                 span = {std::min(span.left, x_[pin]), std::max(span.right, x_[pin])};
                 touched.push_back(cells_.pins[pin].cell);
             }
-        if (span.left < span.right) out_.cost += span.right - span.left + costOfJog;
+        const double length = span.left < span.right ? span.right - span.left + costOfJog : 0;
+        out_.cost += length;
+        out_.length += length;
         // Where lines of several callers meet one that runs on, a reader must study the curves.
         for (const std::size_t pin : own.uppers)
             if (own.uppers.size() > 1 && span.has(x_[pin]) && runsOn(pin, own))
                 out_.cost += 2 * costOfCrossedLines;
+        // A track that joins a lane, and runs on beyond it, crosses what comes down that lane.
+        for (const std::size_t pin : own.lowers)
+            if (own.lowers.size() > 1 && span.has(x_[pin]) && cellOf(pin).passes(channel_) &&
+                !base::findBy(
+                    own.uppers, [&](std::size_t upper) { return cells_.pins[upper].cell; },
+                    cells_.pins[pin].cell))
+                out_.cost += costOfCrossedLines;
         for (std::size_t c = cells_.vertices; c < cells_.all.size(); ++c)
             if (cells_.all[c].passes(channel_) && span.has(xs_[c]) && !base::isAmong(c, touched))
                 out_.cost += costOfCrossedLines / (cells_.all[c].kind == Cell::Kind::Lane ? 1 : 3);

@@ -23,7 +23,13 @@ public:
         const std::size_t starts =
             cells_.nets.empty() ? 1 : std::clamp<std::size_t>(work / count / count, 1, 16);
         best_ = attempt(orderOf(cells_, 0));
-        for (std::size_t start = 1; start < starts; ++start) offer(orderOf(cells_, start));
+        // More are worth their time while lines cross.
+        const auto crosses = [&] {
+            return !spacing.forWindow && best_.channels.cost > best_.channels.length + 1;
+        };
+        for (std::size_t start = 1; start < starts || (start < 3 * starts - 2 && crosses());
+             ++start)
+            offer(orderOf(cells_, start));
         // Only then can a small graph's ways to share lanes be compared.
         constexpr std::size_t fewCells = 24;
         if (count <= fewCells) polish();

@@ -201,7 +201,9 @@ private:
     // Only what has no lines goes into a free corner of another part.
     Point freePlace(const Box& size, bool tucks) const {
         const Point apart{betweenParts * in_.stretch.x,
-                          tucks || in_.rightwards ? betweenParts : 1.6 * betweenParts};
+                          betweenParts * (tucks || in_.rightwards
+                                              ? std::min(in_.stretch.y * in_.stretch.y, 2.0)
+                                              : 1.6)};
         std::vector<double> lefts{0};
         if (tucks && !parts_.empty()) lefts.push_back(parts_.front().right() - size.w);
         for (const Box& other : parts_) lefts.push_back(other.right() + apart.x);

@@ -69,10 +69,51 @@ std::vector<Route> withGaps(const std::vector<Road>& roads) {
     return routes;
 }
 
+// Whether the road runs straight through the point, upright or level.
+bool runsThrough(const Road& road, Point at, bool upright) {
+    const auto along = upright ? &Point::y : &Point::x, across = upright ? &Point::x : &Point::y;
+    for (std::size_t i = 1; i < road.points.size(); ++i)
+        if (const Point a = road.points[i - 1], b = road.points[i];
+            a.*across == at.*across && b.*across == at.*across &&
+            (a.*along - at.*along) * (b.*along - at.*along) < 0)
+            return true;
+    return false;
+}
+
+// Two lines may cross just where a third turns from one onto the other. Unless each caller calls
+// each target, the one that it leaves gets a gap there.
+void partAtJunctions(const Input& input, std::vector<Route>& routes) {
+    std::set<std::pair<std::size_t, std::size_t>> calls;
+    for (const Link& link : input.links) calls.emplace(link.from, link.to);
+    std::set<std::tuple<double, double, bool>> turns; // With whether the line arrives upright.
+    for (const Route& each : routes)
+        for (std::size_t i = 1; i + 1 < each.road.points.size(); ++i)
+            turns.emplace(each.road.points[i].x, each.road.points[i].y,
+                          each.road.points[i - 1].x == each.road.points[i].x);
+    for (const auto& [x, y, upright] : turns) {
+        std::vector<std::size_t> left, joined;
+        for (std::size_t l = 0; l < routes.size(); ++l) {
+            if (runsThrough(routes[l].road, {x, y}, upright)) left.push_back(l);
+            if (runsThrough(routes[l].road, {x, y}, !upright)) joined.push_back(l);
+        }
+        bool misleads = false;
+        for (const std::size_t one : left)
+            for (const std::size_t other : joined)
+                misleads =
+                    misleads || !calls.contains({input.links[other].from, input.links[one].to});
+        if (!misleads) continue;
+        for (const std::size_t one : left) routes[one].gaps.push_back({x, y});
+    }
+}
+
 } // namespace
 
 std::vector<Route> route(const Input& input, const Placement& placement) {
-    if (input.links.empty() || !placement.roads.empty()) return withGaps(placement.roads);
+    if (input.links.empty() || !placement.roads.empty()) {
+        std::vector<Route> routes = withGaps(placement.roads);
+        partAtJunctions(input, routes);
+        return routes;
+    }
     const std::vector<Box> walls = wallsOf(input, placement);
     const auto on = [&](std::size_t block, Point offset) {
         return placement.boxes[block].corner() + offset;

@@ -1,3 +1,4 @@
+#include "base/strings.h"
 #include "diagram/layout/route.h"
 #include "views/canvas/items/fault_item.h"
 #include "views/canvas/sync/scene_sync.h"
@@ -64,6 +65,9 @@ void syncFaults(SceneSync& sync) {
         if (home.empty() || (!cut && layout.fleet && !layout.controlPlane(all[i].machines[0]) &&
                              layout.worker(all[i].machines[0])))
             continue;
+        // A page lists its faults, so a cut that is seen nowhere needs no badge.
+        const auto* own = base::findBy(layout.gaps, &diagram::Gap::fault, std::uint32_t(i));
+        if (cut && sync.scene.look().paper && !(own && own->x)) continue;
         const double edge = cut ? 46 : FaultItem::inset(toQt(home));
         const double width = std::min(
             FaultItem::width(sync.scene.look(), FaultItem::words(all[i], sync.scene.picture())),

@@ -255,6 +255,22 @@ QString figureFoot(const diagram::Board& board) {
     return parts.isEmpty() ? QString() : ExportText::tr("Not drawn: %1").arg(parts.join(", "));
 }
 
+// Without a run nothing else says that a pod cannot start for lack of these.
+QString undeclaredText(const application::Graph& graph) {
+    constexpr qsizetype mostNames = 2;
+    QStringList names;
+    for (const application::Problem& problem : graph.problems)
+        if (!problem.certain && problem.kind == application::Problem::Kind::Data &&
+            !graph.find(problem.target))
+            names << toQString(problem.target.kind + ' ' + problem.target.name);
+    names.removeDuplicates();
+    if (names.isEmpty()) return {};
+    const qsizetype more = names.size() - mostNames;
+    return ExportText::tr("Needed, but not declared: %1")
+        .arg(names.mid(0, mostNames).join(", ") +
+             (more > 0 ? QStringLiteral(" +%1").arg(more) : QString()));
+}
+
 // Returns what most workloads say they are part of, or else the beginning of most of their names.
 QString nameInLabels(const application::Graph& graph) {
     std::map<std::string, qsizetype> labelled, prefixes;
@@ -385,7 +401,7 @@ FigureWords figureWords(const Frame& frame, const diagram::Board* board,
         words.foot = board ? QString() : dotted({options.source, clusterFoot(frame)});
     } else if (board->isFigure) {
         words.counts = toQString(board->common);
-        words.foot = figureFoot(*board);
+        words.foot = dotted({undeclaredText(*board->graph), figureFoot(*board)});
     } else {
         words.counts = applicationCounts(frame);
         words.remarks = applicationRemarks(frame) + options.remarks;

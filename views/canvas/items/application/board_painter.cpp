@@ -184,11 +184,11 @@ QPainterPath pathWithGaps(const diagram::Road& road, const std::vector<diagram::
     for (std::size_t i = 1; i < road.points.size(); ++i) {
         const diagram::Point a = road.points[i - 1], b = road.points[i];
         std::set<double> along;
-        for (const diagram::Point gap : gaps)
-            if (std::abs(gap.x - a.x) + std::abs(gap.x - b.x) < 0.1 &&
-                (gap.y - a.y) * (gap.y - b.y) < 0)
-                along.insert(std::abs(gap.y - a.y));
         const double length = diagram::distance(a, b);
+        for (const diagram::Point gap : gaps)
+            if (const double at = diagram::distance(a, gap);
+                at > 0 && at < length && at + diagram::distance(gap, b) < length + 0.001)
+                along.insert(at);
         double drawn = 0;
         for (const double at : along) {
             part.to(diagram::between(a, b, std::max(drawn, at - half) / length));
@@ -206,7 +206,9 @@ QPainterPath pathWithGaps(const diagram::Road& road, const std::vector<diagram::
 QPainterPath dashesAlong(const diagram::Road& road, const std::vector<diagram::Point>& gaps,
                          diagram::Point origin) {
     constexpr int period = 8, dash = 5;
-    const QPainterPath whole = toQt(road, 8);
+    constexpr double radius = 8;
+    const QPainterPath whole = toQt(road, radius);
+    const std::vector corners(road.points.begin() + 1, road.points.end() - 1);
     const double length = whole.length();
     QPainterPath dashes;
     bool down = false;
@@ -214,14 +216,16 @@ QPainterPath dashesAlong(const diagram::Road& road, const std::vector<diagram::P
         const QPointF at = whole.pointAtPercent(whole.percentAtLength(step));
         const int phase =
             int(std::floor(at.x() + origin.x) + std::floor(at.y() + origin.y)) & (period - 1);
-        // A corner is never left out, or the line would seem to end there.
-        const bool corner = std::ranges::any_of(road.points, [&](diagram::Point point) {
-            return diagram::distance(point, {at.x(), at.y()}) < dash + 1;
-        });
-        const bool drawn =
-            (phase < dash || corner) && std::ranges::none_of(gaps, [&](diagram::Point gap) {
-                return diagram::distance(gap, {at.x(), at.y()}) < dash;
-            });
+        const auto isWithin = [&](double reach) {
+            return [&, reach](diagram::Point point) {
+                return diagram::distance(point, {at.x(), at.y()}) < reach;
+            };
+        };
+        // A corner has one dash in its middle. Without it the line would seem to end there.
+        const bool dashed = std::ranges::any_of(corners, isWithin(radius))
+                                ? std::ranges::any_of(corners, isWithin(radius / 2))
+                                : phase < dash;
+        const bool drawn = dashed && std::ranges::none_of(gaps, isWithin(dash));
         if (drawn) down ? dashes.lineTo(at) : dashes.moveTo(at);
         down = drawn;
     }

@@ -70,7 +70,7 @@ private:
         else
             paintPlainPod(d_, mark, radius, {.hue = hue_});
         line.left += plate_em::mark * em_;
-        if (plate_.handle.empty() || zoomedOut_) return line;
+        if (plate_.handle.empty() || zoomedOut_ || !d_.look().controls) return line;
         drawHandle(d_, {plate_.handle.centre().x, y}, plate_.handle.w, !plate_.rows.empty(),
                    plate_.heldOpen);
         line.right -= plate_em::handle * em_;
