@@ -1234,10 +1234,6 @@
         <translation>y {caller}</translation>
     </message>
     <message>
-        <source>{one} and {other} each call {a} and {b}</source>
-        <translation>{one} y {other} llaman a {a} y a {b}</translation>
-    </message>
-    <message>
         <source>likely call</source>
         <translation>llamada probable</translation>
     </message>
@@ -1270,20 +1266,24 @@
         <translation>{n} de {all}</translation>
     </message>
     <message>
-        <source>Only calls to stores are known.</source>
-        <translation>Solo se conocen llamadas a almacenes.</translation>
-    </message>
-    <message>
         <source>collects metrics (not all targets are shown)</source>
         <translation>recoge métricas (no se muestran todos los destinos)</translation>
     </message>
     <message>
-        <source>beside a name: its own store, guessed from the names</source>
-        <translation>junto a un nombre: su propio almacén, deducido de los nombres</translation>
-    </message>
-    <message>
         <source>beside a name: its own store</source>
         <translation>junto a un nombre: su propio almacén</translation>
+    </message>
+    <message>
+        <source>No call is known, and stores are matched by name.</source>
+        <translation>No se conoce ninguna llamada, y los almacenes se asocian por su nombre.</translation>
+    </message>
+    <message>
+        <source>No call is known besides those drawn.</source>
+        <translation>No se conocen más llamadas que las dibujadas.</translation>
+    </message>
+    <message>
+        <source>{one} and {other} each call {a} and {b}</source>
+        <translation>{one} y {other} llaman a {a} y a {b}</translation>
     </message>
 </context>
 <context>
@@ -4132,8 +4132,8 @@
         <translation>%1 máquinas de etcd</translation>
     </message>
     <message>
-        <source>Needed, but not declared: %1</source>
-        <translation>Necesario, pero sin declarar: %1</translation>
+        <source>Not declared: %1</source>
+        <translation>Sin declarar: %1</translation>
     </message>
 </context>
 <context>

@@ -356,7 +356,7 @@ private Q_SLOTS:
         const DrawnFigure few = with(3), many = with(9);
         QCOMPARE(few.flaws() + many.flaws(), QString());
         QVERIFY(few.texts.contains("Inside") && few.texts.contains("Data"));
-        QVERIFY(few.says("Only calls to stores are known.") && few.says("part2-mongo"));
+        QVERIFY(few.says("No call is known besides those drawn.") && few.says("part2-mongo"));
         QVERIFY(many.says("its own store") && many.texts.contains("part8") &&
                 !many.says("part8-mongo"));
     }

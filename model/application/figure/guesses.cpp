@@ -164,6 +164,13 @@ void dropGuessesOfServers(Graph& graph) {
         const std::string map = mapOf(call);
         return named[map].contains(call.from) && !std::ranges::includes(named[map], readers[map]);
     });
+    // The addresses are there for somebody, so a sole client is no guess.
+    readers.clear();
+    for (const Edge& call : graph.edges) readers[mapOf(call)].insert(call.from);
+    for (Edge& call : graph.edges)
+        if (const std::string map = mapOf(call);
+            !map.empty() && readers[map].size() == 1 && !named[map].contains(call.from))
+            call.guessed = false;
 }
 
 } // namespace

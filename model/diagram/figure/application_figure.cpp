@@ -72,8 +72,11 @@ public:
             said.insert(
                 said.begin(),
                 sketch_.say(
-                    {hasOwnStores() || !callsToOwnStores(figure_).empty()
-                         ? MAQUETA_TEXT("Board", "Only calls to stores are known.")
+                    {figure_.guessesOwnStores
+                         ? MAQUETA_TEXT("Board",
+                                        "No call is known, and stores are matched by name.")
+                     : hasOwnStores() || !callsToOwnStores(figure_).empty()
+                         ? MAQUETA_TEXT("Board", "No call is known besides those drawn.")
                          : MAQUETA_TEXT("Board", "No call between these workloads is known.")}));
         if (figure_.knowsCalls && hasOnlyGuesses())
             said.insert(said.begin(),
@@ -269,8 +272,10 @@ private:
                     ? MAQUETA_TEXT("Board", "guessed, without an address")
                     : MAQUETA_TEXT("Board", "likely call"));
         }
-        return reasons.size() > 1 || survey_.options().fillsPage ? MAQUETA_TEXT("Board", "guessed")
-                                                                 : reasons.begin()->data();
+        return reasons.size() > 1 || survey_.options().fillsPage ||
+                       (figure_.knowsCalls && hasOnlyGuesses())
+                   ? MAQUETA_TEXT("Board", "guessed")
+                   : reasons.begin()->data();
     }
 
     // A slide explains only what nobody could guess.
@@ -301,8 +306,6 @@ private:
             sketch_.explain("Guess", whyGuessed());
         else if (all && anyLine([](const Connector& line) { return line.dashed; }))
             sketch_.explain("Guess", MAQUETA_TEXT("Board", "calls an undeclared Service"));
-        if (all && has(Role::Service))
-            sketch_.explain("Service", MAQUETA_TEXT("Board", "Service without pods"));
         if (figure_.usualBytes > 0 && arranged_.says != Says::Names) {
             std::erase_if(met,
                           [](const auto& sign) { return sign.key == "PersistentVolumeClaim"; });
@@ -315,11 +318,7 @@ private:
         if (anyPod(true)) sketch_.explain("UnreadyPod", MAQUETA_TEXT("Board", "not ready"));
         if (all && has(Role::Entry)) sketch_.explain("Entry", MAQUETA_TEXT("Board", "entry"));
         if (hasOwnStores())
-            sketch_.explain(
-                "Store",
-                figure_.guessesOwnStores
-                    ? MAQUETA_TEXT("Board", "beside a name: its own store, guessed from the names")
-                    : MAQUETA_TEXT("Board", "beside a name: its own store"));
+            sketch_.explain("Store", MAQUETA_TEXT("Board", "beside a name: its own store"));
         if (all && has(Role::Store)) sketch_.explain("Store", MAQUETA_TEXT("Board", "store"));
         if (all && has(Role::Queue)) sketch_.explain("Queue", MAQUETA_TEXT("Board", "queue"));
         for (Board::Sign& sign : met)
@@ -336,7 +335,7 @@ private:
                 width += besideWords + labelWidth(sign.says, figureSoft);
             return width <= survey_.options().pageWidth;
         };
-        for (const std::string_view key : {"Service", "Entry", "Queue", "FigurePod"})
+        for (const std::string_view key : {"Entry", "Queue", "Store"})
             if (!fits())
                 std::erase_if(board_.signs, [&](const auto& sign) { return sign.key == key; });
     }

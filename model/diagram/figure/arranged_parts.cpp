@@ -273,7 +273,7 @@ private:
     // Each store stands below its caller. Returns the bounds of the callers and of the stores.
     std::array<Box, 2> putPairs(std::vector<std::size_t> calls, double width, double y,
                                 ArrangedParts& out) const {
-        constexpr double betweenColumns = 14;
+        constexpr double betweenColumns = 13; // As between the parts of a page.
         std::ranges::sort(calls, {},
                           [&](std::size_t c) { return figure_.parts[figure_.calls[c].from].name; });
         Box owner{forBandTitle, y, width, 0}, store = owner;
@@ -313,6 +313,10 @@ private:
             else
                 (hasOneOf(waysIn, p) ? entry : keeps ? data : inside).push_back(p);
         }
+        // The rows beside the pairs keep to their columns, unless a name is much longer.
+        for (const auto* parts : {&inside, &data})
+            for (const double most = 1.15 * column; const std::size_t p : *parts)
+                if (!pairs.empty() && sizeOf(p).x <= most) column = std::max(column, sizeOf(p).x);
         ArrangedParts out{.boxes = std::vector<Box>(figure_.parts.size()),
                           .routes = std::vector<layered::Route>(figure_.calls.size())};
         std::array<Box, 3> bands; // Around their parts.

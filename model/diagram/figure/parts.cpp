@@ -85,7 +85,9 @@ private:
         part.letter = survey_.badgeOf(plan.key);
         if (const auto* service = node.as<application::Service>()) {
             part.role = Role::Service;
-            part.facts = {service->externalName.empty() ? "Service" : service->externalName};
+            part.facts = {service->externalName.empty()
+                              ? survey_.say({MAQUETA_TEXT("Board", "Service without pods")})
+                              : service->externalName};
         } else if (other && other->routes && plan.tier == application::Tier::Entry) {
             part.role = Role::Entry;
             part.facts = {std::exchange(part.name, node.id.kind)};

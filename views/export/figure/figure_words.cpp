@@ -257,18 +257,17 @@ QString figureFoot(const diagram::Board& board) {
 
 // Without a run nothing else says that a pod cannot start for lack of these.
 QString undeclaredText(const application::Graph& graph) {
-    constexpr qsizetype mostNames = 2;
-    QStringList names;
+    std::map<std::string, std::set<std::string>> names; // By kind.
     for (const application::Problem& problem : graph.problems)
         if (!problem.certain && problem.kind == application::Problem::Kind::Data &&
             !graph.find(problem.target))
-            names << toQString(problem.target.kind + ' ' + problem.target.name);
-    names.removeDuplicates();
-    if (names.isEmpty()) return {};
-    const qsizetype more = names.size() - mostNames;
-    return ExportText::tr("Needed, but not declared: %1")
-        .arg(names.mid(0, mostNames).join(", ") +
-             (more > 0 ? QStringLiteral(" +%1").arg(more) : QString()));
+            names[problem.target.kind].insert(problem.target.name);
+    QStringList parts;
+    for (const auto& [kind, all] : names)
+        parts << (names.size() == 1 && all.size() == 1
+                      ? toQString(kind + ' ' + *all.begin())
+                      : howManyOfKind(qsizetype(all.size()), toQString(kind)));
+    return parts.isEmpty() ? QString() : ExportText::tr("Not declared: %1").arg(parts.join(", "));
 }
 
 // Returns what most workloads say they are part of, or else the beginning of most of their names.

@@ -222,8 +222,8 @@ QPainterPath dashesAlong(const diagram::Road& road, const std::vector<diagram::P
             };
         };
         // A corner has one dash in its middle. Without it the line would seem to end there.
-        const bool dashed = std::ranges::any_of(corners, isWithin(radius))
-                                ? std::ranges::any_of(corners, isWithin(radius / 2))
+        const bool dashed = std::ranges::any_of(corners, isWithin(0.86 * radius))
+                                ? std::ranges::any_of(corners, isWithin(0.57 * radius))
                                 : phase < dash;
         const bool drawn = dashed && std::ranges::none_of(gaps, isWithin(dash));
         if (drawn) down ? dashes.lineTo(at) : dashes.moveTo(at);
