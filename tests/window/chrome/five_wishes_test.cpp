@@ -91,7 +91,11 @@ private Q_SLOTS:
         click(control("snapshotButton"));
         QTRY_VERIFY_WITH_TIMEOUT(control("restoreButton")->isVisible(), tests::waitMs);
         stage_.session().act(cluster::DeleteObject{"Deployment", "default", "hello", {}});
-        QTRY_COMPARE_WITH_TIMEOUT(helloPods(), 0, tests::waitMs);
+        // A pod that is still terminating has its record, so it would not come back.
+        QTRY_VERIFY_WITH_TIMEOUT(
+            std::ranges::none_of(stage_.picture().pods,
+                                 [](const auto& pod) { return pod.workload == "hello"; }),
+            tests::waitMs);
         click(control("restoreButton"));
         QTRY_VERIFY_WITH_TIMEOUT(QApplication::activePopupWidget(), tests::waitMs);
         const QWidget* box = QApplication::activePopupWidget();
