@@ -1270,10 +1270,6 @@
         <translation>recoge métricas (no se muestran todos los destinos)</translation>
     </message>
     <message>
-        <source>beside a name: its own store</source>
-        <translation>junto a un nombre: su propio almacén</translation>
-    </message>
-    <message>
         <source>No call is known, and stores are matched by name.</source>
         <translation>No se conoce ninguna llamada, y los almacenes se asocian por su nombre.</translation>
     </message>
@@ -1284,6 +1280,14 @@
     <message>
         <source>{one} and {other} each call {a} and {b}</source>
         <translation>{one} y {other} llaman a {a} y a {b}</translation>
+    </message>
+    <message>
+        <source>beside a name: its own store ({n} in all)</source>
+        <translation>junto a un nombre: su propio almacén ({n} en total)</translation>
+    </message>
+    <message>
+        <source>{n} alike</source>
+        <translation>{n} iguales</translation>
     </message>
 </context>
 <context>

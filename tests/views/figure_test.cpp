@@ -361,6 +361,19 @@ private Q_SLOTS:
                 !many.says("part8-mongo"));
     }
 
+    void numberedWorkloadsShareABoxOnlyIfNothingElseDiffers() {
+        const auto with = [](const QString& lastAsks) {
+            const QString yaml = figureChain("shop", 2) + figureUnit("shop", "log") +
+                                 figureUnit("shop", "shard-10", lastAsks);
+            QString others;
+            for (int i = 0; i < 10; ++i)
+                others += figureUnit("shop", QStringLiteral("shard-%1").arg(i), "log:80");
+            return DrawnFigure(frameOfManifests(yaml + others), cluster::Subject::Application);
+        };
+        QVERIFY(with("log:80").says("0…10") && with("log:80").says("11 alike"));
+        QVERIFY(!with("shop-part-0:80").says("alike"));
+    }
+
     void aQueueBehindALoadBalancerHasVisitors() {
         const auto with = [](const char* type) {
             QString yaml =

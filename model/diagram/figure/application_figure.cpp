@@ -56,14 +56,12 @@ public:
         for (std::size_t c = 0; c < figure_.calls.size(); ++c) addCall(c);
         LineWords words(board_, survey_.options().pageWidth);
         std::vector<std::size_t> unsaid;
-        if (arranged_.says != Says::Names) {
-            addPorts(words);
-            unsaid = addPaths(words);
-        }
+        if (arranged_.says != Says::Names || arranged_.entryPorts) addPorts(words);
+        if (arranged_.says != Says::Names) unsaid = addPaths(words);
         explainSharedTrunks(words);
         explainShapes();
         std::vector<std::string> said{figure_.usual, figure_.shortenedNames};
-        if (arranged_.says == Says::Names)
+        if (arranged_.says == Says::Names && hidesExceptions())
             said.front() =
                 figure_.usual.empty() || survey_.options().fillsPage
                     ? ""
@@ -88,6 +86,12 @@ public:
     }
 
 private:
+    // Names alone would hide that a part is not the usual one.
+    bool hidesExceptions() const {
+        return std::ranges::any_of(figure_.parts, [](const FigurePart& part) {
+            return part.pods > 1 || (part.pods > 0 && !part.facts.empty());
+        });
+    }
     bool hasOwnStores() const {
         return std::ranges::any_of(figure_.parts, &FigurePart::hasOwnStore);
     }
@@ -165,7 +169,7 @@ private:
             const Point tip = board_.connectors[c].road.points.back();
             auto& [line, ports] = heads[{figure_.calls[c].to, -tip.x, tip.y}];
             line = c;
-            if (arranged_.says == Says::Ports &&
+            if (arranged_.entryPorts &&
                 figure_.parts[figure_.calls[c].to].role != FigurePart::Role::Entry)
                 continue;
             ports.insert(figure_.calls[c].ports.begin(), figure_.calls[c].ports.end());
@@ -272,10 +276,8 @@ private:
                     ? MAQUETA_TEXT("Board", "guessed, without an address")
                     : MAQUETA_TEXT("Board", "likely call"));
         }
-        return reasons.size() > 1 || survey_.options().fillsPage ||
-                       (figure_.knowsCalls && hasOnlyGuesses())
-                   ? MAQUETA_TEXT("Board", "guessed")
-                   : reasons.begin()->data();
+        return reasons.size() > 1 || survey_.options().fillsPage ? MAQUETA_TEXT("Board", "guessed")
+                                                                 : reasons.begin()->data();
     }
 
     // A slide explains only what nobody could guess.
@@ -318,7 +320,10 @@ private:
         if (anyPod(true)) sketch_.explain("UnreadyPod", MAQUETA_TEXT("Board", "not ready"));
         if (all && has(Role::Entry)) sketch_.explain("Entry", MAQUETA_TEXT("Board", "entry"));
         if (hasOwnStores())
-            sketch_.explain("Store", MAQUETA_TEXT("Board", "beside a name: its own store"));
+            sketch_.explain(
+                "Store", MAQUETA_TEXT("Board", "beside a name: its own store ({n} in all)"),
+                {{"n",
+                  std::to_string(std::ranges::count_if(figure_.parts, &FigurePart::hasOwnStore))}});
         if (all && has(Role::Store)) sketch_.explain("Store", MAQUETA_TEXT("Board", "store"));
         if (all && has(Role::Queue)) sketch_.explain("Queue", MAQUETA_TEXT("Board", "queue"));
         for (Board::Sign& sign : met)
@@ -351,9 +356,11 @@ private:
 } // namespace
 
 void drawFigure(const Survey& survey, Board& board) {
-    constexpr std::size_t fewParts = 9;
+    constexpr std::size_t fewParts = 9, manyParts = 12;
     const LayoutOptions& options = survey.options();
     FigureParts figure = withOwnStoresFolded(partsOf(survey));
+    if (figure.parts.size() > manyParts)
+        figure = withNumberedPartsFolded(std::move(figure), survey);
     if (figure.parts.empty()) return;
     // Frames that somebody has asked for go before the bands.
     if (figure.frames.empty() && knowsOnlyOwnStores(figure)) figure.knowsCalls = false;

@@ -13,6 +13,16 @@ using layered::Stands;
 constexpr double mostEnlarged = 2;
 constexpr double forBandTitle = 64, aroundBand = 11, betweenBands = 9;
 
+// Whether two callers have two targets in common.
+bool hasSharedTargets(const layered::Input& input) {
+    std::map<std::pair<std::size_t, std::size_t>, int> shared;
+    for (const layered::Link& one : input.links)
+        for (const layered::Link& other : input.links)
+            if (one.to == other.to && one.from < other.from && ++shared[{one.from, other.from}] > 1)
+                return true;
+    return false;
+}
+
 class PartArranger {
 public:
     PartArranger(const FigureParts& figure, Says says, const Survey& survey)
@@ -33,6 +43,7 @@ public:
         ArrangedParts out =
             figure_.knowsCalls || !survey_.options().positions.empty() ? inLayers() : inBands();
         out.says = says_;
+        out.entryPorts = hasEntryPorts();
         out.fits = fits(out.bounds);
         return out;
     }
@@ -41,6 +52,9 @@ private:
     bool fills() const { return survey_.options().fillsPage; }
     Point sizeOf(std::size_t part) const {
         return Face(figure_.parts[part], says_, survey_).size();
+    }
+    bool hasEntryPorts() const {
+        return says_ == Says::Ports || (says_ == Says::Names && !figure_.knowsCalls && !fills());
     }
     bool fits(const Box& bounds) const { return enlargement(bounds) >= 0.999; }
     double enlargement(const Box& bounds) const {
@@ -72,9 +86,9 @@ private:
                                  &to = input.blocks[blockOf[call.to]];
             const bool named = !call.paths.empty() && says_ != Says::Names;
             Point words;
-            if (says_ != Says::Names && !call.ports.empty() &&
-                call.ports != std::set{figure_.usualPort} &&
-                (says_ != Says::Ports || figure_.parts[call.to].role == Role::Entry))
+            if (!call.ports.empty() && call.ports != std::set{figure_.usualPort} &&
+                (hasEntryPorts() ? figure_.parts[call.to].role == Role::Entry
+                                 : says_ != Says::Names))
                 words = {labelWidth(portsText(call.ports, 2), figureCode) + 6, 17};
             if (named)
                 words = {std::max(words.x, labelWidth(pathTexts(call).back(), figureCode) + 6),
@@ -107,7 +121,9 @@ private:
 
     // Tries both directions, and sets the better one in `input`.
     ArrangedParts best(layered::Input& input) const {
-        constexpr double costOfCrossing = 0.08, costOfWrapping = 0.5, costOfRightwards = 0.25;
+        constexpr double costOfCrossing = 0.08, costOfWrapping = 0.5;
+        // Only layers from the top down join such callers in a stem.
+        const double costOfRightwards = input.stems && hasSharedTargets(input) ? 1 : 0.25;
         ArrangedParts found;
         std::pair<bool, double> least;
         layered::Input tried = input;

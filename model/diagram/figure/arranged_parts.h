@@ -15,6 +15,7 @@ struct ArrangedParts {
     std::vector<layered::Frame> frames = {};
     Box bounds = {};
     bool fits = false;
+    bool entryPorts = false; // Only the lines to entries bear their ports.
 };
 
 // Without a known call, the parts stand in the bands Entry, Inside and Data. Their frames have

@@ -15,7 +15,6 @@ Element::Form formOf(const FigurePart& part) {
     case FigurePart::Role::Entry: return Element::Form::Ingress;
     case FigurePart::Role::Store: return Element::Form::Store;
     case FigurePart::Role::Queue: return Element::Form::Queue;
-    case FigurePart::Role::Service: return Element::Form::Sign;
     default: return Element::Form::Card;
     }
 }
@@ -111,9 +110,7 @@ Point Face::size() const {
     Point size{0, padding_ + faceRow * double(rows_.size())};
     for (const Row& row : rows_) size.x = std::max(size.x, widthOf(row));
     if (part_.role == Role::Visitors) return {size.x + 8, 26};
-    size.x += part_.role == Role::Entry                                  ? 36
-              : part_.role == Role::Queue || part_.role == Role::Service ? 16 + endOfQueue
-                                                                         : 17;
+    size.x += part_.role == Role::Entry ? 36 : part_.role == Role::Queue ? 16 + endOfQueue : 17;
     return {std::max(leastWidth, std::ceil(size.x)),
             size.y + (part_.role == Role::Store ? lidOfStore + usualPadding - padding_ : 0)};
 }

@@ -1,9 +1,76 @@
 // Makes a figure smaller by letting one part stand for several.
+#include "base/strings.h"
 #include "diagram/figure/parts.h"
 
 #include <algorithm>
 
 namespace maqueta::diagram {
+namespace {
+
+void standFor(FigurePart& part, const FigurePart& other) {
+    part.services.push_back(other.node);
+    part.services.insert(part.services.end(), other.services.begin(), other.services.end());
+}
+
+// Removes the parts that are marked, with their calls.
+void erase(FigureParts& figure, const std::vector<bool>& marked) {
+    std::vector<FigurePart> kept;
+    std::vector<std::size_t> place;
+    for (std::size_t p = 0; p < figure.parts.size(); ++p) {
+        place.push_back(kept.size());
+        if (!marked[p]) kept.push_back(std::move(figure.parts[p]));
+    }
+    figure.parts = std::move(kept);
+    std::erase_if(figure.calls,
+                  [&](const FigureCall& call) { return marked[call.from] || marked[call.to]; });
+    for (FigureCall& call : figure.calls) call.from = place[call.from], call.to = place[call.to];
+}
+
+// All that a figure shows of a part and its lines, but for its name.
+auto lookOf(const FigureParts& figure, std::size_t index) {
+    const FigurePart& part = figure.parts[index];
+    std::set<
+        std::tuple<bool, std::size_t, std::set<std::int32_t>, std::vector<std::string>, bool, bool>>
+        lines;
+    for (const FigureCall& call : figure.calls)
+        if (call.from == index || call.to == index)
+            lines.emplace(call.from == index, call.from + call.to - index, call.ports, call.paths,
+                          call.dashed, call.problem.has_value());
+    return std::tuple(part.role, part.group, part.facts, part.ports, part.bytes, part.pods,
+                      part.unready, part.broken, part.badges, part.letter, lines);
+}
+
+} // namespace
+
+FigureParts withNumberedPartsFolded(FigureParts whole, const Survey& survey) {
+    constexpr std::size_t leastParts = 3;
+    std::map<std::string, std::map<int, std::size_t>> series; // By what precedes the number.
+    for (std::size_t p = 0; p < whole.parts.size(); ++p) {
+        const std::string& name = whole.parts[p].name;
+        const std::size_t digits = name.rfind('-') + 1;
+        if (const auto number = base::wholeNumber<int>(std::string_view(name).substr(digits));
+            number && whole.parts[p].pods > 0)
+            series[name.substr(0, digits)][*number] = p;
+    }
+    std::vector<bool> folded(whole.parts.size());
+    for (const auto& [stem, parts] : series) {
+        const int least = parts.begin()->first, most = parts.rbegin()->first;
+        const auto look = lookOf(whole, parts.begin()->second);
+        if (parts.size() < leastParts || std::size_t(most - least) + 1 != parts.size() ||
+            std::ranges::any_of(
+                parts, [&](const auto& each) { return lookOf(whole, each.second) != look; }))
+            continue;
+        FigurePart& first = whole.parts[parts.begin()->second];
+        for (const auto& [number, p] : parts)
+            if (number != least) folded[p] = true, standFor(first, whole.parts[p]);
+        first.name += "…" + std::to_string(most);
+        first.facts.insert(first.facts.begin(),
+                           survey.say({MAQUETA_TEXT("Board", "{n} alike"),
+                                       {{"n", std::to_string(parts.size())}}}));
+    }
+    erase(whole, folded);
+    return whole;
+}
 
 std::vector<std::size_t> callsToOwnStores(const FigureParts& figure) {
     std::vector<std::size_t> calls(figure.parts.size()), callers(figure.parts.size()), found;
@@ -29,19 +96,10 @@ FigureParts withOwnStoresFolded(FigureParts whole) {
         const FigureCall& call = whole.calls[c];
         FigurePart &owner = whole.parts[call.from], &store = whole.parts[call.to];
         owner.hasOwnStore = folded[call.to] = true;
-        owner.services.push_back(store.node);
-        owner.services.insert(owner.services.end(), store.services.begin(), store.services.end());
+        standFor(owner, store);
         whole.guessesOwnStores = whole.guessesOwnStores || call.dashed;
     }
-    std::vector<FigurePart> kept;
-    std::vector<std::size_t> place;
-    for (std::size_t p = 0; p < whole.parts.size(); ++p) {
-        place.push_back(kept.size());
-        if (!folded[p]) kept.push_back(std::move(whole.parts[p]));
-    }
-    whole.parts = std::move(kept);
-    std::erase_if(whole.calls, [&](const FigureCall& call) { return folded[call.to]; });
-    for (FigureCall& call : whole.calls) call.from = place[call.from], call.to = place[call.to];
+    erase(whole, folded);
     whole.knowsCalls = std::ranges::any_of(
         whole.calls, [&](const FigureCall& call) { return !isWayIn(whole.parts[call.from]); });
     whole.usualPort = 0; // It was the stores'.

@@ -84,7 +84,6 @@ private:
         part.badges = plan.badges;
         part.letter = survey_.badgeOf(plan.key);
         if (const auto* service = node.as<application::Service>()) {
-            part.role = Role::Service;
             part.facts = {service->externalName.empty()
                               ? survey_.say({MAQUETA_TEXT("Board", "Service without pods")})
                               : service->externalName};

@@ -7,16 +7,7 @@
 namespace maqueta::diagram {
 
 struct FigurePart {
-    enum class Role : std::uint8_t {
-        Visitors,
-        Entry,
-        Workload,
-        Store,
-        Queue,
-        Service,
-        Missing,
-        Group
-    };
+    enum class Role : std::uint8_t { Visitors, Entry, Workload, Store, Queue, Missing, Group };
 
     std::string key; // As Unit::key.
     Role role = Role::Workload;
@@ -76,6 +67,8 @@ FigureParts partsOf(const Survey& survey);
 std::vector<std::size_t> callsToOwnStores(const FigureParts& figure);
 // Where there are many of those, a sign in its caller's box stands for each store.
 FigureParts withOwnStoresFolded(FigureParts whole);
+// "store-0…2" stands for three or more workloads that differ only in their number.
+FigureParts withNumberedPartsFolded(FigureParts whole, const Survey& survey);
 // Puts one part in the place of each group.
 FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey);
 

@@ -67,27 +67,37 @@ private:
         int style;
     };
 
-    // A stem is a lane, so it needs a layer to pass. Each layer of targets gets one stem at most.
+    // Each layer of targets gets one stem at most. Without any, the callers of one layer may share
+    // one to targets in several.
     void findStems() {
-        std::map<std::tuple<std::size_t, int, std::size_t>, Lines> calls; // Of vertices, not pins.
+        using Calls = std::map<std::tuple<std::size_t, int, std::size_t>, Lines>;
+        Calls byTarget, byCaller; // Of vertices, not pins. The keys are layer, style and group.
         for (const auto& [upper, lower, style] : downwards())
             if (const std::size_t group = graph_.vertices[lower].group;
-                ranks_[upper] < ranks_[lower] && graph_.vertices[upper].group == group)
-                calls[{ranks_[lower], style, group}][upper].insert(lower);
-        PinSet served;
-        for (const auto& [key, lines] : calls) {
-            const Net net = largestNet(lines);
-            if (net.uppers.size() < 2 || net.lowers.size() < 2 ||
-                !served.insert(std::get<0>(key)).second)
-                continue;
-            const std::size_t layer = ranks_[net.lowers.front()];
-            if (std::ranges::any_of(net.uppers,
-                                    [&](std::size_t v) { return ranks_[v] + 1 == layer; }))
-                for (std::size_t& rank : ranks_) rank += rank >= layer ? 1 : 0;
-            for (const std::size_t upper : net.uppers)
-                for (const std::size_t lower : net.lowers)
-                    stems_[{upper, lower, std::get<1>(key)}] = net.lowers.front();
+                ranks_[upper] < ranks_[lower] && graph_.vertices[upper].group == group) {
+                byTarget[{ranks_[lower], style, group}][upper].insert(lower);
+                byCaller[{ranks_[upper], style, group}][upper].insert(lower);
+            }
+        for (const Calls* calls : {&byTarget, &byCaller}) {
+            PinSet served;
+            for (const auto& [key, lines] : *calls)
+                if (const Net net = largestNet(lines); net.uppers.size() > 1 &&
+                                                       net.lowers.size() > 1 &&
+                                                       served.insert(std::get<0>(key)).second)
+                    addStem(net, std::get<1>(key));
+            if (!stems_.empty()) return;
         }
+    }
+
+    // A stem is a lane, so it needs a layer to pass.
+    void addStem(const Net& net, int style) {
+        const std::size_t layer =
+            ranks_[std::ranges::min(net.lowers, {}, [&](std::size_t v) { return ranks_[v]; })];
+        if (std::ranges::any_of(net.uppers, [&](std::size_t v) { return ranks_[v] + 1 == layer; }))
+            for (std::size_t& rank : ranks_) rank += rank >= layer ? 1 : 0;
+        for (const std::size_t upper : net.uppers)
+            for (const std::size_t lower : net.lowers)
+                stems_[{upper, lower, style}] = net.lowers.front();
     }
 
     void addSides(std::size_t group) {

@@ -225,7 +225,8 @@ QPainterPath dashesAlong(const diagram::Road& road, const std::vector<diagram::P
         const bool dashed = std::ranges::any_of(corners, isWithin(0.86 * radius))
                                 ? std::ranges::any_of(corners, isWithin(0.57 * radius))
                                 : phase < dash;
-        const bool drawn = dashed && std::ranges::none_of(gaps, isWithin(dash));
+        const bool touchesBox = step <= 2;
+        const bool drawn = (dashed || touchesBox) && std::ranges::none_of(gaps, isWithin(dash));
         if (drawn) down ? dashes.lineTo(at) : dashes.moveTo(at);
         down = drawn;
     }

@@ -25,8 +25,7 @@ QColor mixed(const QColor& ground, const QColor& ink, double share) {
 // Each mark also differs in grey: by its ground, or by the width of its border.
 FigureInks inksOf(const Drawing& d, const diagram::Element& element) {
     const QColor paper = d(Tone::Panel), grey = mixed(paper, d(Tone::Road), 0.65);
-    const bool tinted = element.form == FigureForm::Store || element.form == FigureForm::Queue ||
-                        element.form == FigureForm::Sign;
+    const bool tinted = element.form == FigureForm::Store || element.form == FigureForm::Queue;
     FigureInks inks{tinted ? d(Tone::Road) : paper, d(tinted ? Tone::InkSoft : Tone::RoadLine)};
     switch (element.mark) {
     case FigureMark::None:
@@ -68,7 +67,7 @@ QPainterPath shapeOf(const diagram::Element& element, const QRectF& b, QPainterP
             marks.arcMoveTo(right.translated(-back, 0), 90);
             marks.arcTo(right.translated(-back, 0), 90, 180);
         }
-    } else if (element.form == FigureForm::Ingress || element.form == FigureForm::Sign) {
+    } else if (element.form == FigureForm::Ingress) {
         return outlineOf(element, b);
     } else {
         const double radius =
