@@ -1285,10 +1285,6 @@
         <source>beside a name: its own store ({n} in all)</source>
         <translation>junto a un nombre: su propio almacén ({n} en total)</translation>
     </message>
-    <message>
-        <source>{n} alike</source>
-        <translation>{n} iguales</translation>
-    </message>
 </context>
 <context>
     <name>CanvasText</name>

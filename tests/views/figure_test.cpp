@@ -370,8 +370,8 @@ private Q_SLOTS:
                 others += figureUnit("shop", QStringLiteral("shard-%1").arg(i), "log:80");
             return DrawnFigure(frameOfManifests(yaml + others), cluster::Subject::Application);
         };
-        QVERIFY(with("log:80").says("0…10") && with("log:80").says("11 alike"));
-        QVERIFY(!with("shop-part-0:80").says("alike"));
+        QVERIFY(with("log:80").says("0…10") && with("log:80").says("11 Deployments"));
+        QVERIFY(!with("shop-part-0:80").says("Deployments"));
     }
 
     void aQueueBehindALoadBalancerHasVisitors() {

@@ -359,8 +359,7 @@ void drawFigure(const Survey& survey, Board& board) {
     constexpr std::size_t fewParts = 9, manyParts = 12;
     const LayoutOptions& options = survey.options();
     FigureParts figure = withOwnStoresFolded(partsOf(survey));
-    if (figure.parts.size() > manyParts)
-        figure = withNumberedPartsFolded(std::move(figure), survey);
+    if (figure.parts.size() > manyParts) figure = withNumberedPartsFolded(std::move(figure));
     if (figure.parts.empty()) return;
     // Frames that somebody has asked for go before the bands.
     if (figure.frames.empty() && knowsOnlyOwnStores(figure)) figure.knowsCalls = false;

@@ -207,6 +207,7 @@ private:
                 at != survey_.options().positions.end())
                 input.places.insert(*at);
         if (!input.places.empty()) return placed(input);
+        sortByName(input, cluster::allIndices(figure_.parts.size()));
         alignLoneBlocks(input, noCallGroup);
         input.stems = !fills();
         ArrangedParts found = best(input);
@@ -241,15 +242,18 @@ private:
         return of.bounds.movedBy(by);
     }
 
-    // The blocks stand in the order of their names.
+    // Where nothing else decides, blocks stand in the order of their keys.
+    void sortByName(layered::Input& input, const std::vector<std::size_t>& parts) const {
+        for (std::size_t b = 0; b < parts.size(); ++b)
+            input.blocks[b].key.insert(0, figure_.parts[parts[b]].name + ' ');
+    }
+
     layered::Input bandInput(const std::vector<std::size_t>& parts,
                              const std::vector<std::size_t>& calls) const {
         layered::Input input = inputOf(parts, calls);
         input.pageWidth -= forBandTitle + aroundBand;
-        for (std::size_t b = 0; b < parts.size(); ++b) {
-            input.blocks[b].key.insert(0, figure_.parts[parts[b]].name + ' ');
-            input.blocks[b].group.clear();
-        }
+        sortByName(input, parts);
+        for (layered::Block& block : input.blocks) block.group.clear();
         return input;
     }
 

@@ -36,13 +36,13 @@ auto lookOf(const FigureParts& figure, std::size_t index) {
         if (call.from == index || call.to == index)
             lines.emplace(call.from == index, call.from + call.to - index, call.ports, call.paths,
                           call.dashed, call.problem.has_value());
-    return std::tuple(part.role, part.group, part.facts, part.ports, part.bytes, part.pods,
-                      part.unready, part.broken, part.badges, part.letter, lines);
+    return std::tuple(part.node->id.kind, part.role, part.group, part.facts, part.ports, part.bytes,
+                      part.pods, part.unready, part.broken, part.badges, part.letter, lines);
 }
 
 } // namespace
 
-FigureParts withNumberedPartsFolded(FigureParts whole, const Survey& survey) {
+FigureParts withNumberedPartsFolded(FigureParts whole) {
     constexpr std::size_t leastParts = 3;
     std::map<std::string, std::map<int, std::size_t>> series; // By what precedes the number.
     for (std::size_t p = 0; p < whole.parts.size(); ++p) {
@@ -64,9 +64,12 @@ FigureParts withNumberedPartsFolded(FigureParts whole, const Survey& survey) {
         for (const auto& [number, p] : parts)
             if (number != least) folded[p] = true, standFor(first, whole.parts[p]);
         first.name += "…" + std::to_string(most);
+        const auto count = std::int32_t(parts.size());
+        first.pods *= count;
+        first.unready *= count;
+        std::erase(first.facts, first.node->id.kind);
         first.facts.insert(first.facts.begin(),
-                           survey.say({MAQUETA_TEXT("Board", "{n} alike"),
-                                       {{"n", std::to_string(parts.size())}}}));
+                           std::to_string(count) + ' ' + first.node->id.kind + 's');
     }
     erase(whole, folded);
     return whole;

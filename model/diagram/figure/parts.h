@@ -68,7 +68,7 @@ std::vector<std::size_t> callsToOwnStores(const FigureParts& figure);
 // Where there are many of those, a sign in its caller's box stands for each store.
 FigureParts withOwnStoresFolded(FigureParts whole);
 // "store-0…2" stands for three or more workloads that differ only in their number.
-FigureParts withNumberedPartsFolded(FigureParts whole, const Survey& survey);
+FigureParts withNumberedPartsFolded(FigureParts whole);
 // Puts one part in the place of each group.
 FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey);
 

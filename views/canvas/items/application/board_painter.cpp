@@ -202,35 +202,34 @@ QPainterPath pathWithGaps(const diagram::Road& road, const std::vector<diagram::
     return path;
 }
 
-// Dashes lie on a grid of the board, so lines that have joined do not fill each other's gaps.
+// Dashes lie on a grid of the board, so lines that have joined do not fill each other's gaps. They
+// are short, so that a corner has several and shows its direction. Returns their outline.
 QPainterPath dashesAlong(const diagram::Road& road, const std::vector<diagram::Point>& gaps,
-                         diagram::Point origin) {
-    constexpr int period = 8, dash = 5;
-    constexpr double radius = 8;
+                         diagram::Point origin, double width) {
+    constexpr double period = 6, dash = 4, radius = 8, step = 0.5, aroundGap = 5;
     const QPainterPath whole = toQt(road, radius);
     const std::vector corners(road.points.begin() + 1, road.points.end() - 1);
-    const double length = whole.length();
+    const int steps = int(whole.length() / step);
     QPainterPath dashes;
     bool down = false;
-    for (int step = 0; step <= int(length); ++step) {
-        const QPointF at = whole.pointAtPercent(whole.percentAtLength(step));
-        const int phase =
-            int(std::floor(at.x() + origin.x) + std::floor(at.y() + origin.y)) & (period - 1);
+    for (int i = 0; i <= steps; ++i) {
+        const QPointF at = whole.pointAtPercent(whole.percentAtLength(i * step));
         const auto isWithin = [&](double reach) {
             return [&, reach](diagram::Point point) {
                 return diagram::distance(point, {at.x(), at.y()}) < reach;
             };
         };
-        // A corner has one dash in its middle. Without it the line would seem to end there.
-        const bool dashed = std::ranges::any_of(corners, isWithin(0.86 * radius))
-                                ? std::ranges::any_of(corners, isWithin(0.57 * radius))
-                                : phase < dash;
-        const bool touchesBox = step <= 2;
-        const bool drawn = (dashed || touchesBox) && std::ranges::none_of(gaps, isWithin(dash));
+        const auto corner = std::ranges::find_if(corners, isWithin(radius));
+        const double along = corner == corners.end()
+                                 ? at.x() + origin.x + at.y() + origin.y
+                                 : std::abs(at.x() - corner->x) - std::abs(at.y() - corner->y);
+        const bool drawn = std::abs(std::remainder(along, period)) <= dash / 2 &&
+                           std::ranges::none_of(gaps, isWithin(aroundGap));
         if (drawn) down ? dashes.lineTo(at) : dashes.moveTo(at);
         down = drawn;
     }
-    return dashes;
+    QPainterPathStroker stroker(QPen(Qt::black, width, Qt::SolidLine, Qt::FlatCap));
+    return stroker.createStroke(dashes);
 }
 
 } // namespace
@@ -354,7 +353,7 @@ void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Conn
     if (!dangles) road.points.back() = tip - way * std::min(length, arrowheadLength - 2);
     const bool dashed = connector.problem || connector.dashed;
     if (dashed && board.onPaper)
-        d.stroke(dashesAlong(road, gaps, connector.road.points.front()), ink, width);
+        d.fill(dashesAlong(road, gaps, connector.road.points.front(), width), ink);
     else
         d.stroke(pathWithGaps(road, gaps), ink, width,
                  dashed ? QVector<double>{5, 4} : QVector<double>());
