@@ -327,6 +327,10 @@
         <source>in the key {key} of the Secret {name}</source>
         <translation>en la clave {key} del Secret {name}</translation>
     </message>
+    <message>
+        <source>in a NetworkPolicy</source>
+        <translation>en una NetworkPolicy</translation>
+    </message>
 </context>
 <context>
     <name>Beats</name>
@@ -1284,6 +1288,10 @@
     <message>
         <source>beside a name: its own store ({n} in all)</source>
         <translation>junto a un nombre: su propio almacén ({n} en total)</translation>
+    </message>
+    <message>
+        <source>allowed by a NetworkPolicy, so likely a call</source>
+        <translation>permitida por una NetworkPolicy: llamada probable</translation>
     </message>
 </context>
 <context>

@@ -266,8 +266,8 @@ private Q_SLOTS:
     }
 
     void whatDoesNotFitGetsAnOverviewAndAPageForEachGroup() {
-        views::Frame frame = frameOfManifests(figureChain("north", 11) + figureChain("south", 11) +
-                                              figureChain("west", 11) +
+        views::Frame frame = frameOfManifests(figureChain("north", 14) + figureChain("south", 14) +
+                                              figureChain("west", 14) +
                                               figureUnit("west", "gate", "north-part-0.north:80"));
         diagram::LayoutOptions layout;
         layout.notes = {{.id = 1,

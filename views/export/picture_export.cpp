@@ -42,6 +42,7 @@ std::string outlinePattern(const char* pattern) {
 // Returns the glyph of a kind as the data of an SVG path.
 std::string glyphPathData(const std::string& kind) {
     if (kind == "Badge") return "M-9 0a9 9 0 1 0 18 0a9 9 0 1 0-18 0";
+    if (kind == "Store") return "M-8-5a8 3 0 0 0 16 0a8 3 0 0 0-16 0v10a8 3 0 0 0 16 0v-10";
     if (kind == "Spare") return "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0";
     if (kind == "Works") // A glyph is only stroked, so a spiral fills the dot.
         return "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0h1a3 3 0 1 0 6 0a3 3 0 1 0-6 0h1.4"

@@ -122,10 +122,12 @@ private:
         constexpr std::size_t mostPairs = 9;
         if (callers == callees || callers.size() * callees.size() > mostPairs) return;
         for (const Node* from : callers)
-            for (const Node* to : callees) add(*from, *to);
+            for (const Node* to : callees)
+                add(*from, *to, {MAQUETA_TEXT("Application", "in a NetworkPolicy")});
     }
 
-    void add(const Node& from, const Node& to) {
+    // Only a guess from a policy says where it was `found`.
+    void add(const Node& from, const Node& to, base::Sentence found = {}) {
         if (&from == &to || callersOf(to).contains(from.id) || callersOf(from).contains(to.id) ||
             !allows(to, from, true) || !allows(from, to, false))
             return;
@@ -135,6 +137,7 @@ private:
                                 .from = from.id,
                                 .to = target,
                                 .origin = EdgeOrigin::Guess,
+                                .found = std::move(found),
                                 .guessed = true});
     }
 

@@ -199,6 +199,23 @@ private:
             sketch_.say({MAQUETA_TEXT("Board", "and {caller}"), {{"caller", last}}}));
     }
 
+    // A stem may lead to targets in several layers, which then share no track.
+    void nameStem(LineWords& words) const {
+        for (std::size_t c = 0; c < figure_.calls.size(); ++c) {
+            const std::vector<Point>& p = board_.connectors[c].road.points;
+            if (p.size() < 6 || p[p.size() - 3].x != p[p.size() - 4].x) continue;
+            const Point foot = p[p.size() - 3];
+            std::set<std::size_t> callers, targets;
+            for (std::size_t other = 0; other < figure_.calls.size(); ++other)
+                if (board_.connectors[other].road.crosses(squareAround(foot - Point{0, 2}, 0.1)))
+                    callers.insert(figure_.calls[other].from),
+                        targets.insert(figure_.calls[other].to);
+            if (callers.size() > 1 && targets.size() > 1 && callers != targets &&
+                nameCallers(words, c, foot.y - p[p.size() - 4].y, callers))
+                return;
+        }
+    }
+
     // Lines of several callers to several targets meet on one track only where each calls each.
     // Their names stand at its stem. Beside a track they could be taken for those of another line.
     void explainSharedTrunks(LineWords& words) {
@@ -245,7 +262,7 @@ private:
             return trunk.callers.size() < 2 || trunk.targets.size() < 2 ||
                    trunk.callers == trunk.targets;
         });
-        if (trunks.empty()) return;
+        if (trunks.empty()) return nameStem(words);
         bool named = false;
         for (const Trunk& trunk : trunks)
             named = (trunk.stem > 0 && nameCallers(words, trunk.call, trunk.stem, trunk.callers)) ||
@@ -272,9 +289,11 @@ private:
             reasons.insert(
                 isScrape(edge)
                     ? MAQUETA_TEXT("Board", "collects metrics (not all targets are shown)")
-                : edge.origin == application::EdgeOrigin::Guess
+                : edge.origin != application::EdgeOrigin::Guess
+                    ? MAQUETA_TEXT("Board", "likely call")
+                : edge.found.empty()
                     ? MAQUETA_TEXT("Board", "guessed, without an address")
-                    : MAQUETA_TEXT("Board", "likely call"));
+                    : MAQUETA_TEXT("Board", "allowed by a NetworkPolicy, so likely a call"));
         }
         return reasons.size() > 1 || survey_.options().fillsPage ? MAQUETA_TEXT("Board", "guessed")
                                                                  : reasons.begin()->data();

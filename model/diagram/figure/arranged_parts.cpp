@@ -42,6 +42,7 @@ public:
     ArrangedParts run() const {
         ArrangedParts out =
             figure_.knowsCalls || !survey_.options().positions.empty() ? inLayers() : inBands();
+        if (fills() && survey_.options().positions.empty()) spread(out);
         out.says = says_;
         out.entryPorts = hasEntryPorts();
         out.fits = fits(out.bounds);
@@ -168,6 +169,23 @@ private:
             input.stretch.*axis = least;
         }
         return now;
+    }
+
+    // What the gaps could not fill of a slide, larger boxes do. Every line keeps to its boxes.
+    void spread(ArrangedParts& all) const {
+        constexpr double mostSpread = 1.9, share = 0.97;
+        const Point wanted = page_ * (share / enlargement(all.bounds));
+        const Point by{std::clamp(wanted.x / all.bounds.w, 1.0, mostSpread),
+                       std::clamp(wanted.y / all.bounds.h, 1.0, mostSpread)};
+        const auto grow = [&](Box& box) {
+            box = {box.x * by.x, box.y * by.y, box.w * by.x, box.h * by.y};
+        };
+        for (Box& box : all.boxes) grow(box);
+        for (layered::Frame& frame : all.frames) grow(frame.box), frame.titleX *= by.x;
+        for (layered::Route& route : all.routes)
+            for (auto* points : {&route.road.points, &route.gaps})
+                for (Point& point : *points) point = {point.x * by.x, point.y * by.y};
+        grow(all.bounds);
     }
 
     // Lines and their words are easier to follow with more room, where the page has it.
