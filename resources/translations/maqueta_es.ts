@@ -1210,10 +1210,6 @@
         <translation>API server</translation>
     </message>
     <message>
-        <source>admission webhooks</source>
-        <translation>webhooks de admisión</translation>
-    </message>
-    <message>
         <source>undeclared Service</source>
         <translation>Service no declarado</translation>
     </message>
@@ -1292,6 +1288,14 @@
     <message>
         <source>allowed by a NetworkPolicy, so likely a call</source>
         <translation>permitida por una NetworkPolicy: llamada probable</translation>
+    </message>
+    <message>
+        <source>the cluster calls its webhooks</source>
+        <translation>el clúster llama a sus webhooks</translation>
+    </message>
+    <message>
+        <source>one pod per node</source>
+        <translation>un pod por nodo</translation>
     </message>
 </context>
 <context>

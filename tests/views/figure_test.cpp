@@ -266,8 +266,8 @@ private Q_SLOTS:
     }
 
     void whatDoesNotFitGetsAnOverviewAndAPageForEachGroup() {
-        views::Frame frame = frameOfManifests(figureChain("north", 14) + figureChain("south", 14) +
-                                              figureChain("west", 14) +
+        views::Frame frame = frameOfManifests(figureChain("north", 18) + figureChain("south", 18) +
+                                              figureChain("west", 18) +
                                               figureUnit("west", "gate", "north-part-0.north:80"));
         diagram::LayoutOptions layout;
         layout.notes = {{.id = 1,

@@ -117,7 +117,7 @@ Point Face::size() const {
 
 std::size_t Face::draw(Sketch& sketch, const Box& box) const {
     using Role = FigurePart::Role;
-    const bool dark = part_.role == Role::Entry;
+    const bool dark = part_.role == Role::Entry || part_.isApiServer;
     const std::size_t body = sketch.box(formOf(part_), box, part_.name,
                                         dark ? Element::Mark::Dark : Element::Mark::None);
     const application::ObjectId id = part_.node ? part_.node->id : application::ObjectId();

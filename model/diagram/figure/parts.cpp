@@ -110,7 +110,8 @@ private:
             add({.key = plan.key,
                  .node = plan.main,
                  .name = survey_.say({MAQUETA_TEXT("Board", "API server")}),
-                 .facts = {survey_.say({MAQUETA_TEXT("Board", "admission webhooks")})}});
+                 .facts = {survey_.say({MAQUETA_TEXT("Board", "the cluster calls its webhooks")})}})
+                .isApiServer = true;
             return;
         }
         out_.parts[*apiServer_].services.push_back(plan.main);
@@ -138,6 +139,8 @@ private:
         const ObjectId& id = part.node->id;
         const auto* workload = part.node->as<application::Workload>();
         part.pods = workload ? workload->replicas.value_or(1) : 1;
+        if (cluster::runsOnEachNode(id.kind))
+            part.facts.push_back(survey_.say({MAQUETA_TEXT("Board", "one pod per node")}));
         for (const std::size_t edge : survey_.to(id, EdgeType::Scales)) {
             const auto* scaler =
                 graph_.find(graph_.edges[edge].from)->as<application::Autoscaler>();

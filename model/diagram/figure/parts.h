@@ -24,6 +24,7 @@ struct FigurePart {
     std::int32_t pods = 0, unready = 0;
     std::optional<std::size_t> problem = {}; // Index into Graph::problems.
     bool broken = false;
+    bool isApiServer = false; // It is dark, as in the architecture.
     bool hasOwnStore = false; // That store has no box, and is among `services`.
     bool hasNamesake = false; // Only its facts tell this entry from another.
     // Most parts call a hub, so they bear its letter in place of an arrow.
