@@ -155,6 +155,23 @@ private Q_SLOTS:
         QVERIFY(secret.problems.empty()); // It would repeat what the Secret holds.
     }
 
+    void aDaprComponentIsCalledByThoseInItsScope() {
+        const auto withSidecar = [](const QString& name) {
+            return unit(name).replace(
+                "template: {metadata: {",
+                "template: {metadata: {annotations: {dapr.io/enabled: 'true', dapr.io/app-id: " +
+                    name + "}, ");
+        };
+        const auto with = [&](const QString& scopes) {
+            return edges(
+                figure(withSidecar("a") + withSidecar("b") + unit("c") + unit("mail") +
+                       object("dapr.io/v1alpha1", "Component", "post",
+                              "spec: {metadata: [{name: host, value: mail}]}, scopes: " + scopes)));
+        };
+        QCOMPARE(with("[b]"), "b>mail");
+        QCOMPARE(with("[]"), "a>mail b>mail");
+    }
+
     void noGuessOpposesAKnownCallOrAPolicy() {
         QCOMPARE(edges(figure(unit("c") + unit("c-db", calls("c")))), "c-db>c");
         QCOMPARE(edges(figure(unit("c") + unit("c-db") + admits("c-db", "nobody"))), "");

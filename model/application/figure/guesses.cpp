@@ -4,6 +4,7 @@
 #include "api/view/manifests.h"
 #include "application/figure/other_kinds.h"
 #include "application/figure/tiers.h"
+#include "application/finding/addresses.h"
 #include "base/strings.h"
 
 namespace maqueta::application {
@@ -59,6 +60,38 @@ public:
         }
     }
 
+    // Dapr's sidecar calls for a pod what its Configuration names, and the Components in its scope.
+    void followDapr(const Node& settings) {
+        const api::Located manifest{*settings.manifest};
+        const auto scopes = manifest.all("scopes");
+        std::vector<api::Located> texts = manifest.all("spec.metadata.value");
+        texts.push_back(manifest.at("spec.tracing.zipkin.endpointAddress"));
+        const auto uses = [&](const Node& user) {
+            const Labels notes =
+                labelsAt(api::templateOf(*user.manifest).at("metadata.annotations"));
+            const auto has = [&](const char* key, const std::string& value) {
+                return notes.contains(key) && notes.at(key) == value;
+            };
+            if (settings.id.kind == "Configuration") return has("dapr.io/config", settings.id.name);
+            return has("dapr.io/enabled", "true") &&
+                   (scopes.empty() || std::ranges::any_of(scopes, [&](const api::Located& scope) {
+                        return has("dapr.io/app-id", scope.text());
+                    }));
+        };
+        std::int32_t port = 0; // It may stand beside the host.
+        for (const api::Located& setting : manifest.all("spec.metadata"))
+            if (const api::Located given = setting.at("value"); setting.text("name") == "port")
+                port = finding::portNumberOf(given.value.is_string() ? given.text()
+                                                                     : given.value.dump());
+        for (const api::Located& text : texts)
+            for (const finding::Address& address :
+                 finding::addressesIn(text.text(), "HOST", finding::TextSort::Value))
+                if (const Node* target = behind({"Service", settings.id.ns, address.host}))
+                    for (const Node* user : byNamespace_[settings.id.ns])
+                        if (uses(*user))
+                            add(*user, *target, {.port = address.port != 0 ? address.port : port});
+    }
+
     // "orders-db" belongs to "orders" or "orders-service".
     void followName(const Node& database) {
         if (!callersOf(database).empty()) return;
@@ -70,6 +103,12 @@ public:
     }
 
 private:
+    const Node* behind(const ObjectId& service) {
+        for (const Node* node : byNamespace_[service.ns])
+            if (base::isAmong(service, services_[node->id])) return node;
+        return nullptr;
+    }
+
     bool takes(const api::Located& peer, const std::string& own, const Node& node) const {
         const api::Located spaces = peer.at("namespaceSelector");
         if (spaces.value.is_null() && node.id.ns != own) return false;
@@ -123,22 +162,23 @@ private:
         if (callers == callees || callers.size() * callees.size() > mostPairs) return;
         for (const Node* from : callers)
             for (const Node* to : callees)
-                add(*from, *to, {MAQUETA_TEXT("Application", "in a NetworkPolicy")});
+                add(*from, *to, guess({MAQUETA_TEXT("Application", "in a NetworkPolicy")}));
     }
 
-    // Only a guess from a policy says where it was `found`.
-    void add(const Node& from, const Node& to, base::Sentence found = {}) {
+    static Edge guess(base::Sentence found = {}) {
+        return {.origin = EdgeOrigin::Guess, .found = std::move(found), .guessed = true};
+    }
+
+    // Only a guess from a policy says where it was found.
+    void add(const Node& from, const Node& to, Edge call = guess()) {
         if (&from == &to || callersOf(to).contains(from.id) || callersOf(from).contains(to.id) ||
             !allows(to, from, true) || !allows(from, to, false))
             return;
-        const ObjectId& target = services_[to.id].empty() ? to.id : services_[to.id].front();
-        callers_[target].insert(from.id);
-        graph_.edges.push_back({.type = EdgeType::Calls,
-                                .from = from.id,
-                                .to = target,
-                                .origin = EdgeOrigin::Guess,
-                                .found = std::move(found),
-                                .guessed = true});
+        call.type = EdgeType::Calls;
+        call.from = from.id;
+        call.to = services_[to.id].empty() ? to.id : services_[to.id].front();
+        callers_[call.to].insert(from.id);
+        graph_.edges.push_back(std::move(call));
     }
 
     Graph& graph_;
@@ -185,6 +225,9 @@ void addGuessedCalls(Graph& graph) {
         if (node.as<Policy>()) guesser.followPolicy(node);
     for (const Node& node : graph.nodes)
         if (node.id.kind == "Prometheus") guesser.followMonitors(node);
+    for (const Node& node : graph.others)
+        if (api::Located{*node.manifest}.text("apiVersion").starts_with("dapr.io/"))
+            guesser.followDapr(node);
     for (const Node& node : graph.nodes)
         if (tierOf(node) == Tier::Storage) guesser.followName(node);
     graph.sort();

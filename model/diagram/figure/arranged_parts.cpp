@@ -122,7 +122,7 @@ private:
 
     // Tries both directions, and sets the better one in `input`.
     ArrangedParts best(layered::Input& input) const {
-        constexpr double costOfCrossing = 0.08, costOfWrapping = 0.5;
+        constexpr double costOfCrossing = 0.08, costOfWrapping = 0.8;
         // Only layers from the top down join such callers in a stem.
         const double costOfRightwards = input.stems && hasSharedTargets(input) ? 1 : 0.25;
         ArrangedParts found;
@@ -228,8 +228,12 @@ private:
         sortByName(input, cluster::allIndices(figure_.parts.size()));
         alignLoneBlocks(input, noCallGroup);
         input.stems = !fills();
+        input.tucks = fills();
         ArrangedParts found = best(input);
-        if (!fits(found.bounds) && std::exchange(input.stems, false)) found = best(input);
+        if (!fits(found.bounds) && std::exchange(input.stems, false)) {
+            input.tucks = true;
+            found = best(input);
+        }
         return fills() ? stretched(input, std::move(found)) : withAir(input, std::move(found));
     }
 

@@ -74,7 +74,7 @@ public:
             const double thick = layers_[cell.first].height;
             out.boxes.push_back(
                 {best_.xs[v] - cell.before, layers_[cell.first].top, cell.before + cell.after,
-                 vertex.grows && thick < 1.9 * vertex.height ? thick : vertex.height});
+                 vertex.grows && thick < 2.2 * vertex.height ? thick : vertex.height});
         }
         for (std::size_t group = 0; group < graph_.groups.size(); ++group) {
             const std::size_t left = cells_.leftSideOf(group);

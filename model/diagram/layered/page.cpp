@@ -181,7 +181,9 @@ public:
                                                       : freePlace(best.bounds, part.links.empty());
             // A frame of lone blocks takes the shape that adds least to the height.
             for (const double share : {0.62, 0.45, 0.3}) {
-                if (!part.links.empty() || part.blocks.size() == 1 || out_.bounds.empty()) break;
+                if (!part.links.empty() || part.blocks.size() == 1 || out_.bounds.empty() ||
+                    !in_.tucks)
+                    break;
                 DrawnPart tried = drawn(in_, part, share * in_.pageWidth);
                 const Point at = freePlace(tried.bounds, true);
                 if (at.y + tried.bounds.h >= place.y + best.bounds.h - 1) continue;
