@@ -380,8 +380,8 @@ void drawFigure(const Survey& survey, Board& board) {
     FigureParts figure = withOwnStoresFolded(partsOf(survey));
     if (figure.parts.size() > manyParts) figure = withNumberedPartsFolded(std::move(figure));
     if (figure.parts.empty()) return;
-    // Frames that somebody has asked for go before the bands.
     if (figure.frames.empty() && knowsOnlyOwnStores(figure)) figure.knowsCalls = false;
+    // Frames that somebody has asked for go before the bands.
     const bool inBands = !figure.knowsCalls && figure.frames.empty();
     FigureParts layered = figure;
     if (figure.knowsCalls && options.positions.empty()) frameLoneParts(layered, survey);

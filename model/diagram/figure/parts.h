@@ -46,8 +46,8 @@ struct FigureParts {
     std::vector<FigureCall> calls;
     std::map<std::string, std::string> frames = {}; // The title of each group.
     std::string usual = {}, shortenedNames = {};    // Sentences on what the parts do not say.
-    bool knowsCalls = false;
-    bool guessesOwnStores = false; // Of those that are folded.
+    bool knowsCalls = false;                        // Enough of them for layers.
+    bool guessesOwnStores = false;                  // Of those that are folded.
     // The legend has these, where most arrowheads or volumes would repeat them. Otherwise 0.
     std::int32_t usualPort = 0;
     std::int64_t usualBytes = 0;
