@@ -136,8 +136,8 @@ private:
         bool judged = false;
         for (const Node* policy : policies_[own.id.ns]) {
             const api::Located spec = api::Located{*policy->manifest}.at("spec");
-            if (!(in ? policy->as<Policy>()->ingress : policy->as<Policy>()->egress) ||
-                !takes(spec, own.id.ns, own))
+            const auto* facts = policy->as<Policy>();
+            if (!facts || !(in ? facts->ingress : facts->egress) || !takes(spec, own.id.ns, own))
                 continue;
             judged = true;
             for (const api::Located& rule : spec.all(in ? "ingress" : "egress")) {
