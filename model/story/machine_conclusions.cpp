@@ -317,7 +317,8 @@ Conclusion afterRepair(const Story& story, const Picture& now) {
         return {Outcome::Open,
                 {MAQUETA_TEXT("Story", "Not over yet: a deleted pod of {name} still runs."),
                  {{"name", pod->workload}}},
-                {MAQUETA_TEXT("Story", "Its kubelet stops it once it has read the records.")}};
+                {MAQUETA_TEXT(
+                    "Story", "Its kubelet has to stop it, and gives its program time to finish.")}};
     if (back && back->spec.role == cluster::Role::Worker && !cause.get(field::role).empty())
         return {Outcome::Met, workerIsBack(now, *back),
                 podsOn(now, *back) == 0

@@ -303,7 +303,7 @@ Conclusion ofWorkload(const Story& story, const Picture& now, const Named& name)
                            fields}
                 : shortageOf(pods);
     if (story.goal == Goal::Update && !updates && lack.outcome == Outcome::Partly &&
-        pods.workload->updated >= pods.workload->wanted && story.tally.deleted > 0)
+        pods.workload->updated >= pods.workload->wanted && story.tally.deleted > 0 && !pods.ending)
         lack.says = Sentence{MAQUETA_TEXT("Story", "The other version is gone.")} + lack.says;
     return lack;
 }

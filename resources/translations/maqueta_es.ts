@@ -16595,10 +16595,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Aún no ha terminado: un pod borrado de {name} sigue en marcha.</translation>
     </message>
     <message>
-        <source>Its kubelet stops it once it has read the records.</source>
-        <translation>Su kubelet lo detiene en cuanto lee los registros.</translation>
-    </message>
-    <message>
         <source>You drain {node}</source>
         <translation>Vacías {node}</translation>
     </message>
@@ -16609,6 +16605,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Pods never move: a replacement is a new pod, made from the desired state.</source>
         <translation>Los pods nunca se mueven: un sustituto es un pod nuevo, creado a partir del estado deseado.</translation>
+    </message>
+    <message>
+        <source>Its kubelet has to stop it, and gives its program time to finish.</source>
+        <translation>Su kubelet tiene que detenerlo, y da tiempo a su programa para terminar.</translation>
     </message>
 </context>
 <context>
