@@ -164,8 +164,12 @@ QString MachineItem::badge(Tone& tone, bool brief) const {
                                       std::optional(cluster::FaultKind::FullStore));
     const bool unanswered =
         m.on && m.plugged && kubelet && kubelet->running && !kubelet->paused && !refused;
-    // A restore brings back old Leases, which say nothing of the kubelets.
-    if (unanswered && (canvas().picture().restoring || silence < apiLate)) return {};
+    // A restore brings back old Leases, which say nothing of the kubelets until these renew them.
+    const auto& told = canvas().frame().story;
+    const bool restored =
+        canvas().picture().restoring || (told && told->goal == story::Goal::Restore &&
+                                         canvas().picture().now - told->action->at < apiLate);
+    if (unanswered && (restored || silence < apiLate)) return {};
     if (!silence || brief || *silence < newsLate)
         return unanswered ? CanvasText::tr("no API") : CanvasText::tr("silent");
     return (unanswered ? CanvasText::tr("no API for %1 s") : CanvasText::tr("silent for %1 s"))
