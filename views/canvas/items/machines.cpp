@@ -1,5 +1,6 @@
 #include "views/canvas/items/machines.h"
 
+#include "base/strings.h"
 #include "diagram/layout/workers/card_content.h"
 #include "diagram/layout/workers/worker_grid.h"
 #include "views/canvas/canvas_scene.h"
