@@ -224,16 +224,18 @@ private Q_SLOTS:
     void noMoreLinesCrossThanInGraphviz() {
         if (QStandardPaths::findExecutable("dot").isEmpty()) QSKIP("Graphviz is not installed");
         int ours = 0, theirs = 0;
+        QByteArray worse;
         for (std::size_t i = 0; i < figures_.size(); ++i) {
             std::set<std::pair<double, double>> crossings;
             for (const diagram::Connector& line : figures_[i].connectors)
                 for (const diagram::Point gap : line.gaps) crossings.emplace(gap.x, gap.y);
             const int judged = figure_rules::crossingsByDot(figures_[i]);
-            QVERIFY2(std::ssize(crossings) <= judged, seedOf(i));
+            if (std::ssize(crossings) > judged) worse += seedOf(i) + ' ';
             ours += int(crossings.size());
             theirs += judged;
         }
         qInfo() << "crossings:" << ours << "and dot's:" << theirs;
+        QCOMPARE(worse, QByteArray());
         QVERIFY(theirs > 0);
     }
 };

@@ -129,10 +129,12 @@ private:
         return arcs;
     }
 
-    Cells::Hop hop(std::size_t upper, std::size_t lower, std::size_t channel, int style) {
+    // A stem has arrowheads of its own, or those who join its branches would seem to be on it.
+    Cells::Hop hop(std::size_t upper, std::size_t lower, std::size_t channel, int style,
+                   bool ofStem = false) {
         const auto pin = [&](std::size_t cell, bool above) {
-            const auto [at, isNew] =
-                pins_.try_emplace({cell, channel, above, style}, out_.pins.size());
+            const auto [at, isNew] = pins_.try_emplace(
+                {cell, channel, above, style, ofStem && !above}, out_.pins.size());
             if (isNew) out_.pins.push_back({cell, channel, above});
             return at->second;
         };
@@ -169,7 +171,8 @@ private:
             Cell& lane = out_.all[at->second];
             lane.first = std::min(lane.first, top + 1);
             lane.last = std::max(lane.last, bottom - 1);
-            hops = {hop(upper, at->second, top, style), hop(at->second, lower, bottom - 1, style)};
+            hops = {hop(upper, at->second, top, style),
+                    hop(at->second, lower, bottom - 1, style, std::get<4>(key) != noIndex)};
         }
     }
 
@@ -219,7 +222,7 @@ private:
     Indices ranks_;
     // By caller, target and style. The first target of a stem is its key.
     std::map<std::tuple<std::size_t, std::size_t, int>, std::size_t> stems_;
-    std::map<std::tuple<std::size_t, std::size_t, bool, int>, std::size_t> pins_;
+    std::map<std::tuple<std::size_t, std::size_t, bool, int, bool>, std::size_t> pins_;
     std::map<std::size_t, Lines> lines_; // By channel.
     Cells out_;
 };
@@ -232,7 +235,9 @@ Cells cellsOf(const Digraph& graph, const Spacing& spacing, const Indices& ranks
 
 double distanceBetween(const Cell& left, const Cell& right, const Spacing& spacing) {
     const bool boxes = left.kind == Cell::Kind::Vertex && right.kind == Cell::Kind::Vertex;
-    return left.after + right.before + (boxes ? spacing.between : linePitch);
+    const bool besideBox =
+        spacing.stems && (left.kind == Cell::Kind::Vertex || right.kind == Cell::Kind::Vertex);
+    return left.after + right.before + (boxes || besideBox ? spacing.between : linePitch);
 }
 
 } // namespace maqueta::diagram::layered

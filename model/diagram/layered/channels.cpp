@@ -6,7 +6,7 @@ namespace maqueta::diagram::layered {
 namespace {
 
 // Costs are lengths: how much longer the lines may get to avoid each.
-constexpr double costOfJog = 30, costOfCrossedLines = 900, costOfOverlap = 20'000;
+constexpr double costOfJog = 30, costOfCrossedLines = 1500, costOfOverlap = 20'000;
 
 class ChannelRouter {
 public:
@@ -52,6 +52,13 @@ private:
                                                                           : cell.before - corner);
     }
 
+    std::size_t weightOf(std::size_t pin) const {
+        const Indices& others = cells_.pins[pin].others;
+        return others.size() + std::size_t(std::ranges::any_of(others, [&](std::size_t other) {
+                   return middleOf(other) == middleOf(pin);
+               }));
+    }
+
     void spreadPins() {
         constexpr double widestPitch = 56; // A port fits between two arrowheads.
         const auto keyOf = [&](std::size_t p) {
@@ -64,10 +71,18 @@ private:
         for (auto first = pins_.begin(); first != pins_.end();) {
             const auto end = std::find_if(first, pins_.end(),
                                           [&](std::size_t p) { return !areSiblings(*first, p); });
-            const auto gaps = double(end - first - 1);
-            const double pitch =
-                std::clamp(2 * reachOf(*first) / (gaps + 0.6), linePitch, widestPitch);
-            for (double x = middleOf(*first) - gaps * pitch / 2; first != end; x += pitch)
+            // The pin with most lines keeps the middle, where the others have room beside it.
+            const auto main = std::max_element(first, end, [&](std::size_t a, std::size_t b) {
+                return weightOf(a) < weightOf(b);
+            });
+            const auto gaps = double(end - first - 1),
+                       aside = double(std::max(main - first, end - main - 1));
+            const bool keeps = weightOf(*main) > 1 && reachOf(*main) >= aside * linePitch;
+            const double pitch = std::clamp(keeps ? reachOf(*main) / (aside + 0.3)
+                                                  : 2 * reachOf(*first) / (gaps + 0.6),
+                                            linePitch, widestPitch);
+            for (double x = middleOf(*first) - (keeps ? double(main - first) : gaps / 2) * pitch;
+                 first != end; x += pitch)
                 x_[*first++] = x;
         }
     }
@@ -182,6 +197,22 @@ private:
                cells_.pins[pin].others.size() > net.lowers.size();
     }
 
+    // A trunk should leave its caller in the middle, and a lane should go straight on.
+    double costOfShape(const Net& net, const Span& span) const {
+        double cost = costOfJog;
+        for (const auto& [own, others] :
+             {std::pair(&net.uppers, &net.lowers), {&net.lowers, &net.uppers}}) {
+            if (own->size() == 1 && others->size() > 2)
+                cost += 0.6 * std::abs(x_[own->front()] - (span.left + span.right) / 2);
+            for (const std::size_t pin : *own)
+                if (cellOf(pin).kind == Cell::Kind::Lane && !cellOf(pin).passes(channel_) &&
+                    !base::findBy(
+                        *others, [&](std::size_t other) { return x_[other]; }, x_[pin]))
+                    cost += costOfJog;
+        }
+        return cost;
+    }
+
     void measure(std::size_t net) {
         const Net& own = cells_.nets[net];
         Span& span = spans_[net] = {x_[own.uppers.front()], x_[own.uppers.front()]};
@@ -191,13 +222,14 @@ private:
                 span = {std::min(span.left, x_[pin]), std::max(span.right, x_[pin])};
                 touched.push_back(cells_.pins[pin].cell);
             }
-        const double length = span.left < span.right ? span.right - span.left + costOfJog : 0;
+        const double length =
+            span.left < span.right ? span.right - span.left + costOfShape(own, span) : 0;
         out_.cost += length;
         out_.length += length;
         // Where lines of several callers meet one that runs on, a reader must study the curves.
         for (const std::size_t pin : own.uppers)
             if (own.uppers.size() > 1 && span.has(x_[pin]) && runsOn(pin, own))
-                out_.cost += 2 * costOfCrossedLines;
+                out_.cost += 0.7 * costOfCrossedLines;
         // A track that joins a lane, and runs on beyond it, crosses what comes down that lane.
         for (const std::size_t pin : own.lowers)
             if (own.lowers.size() > 1 && span.has(x_[pin]) && cellOf(pin).passes(channel_) &&
@@ -232,7 +264,12 @@ private:
             std::size_t track = 0;
             for (std::size_t k = 0; k < i; ++k) {
                 if (!meet(net, ordered[k])) continue;
-                out_.cost += costAbove(ordered[k], net);
+                // Tracks that run side by side are harder to follow.
+                const Span &own = spans_[net], &other = spans_[ordered[k]];
+                const double beside = 2 * std::max(0.0, std::min(own.right, other.right) -
+                                                            std::max(own.left, other.left));
+                out_.cost += costAbove(ordered[k], net) + beside;
+                out_.length += beside;
                 if (out_.tracks[ordered[k]] != noIndex)
                     track = std::max(track, out_.tracks[ordered[k]] + 1);
             }

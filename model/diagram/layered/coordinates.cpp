@@ -1,5 +1,6 @@
 // Gives each cell its x: near those that it is tied to, and in line with one of them if it can be.
 #include "diagram/layered/cells.h"
+#include "picture/indices.h"
 
 namespace maqueta::diagram::layered {
 namespace {
@@ -7,7 +8,11 @@ namespace {
 class Spreader {
 public:
     Spreader(const Cells& cells, const Indices& order, const Digraph& graph, const Spacing& spacing)
-        : cells_(cells.all), spacing_(spacing) {
+        : cells_(cells.all)
+        , graph_(graph)
+        , spacing_(spacing)
+        , place_(cluster::indicesBy(order.size(), [&](std::size_t i) { return order[i]; }))
+        , leader_(cluster::allIndices(order.size())) {
         Indices inLayer(cells.layers, noIndex), laneInChannel(cells.layers + 1, noIndex);
         for (const std::size_t c : order) {
             const Cell& cell = cells_[c];
@@ -28,37 +33,109 @@ public:
     }
 
     std::vector<double> run() {
-        constexpr int rounds = 30;
-        std::vector<double> least, most;
-        for (const Cell& cell : cells_) least.push_back(cell.before);
-        pushRight(least);
-        double width = spacing_.widest;
+        constexpr std::size_t mostAligned = 80; // The work grows with their square.
+        constexpr double near = 30;
+        for (const Cell& cell : cells_) least_.push_back(cell.before);
+        pushRight(least_);
+        width_ = spacing_.widest;
         for (std::size_t c = 0; c < cells_.size(); ++c)
-            width = std::max(width, least[c] + cells_[c].after);
-        for (const Cell& cell : cells_) most.push_back(width - cell.after);
-        pushLeft(most);
-        for (std::size_t c = 0; c < cells_.size(); ++c) xs_.push_back((least[c] + most[c]) / 2);
-        // Both pushes keep all rules, and so does their mean.
+            width_ = std::max(width_, least_[c] + cells_[c].after);
+        for (const Cell& cell : cells_) most_.push_back(width_ - cell.after);
+        pushLeft(most_);
+        const bool aligns = !spacing_.forWindow && cells_.size() <= mostAligned;
+        xs_.assign(cells_.size(), width_ / 2);
+        if (aligns)
+            for (const auto& [worth, upper, lower] : middleTies()) align(upper, lower);
+        relax(30);
+        bool nearly = false;
+        for (std::size_t c = 0; aligns && c < cells_.size(); ++c)
+            for (const Cell::Tie& tie : cells_[c].down)
+                nearly =
+                    (std::abs(xs_[c] - xs_[tie.other]) < near && align(c, tie.other)) || nearly;
+        if (nearly) relax(8);
+        straighten(aligns);
+        return xs_;
+    }
+
+private:
+    // They hold between leaders, and all rules to a cell come before those from it.
+    struct Rule {
+        std::size_t left, right;
+        double apart;
+    };
+
+    // How far a tie is from the middle of those beside it, in half places. Only the ends of a lane
+    // count.
+    int offCentre(const Cell& cell, const std::vector<Cell::Tie>& ties,
+                  const Cell::Tie& own) const {
+        constexpr int far = 9;
+        if (cell.passes(own.channel)) return far;
+        int sum = 0;
+        for (const Cell::Tie& tie : ties)
+            if (tie.channel == own.channel && tie.other != own.other)
+                sum += place_[tie.other] < place_[own.other] ? 1 : -1;
+        return std::abs(sum);
+    }
+
+    // The ties that should be straight lines, the most important first. A box stands in the middle
+    // above an even number of boxes, but in line with a lane, and with the way in.
+    std::vector<std::tuple<int, std::size_t, std::size_t>> middleTies() const {
+        std::vector<std::tuple<int, std::size_t, std::size_t>> found;
+        for (std::size_t c = 0; c < cells_.size(); ++c)
+            for (const Cell::Tie& tie : cells_[c].down) {
+                const Cell &upper = cells_[c], &lower = cells_[tie.other];
+                const int above = offCentre(upper, upper.down, tie),
+                          below = offCentre(lower, lower.up, {tie.channel, c});
+                const bool lane = upper.kind == Cell::Kind::Lane || lower.kind == Cell::Kind::Lane;
+                const bool wayIn = !lane && graph_.vertices[c].round && !lower.down.empty();
+                if (std::max(above, below) <= (lane || wayIn ? 1 : 0))
+                    found.emplace_back(wayIn ? -1 : 2 * (above + below) + (lane ? 0 : 1), c,
+                                       tie.other);
+            }
+        std::ranges::sort(found);
+        return found;
+    }
+
+    bool isLeftOf(std::size_t left, std::size_t right) const {
+        std::vector<bool> reached(cells_.size());
+        reached[left] = true;
+        for (const Rule& rule : rules_)
+            if (reached[rule.left]) reached[rule.right] = true;
+        return reached[right];
+    }
+
+    // Gives both cells one leader, unless the order or the width forbids it.
+    bool align(std::size_t upper, std::size_t lower) {
+        const std::size_t a = leader_[upper], b = leader_[lower];
+        const double least = std::max(least_[a], least_[b]), most = std::min(most_[a], most_[b]);
+        if (least > most || isLeftOf(a, b) || isLeftOf(b, a)) return false;
+        least_[a] = least_[b] = least;
+        most_[a] = most_[b] = most;
+        pushRight(least_);
+        pushLeft(most_);
+        std::ranges::replace(leader_, b, a);
+        for (Rule& rule : rules_) rule = {leader_[rule.left], leader_[rule.right], rule.apart};
+        std::ranges::stable_sort(rules_, {}, [&](const Rule& rule) { return least_[rule.right]; });
+        return true;
+    }
+
+    // Both pushes keep all rules, and so does their mean.
+    void relax(int rounds) {
+        std::vector<Indices> members(cells_.size());
+        for (std::size_t c = 0; c < cells_.size(); ++c) members[leader_[c]].push_back(c);
         std::vector<double> leftwards;
         for (int round = 0; round <= rounds; ++round) {
             for (std::size_t c = 0; c < cells_.size(); ++c)
-                xs_[c] = std::clamp(round == 0 ? width / 2 : wishOf(c), least[c],
-                                    std::max(least[c], most[c]));
+                if (!members[c].empty())
+                    xs_[c] = std::clamp(round == 0 ? xs_[c] : wishOf(members[c]), least_[c],
+                                        std::max(least_[c], most_[c]));
             leftwards = xs_;
             pushLeft(leftwards);
             pushRight(xs_);
             for (std::size_t c = 0; c < cells_.size(); ++c) xs_[c] = (xs_[c] + leftwards[c]) / 2;
         }
-        straighten(width);
-        return xs_;
+        for (std::size_t c = 0; c < cells_.size(); ++c) xs_[c] = xs_[leader_[c]];
     }
-
-private:
-    // They are sorted by the place of `right`.
-    struct Rule {
-        std::size_t left, right;
-        double apart;
-    };
 
     void pushRight(std::vector<double>& xs) const {
         for (const Rule& rule : rules_)
@@ -70,16 +147,19 @@ private:
     }
 
     // What has no line drifts to the left, and a frame draws together.
-    double wishOf(std::size_t c) const {
+    double wishOf(const Indices& members) const {
         constexpr double drift = 24;
-        const Cell& cell = cells_[c];
-        if (cell.kind == Cell::Kind::Side) return xs_[c] + (isLeftSide(c) ? drift : -drift) / 4;
+        const std::size_t c = leader_[members.front()];
+        if (cells_[c].kind == Cell::Kind::Side)
+            return xs_[c] + (isLeftSide(c) ? drift : -drift) / 4;
         double sum = 0, weight = 0;
-        for (const auto* ties : {&cell.up, &cell.down})
-            for (const Cell::Tie& tie : *ties) {
-                sum += xs_[tie.other] / double(ties->size());
-                weight += 1 / double(ties->size());
-            }
+        for (const std::size_t member : members)
+            for (const auto* ties : {&cells_[member].up, &cells_[member].down})
+                for (const Cell::Tie& tie : *ties)
+                    if (leader_[tie.other] != c) {
+                        sum += xs_[leader_[tie.other]] / double(ties->size());
+                        weight += 1 / double(ties->size());
+                    }
         return weight > 0 ? sum / weight : xs_[c] - drift;
     }
 
@@ -104,18 +184,19 @@ private:
         return xs_[c];
     }
 
-    void straighten(double width) {
+    void straighten(bool aligned) {
         std::vector<std::vector<const Rule*>> rulesOf(cells_.size());
         for (const Rule& rule : rules_)
             rulesOf[rule.left].push_back(&rule), rulesOf[rule.right].push_back(&rule);
-        double left = width;
+        double left = width_;
         for (std::size_t c = 0; c < cells_.size(); ++c)
             if (cells_[c].kind != Cell::Kind::Side)
                 left = std::min(left, xs_[c] - cells_[c].before);
         for (int round = 0; round < 4; ++round)
             for (std::size_t c = 0; c < cells_.size(); ++c) {
+                if (aligned && !(cells_[c].up.empty() && cells_[c].down.empty())) continue;
                 double least = std::min(xs_[c], left + cells_[c].before),
-                       most = width - cells_[c].after;
+                       most = width_ - cells_[c].after;
                 for (const Rule* rule : rulesOf[c])
                     if (rule->right == c)
                         least = std::max(least, xs_[rule->left] + rule->apart);
@@ -123,14 +204,19 @@ private:
                         most = std::min(most, xs_[rule->right] - rule->apart);
                 xs_[c] = inLine(c, least, most);
             }
-        left = width;
+        left = width_;
         for (std::size_t c = 0; c < cells_.size(); ++c)
             left = std::min(left, (xs_[c] *= spacing_.stretch.x) - cells_[c].before);
         for (double& x : xs_) x -= left;
     }
 
     const std::vector<Cell>& cells_;
+    const Digraph& graph_;
     const Spacing& spacing_;
+    Indices place_;  // Of each cell in the order.
+    Indices leader_; // Cells in line have the x of one of them.
+    double width_ = 0;
+    std::vector<double> least_, most_; // The x that the rules and the width allow.
     std::vector<Rule> rules_;
     std::vector<double> xs_;
 };

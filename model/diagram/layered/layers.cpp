@@ -1,4 +1,5 @@
 // Tries several orders of the cells, and draws the best one.
+#include "base/strings.h"
 #include "diagram/layered/cells.h"
 
 #include <memory>
@@ -12,6 +13,8 @@ struct Attempt {
     Channels channels = {};
     double excess = 0; // It is so much too wide.
     double cost = 0;
+
+    double crossings() const { return channels.cost - channels.length; } // Their cost.
 };
 
 class Drawer {
@@ -22,11 +25,9 @@ public:
         const std::size_t count = cells_.all.size(), work = spacing.forWindow ? 1500 : 16'000;
         const std::size_t starts =
             cells_.nets.empty() ? 1 : std::clamp<std::size_t>(work / count / count, 1, 16);
-        best_ = attempt(orderOf(cells_, 0));
+        clearest_ = best_ = attempt(orderOf(cells_, 0));
         // More are worth their time while lines cross.
-        const auto crosses = [&] {
-            return !spacing.forWindow && best_.channels.cost > best_.channels.length + 1;
-        };
+        const auto crosses = [&] { return !spacing.forWindow && best_.crossings() > 1; };
         for (std::size_t start = 1; start < starts || (start < 3 * starts - 2 && crosses());
              ++start)
             offer(orderOf(cells_, start));
@@ -41,13 +42,62 @@ public:
         return cells_.all.size() - cells_.leftSideOf(graph_.groups.size());
     }
 
-    // Sifting knows neither widths nor tracks. This tries each cell beside each of its neighbours.
+    // An order with fewer crossings may have lost only for its width, which moves can mend.
     void polish() {
         constexpr std::size_t mostPolished = 60;
         const std::size_t count = cells_.all.size();
         if (count > mostPolished || spacing_.forWindow || cells_.nets.empty() ||
             std::exchange(polished_, true))
             return;
+        moveEachCell();
+        if (best_.crossings() > 1 && graph_.groups.empty()) {
+            const double before = best_.cost;
+            moveTiesToEdges();
+            if (best_.cost < before) moveEachCell();
+        }
+        if (clearest_.crossings() > best_.crossings() - 1) return;
+        Attempt first = std::exchange(best_, clearest_);
+        moveEachCell();
+        if (best_.excess > 0) moveEachCell();
+        if (first.cost < best_.cost) best_ = std::move(first);
+    }
+
+    // An arrow that points back needs no room for words below its target if it ends at a side.
+    Drawing draw() {
+        measureLayers();
+        const std::vector<Layer> roomy = layers_;
+        for (Layer& layer : layers_) layer.wordsBelow = 0;
+        Drawing out = drawLayers();
+        for (std::size_t a = 0; a < graph_.arcs.size(); ++a)
+            if (const std::vector<Point>& p = out.roads[a].points;
+                graph_.arcs[a].words > 0 && p.size() > 1 && p.back().y < p[p.size() - 2].y) {
+                layers_ = roomy;
+                return drawLayers();
+            }
+        return out;
+    }
+
+private:
+    // Where a line crosses, moving one of its ends may gain nothing.
+    void moveTiesToEdges() {
+        for (std::size_t c = 0; c < cells_.all.size(); ++c)
+            for (const Cell::Tie& tie : cells_.all[c].down) {
+                Indices line{c, tie.other};
+                if (const Cell& next = cells_.all[tie.other]; next.kind == Cell::Kind::Lane)
+                    line.push_back(next.down.front().other);
+                for (const bool left : {true, false}) {
+                    Indices order = best_.order;
+                    std::erase_if(order,
+                                  [&](std::size_t each) { return base::isAmong(each, line); });
+                    order.insert(left ? order.begin() : order.end(), line.begin(), line.end());
+                    offer(std::move(order));
+                }
+            }
+    }
+
+    // Sifting knows neither widths nor tracks. This tries each cell beside each of its neighbours.
+    void moveEachCell() {
+        const std::size_t count = cells_.all.size();
         for (std::size_t from = 0; from < count; ++from)
             for (std::size_t to = 0; to < count; ++to) {
                 const std::size_t moved = best_.order[from];
@@ -65,7 +115,7 @@ public:
             }
     }
 
-    Drawing draw() {
+    Drawing drawLayers() {
         stackLayers();
         Drawing out;
         for (std::size_t v = 0; v < cells_.vertices; ++v) {
@@ -74,7 +124,7 @@ public:
             const double thick = layers_[cell.first].height;
             out.boxes.push_back(
                 {best_.xs[v] - cell.before, layers_[cell.first].top, cell.before + cell.after,
-                 vertex.grows && thick < 2.2 * vertex.height ? thick : vertex.height});
+                 vertex.grows && thick < 2.8 * vertex.height ? thick : vertex.height});
         }
         for (std::size_t group = 0; group < graph_.groups.size(); ++group) {
             const std::size_t left = cells_.leftSideOf(group);
@@ -90,7 +140,6 @@ public:
         return out;
     }
 
-private:
     struct Layer {
         double top = 0, height = 0;
         double words = 0, wordsBelow = 0; // The room for words at arrowheads.
@@ -111,14 +160,21 @@ private:
         made.excess = std::max(0.0, width - spacing_.widest * spacing_.stretch.x - 0.01);
         made.cost = made.channels.cost + costOfLane * double(lanes()) + width / 2 +
                     (spacing_.forWindow ? 0 : costOfExcess * made.excess);
+        // The way in should be the figure's axis.
+        for (std::size_t v = 0; v < cells_.vertices && !spacing_.forWindow; ++v)
+            if (graph_.vertices[v].stands == Stands::First)
+                made.cost += std::abs(made.xs[v] - width / 2) / 2;
         return made;
     }
 
     // A small gain is not worth leaving the order of the names.
     void offer(Indices order) {
         constexpr double leastGain = 20;
-        if (Attempt other = attempt(std::move(order)); other.cost < best_.cost - leastGain)
-            best_ = std::move(other);
+        Attempt other = attempt(std::move(order));
+        if (std::pair(std::round(other.crossings()), other.cost) <
+            std::pair(std::round(clearest_.crossings()), clearest_.cost))
+            clearest_ = other;
+        if (other.cost < best_.cost - leastGain) best_ = std::move(other);
     }
 
     void measureLayers() {
@@ -149,8 +205,7 @@ private:
     }
 
     void stackLayers() {
-        constexpr double stub = 12, arrowhead = 19, shortestLine = 24, betweenRows = 12;
-        measureLayers();
+        constexpr double stub = 12, arrowhead = 22, shortestLine = 24, betweenRows = 12;
         double y = layers_.front().above;
         for (std::size_t i = 0; i < layers_.size(); ++i) {
             Layer& layer = layers_[i];
@@ -190,7 +245,7 @@ private:
     const Digraph& graph_;
     const Spacing& spacing_;
     Cells cells_;
-    Attempt best_;
+    Attempt best_, clearest_;
     bool polished_ = false;
     std::vector<Layer> layers_;
 };

@@ -152,11 +152,21 @@ bool wrapLayers(const Digraph& graph, const Spacing& spacing, double widest, Ind
         return std::tuple(cell.group, !cell.down.empty(),
                           cell.up.empty() ? 0 : cell.up.front().other);
     });
+    // What nobody calls gives way first, so that equal callees stay side by side.
+    std::vector<double> uncalled(cells.layers);
+    for (std::size_t v = 0; v < ranks.size(); ++v)
+        if (cells.all[v].up.empty())
+            uncalled[ranks[v]] += graph.vertices[v].width + spacing.between;
     Indices rows(ranks.size());
     std::vector<double> dealt(cells.layers);
     for (const std::size_t v : order) {
         const std::size_t layer = ranks[v];
         if (whole[layer] - spacing.between <= widest) continue;
+        if (whole[layer] - uncalled[layer] - spacing.between <= widest &&
+            uncalled[layer] < boxes[layer] - 1) {
+            rows[v] = cells.all[v].up.empty() ? 1 : 0;
+            continue;
+        }
         const double room =
             std::max(widest / 3, widest - (whole[layer] - boxes[layer]) - linePitch);
         const double width = graph.vertices[v].width + spacing.between;
