@@ -331,6 +331,10 @@
         <source>in a NetworkPolicy</source>
         <translation>en una NetworkPolicy</translation>
     </message>
+    <message>
+        <source>in a ServiceMonitor</source>
+        <translation>en un ServiceMonitor</translation>
+    </message>
 </context>
 <context>
     <name>Beats</name>
@@ -1126,10 +1130,6 @@
         <translation>La etiqueta habitual de imagen es {tag}.</translation>
     </message>
     <message>
-        <source>called by every</source>
-        <translation>lo llama cada</translation>
-    </message>
-    <message>
         <source>volume</source>
         <translation>volumen</translation>
     </message>
@@ -1266,10 +1266,6 @@
         <translation>{n} de {all}</translation>
     </message>
     <message>
-        <source>collects metrics (not all targets are shown)</source>
-        <translation>recoge métricas (no se muestran todos los destinos)</translation>
-    </message>
-    <message>
         <source>No call is known, and stores are matched by name.</source>
         <translation>No se conoce ninguna llamada, y los almacenes se asocian por su nombre.</translation>
     </message>
@@ -1282,20 +1278,68 @@
         <translation>{one} y {other} llaman a {a} y a {b}</translation>
     </message>
     <message>
-        <source>beside a name: its own store ({n} in all)</source>
-        <translation>junto a un nombre: su propio almacén ({n} en total)</translation>
-    </message>
-    <message>
         <source>allowed by a NetworkPolicy, so likely a call</source>
         <translation>permitida por una NetworkPolicy: llamada probable</translation>
     </message>
     <message>
-        <source>the cluster calls its webhooks</source>
-        <translation>el clúster llama a sus webhooks</translation>
-    </message>
-    <message>
         <source>one pod per node</source>
         <translation>un pod por nodo</translation>
+    </message>
+    <message>
+        <source>No other known call</source>
+        <translation>Sin otras llamadas conocidas</translation>
+    </message>
+    <message>
+        <source>calls webhooks</source>
+        <translation>llama a webhooks</translation>
+    </message>
+    <message>
+        <source>Monitoring, without its lines</source>
+        <translation>Supervisión, sin sus líneas</translation>
+    </message>
+    <message>
+        <source>Monitoring and shared parts, without their lines</source>
+        <translation>Supervisión y partes compartidas, sin sus líneas</translation>
+    </message>
+    <message>
+        <source>Shared parts, without their lines</source>
+        <translation>Partes compartidas, sin sus líneas</translation>
+    </message>
+    <message>
+        <source>{n} more</source>
+        <translation>{n} más</translation>
+    </message>
+    <message>
+        <source>{first} and {last}</source>
+        <translation>{first} y {last}</translation>
+    </message>
+    <message>
+        <source>each workload above</source>
+        <translation>todas las cargas de arriba</translation>
+    </message>
+    <message>
+        <source>each workload above (except {parts})</source>
+        <translation>todas las cargas de arriba (salvo {parts})</translation>
+    </message>
+    <message>
+        <source>Called by {parts}.</source>
+        <translation>Recibe llamadas de {parts}.</translation>
+    </message>
+    <message>
+        <source>Called at {ports} by {parts}.</source>
+        <translation>Recibe en {ports} llamadas de {parts}.</translation>
+    </message>
+    <message>
+        <source>Calls {parts}.</source>
+        <translation>Llama a {parts}.</translation>
+    </message>
+    <message>
+        <source>in a box: its own store ({n} in all)</source>
+        <translation>en una caja: su propio almacén ({n} en total)</translation>
+    </message>
+    <message>
+        <source>metrics</source>
+        <translation>métricas</translation>
     </message>
 </context>
 <context>

@@ -131,7 +131,7 @@ private Q_SLOTS:
                        object(version, "Prometheus", "p",
                               "spec: {replicas: 1, serviceMonitorSelector: " + monitors + '}')));
         };
-        QCOMPARE(with("{}"), "p?a");
+        QCOMPARE(with("{}"), "p>a");
         QCOMPARE(with("{matchLabels: {team: x}}"), "");
     }
 
@@ -200,7 +200,7 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count(board.elements, Form::Visitors, &diagram::Element::form), 1);
     }
 
-    void manyLinesToOneTargetBecomeABadgeOrOneLine() {
+    void manyLinesToOneTargetBecomeANoteOrOneLine() {
         QString yaml = unit("traces"), paths;
         for (int i = 0; i < 8; ++i) {
             yaml += unit(QString("w%1").arg(i), calls("traces"));
@@ -215,12 +215,8 @@ private Q_SLOTS:
         for (const Detail detail : {Detail::Overview, Detail::Normal}) {
             const diagram::Board board = page(graph, detail);
             QCOMPARE(board.connectors.size(), 3U); // One is the visitors'.
-            QCOMPARE(std::ranges::count_if(board.elements,
-                                           [](const auto& each) {
-                                               return base::findBy(each.icons, &diagram::Icon::sign,
-                                                                   "Badge");
-                                           }),
-                     9);
+            QVERIFY(base::findBy(board.elements, &diagram::Element::name,
+                                 "Called at :80 by each workload above."));
         }
     }
 

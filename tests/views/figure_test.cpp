@@ -374,6 +374,21 @@ private Q_SLOTS:
         QVERIFY(!with("shop-part-0:80").says("Deployments"));
     }
 
+    void theCallsOfMonitorsAreSaidInWordsOnlyWhereTheyAreMany() {
+        const auto with = [](int senders) {
+            QString yaml = figureChain("shop", 2) + figureUnit("shop", "jaeger", "opensearch:80") +
+                           figureUnit("shop", "opensearch");
+            for (int i = 0; i < senders; ++i)
+                yaml += figureUnit("shop", QStringLiteral("sender%1").arg(i), "jaeger:80");
+            return DrawnFigure(frameOfManifests(yaml), cluster::Subject::Application);
+        };
+        const DrawnFigure few = with(3), many = with(6);
+        QCOMPARE(few.flaws() + many.flaws(), QString());
+        QVERIFY(!few.says("Monitoring") && many.says("Monitoring, without its lines"));
+        QVERIFY(many.says("by each workload above (except shop-part-0 and shop-part-1)."));
+        QVERIFY(many.says("Called at :80 by jaeger.") && many.says("No other known call"));
+    }
+
     void aQueueBehindALoadBalancerHasVisitors() {
         const auto with = [](const char* type) {
             QString yaml =

@@ -56,7 +56,9 @@ public:
             for (const Node* scraped : byNamespace_[ns])
                 for (const ObjectId& service : services_[scraped->id])
                     if (selectorMatches(manifest.at("spec.selector"), graph_.find(service)->labels))
-                        add(prometheus, *scraped);
+                        add(prometheus, *scraped,
+                            {.port = scrapedPort(manifest, *graph_.find(service)),
+                             .found = {MAQUETA_TEXT("Application", "in a ServiceMonitor")}});
         }
     }
 
@@ -103,6 +105,14 @@ public:
     }
 
 private:
+    static std::int32_t scrapedPort(const api::Located& monitor, const Node& service) {
+        for (const api::Located& endpoint : monitor.all("spec.endpoints"))
+            if (const ServicePort* port = base::findBy(service.as<Service>()->ports,
+                                                       &ServicePort::name, endpoint.text("port")))
+                return port->port;
+        return 0;
+    }
+
     const Node* behind(const ObjectId& service) {
         for (const Node* node : byNamespace_[service.ns])
             if (base::isAmong(service, services_[node->id])) return node;
@@ -171,8 +181,9 @@ private:
 
     // Only a guess from a policy says where it was found.
     void add(const Node& from, const Node& to, Edge call = guess()) {
-        if (&from == &to || callersOf(to).contains(from.id) || callersOf(from).contains(to.id) ||
-            !allows(to, from, true) || !allows(from, to, false))
+        if (&from == &to || callersOf(to).contains(from.id) ||
+            (call.guessed && callersOf(from).contains(to.id)) || !allows(to, from, true) ||
+            !allows(from, to, false))
             return;
         call.type = EdgeType::Calls;
         call.from = from.id;

@@ -14,6 +14,9 @@ constexpr std::string_view frontWords =
     "caddy dashboard envoy front frontend frontendproxy gateway grafana haproxy httpd kong nginx "
     "portal "
     "storefront traefik ui varnish web webapp website wordpress";
+constexpr std::string_view monitorWords =
+    "alertmanager exporter fluent fluentd grafana jaeger kibana loki otelcol prometheus promtail "
+    "seq tempo zipkin";
 // "redis-exporter" and "db-backup" store nothing.
 constexpr std::string_view helperWords =
     "backup client connect consumer controller exporter migrate operator producer worker";
@@ -59,6 +62,14 @@ bool isQueue(const Node& node) {
     return isKnownStore(node) &&
            hasWordOf(node.id.name + ' ' + (workload ? imageNameOf(*workload) : node.id.group),
                      queueWords);
+}
+
+bool isMonitor(const Node& node) {
+    const auto* workload = node.as<Workload>();
+    const std::string clues = node.id.name + ' ' + (workload ? imageNameOf(*workload) : "");
+    return node.podLabels() &&
+           (hasWordOf(clues, monitorWords) ||
+            (hasWordOf(clues, "collector") && hasWordOf(clues, "opentelemetry otel")));
 }
 
 Tier tierOf(const Node& node) {

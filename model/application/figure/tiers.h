@@ -13,6 +13,8 @@ Tier tierOf(const Node& node);
 // Whether its image or its name is that of a database, a cache or a message broker.
 bool isKnownStore(const Node& node);
 bool isQueue(const Node& node);
+// Whether its image or its name is that of a tool for metrics, logs or traces.
+bool isMonitor(const Node& node);
 
 // Returns the image without registry, tag and digest.
 std::string imageNameOf(const Workload& workload);

@@ -148,7 +148,7 @@ private:
             if (const Connector& line = board_.connectors[i];
                 board_.elements[line.from].unit != board_.elements[line.to].unit &&
                 board_.elements[line.from].form != Element::Form::Sign)
-                words.atTail(i, {line.says});
+                words.atTail(i, {line.says}, true);
     }
 
     // The word stands once for each caller: at the root of its trunk, or else before an arrowhead.

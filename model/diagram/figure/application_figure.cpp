@@ -11,12 +11,15 @@ namespace {
 void frameLoneParts(FigureParts& figure, const Survey& survey) {
     std::vector<bool> linked(figure.parts.size());
     for (const FigureCall& call : figure.calls) linked[call.from] = linked[call.to] = true;
+    bool inNotes = false;
     for (std::size_t p = 0; p < figure.parts.size(); ++p) {
         FigurePart& part = figure.parts[p];
-        if (linked[p] || !part.group.empty() || !part.badges.empty() || !part.letter.empty())
-            continue;
+        if (linked[p] || !part.group.empty() || !part.note.empty() || part.atFoot) continue;
+        inNotes = inNotes || part.inNotes;
+        part.atFoot = !survey.options().fillsPage;
         figure.frames[part.group = noCallGroup] =
-            survey.say({MAQUETA_TEXT("Board", "No known call")});
+            survey.say({inNotes ? MAQUETA_TEXT("Board", "No other known call")
+                                : MAQUETA_TEXT("Board", "No known call")});
     }
 }
 
@@ -54,6 +57,7 @@ public:
         for (const layered::Frame& frame : arranged_.frames) addFrame(frame);
         for (std::size_t p = 0; p < figure_.parts.size(); ++p) addPart(p);
         for (std::size_t c = 0; c < figure_.calls.size(); ++c) addCall(c);
+        for (const Label& note : arranged_.words) sketch_.remark(note.at, note.text, note.style);
         LineWords words(board_, survey_.options().pageWidth);
         std::vector<std::size_t> unsaid;
         if (arranged_.says != Says::Names || arranged_.entryPorts) addPorts(words);
@@ -145,17 +149,25 @@ private:
         line.says = call.paths.empty() ? portsText(call.ports, 4) : base::joined(call.paths, ", ");
     }
 
-    // A lone path that takes everything says nothing.
+    // A lone path that takes everything says nothing. A workload's calls of one name share a trunk.
     std::vector<std::size_t> addPaths(LineWords& words) const {
         std::vector<std::size_t> unsaid;
+        std::set<std::size_t> named; // Their trunks have their words.
         for (std::size_t c = 0; c < figure_.calls.size(); ++c) {
             const FigureCall& call = figure_.calls[c];
             const bool takesAll =
                 call.paths == std::vector<std::string>{"/"} &&
                 std::ranges::count(figure_.calls, call.from, &FigureCall::from) == 1;
-            if (!call.paths.empty() && !call.pathsInBox && !takesAll &&
-                !words.atTail(c, pathTexts(call)))
+            const bool alike = std::ranges::all_of(figure_.calls, [&](const FigureCall& other) {
+                return other.from != call.from || other.paths == call.paths ||
+                       (other.paths.empty() && !isWayIn(figure_.parts[call.from]));
+            });
+            if (call.paths.empty() || call.pathsInBox || takesAll || named.contains(call.from))
+                continue;
+            if (!words.atTail(c, pathTexts(call), !alike))
                 unsaid.push_back(c);
+            else if (alike)
+                named.insert(call.from);
         }
         return unsaid;
     }
@@ -174,16 +186,28 @@ private:
                 continue;
             ports.insert(figure_.calls[c].ports.begin(), figure_.calls[c].ports.end());
         }
-        std::set<std::tuple<std::size_t, bool, std::set<std::int32_t>>> written;
+        std::vector<std::pair<std::size_t, std::set<std::int32_t>>> written;
         for (const auto& [tip, head] : heads) {
+            const auto says = [&, &own = head](const auto& other) {
+                return other.second == own.second && endTogether(own.first, other.first);
+            };
             const auto& [line, ports] = head;
-            const std::vector<Point>& points = board_.connectors[line].road.points;
-            const std::tuple said{figure_.calls[line].to,
-                                  points.back().x == points[points.size() - 2].x, ports};
-            if (!ports.empty() && ports != std::set{figure_.usualPort} && !written.contains(said) &&
+            if (!ports.empty() && ports != std::set{figure_.usualPort} &&
+                std::ranges::none_of(written, says) &&
                 words.atHead(line, {portsText(ports, 2), portsText(ports, 1)}))
-                written.insert(said);
+                written.push_back(head);
         }
+    }
+
+    // They end at one side of a box, or around one corner.
+    bool endTogether(std::size_t one, std::size_t other) const {
+        constexpr double near = 46;
+        const Point a = board_.connectors[one].road.points.back(),
+                    b = board_.connectors[other].road.points.back();
+        const Box& box = arranged_.boxes[figure_.calls[one].to];
+        const bool opposite = std::abs(a.y - b.y) > box.h - 1 || std::abs(a.x - b.x) > box.w - 1;
+        return figure_.calls[one].to == figure_.calls[other].to && !opposite &&
+               (a.x == b.x || a.y == b.y || (distance(a, b) < near && figure_.usualPort == 0));
     }
 
     bool nameCallers(LineWords& words, std::size_t call, double stem,
@@ -287,10 +311,7 @@ private:
             if (!line.dashed || !line.edge) continue;
             const application::Edge& edge = survey_.graph().edges[*line.edge];
             reasons.insert(
-                isScrape(edge)
-                    ? MAQUETA_TEXT("Board", "collects metrics (not all targets are shown)")
-                : edge.origin != application::EdgeOrigin::Guess
-                    ? MAQUETA_TEXT("Board", "likely call")
+                edge.origin != application::EdgeOrigin::Guess ? MAQUETA_TEXT("Board", "likely call")
                 : edge.found.empty()
                     ? MAQUETA_TEXT("Board", "guessed, without an address")
                     : MAQUETA_TEXT("Board", "allowed by a NetworkPolicy, so likely a call"));
@@ -339,10 +360,9 @@ private:
         if (anyPod(true)) sketch_.explain("UnreadyPod", MAQUETA_TEXT("Board", "not ready"));
         if (all && has(Role::Entry)) sketch_.explain("Entry", MAQUETA_TEXT("Board", "entry"));
         if (hasOwnStores())
-            sketch_.explain(
-                "Store", MAQUETA_TEXT("Board", "beside a name: its own store ({n} in all)"),
-                {{"n",
-                  std::to_string(std::ranges::count_if(figure_.parts, &FigurePart::hasOwnStore))}});
+            sketch_.explain("Store", MAQUETA_TEXT("Board", "in a box: its own store ({n} in all)"),
+                            {{"n", std::to_string(std::ranges::count_if(
+                                       figure_.parts, &FigurePart::hasOwnStore))}});
         if (all && has(Role::Store)) sketch_.explain("Store", MAQUETA_TEXT("Board", "store"));
         if (all && has(Role::Queue)) sketch_.explain("Queue", MAQUETA_TEXT("Board", "queue"));
         for (Board::Sign& sign : met)
@@ -359,6 +379,10 @@ private:
                 width += besideWords + labelWidth(sign.says, figureSoft);
             return width <= survey_.options().pageWidth;
         };
+        if (!fits() && std::ranges::none_of(board_.connectors, [](const Connector& line) {
+                return line.dashed && line.edge;
+            }))
+            std::erase_if(board_.signs, [](const auto& sign) { return sign.key == "Guess"; });
         for (const std::string_view key : {"Entry", "Queue", "Store"})
             if (!fits())
                 std::erase_if(board_.signs, [&](const auto& sign) { return sign.key == key; });
@@ -377,10 +401,13 @@ private:
 void drawFigure(const Survey& survey, Board& board) {
     constexpr std::size_t fewParts = 9, manyParts = 12;
     const LayoutOptions& options = survey.options();
-    FigureParts figure = withOwnStoresFolded(partsOf(survey));
+    FigureParts figure = partsOf(survey);
     if (figure.parts.size() > manyParts) figure = withNumberedPartsFolded(std::move(figure));
+    figure = withOwnStoresFolded(withSharedPartsInNotes(std::move(figure), survey));
     if (figure.parts.empty()) return;
-    if (figure.frames.empty() && knowsOnlyOwnStores(figure)) figure.knowsCalls = false;
+    if (figure.frames.empty() && figure.notesTitle.empty() && knowsOnlyOwnStores(figure))
+        figure.knowsCalls = false;
+    if (!options.fillsPage) figure.usualPort = usualPortOf(figure);
     // Frames that somebody has asked for go before the bands.
     const bool inBands = !figure.knowsCalls && figure.frames.empty();
     FigureParts layered = figure;

@@ -13,6 +13,7 @@ struct ArrangedParts {
     std::vector<Box> boxes = {};             // One per part.
     std::vector<layered::Route> routes = {}; // One per call.
     std::vector<layered::Frame> frames = {};
+    std::vector<Label> words = {}; // Those of the notes, placed as by Sketch::write().
     Box bounds = {};
     bool fits = false;
     bool entryPorts = false; // Only the lines to entries bear their ports.

@@ -113,32 +113,35 @@ Value repeatedIn(const std::vector<Value>& values) {
     return 0;
 }
 
-void findRepeatedNumbers(FigureParts& figure) {
+void findUsualVolume(FigureParts& figure) {
     std::vector<std::int64_t> volumes;
     for (const FigurePart& part : figure.parts)
         if (part.bytes > 0) volumes.push_back(part.bytes);
     figure.usualBytes = repeatedIn(volumes);
     for (FigurePart& part : figure.parts) part.usualBytes = part.bytes == figure.usualBytes;
-    // An arrowhead without a port would be read as one with the usual port.
+}
+
+} // namespace
+
+std::int32_t usualPortOf(const FigureParts& figure) {
     std::map<std::size_t, std::set<std::int32_t>> ofTarget;
     for (const FigureCall& call : figure.calls)
         ofTarget[call.to].insert(call.ports.begin(), call.ports.end());
     std::vector<std::int32_t> ports;
     for (const auto& [target, its] : ofTarget) {
-        if (its.empty() || !figure.knowsCalls) return;
+        // An arrowhead without a port would be read as one with the usual port.
+        if (its.empty() || !figure.knowsCalls) return 0;
         ports.insert(ports.end(), its.begin(), its.end());
     }
-    figure.usualPort = repeatedIn(ports);
+    return repeatedIn(ports);
 }
-
-} // namespace
 
 void sayCommonOnce(const Survey& survey, FigureParts& figure) {
     Workloads workloads;
     for (FigurePart& part : figure.parts)
         if (part.node && part.node->as<application::Workload>()) workloads.push_back(&part);
     if (workloads.empty()) return;
-    if (!survey.options().fillsPage) findRepeatedNumbers(figure);
+    if (!survey.options().fillsPage) findUsualVolume(figure);
     figure.shortenedNames = shortenNames(survey, figure, workloads);
     const auto isServed = [&](const FigurePart& part) {
         return !survey.to(part.node->id, application::EdgeType::Selects).empty();

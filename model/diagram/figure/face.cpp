@@ -29,7 +29,7 @@ std::string portsText(const std::set<std::int32_t>& ports, std::size_t most) {
 
 double Face::Item::width() const {
     if (kind == Kind::Text) return labelWidth(text, style);
-    return text == "Visitors" ? 22 : kind == Kind::Icon || kind == Kind::Badge ? 18 : 14;
+    return text == "Visitors" || text == "Store" ? 22 : kind == Kind::Icon ? 18 : close ? 11 : 14;
 }
 
 double Face::widthOf(const Row& row) {
@@ -41,23 +41,18 @@ double Face::widthOf(const Row& row) {
 Face::Face(const FigurePart& part, Says says, const Survey& survey)
     : part_(part), padding_(says == Says::Names ? 9 : usualPadding) {
     using Role = FigurePart::Role;
-    constexpr std::int32_t mostBesideName = 2;
+    constexpr std::int32_t mostBesideName = 3;
     const bool apart = says != Says::Names && part.pods > mostBesideName;
     Row title = says == Says::Names || apart ? Row() : pods();
     if (part.role == Role::Visitors) title.push_back({Item::Kind::Icon, "Visitors"});
     title.push_back({Item::Kind::Text, part.name,
                      part.role == Role::Missing ? Label::Style{15, 400, true} : figureName});
-    if (part.hasOwnStore) title.push_back({Item::Kind::Icon, "Store"});
-    for (auto letter = part.badges.rbegin(); letter != part.badges.rend(); ++letter)
-        title.push_back({Item::Kind::Badge, *letter});
+    if (part.hasOwnStore && says != Says::Ports) title.push_back({Item::Kind::Icon, "Store"});
     rows_.push_back(std::move(title));
     if (apart) rows_.push_back(pods());
     if (says != Says::Names || part.broken || part.role == Role::Group || part.hasNamesake ||
-        (part.role == Role::Entry && !survey.options().fillsPage))
+        (part.isHub && !part.atFoot) || (part.role == Role::Entry && !survey.options().fillsPage))
         addFacts(says);
-    if (!part.letter.empty())
-        rows_.push_back({{Item::Kind::Text, survey.say({MAQUETA_TEXT("Board", "called by every")})},
-                         {Item::Kind::Badge, part.letter}});
 }
 
 Face::Row Face::pods() const {
@@ -65,6 +60,7 @@ Face::Row Face::pods() const {
     Row row;
     for (std::int32_t i = 0; i < (part_.pods > most ? 1 : part_.pods); ++i)
         row.push_back({i < part_.pods - part_.unready ? Item::Kind::Pod : Item::Kind::UnreadyPod});
+    for (std::size_t i = 0; i + 1 < row.size(); ++i) row[i].close = true;
     if (part_.pods > most)
         row.push_back({Item::Kind::Text, "×" + std::to_string(part_.pods), figurePlain});
     return row;
@@ -80,6 +76,7 @@ void Face::addFacts(Says says) {
                                                        std::to_string(part_.ports.size() - 1)
                                                  : portsText(part_.ports, 2),
                           figureCode}});
+    if (says == Says::Ports && part_.hasOwnStore) facts.push_back({{Item::Kind::Icon, "Store"}});
     for (const std::string& fact : part_.facts)
         facts.push_back({{Item::Kind::Text, shortened(fact, figureSoft, longestFact)}});
     if (says == Says::Images && !part_.image.empty() && !base::isAmong(part_.image, part_.facts))
@@ -132,7 +129,7 @@ std::size_t Face::draw(Sketch& sketch, const Box& box) const {
     for (const Row& row : rows_) {
         double x = middle.x - widthOf(row) / 2;
         for (const Item& item : row) {
-            const Point centre{x + item.width() / 2, y};
+            const Point centre{x + item.width() / 2 + (item.close ? 1.5 : 0), y};
             switch (item.kind) {
             case Item::Kind::Text:
                 sketch.write(body, centre, item.text,
@@ -143,10 +140,6 @@ std::size_t Face::draw(Sketch& sketch, const Box& box) const {
                 sketch.icon(body, centre, item.text);
                 if (item.text == "PersistentVolumeClaim")
                     sketch.explain(item.text, MAQUETA_TEXT("Board", "volume"));
-                break;
-            case Item::Kind::Badge:
-                sketch.icon(body, centre, "Badge");
-                sketch.write(body, centre, item.text, {13, 500}, Label::Align::Middle);
                 break;
             case Item::Kind::Pod:
             case Item::Kind::UnreadyPod:

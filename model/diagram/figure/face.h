@@ -19,10 +19,11 @@ public:
 
 private:
     struct Item {
-        enum class Kind : std::uint8_t { Text, Icon, Badge, Pod, UnreadyPod };
+        enum class Kind : std::uint8_t { Text, Icon, Pod, UnreadyPod };
         Kind kind = Kind::Text;
         std::string text = {};
         Label::Style style = figureSoft;
+        bool close = false; // Another pod follows this one.
 
         double width() const;
     };

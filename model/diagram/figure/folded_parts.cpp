@@ -12,20 +12,6 @@ void standFor(FigurePart& part, const FigurePart& other) {
     part.services.insert(part.services.end(), other.services.begin(), other.services.end());
 }
 
-// Removes the parts that are marked, with their calls.
-void erase(FigureParts& figure, const std::vector<bool>& marked) {
-    std::vector<FigurePart> kept;
-    std::vector<std::size_t> place;
-    for (std::size_t p = 0; p < figure.parts.size(); ++p) {
-        place.push_back(kept.size());
-        if (!marked[p]) kept.push_back(std::move(figure.parts[p]));
-    }
-    figure.parts = std::move(kept);
-    std::erase_if(figure.calls,
-                  [&](const FigureCall& call) { return marked[call.from] || marked[call.to]; });
-    for (FigureCall& call : figure.calls) call.from = place[call.from], call.to = place[call.to];
-}
-
 // All that a figure shows of a part and its lines, but for its name.
 auto lookOf(const FigureParts& figure, std::size_t index) {
     const FigurePart& part = figure.parts[index];
@@ -37,10 +23,23 @@ auto lookOf(const FigureParts& figure, std::size_t index) {
             lines.emplace(call.from == index, call.from + call.to - index, call.ports, call.paths,
                           call.dashed, call.problem.has_value());
     return std::tuple(part.node->id.kind, part.role, part.group, part.facts, part.ports, part.bytes,
-                      part.pods, part.unready, part.broken, part.badges, part.letter, lines);
+                      part.pods, part.unready, part.broken, lines);
 }
 
 } // namespace
+
+void eraseParts(FigureParts& figure, const std::vector<bool>& marked) {
+    std::vector<FigurePart> kept;
+    std::vector<std::size_t> place;
+    for (std::size_t p = 0; p < figure.parts.size(); ++p) {
+        place.push_back(kept.size());
+        if (!marked[p]) kept.push_back(std::move(figure.parts[p]));
+    }
+    figure.parts = std::move(kept);
+    std::erase_if(figure.calls,
+                  [&](const FigureCall& call) { return marked[call.from] || marked[call.to]; });
+    for (FigureCall& call : figure.calls) call.from = place[call.from], call.to = place[call.to];
+}
 
 FigureParts withNumberedPartsFolded(FigureParts whole) {
     constexpr std::size_t leastParts = 3;
@@ -71,7 +70,7 @@ FigureParts withNumberedPartsFolded(FigureParts whole) {
         first.facts.insert(first.facts.begin(),
                            std::to_string(count) + ' ' + first.node->id.kind + 's');
     }
-    erase(whole, folded);
+    eraseParts(whole, folded);
     return whole;
 }
 
@@ -83,8 +82,7 @@ std::vector<std::size_t> callsToOwnStores(const FigureParts& figure) {
         const FigurePart &owner = figure.parts[call.from], &store = figure.parts[call.to];
         if (owner.role == FigurePart::Role::Workload && store.role == FigurePart::Role::Store &&
             calls[call.from] == 1 && callers[call.to] == 1 && calls[call.to] == 0 &&
-            !call.problem && !store.broken && store.badges.empty() && store.letter.empty() &&
-            owner.group == store.group)
+            !call.problem && !store.broken && !store.inNotes && owner.group == store.group)
             found.push_back(c);
     }
     return found;
@@ -102,16 +100,20 @@ FigureParts withOwnStoresFolded(FigureParts whole) {
         standFor(owner, store);
         whole.guessesOwnStores = whole.guessesOwnStores || call.dashed;
     }
-    erase(whole, folded);
-    whole.knowsCalls = std::ranges::any_of(
-        whole.calls, [&](const FigureCall& call) { return !isWayIn(whole.parts[call.from]); });
-    whole.usualPort = 0; // It was the stores'.
+    eraseParts(whole, folded);
+    whole.knowsCalls =
+        !whole.notesTitle.empty() || std::ranges::any_of(whole.calls, [&](const FigureCall& call) {
+            return !isWayIn(whole.parts[call.from]);
+        });
     return whole;
 }
 
 FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey) {
-    FigureParts out{
-        .parts = {}, .calls = {}, .shortenedNames = whole.shortenedNames, .knowsCalls = true};
+    FigureParts out{.parts = {},
+                    .calls = {},
+                    .notesTitle = whole.notesTitle,
+                    .shortenedNames = whole.shortenedNames,
+                    .knowsCalls = true};
     std::vector<std::size_t> into;
     std::map<std::string, std::size_t> groups, sizes;
     for (const FigurePart& part : whole.parts) {
@@ -129,8 +131,6 @@ FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey) {
                                     MAQUETA_TEXT("Board", "{n} parts"))};
         if (part.node) group.services.push_back(part.node);
         group.broken = group.broken || part.broken;
-        group.badges.insert(part.badges.begin(), part.badges.end());
-        if (!part.letter.empty()) group.letter = part.letter;
     }
     // A line fails only if every call does that it stands for.
     for (const FigureCall& call : whole.calls)

@@ -68,7 +68,11 @@ std::optional<Point> LineWords::placeBeside(Point from, Point to, Point size, do
             const Point corner = middle + aside - size * 0.5;
             const Box place{corner.x, corner.y, size.x, size.y};
             const Box beyond = place.movedBy(aside * (apart / distance({}, aside)));
-            if (isFree(place) && !isCrossed(beyond)) return corner;
+            const bool nearBox =
+                upright && at > 3 * nearFork && std::ranges::any_of(taken_, [&](const Box& box) {
+                    return box.intersects(grown(place, 9));
+                });
+            if (isFree(place) && !isCrossed(beyond) && !nearBox) return corner;
         }
     }
     return {};
@@ -88,8 +92,9 @@ bool LineWords::atHead(std::size_t line, const std::vector<std::string>& texts) 
     const std::vector<Point>& points = own.road.points;
     for (const std::string& text : texts) {
         const Point size = sizeOfWords(text, figureCode);
-        const auto corner =
-            placeBeside(points.back(), points[points.size() - 2], size, 4, farthest, 0);
+        const Point tip = points.back(), before = points[points.size() - 2];
+        auto corner = placeBeside(tip, before, size, 4, 4, fromOtherLines);
+        if (!corner) corner = placeBeside(tip, before, size, 4, farthest, 0);
         if (!corner) continue;
         own.label = Label{*corner + Point{0, wordsBaseline} - points.front(), text, figureCode};
         board_.bounds =
@@ -118,15 +123,21 @@ bool LineWords::atStem(std::size_t line, double length, const std::string& start
     return false;
 }
 
-bool LineWords::atTail(std::size_t line, const std::vector<std::string>& texts) {
+bool LineWords::atTail(std::size_t line, const std::vector<std::string>& texts, bool alone) {
+    constexpr double longTrack = 130;
     constexpr Label::Style style{13, 400, false, true};
     const std::vector<Point> points = board_.connectors[line].road.points;
     for (const std::string& text : texts)
-        // Beside a track it would not be clear which of its branches is meant.
-        for (std::size_t i = 1; i < points.size() && !text.empty(); i += 2) {
+        for (std::size_t i = 1; i < points.size() && !text.empty(); ++i) {
             const Point size = sizeOfWords(text, style);
-            if (const auto corner = placeBeside(points[i - 1], points[i], size, 4, 3 * nearFork,
-                                                fromOtherLines, line)) {
+            // A short track is too near to the other branches.
+            if (i % 2 == 0 && distance(points[i - 1], points[i]) < size.x + longTrack) continue;
+            // On a track the words begin beside the box that the line has left.
+            const double first =
+                i % 2 == 0 ? board_.elements[board_.connectors[line].from].box.w / 2 + 6 : 4;
+            if (const auto corner =
+                    placeBeside(points[i - 1], points[i], size, first, first + 6 * nearFork,
+                                fromOtherLines, alone ? std::optional(line) : std::nullopt)) {
                 addRemark({corner->x, corner->y, size.x, size.y}, text, style);
                 return true;
             }

@@ -14,8 +14,8 @@ public:
     // Each takes an index into Board::connectors, and writes the first of the texts that fits.
     // The words become the line's own label, beside its arrowhead.
     bool atHead(std::size_t line, const std::vector<std::string>& texts);
-    // The words stand where the line first runs alone.
-    bool atTail(std::size_t line, const std::vector<std::string>& texts);
+    // The words stand where the line begins, or where it first runs alone.
+    bool atTail(std::size_t line, const std::vector<std::string>& texts, bool alone);
     // Both texts stand, in one row or two, beside the upright stretch before the line's last track.
     bool atStem(std::size_t line, double length, const std::string& start, const std::string& end);
 

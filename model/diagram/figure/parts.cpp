@@ -26,6 +26,14 @@ public:
         for (std::size_t edge = 0; edge < graph_.edges.size(); ++edge) addCall(edge);
         for (FigureCall& call : out_.calls)
             if (call.dashed && call.edge && call.ports.empty()) addLikelyPorts(call);
+        // A name on a line with two heads would seem to be that of both calls.
+        for (FigureCall& call : out_.calls)
+            if (call.edge && graph_.edges[*call.edge].label.empty() &&
+                !isWayIn(out_.parts[call.from]) &&
+                std::ranges::any_of(out_.calls, [&](const FigureCall& back) {
+                    return back.from == call.to && back.to == call.from;
+                }))
+                call.paths.clear();
         for (std::size_t problem = 0; problem < graph_.problems.size(); ++problem)
             addProblem(problem);
         addVisitors();
@@ -81,8 +89,7 @@ private:
                                 .services = plan.signs,
                                 .group = plan.group,
                                 .name = node.id.name});
-        part.badges = plan.badges;
-        part.letter = survey_.badgeOf(plan.key);
+        part.isHub = plan.hubCallers > 0;
         if (const auto* service = node.as<application::Service>()) {
             part.facts = {service->externalName.empty()
                               ? survey_.say({MAQUETA_TEXT("Board", "Service without pods")})
@@ -110,7 +117,7 @@ private:
             add({.key = plan.key,
                  .node = plan.main,
                  .name = survey_.say({MAQUETA_TEXT("Board", "API server")}),
-                 .facts = {survey_.say({MAQUETA_TEXT("Board", "the cluster calls its webhooks")})}})
+                 .facts = {survey_.say({MAQUETA_TEXT("Board", "calls webhooks")})}})
                 .isApiServer = true;
             return;
         }
@@ -235,7 +242,7 @@ private:
                  .facts = {survey_.say({problem.certain
                                             ? MAQUETA_TEXT("Board", "no such Service")
                                             : MAQUETA_TEXT("Board", "undeclared Service")})}});
-        part.letter = survey_.badgeOf(plan.key);
+        part.isHub = plan.hubCallers > 0;
         part.problem = plan.problems.front();
         part.broken = problem.certain;
     }
@@ -261,19 +268,12 @@ private:
         return &callBetween(out_, tail->second, head->second);
     }
 
-    bool goesToHub(const ObjectId& from, const std::string& to) const {
-        const auto caller = home_.find(from.text());
-        return caller != home_.end() &&
-               out_.parts[caller->second].badges.contains(survey_.badgeOf(to));
-    }
-
-    // A guess names no port. Only a scraper wants the one for metrics.
+    // A guess names no port. It is hardly the one for metrics.
     void addLikelyPorts(FigureCall& call) const {
         const application::Edge& edge = graph_.edges[*call.edge];
         if (const auto* service = graph_.find(edge.to)->as<application::Service>())
             for (const application::ServicePort& port : service->ports)
-                if (isScrape(edge) || !base::contains(port.name, "metrics"))
-                    call.ports.insert(port.port);
+                if (!base::contains(port.name, "metrics")) call.ports.insert(port.port);
     }
 
     void addCall(std::size_t index) {
@@ -281,15 +281,24 @@ private:
         using enum EdgeType;
         if (!base::isAmong(edge.type, std::array{Calls, Routes, Selects, Refers, Owns})) return;
         out_.knowsCalls = out_.knowsCalls || edge.type == Calls;
-        if (edge.type == Calls && edge.refusedBy.empty() && edge.label.empty() &&
-            goesToHub(edge.from, edge.to.text()))
-            return;
+
+        const std::size_t known = out_.calls.size();
         FigureCall* call = callOf(edge.from.text(), edge.to.text());
         if (!call) return;
         if (!call->edge && edge.type != Refers && edge.type != Owns) call->edge = index;
         call->dashed = call->dashed && edge.guessed;
         if (edge.port != 0 && edge.type != Selects) call->ports.insert(edge.port);
+        // That is the default of a webhook's Service.
+        if (call->from == apiServer_ && out_.parts[call->to].ports.contains(443))
+            call->ports.insert(443);
         if (!edge.label.empty()) call->paths.push_back(edge.label);
+        // A Prometheus may send alerts to what it scrapes, so only a mere scrape has this name.
+        if (edge.from.kind == "Prometheus" && edge.label.empty()) {
+            call->paths.clear();
+            if (out_.calls.size() > known && edge.type == Calls &&
+                edge.origin == application::EdgeOrigin::Spec)
+                call->paths = {survey_.say({MAQUETA_TEXT("Board", "metrics")})};
+        }
         addPaths(edge.from, edge.to, *call);
     }
 
@@ -300,7 +309,6 @@ private:
         const std::string target = missing ? survey_.unitKeyOf(problem) : problem.target.text();
         if (!missing && !problem.certain) return;
         out_.knowsCalls = out_.knowsCalls || (missing && graph_.find(problem.object)->podLabels());
-        if (missing && goesToHub(problem.object, target)) return;
         FigureCall* call =
             problem.target.kind == "Service" ? callOf(problem.object.text(), target) : nullptr;
         if (call) {

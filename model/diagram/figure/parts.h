@@ -27,9 +27,10 @@ struct FigurePart {
     bool isApiServer = false; // It is dark, as in the architecture.
     bool hasOwnStore = false; // That store has no box, and is among `services`.
     bool hasNamesake = false; // Only its facts tell this entry from another.
-    // Most parts call a hub, so they bear its letter in place of an arrow.
-    std::set<std::string, std::greater<>> badges = {};
-    std::string letter = {};
+    bool isHub = false;       // Most parts call it.
+    std::string note = {};    // It says its calls that are not drawn.
+    bool inNotes = false;     // Its own note or another has calls of it.
+    bool atFoot = false;      // It has no line, and stands in a frame below the layers.
 };
 
 struct FigureCall {
@@ -45,9 +46,10 @@ struct FigureParts {
     std::vector<FigurePart> parts;
     std::vector<FigureCall> calls;
     std::map<std::string, std::string> frames = {}; // The title of each group.
-    std::string usual = {}, shortenedNames = {};    // Sentences on what the parts do not say.
-    bool knowsCalls = false;                        // Enough of them for layers.
-    bool guessesOwnStores = false;                  // Of those that are folded.
+    std::string notesTitle = {};
+    std::string usual = {}, shortenedNames = {}; // Sentences on what the parts do not say.
+    bool knowsCalls = false;                     // Enough of them for layers.
+    bool guessesOwnStores = false;               // Of those that are folded.
     // The legend has these, where most arrowheads or volumes would repeat them. Otherwise 0.
     std::int32_t usualPort = 0;
     std::int64_t usualBytes = 0;
@@ -56,15 +58,14 @@ struct FigureParts {
 inline bool isWayIn(const FigurePart& part) {
     return part.role == FigurePart::Role::Visitors || part.role == FigurePart::Role::Entry;
 }
-inline bool isScrape(const application::Edge& call) {
-    return call.guessed && call.from.kind == "Prometheus";
-}
 
 // Adds the call, unless the figure has it.
 FigureCall& callBetween(FigureParts& figure, std::size_t from, std::size_t to);
 FigureParts partsOf(const Survey& survey);
 
-// folded_parts.cpp. Returns the calls of workloads that call only a store, which no other calls.
+// folded_parts.cpp. Removes the parts that are marked, with their calls.
+void eraseParts(FigureParts& figure, const std::vector<bool>& marked);
+// Returns the calls of workloads that call only a store, which no other calls.
 std::vector<std::size_t> callsToOwnStores(const FigureParts& figure);
 // Where there are many of those, a sign in its caller's box stands for each store.
 FigureParts withOwnStoresFolded(FigureParts whole);
@@ -75,5 +76,9 @@ FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey);
 
 // common.cpp. Takes what most workloads share out of their boxes, and says it once.
 void sayCommonOnce(const Survey& survey, FigureParts& figure);
+std::int32_t usualPortOf(const FigureParts& figure);
+
+// shared_parts.cpp. The lines of monitors and hubs would cover a figure, so notes replace them.
+FigureParts withSharedPartsInNotes(FigureParts whole, const Survey& survey);
 
 } // namespace maqueta::diagram

@@ -44,7 +44,7 @@ void Sketch::name(std::size_t element, const Label::Style& style) {
 
 void Sketch::icon(std::size_t element, Point at, std::string sign, Tint tint) {
     Element& host = board_.elements[element];
-    const double size = sign == "Visitors" ? 22 : sign == "Badge" ? 18 : 16;
+    const double size = sign == "Visitors" ? 22 : 16;
     host.icons.push_back({std::move(sign), at - host.box.corner(), size, tint});
 }
 

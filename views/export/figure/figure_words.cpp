@@ -305,8 +305,16 @@ QString applicationTitle(const application::Graph& graph, const QString& source)
         name.isEmpty() && names.size() == 1 && names.front() != "default")
         name = toQString(names.front());
     QStringList words = name.replace('_', '-').split('-', Qt::SkipEmptyParts);
+    // Capitals within a name follow no rule.
+    static const QStringList products{"GitHub",        "GitLab",     "JupyterHub", "MariaDB",
+                                      "MinIO",         "MongoDB",    "MySQL",      "OpenSearch",
+                                      "OpenTelemetry", "PostgreSQL", "RabbitMQ",   "WordPress"};
     for (QString& word : words)
-        if (&word == &words.first() || !QStringList{"of", "on", "and", "the"}.contains(word))
+        if (const auto known = std::ranges::find(
+                products, word, [](const QString& each) { return each.toLower(); });
+            known != products.end())
+            word = *known;
+        else if (&word == &words.first() || !QStringList{"of", "on", "and", "the"}.contains(word))
             word = word.size() < 3 ? word.toUpper() : word[0].toUpper() + word.mid(1);
     return words.isEmpty() ? ExportText::tr("Application") : words.join(' ');
 }

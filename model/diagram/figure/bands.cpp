@@ -1,0 +1,180 @@
+// Without known calls, the parts stand in three bands: the way in, the inside and the data.
+#include "base/strings.h"
+#include "diagram/figure/part_blocks.h"
+#include "picture/indices.h"
+
+namespace maqueta::diagram {
+namespace {
+
+constexpr double forBandTitle = 64, leastInBand = 117, aroundBand = 11, betweenBands = 9;
+constexpr double betweenColumns = 13; // As between the parts of a page.
+constexpr double belowBandTitle = 20;
+
+class BandArranger : PartBlocks {
+public:
+    explicit BandArranger(const PartBlocks& blocks) : PartBlocks(blocks) {}
+
+    // Titles above the rows leave room for one more column, where the page is too short.
+    ArrangedParts run() {
+        ArrangedParts out = inBands();
+        if (page_.y <= 0 || out.bounds.h <= page_.y) return out;
+        indent_ = aroundBand;
+        head_ = belowBandTitle;
+        ArrangedParts wider = inBands();
+        return wider.bounds.h < out.bounds.h ? wider : out;
+    }
+
+private:
+    // `of` has the boxes of these parts and the routes of these calls. Returns its new bounds.
+    static Box put(ArrangedParts of, const std::vector<std::size_t>& parts,
+                   const std::vector<std::size_t>& calls, Point corner, ArrangedParts& out) {
+        moveBy(of, corner - of.bounds.corner());
+        for (std::size_t b = 0; b < parts.size(); ++b) out.boxes[parts[b]] = of.boxes[b];
+        for (std::size_t r = 0; r < calls.size(); ++r)
+            out.routes[calls[r]] = std::move(of.routes[r]);
+        return of.bounds;
+    }
+
+    layered::Input bandInput(const std::vector<std::size_t>& parts,
+                             const std::vector<std::size_t>& calls) const {
+        layered::Input input = inputOf(parts, calls);
+        input.pageWidth -= indent_ + aroundBand;
+        sortByName(input, parts);
+        for (layered::Block& block : input.blocks) block.group.clear();
+        return input;
+    }
+
+    // It runs from left to right: beside the band's title, or else below it.
+    Box putWayIn(const std::vector<std::size_t>& parts, const std::vector<std::size_t>& calls,
+                 ArrangedParts& out) const {
+        layered::Input input = bandInput(parts, calls);
+        for (layered::Block& block : input.blocks)
+            if (block.grows && !fills()) block.width = std::max(block.width, leastInBand);
+        const double beside = input.pageWidth, whole = page_.x - 2 * aroundBand;
+        input.rightwards = true;
+        ArrangedParts one = placed(input);
+        input.rightwards = one.bounds.w <= whole;
+        if (input.rightwards && !fills()) input.stretch.x = one.bounds.w < 0.8 * beside ? 1.6 : 1;
+        if (ArrangedParts other = placed(input); !input.rightwards || other.bounds.w <= beside)
+            one = std::move(other);
+        const double spare = fills() ? 0 : std::max(0.0, beside - one.bounds.w);
+        const Point corner =
+            one.bounds.w <= beside
+                ? Point{indent_ + spare / 2, aroundBand + (spare < 2 * forBandTitle ? head_ : 0)}
+                : Point{aroundBand, aroundBand + belowBandTitle};
+        return put(std::move(one), parts, calls, corner, out);
+    }
+
+    Box putRows(const std::vector<std::size_t>& parts, double least, bool centred, double y,
+                ArrangedParts& out) const {
+        layered::Input input = bandInput(parts, {});
+        const double height = std::ranges::max(input.blocks, {}, &layered::Block::height).height;
+        for (layered::Block& block : input.blocks) {
+            block.height = height;
+            block.width = std::max(block.width, least);
+        }
+        alignLoneBlocks(input, "");
+        ArrangedParts one = placed(input);
+        const double spare = centred ? std::max(0.0, input.pageWidth - one.bounds.w) : 0;
+        return put(std::move(one), parts, {}, {indent_ + spare / 2, y}, out);
+    }
+
+    // Each store stands below its caller. Returns the bounds of the callers and of the stores.
+    std::array<Box, 2> putPairs(std::vector<std::size_t> calls, double width, double y,
+                                ArrangedParts& out) const {
+        std::ranges::sort(calls, {},
+                          [&](std::size_t c) { return figure_.parts[figure_.calls[c].from].name; });
+        Box owner{indent_, y, width, 0}, store = owner;
+        for (const std::size_t c : calls) {
+            owner.h = std::max(owner.h, sizeOf(figure_.calls[c].from).y);
+            store.h = std::max(store.h, sizeOf(figure_.calls[c].to).y);
+        }
+        store.y = owner.bottom() + 2 * aroundBand + betweenBands + head_;
+        std::array<Box, 2> bounds;
+        for (const std::size_t c : calls) {
+            bounds = {united(bounds[0], out.boxes[figure_.calls[c].from] = owner),
+                      united(bounds[1], out.boxes[figure_.calls[c].to] = store)};
+            out.routes[c].road.points = {{owner.centre().x, owner.bottom()},
+                                         {store.centre().x, store.y}};
+            store.x = owner.x += width + betweenColumns;
+        }
+        return bounds;
+    }
+
+    ArrangedParts inBands() const {
+        constexpr double betweenRows = 14;
+        const std::vector<std::size_t> pairs = callsToOwnStores(figure_);
+        std::vector<std::size_t> waysIn = cluster::allIndices(figure_.calls.size());
+        std::erase_if(waysIn, [&](std::size_t c) { return base::isAmong(c, pairs); });
+        const auto hasOneOf = [&](const std::vector<std::size_t>& calls, std::size_t part) {
+            return std::ranges::any_of(calls, [&](std::size_t c) {
+                return figure_.calls[c].from == part || figure_.calls[c].to == part;
+            });
+        };
+        std::vector<std::size_t> entry, inside, data;
+        double column = fills() ? 0 : leastInBand;
+        for (std::size_t p = 0; p < figure_.parts.size(); ++p) {
+            const FigurePart::Role role = figure_.parts[p].role;
+            const bool keeps = role == FigurePart::Role::Store || role == FigurePart::Role::Queue;
+            if (hasOneOf(pairs, p))
+                column = std::max(column, sizeOf(p).x);
+            else
+                (hasOneOf(waysIn, p) ? entry : keeps ? data : inside).push_back(p);
+        }
+        // All rows keep to the same columns, unless a name is much longer.
+        for (const double most = 1.25 * column; const auto* parts : {&inside, &data})
+            for (const std::size_t p : *parts)
+                if (sizeOf(p).x <= most) column = std::max(column, sizeOf(p).x);
+        const double room = page_.x - indent_ - aroundBand + betweenColumns;
+        const auto longest = double(std::max({inside.size(), data.size(), pairs.size()}));
+        const double columns = std::min(longest, std::floor(room / (column + betweenColumns)));
+        const bool full = !fills() && columns >= 4;
+        if (full) column = std::floor(room / columns) - betweenColumns;
+        const bool centred = !fills() && !full && pairs.empty();
+        ArrangedParts out{.boxes = std::vector<Box>(figure_.parts.size()),
+                          .routes = std::vector<layered::Route>(figure_.calls.size())};
+        std::array<Box, 3> bands; // Around their parts.
+        const auto nextY = [&](std::size_t band) {
+            if (!bands.at(band).empty()) return bands.at(band).bottom() + betweenRows;
+            const Box above = united(bands[0], bands[1]);
+            return head_ +
+                   (above.empty() ? aroundBand : above.bottom() + 2 * aroundBand + betweenBands);
+        };
+        if (!entry.empty())
+            bands[0] = united(putWayIn(entry, waysIn, out), {indent_, aroundBand, 1, 1});
+        if (!inside.empty()) bands[1] = putRows(inside, column, centred, nextY(1), out);
+        if (!pairs.empty()) {
+            const auto [owners, stores] = putPairs(pairs, column, nextY(1), out);
+            bands = {bands[0], united(bands[1], owners), stores};
+        }
+        if (!data.empty())
+            bands[2] = united(bands[2], putRows(data, column, centred, nextY(2), out));
+        frameBands(bands, out);
+        return out;
+    }
+
+    void frameBands(const std::array<Box, 3>& bands, ArrangedParts& out) const {
+        const std::array titles{MAQUETA_TEXT("Board", "Entry"), MAQUETA_TEXT("Board", "Inside"),
+                                MAQUETA_TEXT("Board", "Data")};
+        const Box all = grown(united(united(bands[0], bands[1]), bands[2]), aroundBand);
+        out.bounds = {0, 0,
+                      std::max(all.right(), fills() ? all.bottom() * page_.x / page_.y : page_.x),
+                      all.bottom()};
+        for (std::size_t band = 0; band < bands.size(); ++band)
+            if (const Box& parts = bands.at(band); !parts.empty()) {
+                const double top = parts.y - aroundBand - (band > 0 ? head_ : 0);
+                out.frames.push_back({survey_.say({titles.at(band)}),
+                                      {0, top, out.bounds.w, parts.bottom() + aroundBand - top}});
+            }
+    }
+
+    double indent_ = forBandTitle, head_ = 0; // The room for a title: beside or above the rows.
+};
+
+} // namespace
+
+ArrangedParts arrangeInBands(const PartBlocks& blocks) {
+    return BandArranger(blocks).run();
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,11 @@
+// The frames below a figure's layers: the parts without a known call, and the notes.
+#pragma once
+
+#include "diagram/figure/arranged_parts.h"
+
+namespace maqueta::diagram {
+
+// It is that wide, begins at the origin, and has boxes only for the parts at the foot.
+ArrangedParts footOf(const FigureParts& figure, Says says, const Survey& survey, double width);
+
+} // namespace maqueta::diagram
