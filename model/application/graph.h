@@ -225,6 +225,8 @@ struct Graph {
     std::vector<ObjectId> leftOut = {}; // The user's objects that the diagram does not show.
     bool running = false;               // Read from a cluster, so it has state.
     std::vector<Node> others = {};      // Ids and manifests of what is left out for its kind.
+    bool hidesCalls = false;            // A side file does.
+    std::set<ObjectId> unscraped = {};  // No Prometheus selects their ServiceMonitors.
 
     // Returns null when there is no such node.
     const Node* find(const ObjectId& id) const;

@@ -1222,10 +1222,6 @@
         <translation>llama, casi siempre a :{port}</translation>
     </message>
     <message>
-        <source>calls an undeclared Service</source>
-        <translation>llama a un Service no declarado</translation>
-    </message>
-    <message>
         <source>from {callers}</source>
         <translation>de {callers}</translation>
     </message>
@@ -1294,18 +1290,6 @@
         <translation>llama a webhooks</translation>
     </message>
     <message>
-        <source>Monitoring, without its lines</source>
-        <translation>Supervisión, sin sus líneas</translation>
-    </message>
-    <message>
-        <source>Monitoring and shared parts, without their lines</source>
-        <translation>Supervisión y partes compartidas, sin sus líneas</translation>
-    </message>
-    <message>
-        <source>Shared parts, without their lines</source>
-        <translation>Partes compartidas, sin sus líneas</translation>
-    </message>
-    <message>
         <source>{n} more</source>
         <translation>{n} más</translation>
     </message>
@@ -1340,6 +1324,42 @@
     <message>
         <source>metrics</source>
         <translation>métricas</translation>
+    </message>
+    <message>
+        <source>No call shown</source>
+        <translation>Sin llamadas mostradas</translation>
+    </message>
+    <message>
+        <source>undeclared</source>
+        <translation>no declarado</translation>
+    </message>
+    <message>
+        <source>ServiceMonitor not selected</source>
+        <translation>ServiceMonitor no seleccionado</translation>
+    </message>
+    <message>
+        <source>Not shown: {parts}</source>
+        <translation>No se muestran: {parts}</translation>
+    </message>
+    <message>
+        <source>Monitoring</source>
+        <translation>Supervisión</translation>
+    </message>
+    <message>
+        <source>Monitoring and shared parts</source>
+        <translation>Supervisión y partes compartidas</translation>
+    </message>
+    <message>
+        <source>Shared parts</source>
+        <translation>Partes compartidas</translation>
+    </message>
+    <message>
+        <source>the host name “{name}” (no Service has it)</source>
+        <translation>el nombre de host “{name}” (ningún Service lo tiene)</translation>
+    </message>
+    <message>
+        <source>the callers of {part}</source>
+        <translation>quienes llaman a {part}</translation>
     </message>
 </context>
 <context>

@@ -384,9 +384,19 @@ private Q_SLOTS:
         };
         const DrawnFigure few = with(3), many = with(6);
         QCOMPARE(few.flaws() + many.flaws(), QString());
-        QVERIFY(!few.says("Monitoring") && many.says("Monitoring, without its lines"));
+        QVERIFY(!few.says("Monitoring") && many.says("Monitoring"));
         QVERIFY(many.says("by each workload above (except shop-part-0 and shop-part-1)."));
         QVERIFY(many.says("Called at :80 by jaeger.") && many.says("No other known call"));
+    }
+
+    void aNoteTellsNamesakesApart() {
+        QString yaml = figureUnit("prod", "cache");
+        for (const char* ns : {"prod", "test"})
+            for (const char* name : {"cart", "orders", "web"})
+                yaml += figureUnit(ns, name, "cache.prod:80");
+        const DrawnFigure figure(frameOfManifests(yaml), cluster::Subject::Application);
+        QCOMPARE(figure.flaws(), QString());
+        QVERIFY(figure.says("6 callers") && figure.says("prod/web, test/cart,"));
     }
 
     void aQueueBehindALoadBalancerHasVisitors() {
@@ -405,6 +415,9 @@ private Q_SLOTS:
         const DrawnFigure figure(frameOfManifests(figureChain("shop", 8)),
                                  cluster::Subject::Application);
         QVERIFY(figure.says("calls, mostly at :80") && !figure.texts.contains(":80"));
+        QVERIFY(DrawnFigure(frameOfManifests(figureChain("shop", 8)), cluster::Subject::Application,
+                            {.foot = false})
+                    .texts.contains(":80"));
     }
 
     void aStoryboardKeepsItsPlacesAndTakesItsTimesFromTheModel() {

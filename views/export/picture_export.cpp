@@ -115,7 +115,8 @@ Encoded renderPng(const Frame& frame, const PictureOptions& options, const Progr
 
 diagram::Outline renderOutline(const Frame& frame, const PictureOptions& asked) {
     if (!frame.picture) return {};
-    const PictureOptions options = fittedToSlide(frame, asked);
+    PictureOptions options = fittedToSlide(frame, asked);
+    if (options.figure) options.figure->foot = false;
     if (options.isOwnFigure())
         return diagram::outlineOf(ownFigure(figureFrame(frame, options), *options.figure),
                                   {.only = {}, .local = {}, .glyph = glyphPathData});

@@ -116,7 +116,7 @@ void applySideCall(const SideFile::Call& call, Graph& graph) {
                (to.contains(problem.target) || isCalled(problem.target, call.to));
     });
     if (call.hide || to.empty()) {
-        std::erase_if(graph.edges, isMeant);
+        graph.hidesCalls = std::erase_if(graph.edges, isMeant) > 0 || graph.hidesCalls;
         return;
     }
     const ObjectId target = std::ranges::max(to, {}, [&](const ObjectId& id) {

@@ -18,8 +18,9 @@ void frameLoneParts(FigureParts& figure, const Survey& survey) {
         inNotes = inNotes || part.inNotes;
         part.atFoot = !survey.options().fillsPage;
         figure.frames[part.group = noCallGroup] =
-            survey.say({inNotes ? MAQUETA_TEXT("Board", "No other known call")
-                                : MAQUETA_TEXT("Board", "No known call")});
+            survey.say({survey.graph().hidesCalls ? MAQUETA_TEXT("Board", "No call shown")
+                        : inNotes                 ? MAQUETA_TEXT("Board", "No other known call")
+                                                  : MAQUETA_TEXT("Board", "No known call")});
     }
 }
 
@@ -224,7 +225,7 @@ private:
     }
 
     // A stem may lead to targets in several layers, which then share no track.
-    void nameStem(LineWords& words) const {
+    void nameStem(LineWords& words) {
         for (std::size_t c = 0; c < figure_.calls.size(); ++c) {
             const std::vector<Point>& p = board_.connectors[c].road.points;
             if (p.size() < 6 || p[p.size() - 3].x != p[p.size() - 4].x) continue;
@@ -236,7 +237,7 @@ private:
                         targets.insert(figure_.calls[other].to);
             if (callers.size() > 1 && targets.size() > 1 && callers != targets &&
                 nameCallers(words, c, foot.y - p[p.size() - 4].y, callers))
-                return;
+                return sketch_.explain("Trunk", MAQUETA_TEXT("Board", "each calls each"));
         }
     }
 
@@ -347,7 +348,7 @@ private:
         if (anyLine([](const Connector& line) { return line.dashed && line.edge; }))
             sketch_.explain("Guess", whyGuessed());
         else if (all && anyLine([](const Connector& line) { return line.dashed; }))
-            sketch_.explain("Guess", MAQUETA_TEXT("Board", "calls an undeclared Service"));
+            sketch_.explain("Guess", MAQUETA_TEXT("Board", "undeclared"));
         if (figure_.usualBytes > 0 && arranged_.says != Says::Names) {
             std::erase_if(met,
                           [](const auto& sign) { return sign.key == "PersistentVolumeClaim"; });
@@ -379,10 +380,6 @@ private:
                 width += besideWords + labelWidth(sign.says, figureSoft);
             return width <= survey_.options().pageWidth;
         };
-        if (!fits() && std::ranges::none_of(board_.connectors, [](const Connector& line) {
-                return line.dashed && line.edge;
-            }))
-            std::erase_if(board_.signs, [](const auto& sign) { return sign.key == "Guess"; });
         for (const std::string_view key : {"Entry", "Queue", "Store"})
             if (!fits())
                 std::erase_if(board_.signs, [&](const auto& sign) { return sign.key == key; });
@@ -407,7 +404,7 @@ void drawFigure(const Survey& survey, Board& board) {
     if (figure.parts.empty()) return;
     if (figure.frames.empty() && figure.notesTitle.empty() && knowsOnlyOwnStores(figure))
         figure.knowsCalls = false;
-    if (!options.fillsPage) figure.usualPort = usualPortOf(figure);
+    if (options.hasFoot) figure.usualPort = usualPortOf(figure);
     // Frames that somebody has asked for go before the bands.
     const bool inBands = !figure.knowsCalls && figure.frames.empty();
     FigureParts layered = figure;

@@ -35,11 +35,11 @@ public:
     PartArranger(const FigureParts& figure, Says says, const Survey& survey)
         : PartBlocks(figure, says, survey) {
         // Names are larger than other words, so a slide of names alone can be drawn smaller.
-        const bool onlyNames = says == Says::Names && figure.frames.empty() && figure.knowsCalls &&
-                               std::ranges::all_of(figure.parts, [](const FigurePart& part) {
-                                   return !part.isHub && !part.atFoot && !part.broken &&
-                                          part.role != FigurePart::Role::Group;
-                               });
+        const bool onlyNames =
+            says == Says::Names && figure.frames.empty() && figure.knowsCalls &&
+            std::ranges::all_of(figure.parts, [](const FigurePart& part) {
+                return !part.isHub && !part.broken && part.role != FigurePart::Role::Group;
+            });
         if (fills() && onlyNames) page_ = page_ * (figureName.px / figureSoft.px);
         foot_ = footOf(figure, says, survey, page_.x);
         if (page_.y > 0) page_.y = std::max(page_.y / 3, page_.y - foot_.bounds.h);
@@ -180,7 +180,7 @@ private:
 
     // Until then, `all` has only the boxes of partsInLayers().
     void addFoot(ArrangedParts& all) const {
-        if (foot_.frames.empty()) return;
+        if (foot_.bounds.empty()) return;
         ArrangedParts foot = foot_;
         moveBy(foot, {all.bounds.centre().x - page_.x / 2, all.bounds.bottom()});
         for (std::size_t b = 0; const std::size_t p : partsInLayers())

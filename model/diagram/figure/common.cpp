@@ -141,7 +141,7 @@ void sayCommonOnce(const Survey& survey, FigureParts& figure) {
     for (FigurePart& part : figure.parts)
         if (part.node && part.node->as<application::Workload>()) workloads.push_back(&part);
     if (workloads.empty()) return;
-    if (!survey.options().fillsPage) findUsualVolume(figure);
+    if (survey.options().hasFoot) findUsualVolume(figure);
     figure.shortenedNames = shortenNames(survey, figure, workloads);
     const auto isServed = [&](const FigurePart& part) {
         return !survey.to(part.node->id, application::EdgeType::Selects).empty();

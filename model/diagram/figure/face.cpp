@@ -137,7 +137,11 @@ std::size_t Face::draw(Sketch& sketch, const Box& box) const {
                              Label::Align::Middle);
                 break;
             case Item::Kind::Icon:
-                sketch.icon(body, centre, item.text);
+                // Below a name it keeps clear of the tails of letters.
+                sketch.icon(body,
+                            centre +
+                                Point{0, item.text == "Store" && &row != &rows_.front() ? 3.0 : 0},
+                            item.text);
                 if (item.text == "PersistentVolumeClaim")
                     sketch.explain(item.text, MAQUETA_TEXT("Board", "volume"));
                 break;

@@ -27,7 +27,6 @@ public:
         out_.boxes.resize(figure.parts.size());
     }
 
-    // A slide has no room for the notes.
     ArrangedParts run() {
         const bool slide = survey_.options().fillsPage;
         std::vector<std::size_t> lone, noted;
@@ -36,11 +35,17 @@ public:
             const FigurePart& part = figure_.parts[p];
             if (part.atFoot && part.group == noCallGroup)
                 lone.push_back(p);
-            else if (part.atFoot || (!slide && !part.note.empty()))
+            else if (!slide && (part.atFoot || !part.note.empty()))
                 noted.push_back(p);
         }
         addFrame(noCallGroup, lone, &FootMaker::putRows);
-        addFrame(figure_.notesTitle, noted, slide ? &FootMaker::putRows : &FootMaker::putTable);
+        addFrame(figure_.notesTitle, noted, &FootMaker::putTable);
+        if (!figure_.leftOut.empty()) {
+            constexpr Label::Style style{figureName.px, 400,
+                                         true}; // No word of a slide is smaller.
+            out_.words.push_back({{0, y_ + 17}, shortened(figure_.leftOut, style, width_), style});
+            y_ += 26;
+        }
         out_.bounds = {0, 0, width_, y_};
         return std::move(out_);
     }

@@ -112,6 +112,7 @@ FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey) {
     FigureParts out{.parts = {},
                     .calls = {},
                     .notesTitle = whole.notesTitle,
+                    .leftOut = whole.leftOut,
                     .shortenedNames = whole.shortenedNames,
                     .knowsCalls = true};
     std::vector<std::size_t> into;

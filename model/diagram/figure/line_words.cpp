@@ -32,7 +32,7 @@ LineWords::LineWords(Board& board, double pageWidth) : board_(board), pageWidth_
                                      {box.right(), box.y, 1, box.h}});
     }
     for (const Connector& line : board.connectors)
-        taken_.push_back(squareAround(line.road.points.back(), 4));
+        taken_.push_back(squareAround(line.road.points.back(), line.problem ? 13 : 4));
 }
 
 bool LineWords::isFree(const Box& place) const {
@@ -72,7 +72,11 @@ std::optional<Point> LineWords::placeBeside(Point from, Point to, Point size, do
                 upright && at > 3 * nearFork && std::ranges::any_of(taken_, [&](const Box& box) {
                     return box.intersects(grown(place, 9));
                 });
-            if (isFree(place) && !isCrossed(beyond) && !nearBox) return corner;
+            // Just below another line's branch, they would seem to be its.
+            const bool belowBranch = alone && upright &&
+                                     from == board_.connectors[*alone].road.points.front() &&
+                                     isCrossed(place.movedBy({0, -heightOfWords - 4}));
+            if (isFree(place) && !isCrossed(beyond) && !nearBox && !belowBranch) return corner;
         }
     }
     return {};
@@ -113,7 +117,11 @@ bool LineWords::atStem(std::size_t line, double length, const std::string& start
         Point size{0, (heightOfWords + 2) * double(rows.size()) - 2};
         for (const std::string& row : rows) size.x = std::max(size.x, labelWidth(row, figureSoft));
         auto corner = placeBeside(foot, foot - Point{0, length}, size, 6, nearFork, fromOtherLines);
-        if (!corner) continue;
+        const auto isBeside = [&](const Connector& other) {
+            return !other.road.crosses(squareAround(foot - Point{0, 2}, 0.1)) &&
+                   other.road.crosses(grown({corner->x, corner->y, size.x, size.y}, 9));
+        };
+        if (!corner || std::ranges::any_of(board_.connectors, isBeside)) continue;
         for (const std::string& row : rows) {
             addRemark({corner->x, corner->y, size.x, heightOfWords}, row, figureSoft);
             corner->y += heightOfWords + 2;

@@ -51,7 +51,8 @@ layered::Input PartBlocks::inputOf(const std::vector<std::size_t>& parts,
                                {0, to.height / 2},
                                12,
                                style,
-                               words});
+                               words,
+                               named ? labelWidth(pathTexts(call).back(), figureCode) + 14 : 0});
     }
     return input;
 }

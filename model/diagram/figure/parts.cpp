@@ -146,6 +146,9 @@ private:
         const ObjectId& id = part.node->id;
         const auto* workload = part.node->as<application::Workload>();
         part.pods = workload ? workload->replicas.value_or(1) : 1;
+        if (graph_.unscraped.contains(id))
+            part.facts.push_back(
+                survey_.say({MAQUETA_TEXT("Board", "ServiceMonitor not selected")}));
         if (cluster::runsOnEachNode(id.kind))
             part.facts.push_back(survey_.say({MAQUETA_TEXT("Board", "one pod per node")}));
         for (const std::size_t edge : survey_.to(id, EdgeType::Scales)) {
@@ -172,7 +175,10 @@ private:
             if (const auto* service =
                     graph_.find(graph_.edges[edge].from)->as<application::Service>())
                 for (const application::ServicePort& port : service->ports) {
-                    if (part.ports.empty()) part.firstPort = port.port;
+                    // That of a way in says most.
+                    if (part.ports.empty() ||
+                        (&port == &service->ports.front() && service->type != "ClusterIP"))
+                        part.firstPort = port.port;
                     part.ports.insert(port.port);
                 }
         if (!workload) return;

@@ -47,6 +47,7 @@ struct FigureParts {
     std::vector<FigureCall> calls;
     std::map<std::string, std::string> frames = {}; // The title of each group.
     std::string notesTitle = {};
+    std::string leftOut = {};                    // A slide names the parts of the notes.
     std::string usual = {}, shortenedNames = {}; // Sentences on what the parts do not say.
     bool knowsCalls = false;                     // Enough of them for layers.
     bool guessesOwnStores = false;               // Of those that are folded.

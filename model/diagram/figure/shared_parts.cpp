@@ -3,6 +3,7 @@
 #include "application/figure/tiers.h"
 #include "base/strings.h"
 #include "diagram/figure/face.h"
+#include "picture/indices.h"
 
 namespace maqueta::diagram {
 namespace {
@@ -26,7 +27,8 @@ public:
         for (const FigureCall& call : said_)
             parts_[call.from].inNotes = parts_[call.to].inNotes = true;
         moveToFoot();
-        for (std::size_t p = 0; p < parts_.size(); ++p)
+        for (const std::size_t p :
+             cluster::indicesBy(parts_.size(), [&](std::size_t i) { return parts_[i].name; }))
             if (monitors_[p] || parts_[p].isHub) addNote(p);
         // What is undeclared needs no box if only the notes speak of it.
         std::vector<bool> onlyNamed;
@@ -34,6 +36,14 @@ public:
             onlyNamed.push_back(parts_[p].role == FigurePart::Role::Missing && parts_[p].inNotes &&
                                 !parts_[p].isHub &&
                                 !base::findBy(figure_.calls, &FigureCall::to, p));
+        // A slide has no room for notes, nor for the boxes beside them.
+        std::set<std::string> aside;
+        for (std::size_t p = 0; p < parts_.size(); ++p)
+            if (parts_[p].atFoot && survey_.options().fillsPage)
+                onlyNamed[p] = aside.insert(parts_[p].name).second;
+        if (!aside.empty())
+            figure_.leftOut = survey_.say(
+                {MAQUETA_TEXT("Board", "Not shown: {parts}"), {{"parts", listOf(aside)}}});
         eraseParts(figure_, onlyNamed);
         return std::move(figure_);
     }
@@ -87,16 +97,16 @@ private:
         const bool free = figure_.frames.empty() && survey_.options().positions.empty();
         bool monitors = false, hubs = false;
         for (std::size_t p = 0; p < parts_.size(); ++p) {
-            parts_[p].atFoot = free && (monitors_[p] || parts_[p].isHub);
+            parts_[p].atFoot = free && (monitors_[p] || parts_[p].isHub) && !parts_[p].broken;
             monitors = monitors || monitors_[p];
             hubs = hubs || (parts_[p].isHub && !monitors_[p]);
         }
         for (const FigureCall& call : figure_.calls)
             parts_[call.from].atFoot = parts_[call.to].atFoot = false;
-        figure_.notesTitle = survey_.say(
-            {!hubs      ? MAQUETA_TEXT("Board", "Monitoring, without its lines")
-             : monitors ? MAQUETA_TEXT("Board", "Monitoring and shared parts, without their lines")
-                        : MAQUETA_TEXT("Board", "Shared parts, without their lines")});
+        figure_.notesTitle =
+            survey_.say({!hubs      ? MAQUETA_TEXT("Board", "Monitoring")
+                         : monitors ? MAQUETA_TEXT("Board", "Monitoring and shared parts")
+                                    : MAQUETA_TEXT("Board", "Shared parts")});
     }
 
     std::string listOf(const std::set<std::string>& names) const {
@@ -112,47 +122,75 @@ private:
                             {{"first", base::joined(first, ", ")}, {"last", last}}});
     }
 
-    std::string nameIn(const FigureCall& call, std::size_t end) const {
-        const std::string& name = parts_[end].name;
-        if (parts_[end].role == FigurePart::Role::Missing)
-            return name + " (" + parts_[end].facts.front() + ')';
-        if (!call.paths.empty()) return name + " (" + base::joined(call.paths, " ") + ')';
-        if (!call.dashed || !call.edge) return name;
-        return name + " (" + survey_.say({MAQUETA_TEXT("Board", "guessed")}) + ')';
+    // Namesakes have their namespace.
+    std::string nameOf(const FigurePart& part) const {
+        const bool twice = std::ranges::count_if(parts_, [&](const FigurePart& other) {
+                               return other.node && other.name == part.name;
+                           }) > 1;
+        return twice && part.node ? part.node->id.ns + '/' + part.name : part.name;
+    }
+
+    std::string nameIn(const FigureCall& call, const FigurePart& end,
+                       bool withPorts = false) const {
+        if (end.role == FigurePart::Role::Missing)
+            return survey_.say({MAQUETA_TEXT("Board", "the host name “{name}” (no Service has it)"),
+                                {{"name", end.name}}});
+        std::vector<std::string> remarks = call.paths;
+        if (withPorts && !call.ports.empty()) remarks.push_back(portsText(call.ports, 2));
+        if (call.dashed && call.edge)
+            remarks.push_back(survey_.say({MAQUETA_TEXT("Board", "guessed")}));
+        return nameOf(end) + (remarks.empty() ? "" : " (" + base::joined(remarks, " ") + ')');
+    }
+
+    // Returns fewer words for the callers of a part at the foot, where there are any.
+    std::set<std::string> shorter(const FigurePart& part, const std::set<std::string>& callers) {
+        constexpr std::size_t leastSame = 4;
+        if (const auto [first, isNew] = calledBy_.try_emplace(callers, part.name);
+            !isNew && callers.size() >= leastSame)
+            return {survey_.say(
+                {MAQUETA_TEXT("Board", "the callers of {part}"), {{"part", first->second}}})};
+        std::set<std::string> others = callers, silent;
+        for (const FigurePart& above : parts_)
+            if (above.pods > 0 && !above.atFoot && others.erase(nameOf(above)) == 0)
+                silent.insert(nameOf(above));
+        if (2 * (silent.size() + others.size()) >= callers.size()) return callers;
+        others.insert(survey_.say(
+            {silent.empty() ? MAQUETA_TEXT("Board", "each workload above")
+                            : MAQUETA_TEXT("Board", "each workload above (except {parts})"),
+             {{"parts", listOf(silent)}}}));
+        return others;
     }
 
     // A call between two parts that have notes is in that of its target.
     void addNote(std::size_t index) {
         FigurePart& part = parts_[index];
-        std::set<std::string> callers, targets, silent;
+        std::set<std::string> callers, callersWithPorts, targets;
         std::set<std::int32_t> ports;
         for (const FigureCall& call : said_)
             if (call.to == index) {
-                callers.insert(nameIn(call, call.from));
+                callers.insert(nameIn(call, parts_[call.from]));
+                callersWithPorts.insert(nameIn(call, parts_[call.from], true));
                 ports.insert(call.ports.begin(), call.ports.end());
             } else if (call.from == index && !monitors_[call.to] && !parts_[call.to].isHub) {
-                targets.insert(nameIn(call, call.to));
+                targets.insert(nameIn(call, parts_[call.to]));
             }
         if (!callers.empty() && !part.atFoot && part.isHub)
             part.facts.push_back(survey_.say(
-                {MAQUETA_TEXT("Board", "{n} callers"), {{"n", std::to_string(callers.size())}}}));
-        std::set<std::string> others = callers;
-        for (const FigurePart& above : parts_)
-            if (above.pods > 0 && !above.atFoot && others.erase(above.name) == 0)
-                silent.insert(above.name);
-        if (part.atFoot && 2 * (silent.size() + others.size()) < callers.size()) {
-            callers = std::move(others);
-            callers.insert(survey_.say(
-                {silent.empty() ? MAQUETA_TEXT("Board", "each workload above")
-                                : MAQUETA_TEXT("Board", "each workload above (except {parts})"),
-                 {{"parts", listOf(silent)}}}));
+                {MAQUETA_TEXT("Board", "{n} callers"),
+                 {{"n",
+                   std::to_string(std::ssize(callers) +
+                                  std::ranges::count(figure_.calls, index, &FigureCall::to))}}}));
+        if (ports.size() > 1 && callers.size() <= 3) {
+            callers = std::move(callersWithPorts);
+            ports.clear();
         }
         std::vector<std::string> sentences;
         if (!callers.empty())
             sentences.push_back(
                 survey_.say({ports.empty() ? MAQUETA_TEXT("Board", "Called by {parts}.")
                                            : MAQUETA_TEXT("Board", "Called at {ports} by {parts}."),
-                             {{"parts", listOf(callers)}, {"ports", portsText(ports, 3)}}}));
+                             {{"parts", listOf(part.atFoot ? shorter(part, callers) : callers)},
+                              {"ports", portsText(ports, 3)}}}));
         if (!targets.empty())
             sentences.push_back(survey_.say(
                 {MAQUETA_TEXT("Board", "Calls {parts}."), {{"parts", listOf(targets)}}}));
@@ -164,6 +202,7 @@ private:
     const Survey& survey_;
     std::vector<bool> monitors_; // One per part.
     std::vector<FigureCall> said_;
+    std::map<std::set<std::string>, std::string> calledBy_; // The first part with these callers.
 };
 
 } // namespace

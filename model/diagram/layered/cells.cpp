@@ -169,6 +169,8 @@ private:
             const auto [at, isNew] = lanes.try_emplace(key, out_.all.size());
             if (isNew) out_.all.push_back({Cell::Kind::Lane, top + 1, bottom - 1, group});
             Cell& lane = out_.all[at->second];
+            if (spacing_.stems)
+                lane.after = std::max(lane.after, graph_.arcs[out_.hops.size() - 1].name);
             lane.first = std::min(lane.first, top + 1);
             lane.last = std::max(lane.last, bottom - 1);
             hops = {hop(upper, at->second, top, style),

@@ -110,7 +110,8 @@ private:
             return;
         for (const std::size_t other : own.others) {
             const bool pair = own.others.size() == 1 && cells_.pins[other].others.size() == 1;
-            if (!pair && std::abs(x_[other] - x_[pin]) > near) continue;
+            if (!pair && std::abs(x_[other] - x_[pin]) > std::min(near, reachOf(pin) * 0.7))
+                continue;
             const double between = (x_[pin] + x_[other]) / 2;
             if (pair && mayMove(pin, between) && mayMove(other, between)) x_[other] = between;
             const bool gives = !own.upper || pair || cellOf(other).kind == Cell::Kind::Lane;
@@ -242,6 +243,15 @@ private:
                 out_.cost += costOfCrossedLines / (cells_.all[c].kind == Cell::Kind::Lane ? 1 : 3);
     }
 
+    // A lone line from a lane to the last layer may yet avoid a crossing: see useSides().
+    bool mayPassBelow(std::size_t net) const {
+        const Net& own = cells_.nets[net];
+        return channel_ + 2 == cells_.layers && graph_.groups.empty() && own.lowers.size() == 1 &&
+               cells_.pins[own.lowers.front()].others.size() == 1 &&
+               cells_.pins[own.uppers.front()].others.size() == 1 &&
+               cellOf(own.uppers.front()).kind == Cell::Kind::Lane;
+    }
+
     // Each net goes where it costs least among the others. Further passes mend early choices.
     void layTracks() {
         Indices nets, ordered;
@@ -268,8 +278,9 @@ private:
                 const Span &own = spans_[net], &other = spans_[ordered[k]];
                 const double beside = 2 * std::max(0.0, std::min(own.right, other.right) -
                                                             std::max(own.left, other.left));
-                out_.cost += costAbove(ordered[k], net) + beside;
-                out_.length += beside;
+                const bool below = mayPassBelow(net) || mayPassBelow(ordered[k]);
+                out_.cost += costAbove(ordered[k], net) * (below ? 0.7 : 1) + (below ? 0 : beside);
+                out_.length += below ? 0 : beside;
                 if (out_.tracks[ordered[k]] != noIndex)
                     track = std::max(track, out_.tracks[ordered[k]] + 1);
             }

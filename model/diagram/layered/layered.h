@@ -41,6 +41,7 @@ struct Link {
     // In channels only links of one style share a trunk or an arrowhead.
     int style = 0;
     Point words = {}; // The size of the words before its arrowhead.
+    double name = 0;  // The width of the words near its tail.
     friend bool operator==(const Link&, const Link&) = default;
 };
 

@@ -39,6 +39,7 @@ struct Arc {
     double tail = 0; // Arcs leave a vertex in this order.
     int style = 0;
     double words = 0; // The length of line that they need before the arrowhead.
+    double name = 0;  // The width that its words need beside a lane.
     friend auto operator<=>(const Arc&, const Arc&) = default;
 };
 

@@ -76,8 +76,12 @@ Digraph digraphOf(const Input& input, bool across, DrawnPart& part) {
     }
     const auto arcOf = [&](std::size_t l) {
         const Link& link = input.links[l];
-        return Arc{vertexOf[link.from], vertexOf[link.to], 0, link.style,
-                   across ? link.words.x : link.words.y};
+        return Arc{vertexOf[link.from],
+                   vertexOf[link.to],
+                   0,
+                   link.style,
+                   across ? link.words.x : link.words.y,
+                   across ? 0 : link.name};
     };
     std::ranges::stable_sort(part.links, {}, arcOf);
     for (const std::size_t l : part.links) graph.arcs.push_back(arcOf(l));

@@ -61,7 +61,8 @@ void renumber(Indices& ranks, const Key& keyOf) {
     ranks = std::move(renumbered);
 }
 
-// Each goes to the first layer of its group that has room, or begins a new one.
+// Each goes to the first layer of its group that has room, or begins a new one. Among
+// vertices with arcs, a store takes only the last.
 void addLoneVertices(const Digraph& graph, const Spacing& spacing, Indices& ranks) {
     std::map<std::size_t, std::map<std::size_t, double>> widths; // By group and layer.
     const auto add = [&](std::size_t v) {
@@ -75,7 +76,9 @@ void addLoneVertices(const Digraph& graph, const Spacing& spacing, Indices& rank
         double room = spacing.fill;
         for (const auto& [layer, width] : layers) room = std::max(room, width - spacing.between);
         const auto free = std::ranges::find_if(layers, [&](const auto& layer) {
-            return layer.second + graph.vertices[v].width <= room;
+            return layer.second + graph.vertices[v].width <= room &&
+                   (graph.arcs.empty() || graph.vertices[v].stands != Stands::Last ||
+                    layer.first == layers.rbegin()->first);
         });
         ranks[v] = free != layers.end() ? free->first
                    : layers.empty()     ? 0

@@ -83,8 +83,8 @@ bool runsThrough(const Road& road, Point at, bool upright) {
 // Two lines may cross just where a third turns from one onto the other. Unless each caller calls
 // each target, the one that it leaves gets a gap there.
 void partAtJunctions(const Input& input, std::vector<Route>& routes) {
-    std::set<std::pair<std::size_t, std::size_t>> calls;
-    for (const Link& link : input.links) calls.emplace(link.from, link.to);
+    std::set<std::tuple<std::size_t, std::size_t, int>> calls;
+    for (const Link& link : input.links) calls.emplace(link.from, link.to, link.style);
     std::set<std::tuple<double, double, bool>> turns; // With whether the line arrives upright.
     for (const Route& each : routes)
         for (std::size_t i = 1; i + 1 < each.road.points.size(); ++i)
@@ -100,7 +100,8 @@ void partAtJunctions(const Input& input, std::vector<Route>& routes) {
         for (const std::size_t one : left)
             for (const std::size_t other : joined)
                 misleads =
-                    misleads || !calls.contains({input.links[other].from, input.links[one].to});
+                    misleads || !calls.contains({input.links[other].from, input.links[one].to,
+                                                 input.links[one].style});
         if (!misleads) continue;
         for (const std::size_t one : left) routes[one].gaps.push_back({x, y});
     }

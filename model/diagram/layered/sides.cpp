@@ -1,4 +1,5 @@
-// Moves the ends of lines from the crowded top or bottom of a box to its left or right side.
+// Moves the ends of lines from the crowded top or bottom of a box to its left or right side, and
+// to its bottom where that saves a crossing.
 #include "diagram/layered/cells.h"
 
 namespace maqueta::diagram::layered {
@@ -25,6 +26,33 @@ public:
         moved.points.insert(moved.points.end(), p.begin() + 3, p.end());
         for (Road& each : drawing_.roads)
             if (isSameLine(each, road)) each = each.points == p ? moved : moved.reversed();
+    }
+
+    // The road then passes below the last layer.
+    void offerBottom(std::size_t vertex, Road& road) {
+        constexpr double forWords = 27;
+        const std::vector<Point>& p = road.points;
+        if (p.size() < 4 || p.back().y < p.front().y || p.back().x != p[p.size() - 2].x) return;
+        const Box& box = drawing_.boxes[vertex];
+        const Point fork = p[p.size() - 3], turn = p[p.size() - 2];
+        const auto cuts = [&](const Road& other) {
+            return &other != &road && other.crosses(grown(boxBetween(fork, turn), 0.1));
+        };
+        const auto joins = [&](const Road& other) {
+            return &other != &road && !other.points.empty() &&
+                   (other.points.front() == p.back() || other.points.back() == p.back() ||
+                    other.crosses(squareAround(fork, 0.1)));
+        };
+        double bottom = 0;
+        for (const Box& each : drawing_.boxes) bottom = std::max(bottom, each.bottom());
+        const Point corner{fork.x, bottom + forWords}, below{box.centre().x, corner.y},
+            tip{below.x, box.bottom()};
+        if (std::ranges::none_of(drawing_.roads, cuts) ||
+            std::ranges::any_of(drawing_.roads, joins) || !isFree(fork, corner, noIndex, road) ||
+            !isFree(corner, below, noIndex, road) || !isFree(below, tip, vertex, road))
+            return;
+        road.points.resize(p.size() - 3);
+        road.points.insert(road.points.end(), {corner, below, tip});
     }
 
 private:
@@ -74,6 +102,8 @@ void useSides(const Digraph& graph, Drawing& drawing) {
         finder.offer(graph.arcs[arc].from, drawing.roads[arc]);
         finder.offer(graph.arcs[arc].to, drawing.roads[arc].reversed());
     }
+    for (std::size_t arc = 0; arc < graph.arcs.size() && graph.groups.empty(); ++arc)
+        finder.offerBottom(graph.arcs[arc].to, drawing.roads[arc]);
 }
 
 } // namespace maqueta::diagram::layered
