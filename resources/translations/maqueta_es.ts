@@ -1334,10 +1334,6 @@
         <translation>no declarado</translation>
     </message>
     <message>
-        <source>ServiceMonitor not selected</source>
-        <translation>ServiceMonitor no seleccionado</translation>
-    </message>
-    <message>
         <source>Not shown: {parts}</source>
         <translation>No se muestran: {parts}</translation>
     </message>
@@ -1354,12 +1350,16 @@
         <translation>Partes compartidas</translation>
     </message>
     <message>
-        <source>the host name “{name}” (no Service has it)</source>
-        <translation>el nombre de host “{name}” (ningún Service lo tiene)</translation>
-    </message>
-    <message>
         <source>the callers of {part}</source>
         <translation>quienes llaman a {part}</translation>
+    </message>
+    <message>
+        <source>Only calls to stores are known, or guessed from names.</source>
+        <translation>Solo se conocen llamadas a almacenes, o se suponen por los nombres.</translation>
+    </message>
+    <message>
+        <source>not scraped by Prometheus</source>
+        <translation>Prometheus no lee sus métricas</translation>
     </message>
 </context>
 <context>
@@ -4208,8 +4208,8 @@
         <translation>%1 máquinas de etcd</translation>
     </message>
     <message>
-        <source>Not declared: %1</source>
-        <translation>Sin declarar: %1</translation>
+        <source>Also needs: %1</source>
+        <translation>Necesita además: %1</translation>
     </message>
 </context>
 <context>

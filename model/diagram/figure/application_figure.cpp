@@ -78,6 +78,9 @@ public:
                     {figure_.guessesOwnStores
                          ? MAQUETA_TEXT("Board",
                                         "No call is known, and stores are matched by name.")
+                     : guessesCalls()
+                         ? MAQUETA_TEXT("Board",
+                                        "Only calls to stores are known, or guessed from names.")
                      : hasOwnStores() || !callsToOwnStores(figure_).empty()
                          ? MAQUETA_TEXT("Board", "No call is known besides those drawn.")
                          : MAQUETA_TEXT("Board", "No call between these workloads is known.")}));
@@ -96,6 +99,10 @@ private:
         return std::ranges::any_of(figure_.parts, [](const FigurePart& part) {
             return part.pods > 1 || (part.pods > 0 && !part.facts.empty());
         });
+    }
+    bool guessesCalls() const {
+        return std::ranges::any_of(callsToOwnStores(figure_),
+                                   [&](std::size_t c) { return figure_.calls[c].dashed; });
     }
     bool hasOwnStores() const {
         return std::ranges::any_of(figure_.parts, &FigurePart::hasOwnStore);

@@ -47,7 +47,9 @@ Face::Face(const FigurePart& part, Says says, const Survey& survey)
     if (part.role == Role::Visitors) title.push_back({Item::Kind::Icon, "Visitors"});
     title.push_back({Item::Kind::Text, part.name,
                      part.role == Role::Missing ? Label::Style{15, 400, true} : figureName});
-    if (part.hasOwnStore && says != Says::Ports) title.push_back({Item::Kind::Icon, "Store"});
+    storeInCorner_ = part.hasOwnStore && says == Says::Ports && !part.ports.empty() &&
+                     part.facts.empty() && part.bytes == 0;
+    if (part.hasOwnStore && !storeInCorner_) title.push_back({Item::Kind::Icon, "Store"});
     rows_.push_back(std::move(title));
     if (apart) rows_.push_back(pods());
     if (says != Says::Names || part.broken || part.role == Role::Group || part.hasNamesake ||
@@ -76,7 +78,6 @@ void Face::addFacts(Says says) {
                                                        std::to_string(part_.ports.size() - 1)
                                                  : portsText(part_.ports, 2),
                           figureCode}});
-    if (says == Says::Ports && part_.hasOwnStore) facts.push_back({{Item::Kind::Icon, "Store"}});
     for (const std::string& fact : part_.facts)
         facts.push_back({{Item::Kind::Text, shortened(fact, figureSoft, longestFact)}});
     if (says == Says::Images && !part_.image.empty() && !base::isAmong(part_.image, part_.facts))
@@ -137,11 +138,7 @@ std::size_t Face::draw(Sketch& sketch, const Box& box) const {
                              Label::Align::Middle);
                 break;
             case Item::Kind::Icon:
-                // Below a name it keeps clear of the tails of letters.
-                sketch.icon(body,
-                            centre +
-                                Point{0, item.text == "Store" && &row != &rows_.front() ? 3.0 : 0},
-                            item.text);
+                sketch.icon(body, centre, item.text);
                 if (item.text == "PersistentVolumeClaim")
                     sketch.explain(item.text, MAQUETA_TEXT("Board", "volume"));
                 break;
@@ -154,6 +151,7 @@ std::size_t Face::draw(Sketch& sketch, const Box& box) const {
         }
         y += faceRow;
     }
+    if (storeInCorner_) sketch.icon(body, {box.right() - 17, y - faceRow + 1}, "Store");
     return body;
 }
 

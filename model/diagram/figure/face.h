@@ -36,6 +36,7 @@ private:
     const FigurePart& part_;
     double padding_; // Above and below its rows, together.
     std::vector<Row> rows_;
+    bool storeInCorner_ = false; // The sign of its own store is there, and not beside its name.
 };
 
 // Returns ":80 :443", or ":80 +2" for more than `most`.

@@ -75,7 +75,7 @@ std::optional<Point> LineWords::placeBeside(Point from, Point to, Point size, do
             // Just below another line's branch, they would seem to be its.
             const bool belowBranch = alone && upright &&
                                      from == board_.connectors[*alone].road.points.front() &&
-                                     isCrossed(place.movedBy({0, -heightOfWords - 4}));
+                                     isCrossed({place.x, place.y - nearFork, place.w, nearFork});
             if (isFree(place) && !isCrossed(beyond) && !nearBox && !belowBranch) return corner;
         }
     }
@@ -97,7 +97,8 @@ bool LineWords::atHead(std::size_t line, const std::vector<std::string>& texts) 
     for (const std::string& text : texts) {
         const Point size = sizeOfWords(text, figureCode);
         const Point tip = points.back(), before = points[points.size() - 2];
-        auto corner = placeBeside(tip, before, size, 4, 4, fromOtherLines);
+        const double first = tip.x == before.x ? 4 : 8;
+        auto corner = placeBeside(tip, before, size, first, first, fromOtherLines);
         if (!corner) corner = placeBeside(tip, before, size, 4, farthest, 0);
         if (!corner) continue;
         own.label = Label{*corner + Point{0, wordsBaseline} - points.front(), text, figureCode};

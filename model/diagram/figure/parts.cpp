@@ -147,8 +147,7 @@ private:
         const auto* workload = part.node->as<application::Workload>();
         part.pods = workload ? workload->replicas.value_or(1) : 1;
         if (graph_.unscraped.contains(id))
-            part.facts.push_back(
-                survey_.say({MAQUETA_TEXT("Board", "ServiceMonitor not selected")}));
+            part.facts.push_back(survey_.say({MAQUETA_TEXT("Board", "not scraped by Prometheus")}));
         if (cluster::runsOnEachNode(id.kind))
             part.facts.push_back(survey_.say({MAQUETA_TEXT("Board", "one pod per node")}));
         for (const std::size_t edge : survey_.to(id, EdgeType::Scales)) {

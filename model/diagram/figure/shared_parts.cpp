@@ -30,7 +30,7 @@ public:
         for (const std::size_t p :
              cluster::indicesBy(parts_.size(), [&](std::size_t i) { return parts_[i].name; }))
             if (monitors_[p] || parts_[p].isHub) addNote(p);
-        // What is undeclared needs no box if only the notes speak of it.
+        // What only a monitor names, and nobody declares, is no part of the application.
         std::vector<bool> onlyNamed;
         for (std::size_t p = 0; p < parts_.size(); ++p)
             onlyNamed.push_back(parts_[p].role == FigurePart::Role::Missing && parts_[p].inNotes &&
@@ -132,9 +132,6 @@ private:
 
     std::string nameIn(const FigureCall& call, const FigurePart& end,
                        bool withPorts = false) const {
-        if (end.role == FigurePart::Role::Missing)
-            return survey_.say({MAQUETA_TEXT("Board", "the host name “{name}” (no Service has it)"),
-                                {{"name", end.name}}});
         std::vector<std::string> remarks = call.paths;
         if (withPorts && !call.ports.empty()) remarks.push_back(portsText(call.ports, 2));
         if (call.dashed && call.edge)
@@ -171,7 +168,8 @@ private:
                 callers.insert(nameIn(call, parts_[call.from]));
                 callersWithPorts.insert(nameIn(call, parts_[call.from], true));
                 ports.insert(call.ports.begin(), call.ports.end());
-            } else if (call.from == index && !monitors_[call.to] && !parts_[call.to].isHub) {
+            } else if (call.from == index && !monitors_[call.to] && !parts_[call.to].isHub &&
+                       parts_[call.to].role != FigurePart::Role::Missing) {
                 targets.insert(nameIn(call, parts_[call.to]));
             }
         if (!callers.empty() && !part.atFoot && part.isHub)
@@ -190,7 +188,7 @@ private:
                 survey_.say({ports.empty() ? MAQUETA_TEXT("Board", "Called by {parts}.")
                                            : MAQUETA_TEXT("Board", "Called at {ports} by {parts}."),
                              {{"parts", listOf(part.atFoot ? shorter(part, callers) : callers)},
-                              {"ports", portsText(ports, 3)}}}));
+                              {"ports", portsText(ports, 2)}}}));
         if (!targets.empty())
             sentences.push_back(survey_.say(
                 {MAQUETA_TEXT("Board", "Calls {parts}."), {{"parts", listOf(targets)}}}));

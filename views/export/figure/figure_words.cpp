@@ -264,10 +264,8 @@ QString undeclaredText(const application::Graph& graph) {
             names[problem.target.kind].insert(problem.target.name);
     QStringList parts;
     for (const auto& [kind, all] : names)
-        parts << (names.size() == 1 && all.size() == 1
-                      ? toQString(kind + ' ' + *all.begin())
-                      : howManyOfKind(qsizetype(all.size()), toQString(kind)));
-    return parts.isEmpty() ? QString() : ExportText::tr("Not declared: %1").arg(parts.join(", "));
+        parts << howManyOfKind(qsizetype(all.size()), toQString(kind));
+    return parts.isEmpty() ? QString() : ExportText::tr("Also needs: %1").arg(parts.join(", "));
 }
 
 // Returns what most workloads say they are part of, or else the beginning of most of their names.
