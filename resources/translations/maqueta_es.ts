@@ -1262,10 +1262,6 @@
         <translation>{n} de {all}</translation>
     </message>
     <message>
-        <source>No call is known, and stores are matched by name.</source>
-        <translation>No se conoce ninguna llamada, y los almacenes se asocian por su nombre.</translation>
-    </message>
-    <message>
         <source>No call is known besides those drawn.</source>
         <translation>No se conocen más llamadas que las dibujadas.</translation>
     </message>
@@ -1282,10 +1278,6 @@
         <translation>un pod por nodo</translation>
     </message>
     <message>
-        <source>No other known call</source>
-        <translation>Sin otras llamadas conocidas</translation>
-    </message>
-    <message>
         <source>calls webhooks</source>
         <translation>llama a webhooks</translation>
     </message>
@@ -1298,14 +1290,6 @@
         <translation>{first} y {last}</translation>
     </message>
     <message>
-        <source>each workload above</source>
-        <translation>todas las cargas de arriba</translation>
-    </message>
-    <message>
-        <source>each workload above (except {parts})</source>
-        <translation>todas las cargas de arriba (salvo {parts})</translation>
-    </message>
-    <message>
         <source>Called by {parts}.</source>
         <translation>Recibe llamadas de {parts}.</translation>
     </message>
@@ -1316,14 +1300,6 @@
     <message>
         <source>Calls {parts}.</source>
         <translation>Llama a {parts}.</translation>
-    </message>
-    <message>
-        <source>in a box: its own store ({n} in all)</source>
-        <translation>en una caja: su propio almacén ({n} en total)</translation>
-    </message>
-    <message>
-        <source>metrics</source>
-        <translation>métricas</translation>
     </message>
     <message>
         <source>No call shown</source>
@@ -1354,12 +1330,48 @@
         <translation>quienes llaman a {part}</translation>
     </message>
     <message>
-        <source>Only calls to stores are known, or guessed from names.</source>
-        <translation>Solo se conocen llamadas a almacenes, o se suponen por los nombres.</translation>
-    </message>
-    <message>
         <source>not scraped by Prometheus</source>
         <translation>Prometheus no lee sus métricas</translation>
+    </message>
+    <message>
+        <source>No known call, besides those noted below</source>
+        <translation>Sin llamadas conocidas, salvo las anotadas abajo</translation>
+    </message>
+    <message>
+        <source>No call is known. “Own store” is guessed from a store&apos;s name.</source>
+        <translation>No se conoce ninguna llamada. “Almacén propio” se supone por el nombre de un almacén.</translation>
+    </message>
+    <message>
+        <source>The only calls found go to stores.</source>
+        <translation>Las únicas llamadas halladas van a almacenes.</translation>
+    </message>
+    <message>
+        <source>beside a name: its own store ({n} in all)</source>
+        <translation>junto a un nombre: su propio almacén ({n} en total)</translation>
+    </message>
+    <message>
+        <source>own store</source>
+        <translation>almacén propio</translation>
+    </message>
+    <message>
+        <source>scrapes {n} more target</source>
+        <translation>lee {n} destino más</translation>
+    </message>
+    <message>
+        <source>scrapes {n} more targets</source>
+        <translation>lee {n} destinos más</translation>
+    </message>
+    <message>
+        <source>scrapes metrics</source>
+        <translation>lee métricas</translation>
+    </message>
+    <message>
+        <source>each workload outside this frame</source>
+        <translation>todas las cargas de fuera de este marco</translation>
+    </message>
+    <message>
+        <source>each workload outside this frame (except {parts})</source>
+        <translation>todas las cargas de fuera de este marco (salvo {parts})</translation>
     </message>
 </context>
 <context>
@@ -4206,10 +4218,6 @@
     <message>
         <source>%1 etcd machines</source>
         <translation>%1 máquinas de etcd</translation>
-    </message>
-    <message>
-        <source>Also needs: %1</source>
-        <translation>Necesita además: %1</translation>
     </message>
 </context>
 <context>

@@ -357,7 +357,7 @@ private Q_SLOTS:
         QCOMPARE(few.flaws() + many.flaws(), QString());
         QVERIFY(few.texts.contains("Inside") && few.texts.contains("Data"));
         QVERIFY(few.says("No call is known besides those drawn.") && few.says("part2-mongo"));
-        QVERIFY(many.says("its own store") && many.texts.contains("part8") &&
+        QVERIFY(many.says("own store") && many.texts.contains("part8") &&
                 !many.says("part8-mongo"));
     }
 
@@ -385,8 +385,9 @@ private Q_SLOTS:
         const DrawnFigure few = with(3), many = with(6);
         QCOMPARE(few.flaws() + many.flaws(), QString());
         QVERIFY(!few.says("Monitoring") && many.says("Monitoring"));
-        QVERIFY(many.says("by each workload above (except shop-part-0 and shop-part-1)."));
-        QVERIFY(many.says("Called at :80 by jaeger.") && many.says("No other known call"));
+        QVERIFY(
+            many.says("by each workload outside this frame (except shop-part-0 and shop-part-1)."));
+        QVERIFY(many.says("Called at :80 by jaeger.") && many.says("besides those noted below"));
     }
 
     void aNoteTellsNamesakesApart() {

@@ -53,17 +53,20 @@ public:
                 manifest.at("spec.selector").value.is_null())
                 continue;
             const bool selected = selectorMatches(wanted, labelsAt(manifest.at("metadata.labels")));
+            bool elsewhere = selected;
             for (const Node* scraped : byNamespace_[ns])
                 for (const ObjectId& service : services_[scraped->id]) {
                     if (!selectorMatches(manifest.at("spec.selector"),
                                          graph_.find(service)->labels))
                         continue;
+                    elsewhere = false;
                     (selected ? scraped_ : graph_.unscraped).insert(scraped->id);
                     if (selected)
                         add(prometheus, *scraped,
                             {.port = scrapedPort(manifest, *graph_.find(service)),
                              .found = {MAQUETA_TEXT("Application", "in a ServiceMonitor")}});
                 }
+            if (elsewhere) ++graph_.targetsElsewhere[prometheus.id];
         }
         for (const ObjectId& id : scraped_) graph_.unscraped.erase(id);
     }

@@ -11,16 +11,17 @@ namespace {
 void frameLoneParts(FigureParts& figure, const Survey& survey) {
     std::vector<bool> linked(figure.parts.size());
     for (const FigureCall& call : figure.calls) linked[call.from] = linked[call.to] = true;
-    bool inNotes = false;
+    bool inNotes = false, unshown = survey.graph().hidesCalls;
     for (std::size_t p = 0; p < figure.parts.size(); ++p) {
         FigurePart& part = figure.parts[p];
         if (linked[p] || !part.group.empty() || !part.note.empty() || part.atFoot) continue;
-        inNotes = inNotes || part.inNotes;
+        inNotes = inNotes || (part.inNotes && !survey.options().fillsPage);
+        unshown = unshown || (part.inNotes && survey.options().fillsPage);
         part.atFoot = !survey.options().fillsPage;
-        figure.frames[part.group = noCallGroup] =
-            survey.say({survey.graph().hidesCalls ? MAQUETA_TEXT("Board", "No call shown")
-                        : inNotes                 ? MAQUETA_TEXT("Board", "No other known call")
-                                                  : MAQUETA_TEXT("Board", "No known call")});
+        figure.frames[part.group = noCallGroup] = survey.say(
+            {unshown   ? MAQUETA_TEXT("Board", "No call shown")
+             : inNotes ? MAQUETA_TEXT("Board", "No known call, besides those noted below")
+                       : MAQUETA_TEXT("Board", "No known call")});
     }
 }
 
@@ -76,11 +77,10 @@ public:
                 said.begin(),
                 sketch_.say(
                     {figure_.guessesOwnStores
-                         ? MAQUETA_TEXT("Board",
-                                        "No call is known, and stores are matched by name.")
-                     : guessesCalls()
-                         ? MAQUETA_TEXT("Board",
-                                        "Only calls to stores are known, or guessed from names.")
+                         ? MAQUETA_TEXT(
+                               "Board",
+                               "No call is known. “Own store” is guessed from a store's name.")
+                     : guessesCalls() ? MAQUETA_TEXT("Board", "The only calls found go to stores.")
                      : hasOwnStores() || !callsToOwnStores(figure_).empty()
                          ? MAQUETA_TEXT("Board", "No call is known besides those drawn.")
                          : MAQUETA_TEXT("Board", "No call between these workloads is known.")}));
@@ -180,7 +180,7 @@ private:
         return unsaid;
     }
 
-    // Lines that have joined share their words, and arrowheads side by side have them once.
+    // Lines that have joined share their words.
     void addPorts(LineWords& words) const {
         std::map<std::tuple<std::size_t, double, double>,
                  std::pair<std::size_t, std::set<std::int32_t>>>
@@ -194,28 +194,10 @@ private:
                 continue;
             ports.insert(figure_.calls[c].ports.begin(), figure_.calls[c].ports.end());
         }
-        std::vector<std::pair<std::size_t, std::set<std::int32_t>>> written;
-        for (const auto& [tip, head] : heads) {
-            const auto says = [&, &own = head](const auto& other) {
-                return other.second == own.second && endTogether(own.first, other.first);
-            };
-            const auto& [line, ports] = head;
-            if (!ports.empty() && ports != std::set{figure_.usualPort} &&
-                std::ranges::none_of(written, says) &&
-                words.atHead(line, {portsText(ports, 2), portsText(ports, 1)}))
-                written.push_back(head);
-        }
-    }
-
-    // They end at one side of a box, or around one corner.
-    bool endTogether(std::size_t one, std::size_t other) const {
-        constexpr double near = 46;
-        const Point a = board_.connectors[one].road.points.back(),
-                    b = board_.connectors[other].road.points.back();
-        const Box& box = arranged_.boxes[figure_.calls[one].to];
-        const bool opposite = std::abs(a.y - b.y) > box.h - 1 || std::abs(a.x - b.x) > box.w - 1;
-        return figure_.calls[one].to == figure_.calls[other].to && !opposite &&
-               (a.x == b.x || a.y == b.y || (distance(a, b) < near && figure_.usualPort == 0));
+        for (const auto& [tip, head] : heads)
+            if (const auto& [line, ports] = head;
+                !ports.empty() && ports != std::set{figure_.usualPort})
+                words.atHead(line, {portsText(ports, 2), portsText(ports, 1)});
     }
 
     bool nameCallers(LineWords& words, std::size_t call, double stem,
@@ -367,10 +349,11 @@ private:
         if (all && anyPod(false)) sketch_.explain("FigurePod", MAQUETA_TEXT("Board", "pod"));
         if (anyPod(true)) sketch_.explain("UnreadyPod", MAQUETA_TEXT("Board", "not ready"));
         if (all && has(Role::Entry)) sketch_.explain("Entry", MAQUETA_TEXT("Board", "entry"));
-        if (hasOwnStores())
-            sketch_.explain("Store", MAQUETA_TEXT("Board", "in a box: its own store ({n} in all)"),
-                            {{"n", std::to_string(std::ranges::count_if(
-                                       figure_.parts, &FigurePart::hasOwnStore))}});
+        if (hasOwnStores() && arranged_.says != Says::Ports)
+            sketch_.explain(
+                "Store", MAQUETA_TEXT("Board", "beside a name: its own store ({n} in all)"),
+                {{"n",
+                  std::to_string(std::ranges::count_if(figure_.parts, &FigurePart::hasOwnStore))}});
         if (all && has(Role::Store)) sketch_.explain("Store", MAQUETA_TEXT("Board", "store"));
         if (all && has(Role::Queue)) sketch_.explain("Queue", MAQUETA_TEXT("Board", "queue"));
         for (Board::Sign& sign : met)

@@ -47,14 +47,12 @@ Face::Face(const FigurePart& part, Says says, const Survey& survey)
     if (part.role == Role::Visitors) title.push_back({Item::Kind::Icon, "Visitors"});
     title.push_back({Item::Kind::Text, part.name,
                      part.role == Role::Missing ? Label::Style{15, 400, true} : figureName});
-    storeInCorner_ = part.hasOwnStore && says == Says::Ports && !part.ports.empty() &&
-                     part.facts.empty() && part.bytes == 0;
-    if (part.hasOwnStore && !storeInCorner_) title.push_back({Item::Kind::Icon, "Store"});
+    if (part.hasOwnStore && says != Says::Ports) title.push_back({Item::Kind::Icon, "Store"});
     rows_.push_back(std::move(title));
     if (apart) rows_.push_back(pods());
     if (says != Says::Names || part.broken || part.role == Role::Group || part.hasNamesake ||
         (part.isHub && !part.atFoot) || (part.role == Role::Entry && !survey.options().fillsPage))
-        addFacts(says);
+        addFacts(says, survey);
 }
 
 Face::Row Face::pods() const {
@@ -69,7 +67,7 @@ Face::Row Face::pods() const {
 }
 
 // At most two rows have them.
-void Face::addFacts(Says says) {
+void Face::addFacts(Says says, const Survey& survey) {
     constexpr double usualRow = 140, longestFact = 220;
     std::vector<Row> facts;
     if (says == Says::Ports && !part_.ports.empty() && part_.role != FigurePart::Role::Entry)
@@ -78,6 +76,8 @@ void Face::addFacts(Says says) {
                                                        std::to_string(part_.ports.size() - 1)
                                                  : portsText(part_.ports, 2),
                           figureCode}});
+    if (says == Says::Ports && part_.hasOwnStore)
+        facts.push_back({{Item::Kind::Text, survey.say({MAQUETA_TEXT("Board", "own store")})}});
     for (const std::string& fact : part_.facts)
         facts.push_back({{Item::Kind::Text, shortened(fact, figureSoft, longestFact)}});
     if (says == Says::Images && !part_.image.empty() && !base::isAmong(part_.image, part_.facts))
@@ -151,7 +151,6 @@ std::size_t Face::draw(Sketch& sketch, const Box& box) const {
         }
         y += faceRow;
     }
-    if (storeInCorner_) sketch.icon(body, {box.right() - 17, y - faceRow + 1}, "Store");
     return body;
 }
 

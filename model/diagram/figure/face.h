@@ -31,12 +31,11 @@ private:
 
     static double widthOf(const Row& row);
     Row pods() const;
-    void addFacts(Says says);
+    void addFacts(Says says, const Survey& survey);
 
     const FigurePart& part_;
     double padding_; // Above and below its rows, together.
     std::vector<Row> rows_;
-    bool storeInCorner_ = false; // The sign of its own store is there, and not beside its name.
 };
 
 // Returns ":80 :443", or ":80 +2" for more than `most`.

@@ -98,8 +98,20 @@ bool LineWords::atHead(std::size_t line, const std::vector<std::string>& texts) 
         const Point size = sizeOfWords(text, figureCode);
         const Point tip = points.back(), before = points[points.size() - 2];
         const double first = tip.x == before.x ? 4 : 8;
+        // The same words at another arrowhead keep their distance.
+        const std::size_t taken = taken_.size();
+        for (const Connector& other : board_.connectors)
+            if (other.to == own.to && other.label && other.label->text == text)
+                taken_.push_back(
+                    grown({other.label->at.x, other.label->at.y - wordsBaseline, size.x, size.y},
+                          10)
+                        .movedBy(other.road.points.front()));
         auto corner = placeBeside(tip, before, size, first, first, fromOtherLines);
-        if (!corner) corner = placeBeside(tip, before, size, 4, farthest, 0);
+        if (!corner)
+            corner = placeBeside(tip, before, size, 4, taken_.size() > taken ? 12 : farthest, 0);
+        const bool repeats = taken_.size() > taken;
+        taken_.resize(taken);
+        if (!corner && repeats) return true;
         if (!corner) continue;
         own.label = Label{*corner + Point{0, wordsBaseline} - points.front(), text, figureCode};
         board_.bounds =
@@ -134,7 +146,9 @@ bool LineWords::atStem(std::size_t line, double length, const std::string& start
 
 bool LineWords::atTail(std::size_t line, const std::vector<std::string>& texts, bool alone) {
     constexpr double longTrack = 130;
-    constexpr Label::Style style{13, 400, false, true};
+    const bool isPath =
+        board_.elements[board_.connectors[line].from].form == Element::Form::Ingress;
+    const Label::Style style = isPath ? Label::Style{13, 400, false, true} : figureSoft;
     const std::vector<Point> points = board_.connectors[line].road.points;
     for (const std::string& text : texts)
         for (std::size_t i = 1; i < points.size() && !text.empty(); ++i) {

@@ -152,8 +152,9 @@ private:
                 silent.insert(nameOf(above));
         if (2 * (silent.size() + others.size()) >= callers.size()) return callers;
         others.insert(survey_.say(
-            {silent.empty() ? MAQUETA_TEXT("Board", "each workload above")
-                            : MAQUETA_TEXT("Board", "each workload above (except {parts})"),
+            {silent.empty()
+                 ? MAQUETA_TEXT("Board", "each workload outside this frame")
+                 : MAQUETA_TEXT("Board", "each workload outside this frame (except {parts})"),
              {{"parts", listOf(silent)}}}));
         return others;
     }

@@ -1,9 +1,11 @@
 // Moves the ends of lines from the crowded top or bottom of a box to its left or right side, and
-// to its bottom where that saves a crossing.
+// lowers a box where that saves a crossing.
 #include "diagram/layered/cells.h"
 
 namespace maqueta::diagram::layered {
 namespace {
+
+constexpr double forPort = 40;
 
 class SideFinder {
 public:
@@ -11,7 +13,6 @@ public:
 
     // `road` begins at the vertex. The same line may be the road of the opposite arc, too.
     void offer(std::size_t vertex, const Road road) {
-        constexpr double forPort = 40;
         const std::vector<Point>& p = road.points;
         const Box& box = drawing_.boxes[vertex];
         if (p.size() < 4 || graph_.vertices[vertex].stands == Stands::First ||
@@ -28,9 +29,8 @@ public:
             if (isSameLine(each, road)) each = each.points == p ? moved : moved.reversed();
     }
 
-    // The road then passes below the last layer.
-    void offerBottom(std::size_t vertex, Road& road) {
-        constexpr double forWords = 27;
+    // The road then passes below the last layer, and ends at the side of the lowered box.
+    void offerToLower(std::size_t vertex, Road& road) {
         const std::vector<Point>& p = road.points;
         if (p.size() < 4 || p.back().y < p.front().y || p.back().x != p[p.size() - 2].x) return;
         const Box& box = drawing_.boxes[vertex];
@@ -45,14 +45,28 @@ public:
         };
         double bottom = 0;
         for (const Box& each : drawing_.boxes) bottom = std::max(bottom, each.bottom());
-        const Point corner{fork.x, bottom + forWords}, below{box.centre().x, corner.y},
-            tip{below.x, box.bottom()};
-        if (std::ranges::none_of(drawing_.roads, cuts) ||
-            std::ranges::any_of(drawing_.roads, joins) || !isFree(fork, corner, noIndex, road) ||
-            !isFree(corner, below, noIndex, road) || !isFree(below, tip, vertex, road))
+        const Box lower{box.x, bottom + linePitch, box.w, box.h};
+        const Point corner{fork.x, lower.centre().y}, side = nearestIn(lower, corner);
+        // All other lines of the box must end at its top, and so can grow longer.
+        const auto holds = [&](const Road& other) {
+            return !other.points.empty() && (grown(box, 0.1).contains(other.points.front()) ||
+                                             (grown(box, 0.1).contains(other.points.back()) &&
+                                              other.points.back().y != box.y));
+        };
+        if (std::abs(side.x - corner.x) < forPort || std::ranges::none_of(drawing_.roads, cuts) ||
+            std::ranges::any_of(drawing_.roads, joins) ||
+            std::ranges::any_of(drawing_.roads, holds) || !isFree(fork, corner, noIndex, road) ||
+            !isFree(corner, side, vertex, road) ||
+            !isFree({box.x + linePitch, box.bottom() + linePitch},
+                    {box.right() - linePitch, lower.bottom()}, vertex, road))
             return;
         road.points.resize(p.size() - 3);
-        road.points.insert(road.points.end(), {corner, below, tip});
+        road.points.insert(road.points.end(), {corner, side});
+        for (Road& other : drawing_.roads)
+            if (&other != &road && !other.points.empty() &&
+                grown(box, 0.1).contains(other.points.back()))
+                other.points.back().y = lower.y;
+        drawing_.boxes[vertex] = lower;
     }
 
 private:
@@ -103,7 +117,7 @@ void useSides(const Digraph& graph, Drawing& drawing) {
         finder.offer(graph.arcs[arc].to, drawing.roads[arc].reversed());
     }
     for (std::size_t arc = 0; arc < graph.arcs.size() && graph.groups.empty(); ++arc)
-        finder.offerBottom(graph.arcs[arc].to, drawing.roads[arc]);
+        finder.offerToLower(graph.arcs[arc].to, drawing.roads[arc]);
 }
 
 } // namespace maqueta::diagram::layered

@@ -255,19 +255,6 @@ QString figureFoot(const diagram::Board& board) {
     return parts.isEmpty() ? QString() : ExportText::tr("Not drawn: %1").arg(parts.join(", "));
 }
 
-// Without a run nothing else says that a pod cannot start for lack of these.
-QString undeclaredText(const application::Graph& graph) {
-    std::map<std::string, std::set<std::string>> names; // By kind.
-    for (const application::Problem& problem : graph.problems)
-        if (!problem.certain && problem.kind == application::Problem::Kind::Data &&
-            !graph.find(problem.target))
-            names[problem.target.kind].insert(problem.target.name);
-    QStringList parts;
-    for (const auto& [kind, all] : names)
-        parts << howManyOfKind(qsizetype(all.size()), toQString(kind));
-    return parts.isEmpty() ? QString() : ExportText::tr("Also needs: %1").arg(parts.join(", "));
-}
-
 // Returns what most workloads say they are part of, or else the beginning of most of their names.
 QString nameInLabels(const application::Graph& graph) {
     std::map<std::string, qsizetype> labelled, prefixes;
@@ -406,7 +393,7 @@ FigureWords figureWords(const Frame& frame, const diagram::Board* board,
         words.foot = board ? QString() : dotted({options.source, clusterFoot(frame)});
     } else if (board->isFigure) {
         words.counts = toQString(board->common);
-        words.foot = dotted({undeclaredText(*board->graph), figureFoot(*board)});
+        words.foot = figureFoot(*board);
     } else {
         words.counts = applicationCounts(frame);
         words.remarks = applicationRemarks(frame) + options.remarks;
