@@ -1338,10 +1338,6 @@
         <translation>Sin llamadas conocidas, salvo las anotadas abajo</translation>
     </message>
     <message>
-        <source>No call is known. “Own store” is guessed from a store&apos;s name.</source>
-        <translation>No se conoce ninguna llamada. “Almacén propio” se supone por el nombre de un almacén.</translation>
-    </message>
-    <message>
         <source>The only calls found go to stores.</source>
         <translation>Las únicas llamadas halladas van a almacenes.</translation>
     </message>
@@ -1372,6 +1368,10 @@
     <message>
         <source>each workload outside this frame (except {parts})</source>
         <translation>todas las cargas de fuera de este marco (salvo {parts})</translation>
+    </message>
+    <message>
+        <source>No call is known. Each “own store” is one more workload, matched to its owner by name.</source>
+        <translation>No se conoce ninguna llamada. Cada “almacén propio” es otra carga, asociada por su nombre.</translation>
     </message>
 </context>
 <context>

@@ -77,9 +77,8 @@ public:
                 said.begin(),
                 sketch_.say(
                     {figure_.guessesOwnStores
-                         ? MAQUETA_TEXT(
-                               "Board",
-                               "No call is known. “Own store” is guessed from a store's name.")
+                         ? MAQUETA_TEXT("Board", "No call is known. Each “own store” is one more "
+                                                 "workload, matched to its owner by name.")
                      : guessesCalls() ? MAQUETA_TEXT("Board", "The only calls found go to stores.")
                      : hasOwnStores() || !callsToOwnStores(figure_).empty()
                          ? MAQUETA_TEXT("Board", "No call is known besides those drawn.")
