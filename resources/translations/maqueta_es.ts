@@ -1210,10 +1210,6 @@
         <translation>API server</translation>
     </message>
     <message>
-        <source>undeclared Service</source>
-        <translation>Service no declarado</translation>
-    </message>
-    <message>
         <source>no pod</source>
         <translation>sin pods</translation>
     </message>
@@ -1306,10 +1302,6 @@
         <translation>Sin llamadas mostradas</translation>
     </message>
     <message>
-        <source>undeclared</source>
-        <translation>no declarado</translation>
-    </message>
-    <message>
         <source>Not shown: {parts}</source>
         <translation>No se muestran: {parts}</translation>
     </message>
@@ -1324,10 +1316,6 @@
     <message>
         <source>Shared parts</source>
         <translation>Partes compartidas</translation>
-    </message>
-    <message>
-        <source>the callers of {part}</source>
-        <translation>quienes llaman a {part}</translation>
     </message>
     <message>
         <source>not scraped by Prometheus</source>
@@ -1362,16 +1350,28 @@
         <translation>lee métricas</translation>
     </message>
     <message>
-        <source>each workload outside this frame</source>
-        <translation>todas las cargas de fuera de este marco</translation>
+        <source>No call is known. Stores are matched to their owners by name.</source>
+        <translation>No se conoce ninguna llamada. Los almacenes se asocian a sus dueños por el nombre.</translation>
     </message>
     <message>
-        <source>each workload outside this frame (except {parts})</source>
-        <translation>todas las cargas de fuera de este marco (salvo {parts})</translation>
+        <source>calls what is not declared</source>
+        <translation>llama a algo no declarado</translation>
     </message>
     <message>
-        <source>No call is known. Each “own store” is one more workload, matched to its owner by name.</source>
-        <translation>No se conoce ninguna llamada. Cada “almacén propio” es otra carga, asociada por su nombre.</translation>
+        <source>not declared</source>
+        <translation>no declarado</translation>
+    </message>
+    <message>
+        <source>{title} (not all their calls are listed)</source>
+        <translation>{title} (no constan todas sus llamadas)</translation>
+    </message>
+    <message>
+        <source>all workloads above</source>
+        <translation>todas las cargas de arriba</translation>
+    </message>
+    <message>
+        <source>all workloads above except {parts}</source>
+        <translation>todas las cargas de arriba salvo {parts}</translation>
     </message>
 </context>
 <context>

@@ -216,7 +216,7 @@ private Q_SLOTS:
             const diagram::Board board = page(graph, detail);
             QCOMPARE(board.connectors.size(), 3U); // One is the visitors'.
             QVERIFY(base::findBy(board.elements, &diagram::Element::name,
-                                 "Called at :80 by each workload outside this frame."));
+                                 "Called at :80 by all workloads above."));
         }
     }
 

@@ -358,7 +358,7 @@ private Q_SLOTS:
         QVERIFY(few.texts.contains("Inside") && few.texts.contains("Data"));
         QVERIFY(few.says("No call is known besides those drawn.") && few.says("part2-mongo"));
         QVERIFY(many.says("own store") && many.texts.contains("part8") &&
-                !many.says("part8-mongo"));
+                many.says("9 × …-mongo") && !many.says("part8-mongo"));
     }
 
     void numberedWorkloadsShareABoxOnlyIfNothingElseDiffers() {
@@ -385,9 +385,8 @@ private Q_SLOTS:
         const DrawnFigure few = with(3), many = with(6);
         QCOMPARE(few.flaws() + many.flaws(), QString());
         QVERIFY(!few.says("Monitoring") && many.says("Monitoring"));
-        QVERIFY(
-            many.says("by each workload outside this frame (except shop-part-0 and shop-part-1)."));
-        QVERIFY(many.says("Called at :80 by jaeger.") && many.says("besides those noted below"));
+        QVERIFY(many.says("by all workloads above except shop-part-0 and shop-part-1."));
+        QVERIFY(many.says("Calls opensearch.") && many.says("besides those noted below"));
     }
 
     void aNoteTellsNamesakesApart() {

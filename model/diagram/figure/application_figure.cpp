@@ -15,8 +15,9 @@ void frameLoneParts(FigureParts& figure, const Survey& survey) {
     for (std::size_t p = 0; p < figure.parts.size(); ++p) {
         FigurePart& part = figure.parts[p];
         if (linked[p] || !part.group.empty() || !part.note.empty() || part.atFoot) continue;
-        inNotes = inNotes || (part.inNotes && !survey.options().fillsPage);
-        unshown = unshown || (part.inNotes && survey.options().fillsPage);
+        const bool noted = !survey.options().fillsPage && !figure.notesTitle.empty();
+        inNotes = inNotes || (part.inNotes && noted);
+        unshown = unshown || (part.inNotes && !noted);
         part.atFoot = !survey.options().fillsPage;
         figure.frames[part.group = noCallGroup] = survey.say(
             {unshown   ? MAQUETA_TEXT("Board", "No call shown")
@@ -77,8 +78,9 @@ public:
                 said.begin(),
                 sketch_.say(
                     {figure_.guessesOwnStores
-                         ? MAQUETA_TEXT("Board", "No call is known. Each “own store” is one more "
-                                                 "workload, matched to its owner by name.")
+                         ? MAQUETA_TEXT(
+                               "Board",
+                               "No call is known. Stores are matched to their owners by name.")
                      : guessesCalls() ? MAQUETA_TEXT("Board", "The only calls found go to stores.")
                      : hasOwnStores() || !callsToOwnStores(figure_).empty()
                          ? MAQUETA_TEXT("Board", "No call is known besides those drawn.")
@@ -129,9 +131,26 @@ private:
                       own ? figureBold : figureSoft);
     }
 
+    // A line that goes down begins below the person, where the word has room to give way.
+    Box boxOfVisitors(std::size_t index) const {
+        constexpr double toPerson = 15;
+        const Box& box = arranged_.boxes[index];
+        const FigureCall* call = base::findBy(figure_.calls, &FigureCall::from, index);
+        if (!call || !survey_.options().positions.empty()) return box;
+        const Point tail =
+            arranged_.routes[std::size_t(call - figure_.calls.data())].road.points.front();
+        const Box moved{tail.x - toPerson, box.y, box.w, box.h};
+        const bool free = tail.y == box.bottom() && moved.right() <= arranged_.bounds.right() &&
+                          std::ranges::none_of(arranged_.boxes, [&](const Box& other) {
+                              return &other != &box && other.intersects(moved);
+                          });
+        return free ? moved : box;
+    }
+
     void addPart(std::size_t index) {
         const FigurePart& part = figure_.parts[index];
-        const Box& box = arranged_.boxes[index];
+        const Box box =
+            part.role == FigurePart::Role::Visitors ? boxOfVisitors(index) : arranged_.boxes[index];
         const std::size_t first = board_.elements.size();
         bodies_.push_back(Face(part, arranged_.says, survey_).draw(sketch_, box));
         for (const application::Node* service : part.services) {
@@ -195,7 +214,8 @@ private:
         }
         for (const auto& [tip, head] : heads)
             if (const auto& [line, ports] = head;
-                !ports.empty() && ports != std::set{figure_.usualPort})
+                !ports.empty() &&
+                (ports != std::set{figure_.usualPort} || hasTwoHeads(figure_, figure_.calls[line])))
                 words.atHead(line, {portsText(ports, 2), portsText(ports, 1)});
     }
 
@@ -336,7 +356,7 @@ private:
         if (anyLine([](const Connector& line) { return line.dashed && line.edge; }))
             sketch_.explain("Guess", whyGuessed());
         else if (all && anyLine([](const Connector& line) { return line.dashed; }))
-            sketch_.explain("Guess", MAQUETA_TEXT("Board", "undeclared"));
+            sketch_.explain("Guess", MAQUETA_TEXT("Board", "calls what is not declared"));
         if (figure_.usualBytes > 0 && arranged_.says != Says::Names) {
             std::erase_if(met,
                           [](const auto& sign) { return sign.key == "PersistentVolumeClaim"; });

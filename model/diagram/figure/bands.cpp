@@ -8,7 +8,7 @@ namespace {
 
 constexpr double forBandTitle = 64, leastInBand = 117, aroundBand = 11, betweenBands = 9;
 constexpr double betweenColumns = 13; // As between the parts of a page.
-constexpr double belowBandTitle = 20;
+constexpr double belowBandTitle = 17;
 
 class BandArranger : PartBlocks {
 public:

@@ -12,11 +12,15 @@ constexpr double withinFootFrame = 11, betweenFootBoxes = 13;
 
 std::vector<std::string> rowsOfNote(std::string_view note, double width) {
     std::vector<std::string> rows;
-    for (const std::string_view word : base::wordsOf(note))
-        if (!rows.empty() && labelWidth(rows.back() + ' ' + std::string(word), figureSoft) <= width)
-            rows.back().append(" ").append(word);
-        else
-            rows.push_back(shortened(std::string(word), figureSoft, width));
+    for (const std::string_view sentence : base::wordsOf(note, "\n")) {
+        const std::size_t first = rows.size();
+        for (const std::string_view word : base::wordsOf(sentence))
+            if (rows.size() > first &&
+                labelWidth(rows.back() + ' ' + std::string(word), figureSoft) <= width)
+                rows.back().append(" ").append(word);
+            else
+                rows.push_back(shortened(std::string(word), figureSoft, width));
+    }
     return rows;
 }
 
@@ -98,9 +102,13 @@ private:
         }
     }
 
-    // Each note stands beside its part, or beside its name if the part is in the layers.
-    void putTable(const Parts& parts) {
-        constexpr double textRow = 17, betweenNotes = 7;
+    // Each note stands beside its part, or beside its name if the part is in the layers. The parts
+    // without one follow.
+    void putTable(const Parts& all) {
+        constexpr double textRow = 17, betweenNotes = 9;
+        Parts parts = all, plain = all;
+        std::erase_if(parts, [&](std::size_t p) { return figure_.parts[p].note.empty(); });
+        std::erase_if(plain, [&](std::size_t p) { return !figure_.parts[p].note.empty(); });
         double column = 0;
         for (const std::size_t p : parts) column = std::max(column, sizeOf(p).x);
         const double left = withinFootFrame + column + betweenFootBoxes;
@@ -121,6 +129,8 @@ private:
             }
             y_ += std::max(box, text);
         }
+        if (!parts.empty() && !plain.empty()) y_ += betweenFootBoxes;
+        putRows(plain);
     }
 
     const FigureParts& figure_;

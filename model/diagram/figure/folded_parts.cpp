@@ -93,12 +93,27 @@ FigureParts withOwnStoresFolded(FigureParts whole) {
     const std::vector<std::size_t> own = callsToOwnStores(whole);
     if (own.size() < leastStores) return whole;
     std::vector<bool> folded(whole.parts.size());
+    std::map<std::string, std::vector<std::size_t>> stores; // By the ends of their names.
     for (const std::size_t c : own) {
         const FigureCall& call = whole.calls[c];
-        FigurePart &owner = whole.parts[call.from], &store = whole.parts[call.to];
-        owner.hasOwnStore = folded[call.to] = true;
-        standFor(owner, store);
+        const std::string& name = whole.parts[call.to].name;
+        stores[name.substr(name.rfind('-') + 1)].push_back(call.to);
+        whole.parts[call.from].hasOwnStore = true;
         whole.guessesOwnStores = whole.guessesOwnStores || call.dashed;
+    }
+    std::erase_if(whole.calls,
+                  [&](const FigureCall& call) { return whole.parts[call.from].hasOwnStore; });
+    // One cylinder stands for those of a kind.
+    for (const auto& [end, all] : stores) {
+        FigurePart& first = whole.parts[all.front()];
+        for (const std::size_t store : all)
+            if (store != all.front()) folded[store] = true, standFor(first, whole.parts[store]);
+        first.inNotes = true;
+        if (all.size() == 1) continue;
+        first.name = std::to_string(all.size()) + " × …-" + end;
+        first.facts.clear();
+        for (const std::size_t store : all)
+            if (whole.parts[store].ports != first.ports) first.ports.clear();
     }
     eraseParts(whole, folded);
     whole.knowsCalls =

@@ -29,10 +29,7 @@ public:
         // A name on a line with two heads would seem to be that of both calls.
         for (FigureCall& call : out_.calls)
             if (call.edge && graph_.edges[*call.edge].label.empty() &&
-                !isWayIn(out_.parts[call.from]) &&
-                std::ranges::any_of(out_.calls, [&](const FigureCall& back) {
-                    return back.from == call.to && back.to == call.from;
-                }))
+                !isWayIn(out_.parts[call.from]) && hasTwoHeads(out_, call))
                 call.paths.clear();
         for (std::size_t problem = 0; problem < graph_.problems.size(); ++problem)
             addProblem(problem);
@@ -244,14 +241,13 @@ private:
         const application::Problem& problem = graph_.problems[plan.problems.front()];
         if (problem.kind != application::Problem::Kind::Service) return;
         const bool abroad = problem.target.ns != problem.object.ns;
-        FigurePart& part =
-            add({.key = plan.key,
-                 .role = Role::Missing,
-                 .group = plan.group,
-                 .name = problem.target.name + (abroad ? '.' + problem.target.ns : ""),
-                 .facts = {survey_.say({problem.certain
-                                            ? MAQUETA_TEXT("Board", "no such Service")
-                                            : MAQUETA_TEXT("Board", "undeclared Service")})}});
+        FigurePart& part = add(
+            {.key = plan.key,
+             .role = Role::Missing,
+             .group = plan.group,
+             .name = problem.target.name + (abroad ? '.' + problem.target.ns : ""),
+             .facts = {survey_.say({problem.certain ? MAQUETA_TEXT("Board", "no such Service")
+                                                    : MAQUETA_TEXT("Board", "not declared")})}});
         part.isHub = plan.hubCallers > 0;
         part.problem = plan.problems.front();
         part.broken = problem.certain;

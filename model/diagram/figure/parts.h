@@ -25,11 +25,11 @@ struct FigurePart {
     std::optional<std::size_t> problem = {}; // Index into Graph::problems.
     bool broken = false;
     bool isApiServer = false; // It is dark, as in the architecture.
-    bool hasOwnStore = false; // That store has no box, and is among `services`.
+    bool hasOwnStore = false; // The line to it is not drawn.
     bool hasNamesake = false; // Only its facts tell this entry from another.
     bool isHub = false;       // Most parts call it.
-    std::string note = {};    // It says its calls that are not drawn.
-    bool inNotes = false;     // Its own note or another has calls of it.
+    std::string note = {};    // Sentences, one a line, on its calls that are not drawn.
+    bool inNotes = false;     // A note or a sign stands for calls of it.
     bool atFoot = false;      // It has no line, and stands in a frame below the layers.
 };
 
@@ -60,6 +60,12 @@ inline bool isWayIn(const FigurePart& part) {
     return part.role == FigurePart::Role::Visitors || part.role == FigurePart::Role::Entry;
 }
 
+inline bool hasTwoHeads(const FigureParts& figure, const FigureCall& call) {
+    return std::ranges::any_of(figure.calls, [&](const FigureCall& back) {
+        return back.from == call.to && back.to == call.from;
+    });
+}
+
 // Adds the call, unless the figure has it.
 FigureCall& callBetween(FigureParts& figure, std::size_t from, std::size_t to);
 FigureParts partsOf(const Survey& survey);
@@ -68,7 +74,7 @@ FigureParts partsOf(const Survey& survey);
 void eraseParts(FigureParts& figure, const std::vector<bool>& marked);
 // Returns the calls of workloads that call only a store, which no other calls.
 std::vector<std::size_t> callsToOwnStores(const FigureParts& figure);
-// Where there are many of those, a sign in its caller's box stands for each store.
+// Where there are many of those, a sign in its caller's box stands for each line.
 FigureParts withOwnStoresFolded(FigureParts whole);
 // "store-0…2" stands for three or more workloads that differ only in their number.
 FigureParts withNumberedPartsFolded(FigureParts whole);

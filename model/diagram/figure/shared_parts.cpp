@@ -3,7 +3,6 @@
 #include "application/figure/tiers.h"
 #include "base/strings.h"
 #include "diagram/figure/face.h"
-#include "picture/indices.h"
 
 namespace maqueta::diagram {
 namespace {
@@ -27,9 +26,15 @@ public:
         for (const FigureCall& call : said_)
             parts_[call.from].inNotes = parts_[call.to].inNotes = true;
         moveToFoot();
-        for (const std::size_t p :
-             cluster::indicesBy(parts_.size(), [&](std::size_t i) { return parts_[i].name; }))
-            if (monitors_[p] || parts_[p].isHub) addNote(p);
+        for (std::size_t p = 0; p < parts_.size(); ++p)
+            if (needsNote(p)) addNote(p);
+        const auto isUnsaid = [&](const FigureCall& call) {
+            return !needsNote(call.from) && !needsNote(call.to);
+        };
+        if (std::ranges::any_of(said_, isUnsaid))
+            figure_.notesTitle =
+                survey_.say({MAQUETA_TEXT("Board", "{title} (not all their calls are listed)"),
+                             {{"title", figure_.notesTitle}}});
         // What only a monitor names, and nobody declares, is no part of the application.
         std::vector<bool> onlyNamed;
         for (std::size_t p = 0; p < parts_.size(); ++p)
@@ -130,46 +135,52 @@ private:
         return twice && part.node ? part.node->id.ns + '/' + part.name : part.name;
     }
 
-    std::string nameIn(const FigureCall& call, const FigurePart& end,
-                       bool withPorts = false) const {
+    std::string nameIn(const FigureCall& call, const FigurePart& end) const {
         std::vector<std::string> remarks = call.paths;
-        if (withPorts && !call.ports.empty()) remarks.push_back(portsText(call.ports, 2));
         if (call.dashed && call.edge)
             remarks.push_back(survey_.say({MAQUETA_TEXT("Board", "guessed")}));
         return nameOf(end) + (remarks.empty() ? "" : " (" + base::joined(remarks, " ") + ')');
     }
 
-    // Returns fewer words for the callers of a part at the foot, where there are any.
-    std::set<std::string> shorter(const FigurePart& part, const std::set<std::string>& callers) {
-        constexpr std::size_t leastSame = 4;
-        if (const auto [first, isNew] = calledBy_.try_emplace(callers, part.name);
-            !isNew && callers.size() >= leastSame)
-            return {survey_.say(
-                {MAQUETA_TEXT("Board", "the callers of {part}"), {{"part", first->second}}})};
+    // Names those that call, or else those that do not, whichever takes fewer words.
+    std::string whoCalls(const FigurePart& part, const std::set<std::string>& callers) const {
         std::set<std::string> others = callers, silent;
         for (const FigurePart& above : parts_)
             if (above.pods > 0 && !above.atFoot && others.erase(nameOf(above)) == 0)
                 silent.insert(nameOf(above));
-        if (2 * (silent.size() + others.size()) >= callers.size()) return callers;
-        others.insert(survey_.say(
-            {silent.empty()
-                 ? MAQUETA_TEXT("Board", "each workload outside this frame")
-                 : MAQUETA_TEXT("Board", "each workload outside this frame (except {parts})"),
-             {{"parts", listOf(silent)}}}));
-        return others;
+        if (!part.atFoot || 3 * (silent.size() + others.size()) >= 2 * callers.size())
+            return listOf(callers);
+        const std::string most = survey_.say(
+            {silent.empty() ? MAQUETA_TEXT("Board", "all workloads above")
+                            : MAQUETA_TEXT("Board", "all workloads above except {parts}"),
+             {{"parts", listOf(silent)}}});
+        return others.empty()
+                   ? most
+                   : survey_.say({MAQUETA_TEXT("Board", "{first} and {last}"),
+                                  {{"first", base::joined(others, ", ")}, {"last", most}}});
+    }
+
+    // A monitor with few calls gets no note, so its calls are in those of the others, or nowhere.
+    bool needsNote(std::size_t p) const {
+        constexpr std::ptrdiff_t leastCalls = 4;
+        const auto fromEntry = [&](const FigureCall& call) {
+            return call.to == p && isWayIn(parts_[call.from]);
+        };
+        return parts_[p].isHub ||
+               (monitors_[p] && (!parts_[p].atFoot || std::ranges::any_of(said_, fromEntry) ||
+                                 std::ranges::count(said_, p, &FigureCall::from) >= leastCalls));
     }
 
     // A call between two parts that have notes is in that of its target.
     void addNote(std::size_t index) {
         FigurePart& part = parts_[index];
-        std::set<std::string> callers, callersWithPorts, targets;
+        std::set<std::string> callers, targets;
         std::set<std::int32_t> ports;
         for (const FigureCall& call : said_)
             if (call.to == index) {
                 callers.insert(nameIn(call, parts_[call.from]));
-                callersWithPorts.insert(nameIn(call, parts_[call.from], true));
                 ports.insert(call.ports.begin(), call.ports.end());
-            } else if (call.from == index && !monitors_[call.to] && !parts_[call.to].isHub &&
+            } else if (call.from == index && !needsNote(call.to) &&
                        parts_[call.to].role != FigurePart::Role::Missing) {
                 targets.insert(nameIn(call, parts_[call.to]));
             }
@@ -179,21 +190,16 @@ private:
                  {{"n",
                    std::to_string(std::ssize(callers) +
                                   std::ranges::count(figure_.calls, index, &FigureCall::to))}}}));
-        if (ports.size() > 1 && callers.size() <= 3) {
-            callers = std::move(callersWithPorts);
-            ports.clear();
-        }
         std::vector<std::string> sentences;
         if (!callers.empty())
-            sentences.push_back(
-                survey_.say({ports.empty() ? MAQUETA_TEXT("Board", "Called by {parts}.")
-                                           : MAQUETA_TEXT("Board", "Called at {ports} by {parts}."),
-                             {{"parts", listOf(part.atFoot ? shorter(part, callers) : callers)},
-                              {"ports", portsText(ports, 2)}}}));
+            sentences.push_back(survey_.say(
+                {ports.size() == 1 ? MAQUETA_TEXT("Board", "Called at {ports} by {parts}.")
+                                   : MAQUETA_TEXT("Board", "Called by {parts}."),
+                 {{"parts", whoCalls(part, callers)}, {"ports", portsText(ports, 1)}}}));
         if (!targets.empty())
             sentences.push_back(survey_.say(
                 {MAQUETA_TEXT("Board", "Calls {parts}."), {{"parts", listOf(targets)}}}));
-        part.note = base::joined(sentences, " ");
+        part.note = base::joined(sentences, "\n");
     }
 
     FigureParts figure_;
@@ -201,7 +207,6 @@ private:
     const Survey& survey_;
     std::vector<bool> monitors_; // One per part.
     std::vector<FigureCall> said_;
-    std::map<std::set<std::string>, std::string> calledBy_; // The first part with these callers.
 };
 
 } // namespace

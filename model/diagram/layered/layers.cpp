@@ -42,24 +42,26 @@ public:
         return cells_.all.size() - cells_.leftSideOf(graph_.groups.size());
     }
 
-    // An order with fewer crossings may have lost only for its width, which moves can mend.
     void polish() {
         constexpr std::size_t mostPolished = 60;
-        const std::size_t count = cells_.all.size();
-        if (count > mostPolished || spacing_.forWindow || cells_.nets.empty() ||
-            std::exchange(polished_, true))
-            return;
-        moveEachCell();
-        if (best_.crossings() > 1 && graph_.groups.empty()) {
-            const double before = best_.cost;
-            moveTiesToEdges();
-            if (best_.cost < before) moveEachCell();
+        if (cells_.all.size() <= mostPolished && !spacing_.forWindow && !cells_.nets.empty() &&
+            !std::exchange(polished_, true))
+            moveEachCell();
+    }
+
+    // While lines cross, a small graph is improved from other starts. The first is the order with
+    // the fewest crossings, which may have lost only for its width.
+    void uncross() {
+        constexpr std::size_t fewCells = 32, mostStarts = 4;
+        if (!polished_ || cells_.all.size() > fewCells || !graph_.groups.empty()) return;
+        improve();
+        for (std::size_t start = 0; best_.crossings() > 1 && start < mostStarts; ++start) {
+            Attempt first =
+                std::exchange(best_, start == 0 ? clearest_ : attempt(orderOf(cells_, start)));
+            moveEachCell();
+            improve();
+            if (first.cost < best_.cost) best_ = std::move(first);
         }
-        if (clearest_.crossings() > best_.crossings() - 1) return;
-        Attempt first = std::exchange(best_, clearest_);
-        moveEachCell();
-        if (best_.excess > 0) moveEachCell();
-        if (first.cost < best_.cost) best_ = std::move(first);
     }
 
     // An arrow that points back needs no room for words below its target if it ends at a side.
@@ -78,6 +80,12 @@ public:
     }
 
 private:
+    void improve() {
+        const double before = best_.cost;
+        if (best_.crossings() > 1) moveTiesToEdges();
+        if (best_.cost < before || best_.excess > 0) moveEachCell();
+    }
+
     // Where a line crosses, moving one of its ends may gain nothing.
     void moveTiesToEdges() {
         for (std::size_t c = 0; c < cells_.all.size(); ++c)
@@ -146,7 +154,7 @@ private:
         double above = 0, below = 0;      // The room for frames that begin or end here.
         std::size_t tracks = 0;           // Of the channel below it.
         double firstTrack = 0;
-        bool lines = false;
+        bool lines = false, fans = false;
     };
 
     Attempt attempt(Indices order) const {
@@ -199,13 +207,15 @@ private:
         for (std::size_t n = 0; n < cells_.nets.size(); ++n) {
             Layer& layer = layers_[cells_.nets[n].channel];
             layer.lines = true;
+            layer.fans = layer.fans || cells_.nets[n].lowers.size() > 5;
             if (const std::size_t track = best_.channels.tracks[n]; track != noIndex)
                 raise(layer.tracks, track + 1);
         }
     }
 
     void stackLayers() {
-        constexpr double stub = 12, arrowhead = 22, shortestLine = 24, betweenRows = 12;
+        constexpr double stub = 12, arrowhead = 22, shortestLine = 24, betweenRows = 12,
+                         forFan = 10;
         double y = layers_.front().above;
         for (std::size_t i = 0; i < layers_.size(); ++i) {
             Layer& layer = layers_[i];
@@ -213,8 +223,10 @@ private:
             if (i + 1 == layers_.size()) break;
             const Layer& next = layers_[i + 1];
             const double before =
-                layer.below + std::max(stub, layer.wordsBelow > 0 ? layer.wordsBelow + stub : 0);
-            const double after = next.above + std::max(arrowhead, next.words + 10);
+                layer.below + std::max(stub + (layer.fans ? forFan : 0),
+                                       layer.wordsBelow > 0 ? layer.wordsBelow + stub : 0);
+            const double after =
+                next.above + std::max(arrowhead + (layer.fans ? forFan : 0), next.words + 10);
             const double needed =
                 layer.tracks > 0 ? before + linePitch * double(layer.tracks - 1) + after
                 : layer.lines    ? layer.below + next.above +
@@ -282,6 +294,7 @@ Drawing drawInLayers(const Digraph& graph, const Spacing& spacing) {
         const bool last = tries == mostTries || spacing.forWindow;
         if (last || drawer->excess() < nearly) drawer->polish();
         if (last || drawer->excess() == 0) {
+            drawer->uncross();
             Drawing drawing = drawer->draw();
             drawing.wrapped = ranks != natural;
             return drawing;
