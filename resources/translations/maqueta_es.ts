@@ -1194,10 +1194,6 @@
         <translation>No se conoce ninguna llamada entre estas cargas de trabajo.</translation>
     </message>
     <message>
-        <source>Service without pods</source>
-        <translation>Service sin pods</translation>
-    </message>
-    <message>
         <source>volume of {size}</source>
         <translation>volumen de {size}</translation>
     </message>
@@ -1212,10 +1208,6 @@
     <message>
         <source>no pod</source>
         <translation>sin pods</translation>
-    </message>
-    <message>
-        <source>calls, mostly at :{port}</source>
-        <translation>llama, casi siempre a :{port}</translation>
     </message>
     <message>
         <source>from {callers}</source>
@@ -1354,10 +1346,6 @@
         <translation>No se conoce ninguna llamada. Los almacenes se asocian a sus dueños por el nombre.</translation>
     </message>
     <message>
-        <source>calls what is not declared</source>
-        <translation>llama a algo no declarado</translation>
-    </message>
-    <message>
         <source>not declared</source>
         <translation>no declarado</translation>
     </message>
@@ -1372,6 +1360,14 @@
     <message>
         <source>all workloads above except {parts}</source>
         <translation>todas las cargas de arriba salvo {parts}</translation>
+    </message>
+    <message>
+        <source>Service only</source>
+        <translation>solo un Service</translation>
+    </message>
+    <message>
+        <source>undeclared</source>
+        <translation>no declarado</translation>
     </message>
 </context>
 <context>
@@ -4218,6 +4214,10 @@
     <message>
         <source>%1 etcd machines</source>
         <translation>%1 máquinas de etcd</translation>
+    </message>
+    <message>
+        <source>%1 objects</source>
+        <translation>%1 objetos</translation>
     </message>
 </context>
 <context>

@@ -358,7 +358,8 @@ private Q_SLOTS:
         QVERIFY(few.texts.contains("Inside") && few.texts.contains("Data"));
         QVERIFY(few.says("No call is known besides those drawn.") && few.says("part2-mongo"));
         QVERIFY(many.says("own store") && many.texts.contains("part8") &&
-                many.says("9 × …-mongo") && !many.says("part8-mongo"));
+                many.texts.contains("…-mongo") && many.says("9 Deployments") &&
+                !many.says("part8-mongo"));
     }
 
     void numberedWorkloadsShareABoxOnlyIfNothingElseDiffers() {
@@ -411,13 +412,10 @@ private Q_SLOTS:
         QVERIFY(!with("NodePort").contains("Visitors")); // That port is for its administrators.
     }
 
-    void aPortThatMostCallsHaveIsSaidOnce() {
+    void eachArrowheadHasItsPort() {
         const DrawnFigure figure(frameOfManifests(figureChain("shop", 8)),
                                  cluster::Subject::Application);
-        QVERIFY(figure.says("calls, mostly at :80") && !figure.texts.contains(":80"));
-        QVERIFY(DrawnFigure(frameOfManifests(figureChain("shop", 8)), cluster::Subject::Application,
-                            {.foot = false})
-                    .texts.contains(":80"));
+        QCOMPARE(figure.texts.count(":80"), 7);
     }
 
     void aStoryboardKeepsItsPlacesAndTakesItsTimesFromTheModel() {

@@ -45,6 +45,42 @@ bool hasDistinctNames(const FigureParts& figure) {
     });
 }
 
+bool hasWideFan(const FigureParts& figure) {
+    return std::ranges::any_of(figure.calls, [&](const FigureCall& call) {
+        return std::ranges::count(figure.calls, call.from, &FigureCall::from) > 5;
+    });
+}
+
+// Drops details until the figure fits. The parts get the form with which it does.
+ArrangedParts arrangeWithMostDetail(FigureParts& figure, const Survey& survey) {
+    constexpr std::size_t fewParts = 9, mostWithPorts = 30;
+    const LayoutOptions& options = survey.options();
+    const auto withEach = [&](bool FigurePart::*flag) {
+        FigureParts changed = figure;
+        for (FigurePart& part : changed.parts) part.*flag = true;
+        return changed;
+    };
+    if (options.detail == application::Detail::Overview)
+        return arrangeParts(figure, Says::Names, survey);
+    ArrangedParts out;
+    if (options.fillsPage && figure.parts.size() <= fewParts)
+        out = arrangeParts(figure, Says::Images, survey);
+    if (!out.fits && (figure.knowsCalls || figure.parts.size() <= mostWithPorts))
+        out = arrangeParts(figure, figure.knowsCalls ? Says::Exceptions : Says::Ports, survey);
+    if (options.fillsPage || !options.positions.empty())
+        return out.fits ? out : arrangeParts(figure, Says::Names, survey);
+    // Narrow boxes may let equal callees stand side by side.
+    const bool narrows = out.fits && figure.knowsCalls && !out.inWholeRows && hasWideFan(figure);
+    if (out.fits && !narrows) return out;
+    FigureParts other = withEach(narrows ? &FigurePart::narrow : &FigurePart::keepsPods);
+    if (ArrangedParts one = arrangeParts(other, narrows ? Says::Exceptions : Says::Names, survey);
+        one.fits && (!narrows || one.inWholeRows)) {
+        figure = std::move(other);
+        return one;
+    }
+    return out.fits ? out : arrangeParts(figure, Says::Names, survey);
+}
+
 class FigureDrawer {
 public:
     FigureDrawer(const Survey& survey, const FigureParts& figure, const ArrangedParts& arranged,
@@ -98,6 +134,8 @@ private:
     // Names alone would hide that a part is not the usual one.
     bool hidesExceptions() const {
         return std::ranges::any_of(figure_.parts, [](const FigurePart& part) {
+            if (part.keepsPods)
+                return part.role == FigurePart::Role::Workload && !part.facts.empty();
             return part.pods > 1 || (part.pods > 0 && !part.facts.empty());
         });
     }
@@ -213,9 +251,7 @@ private:
             ports.insert(figure_.calls[c].ports.begin(), figure_.calls[c].ports.end());
         }
         for (const auto& [tip, head] : heads)
-            if (const auto& [line, ports] = head;
-                !ports.empty() &&
-                (ports != std::set{figure_.usualPort} || hasTwoHeads(figure_, figure_.calls[line])))
+            if (const auto& [line, ports] = head; !ports.empty())
                 words.atHead(line, {portsText(ports, 2), portsText(ports, 1)});
     }
 
@@ -346,17 +382,14 @@ private:
         };
         const bool all = !survey_.options().fillsPage;
         if (all && anyLine([](const Connector& line) { return !line.dashed; }))
-            sketch_.explain("Call",
-                            arranged_.says == Says::Names || !figure_.knowsCalls
-                                ? MAQUETA_TEXT("Board", "calls")
-                            : figure_.usualPort > 0
-                                ? MAQUETA_TEXT("Board", "calls, mostly at :{port}")
-                                : MAQUETA_TEXT("Board", "calls, at this port"),
-                            {{"port", std::to_string(figure_.usualPort)}});
+            sketch_.explain("Call", arranged_.says == Says::Names || !figure_.knowsCalls
+                                        ? MAQUETA_TEXT("Board", "calls")
+
+                                        : MAQUETA_TEXT("Board", "calls, at this port"));
         if (anyLine([](const Connector& line) { return line.dashed && line.edge; }))
             sketch_.explain("Guess", whyGuessed());
         else if (all && anyLine([](const Connector& line) { return line.dashed; }))
-            sketch_.explain("Guess", MAQUETA_TEXT("Board", "calls what is not declared"));
+            sketch_.explain("Guess", MAQUETA_TEXT("Board", "undeclared"));
         if (figure_.usualBytes > 0 && arranged_.says != Says::Names) {
             std::erase_if(met,
                           [](const auto& sign) { return sign.key == "PersistentVolumeClaim"; });
@@ -405,7 +438,7 @@ private:
 } // namespace
 
 void drawFigure(const Survey& survey, Board& board) {
-    constexpr std::size_t fewParts = 9, manyParts = 12;
+    constexpr std::size_t manyParts = 12;
     const LayoutOptions& options = survey.options();
     FigureParts figure = partsOf(survey);
     if (figure.parts.size() > manyParts) figure = withNumberedPartsFolded(std::move(figure));
@@ -413,22 +446,15 @@ void drawFigure(const Survey& survey, Board& board) {
     if (figure.parts.empty()) return;
     if (figure.frames.empty() && figure.notesTitle.empty() && knowsOnlyOwnStores(figure))
         figure.knowsCalls = false;
-    if (options.hasFoot) figure.usualPort = usualPortOf(figure);
     // Frames that somebody has asked for go before the bands.
     const bool inBands = !figure.knowsCalls && figure.frames.empty();
     FigureParts layered = figure;
     if (figure.knowsCalls && options.positions.empty()) frameLoneParts(layered, survey);
-    std::vector<Says> levels{figure.knowsCalls ? Says::Exceptions : Says::Ports, Says::Names};
-    if (options.fillsPage && figure.parts.size() <= fewParts)
-        levels.insert(levels.begin(), Says::Images);
-    if (options.detail == application::Detail::Overview) levels = {Says::Names};
     // A path that finds no room beside its line goes into the box that it leads to.
     const Board empty = board;
     for (const bool last : {false, true}) {
         layered.knowsCalls = !inBands;
-        ArrangedParts arranged;
-        for (const Says says : levels)
-            if (!arranged.fits) arranged = arrangeParts(layered, says, survey);
+        ArrangedParts arranged = arrangeWithMostDetail(layered, survey);
         // A slide rather loses its frames than its parts.
         if (!arranged.fits && options.fillsPage && options.groupBy.empty() &&
             hasDistinctNames(layered)) {

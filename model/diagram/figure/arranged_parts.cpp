@@ -135,12 +135,13 @@ private:
     // Lines and their words are easier to follow with more room, where the page has it.
     ArrangedParts withAir(layered::Input input, ArrangedParts tight) const {
         const Point most = input.rightwards ? Point{1.5, 1.15} : Point{1.5, 1.45};
-        constexpr double roomyBox = 104, morePadding = 9, nearly = 24;
+        constexpr double roomyBox = 104, morePadding = 11, nearly = 36;
         if (!fits(tight.bounds)) return tight;
         for (const double least : {roomyBox, 0.0}) {
             layered::Input wide = input;
             for (layered::Block& block : wide.blocks)
-                if (block.grows) block.width = std::max(block.width + morePadding, least);
+                if (block.grows)
+                    block.width = std::max(block.width + morePadding, least), block.height += 3;
             // The words at an arrowhead should end above its box.
             for (const layered::Link& link : wide.links)
                 if (double& width = wide.blocks[link.to].width;
@@ -149,7 +150,7 @@ private:
             ArrangedParts one = placed(wide);
             const bool sameLayers =
                 input.rightwards
-                    ? one.bounds.h <= tight.bounds.h + 1
+                    ? one.bounds.h <= tight.bounds.h + nearly
                     : std::ranges::equal(one.boxes, tight.boxes, [](const Box& a, const Box& b) {
                           return std::abs(a.y - b.y) < nearly;
                       });

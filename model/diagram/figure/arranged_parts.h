@@ -16,7 +16,8 @@ struct ArrangedParts {
     std::vector<Label> words = {}; // Those of the notes, placed as by Sketch::write().
     Box bounds = {};
     bool fits = false;
-    bool entryPorts = false; // Only the lines to entries bear their ports.
+    bool inWholeRows = false; // The layers follow from the top down, and none wraps.
+    bool entryPorts = false;  // Only the lines to entries bear their ports.
 };
 
 // Without a known call, the parts stand in the bands Entry, Inside and Data. Their frames have

@@ -14,10 +14,10 @@ class BandArranger : PartBlocks {
 public:
     explicit BandArranger(const PartBlocks& blocks) : PartBlocks(blocks) {}
 
-    // Titles above the rows leave room for one more column, where the page is too short.
+    // Titles above the rows leave room for one more column, which a long figure needs.
     ArrangedParts run() {
         ArrangedParts out = inBands();
-        if (page_.y <= 0 || out.bounds.h <= page_.y) return out;
+        if (page_.y <= 0 || out.bounds.h <= (fills() ? 1 : 0.7) * page_.y) return out;
         indent_ = aroundBand;
         head_ = belowBandTitle;
         ArrangedParts wider = inBands();
@@ -122,7 +122,8 @@ private:
                 (hasOneOf(waysIn, p) ? entry : keeps ? data : inside).push_back(p);
         }
         // All rows keep to the same columns, unless a name is much longer.
-        for (const double most = 1.25 * column; const auto* parts : {&inside, &data})
+        for (const double most = (head_ > 0 ? 1.46 : 1.25) * column;
+             const auto* parts : {&inside, &data})
             for (const std::size_t p : *parts)
                 if (sizeOf(p).x <= most) column = std::max(column, sizeOf(p).x);
         const double room = page_.x - indent_ - aroundBand + betweenColumns;

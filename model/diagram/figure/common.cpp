@@ -123,19 +123,6 @@ void findUsualVolume(FigureParts& figure) {
 
 } // namespace
 
-std::int32_t usualPortOf(const FigureParts& figure) {
-    std::map<std::size_t, std::set<std::int32_t>> ofTarget;
-    for (const FigureCall& call : figure.calls)
-        ofTarget[call.to].insert(call.ports.begin(), call.ports.end());
-    std::vector<std::int32_t> ports;
-    for (const auto& [target, its] : ofTarget) {
-        // An arrowhead without a port would be read as one with the usual port.
-        if (its.empty() || !figure.knowsCalls) return 0;
-        ports.insert(ports.end(), its.begin(), its.end());
-    }
-    return repeatedIn(ports);
-}
-
 void sayCommonOnce(const Survey& survey, FigureParts& figure) {
     Workloads workloads;
     for (FigurePart& part : figure.parts)

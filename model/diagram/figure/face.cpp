@@ -29,7 +29,7 @@ std::string portsText(const std::set<std::int32_t>& ports, std::size_t most) {
 
 double Face::Item::width() const {
     if (kind == Kind::Text) return labelWidth(text, style);
-    return text == "Visitors" || text == "Store" ? 22 : kind == Kind::Icon ? 18 : close ? 11 : 14;
+    return text == "Visitors" ? 22 : kind == Kind::Icon ? 18 : close ? 11 : 14;
 }
 
 double Face::widthOf(const Row& row) {
@@ -39,11 +39,12 @@ double Face::widthOf(const Row& row) {
 }
 
 Face::Face(const FigurePart& part, Says says, const Survey& survey)
-    : part_(part), padding_(says == Says::Names ? 9 : usualPadding) {
+    : part_(part), padding_(says == Says::Names && !part.keepsPods ? 9 : usualPadding) {
     using Role = FigurePart::Role;
     constexpr std::int32_t mostBesideName = 3;
-    const bool apart = says != Says::Names && part.pods > mostBesideName;
-    Row title = says == Says::Names || apart ? Row() : pods();
+    const bool hasPods = (says != Says::Names || part.keepsPods) && part.pods > 0;
+    const bool apart = hasPods && (part.pods > mostBesideName || part.narrow);
+    Row title = hasPods && !apart ? pods() : Row();
     if (part.role == Role::Visitors) title.push_back({Item::Kind::Icon, "Visitors"});
     title.push_back({Item::Kind::Text, part.name,
                      part.role == Role::Missing ? Label::Style{15, 400, true} : figureName});
@@ -51,7 +52,8 @@ Face::Face(const FigurePart& part, Says says, const Survey& survey)
     rows_.push_back(std::move(title));
     if (apart) rows_.push_back(pods());
     if (says != Says::Names || part.broken || part.role == Role::Group || part.hasNamesake ||
-        (part.isHub && !part.atFoot) || (part.role == Role::Entry && !survey.options().fillsPage))
+        (part.keepsPods && part.role == Role::Store) || (part.isHub && !part.atFoot) ||
+        (part.role == Role::Entry && !survey.options().fillsPage))
         addFacts(says, survey);
 }
 
@@ -68,7 +70,7 @@ Face::Row Face::pods() const {
 
 // At most two rows have them.
 void Face::addFacts(Says says, const Survey& survey) {
-    constexpr double usualRow = 140, longestFact = 220;
+    constexpr double usualRow = 140, narrowRow = 110, longestFact = 220;
     std::vector<Row> facts;
     if (says == Says::Ports && !part_.ports.empty() && part_.role != FigurePart::Role::Entry)
         facts.push_back({{Item::Kind::Text,
@@ -83,7 +85,7 @@ void Face::addFacts(Says says, const Survey& survey) {
     if (says == Says::Images && !part_.image.empty() && !base::isAmong(part_.image, part_.facts))
         facts.insert(facts.begin() + (part_.broken ? 1 : 0), {{Item::Kind::Text, part_.image}});
     if (part_.bytes > 0 && part_.usualBytes)
-        rows_.front().push_back({Item::Kind::Icon, "PersistentVolumeClaim"});
+        rows_.back().push_back({Item::Kind::Icon, "PersistentVolumeClaim"});
     else if (part_.bytes > 0)
         facts.push_back({{Item::Kind::Icon, "PersistentVolumeClaim"},
                          {Item::Kind::Text, capacityText(part_.bytes)}});
@@ -92,8 +94,11 @@ void Face::addFacts(Says says, const Survey& survey) {
     for (Row& fact : facts) {
         const bool icon = fact.front().kind == Item::Kind::Icon;
         const bool full = rows_.size() == first + 2;
-        if (rows_.size() > first &&
-            widthOf(rows_.back()) + widthOf(fact) + 10 <= room * (full ? 1.4 : 1)) {
+        if (part_.narrow && rows_.size() == 2 && first == 2 &&
+            widthOf(rows_.back()) + widthOf(fact) <= narrowRow) {
+            rows_.back().insert(rows_.back().end(), fact.begin(), fact.end());
+        } else if (rows_.size() > first &&
+                   widthOf(rows_.back()) + widthOf(fact) + 10 <= room * (full ? 1.4 : 1)) {
             if (!icon) rows_.back().push_back({Item::Kind::Text, "·"});
             rows_.back().insert(rows_.back().end(), fact.begin(), fact.end());
         } else if (!full) {
@@ -108,7 +113,10 @@ Point Face::size() const {
     Point size{0, padding_ + faceRow * double(rows_.size())};
     for (const Row& row : rows_) size.x = std::max(size.x, widthOf(row));
     if (part_.role == Role::Visitors) return {size.x + 8, 26};
-    size.x += part_.role == Role::Entry ? 36 : part_.role == Role::Queue ? 16 + endOfQueue : 17;
+    size.x += part_.role == Role::Entry   ? 36
+              : part_.role == Role::Queue ? 16 + endOfQueue
+              : part_.keepsPods           ? 14
+                                          : 17;
     return {std::max(leastWidth, std::ceil(size.x)),
             size.y + (part_.role == Role::Store ? lidOfStore + usualPadding - padding_ : 0)};
 }

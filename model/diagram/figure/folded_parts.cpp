@@ -110,8 +110,11 @@ FigureParts withOwnStoresFolded(FigureParts whole) {
             if (store != all.front()) folded[store] = true, standFor(first, whole.parts[store]);
         first.inNotes = true;
         if (all.size() == 1) continue;
-        first.name = std::to_string(all.size()) + " × …-" + end;
-        first.facts.clear();
+        first.name = "…-" + end;
+        for (const std::size_t store : all)
+            if (store != all.front())
+                first.pods += whole.parts[store].pods, first.unready += whole.parts[store].unready;
+        first.facts = {std::to_string(all.size()) + ' ' + first.node->id.kind + 's'};
         for (const std::size_t store : all)
             if (whole.parts[store].ports != first.ports) first.ports.clear();
     }

@@ -129,7 +129,7 @@ bool LineWords::atStem(std::size_t line, double length, const std::string& start
     for (const std::vector<std::string>& rows : {std::vector{whole}, std::vector{start, end}}) {
         Point size{0, (heightOfWords + 2) * double(rows.size()) - 2};
         for (const std::string& row : rows) size.x = std::max(size.x, labelWidth(row, figureSoft));
-        auto corner = placeBeside(foot, foot - Point{0, length}, size, 6, nearFork, fromOtherLines);
+        auto corner = placeBeside(foot, foot - Point{0, length}, size, 9, nearFork, fromOtherLines);
         const auto isBeside = [&](const Connector& other) {
             return !other.road.crosses(squareAround(foot - Point{0, 2}, 0.1)) &&
                    other.road.crosses(grown({corner->x, corner->y, size.x, size.y}, 9));
@@ -146,6 +146,8 @@ bool LineWords::atStem(std::size_t line, double length, const std::string& start
 
 bool LineWords::atTail(std::size_t line, const std::vector<std::string>& texts, bool alone) {
     constexpr double longTrack = 130;
+    const auto branches =
+        std::ranges::count(board_.connectors, board_.connectors[line].from, &Connector::from);
     const bool isPath =
         board_.elements[board_.connectors[line].from].form == Element::Form::Ingress;
     const Label::Style style = isPath ? Label::Style{13, 400, false, true} : figureSoft;
@@ -153,8 +155,10 @@ bool LineWords::atTail(std::size_t line, const std::vector<std::string>& texts, 
     for (const std::string& text : texts)
         for (std::size_t i = 1; i < points.size() && !text.empty(); ++i) {
             const Point size = sizeOfWords(text, style);
-            // A short track is too near to the other branches.
-            if (i % 2 == 0 && distance(points[i - 1], points[i]) < size.x + longTrack) continue;
+            // A short track is too near to the other branches, and three have their words alike.
+            if (i % 2 == 0 &&
+                (branches > 2 || distance(points[i - 1], points[i]) < size.x + longTrack))
+                continue;
             // On a track the words begin beside the box that the line has left.
             const double first =
                 i % 2 == 0 ? board_.elements[board_.connectors[line].from].box.w / 2 + 6 : 4;

@@ -34,7 +34,7 @@ layered::Input PartBlocks::inputOf(const std::vector<std::size_t>& parts,
                              &to = input.blocks[blockOf[call.to]];
         const bool named = !call.paths.empty() && says_ != Says::Names;
         Point words;
-        if (!call.ports.empty() && call.ports != std::set{figure_.usualPort} &&
+        if (!call.ports.empty() &&
             (hasEntryPorts() ? figure_.parts[call.to].role == Role::Entry : says_ != Says::Names))
             words = {labelWidth(portsText(call.ports, 2), figureCode) + 6, 17};
         if (named)
@@ -69,7 +69,8 @@ ArrangedParts placed(const layered::Input& input, bool* wrapped) {
     return {.boxes = std::move(placement.boxes),
             .routes = std::move(routes),
             .frames = std::move(placement.frames),
-            .bounds = placement.bounds};
+            .bounds = placement.bounds,
+            .inWholeRows = !input.rightwards && !placement.wrapped};
 }
 
 void moveBy(ArrangedParts& all, Point by) {

@@ -89,7 +89,7 @@ private:
         part.isHub = plan.hubCallers > 0;
         if (const auto* service = node.as<application::Service>()) {
             part.facts = {service->externalName.empty()
-                              ? survey_.say({MAQUETA_TEXT("Board", "Service without pods")})
+                              ? survey_.say({MAQUETA_TEXT("Board", "Service only")})
                               : service->externalName};
         } else if (other && other->routes && plan.tier == application::Tier::Entry) {
             part.role = Role::Entry;

@@ -24,6 +24,8 @@ struct FigurePart {
     std::int32_t pods = 0, unready = 0;
     std::optional<std::size_t> problem = {}; // Index into Graph::problems.
     bool broken = false;
+    bool narrow = false;      // Its pods stand below its name.
+    bool keepsPods = false;   // It has them also where it says only its name.
     bool isApiServer = false; // It is dark, as in the architecture.
     bool hasOwnStore = false; // The line to it is not drawn.
     bool hasNamesake = false; // Only its facts tell this entry from another.
@@ -51,9 +53,7 @@ struct FigureParts {
     std::string usual = {}, shortenedNames = {}; // Sentences on what the parts do not say.
     bool knowsCalls = false;                     // Enough of them for layers.
     bool guessesOwnStores = false;               // Of those that are folded.
-    // The legend has these, where most arrowheads or volumes would repeat them. Otherwise 0.
-    std::int32_t usualPort = 0;
-    std::int64_t usualBytes = 0;
+    std::int64_t usualBytes = 0; // The legend has it, where most volumes would repeat it.
 };
 
 inline bool isWayIn(const FigurePart& part) {
@@ -83,7 +83,6 @@ FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey);
 
 // common.cpp. Takes what most workloads share out of their boxes, and says it once.
 void sayCommonOnce(const Survey& survey, FigureParts& figure);
-std::int32_t usualPortOf(const FigureParts& figure);
 
 // shared_parts.cpp. The lines of monitors and hubs would cover a figure, so notes replace them.
 FigureParts withSharedPartsInNotes(FigureParts whole, const Survey& survey);

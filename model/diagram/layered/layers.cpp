@@ -186,7 +186,7 @@ private:
     }
 
     void measureLayers() {
-        constexpr double forWordsAtStem = 8;
+        constexpr double forWordsAtStem = 11;
         layers_.resize(cells_.layers);
         const auto raise = [](auto& value, auto least) { value = std::max(value, least); };
         for (std::size_t v = 0; v < cells_.vertices; ++v)

@@ -20,10 +20,14 @@ double FigureLegend::flow(Drawing* d) const {
         if (d) d->text(at + QPointF(signRoom, baseline), sign.brief, soft);
         at.rx() += width + between;
     }
-    const bool footBeside =
-        at.x() > 0 && at.x() + between + textWidth(look_, words_.foot, soft) <= width_;
+    const auto fitsBeside = [&](const QString& text) {
+        return at.x() > 0 && at.x() + between + textWidth(look_, text, soft) <= width_;
+    };
+    const bool brief =
+        !fitsBeside(words_.foot) && !words_.briefFoot.isEmpty() && fitsBeside(words_.briefFoot);
+    const bool footBeside = brief || fitsBeside(words_.foot);
     if (d && footBeside)
-        d->text({width_, at.y() + baseline}, words_.foot,
+        d->text({width_, at.y() + baseline}, brief ? words_.briefFoot : words_.foot,
                 {.ink = soft.ink, .align = Qt::AlignRight});
     double y = at.y() + (signs_.empty() ? 0 : row);
     const auto write = [&](const QString& text, const Words& words, double indent) {

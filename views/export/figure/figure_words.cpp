@@ -229,8 +229,7 @@ QString applicationFoot(const diagram::Board& board, const FigureOptions& option
 }
 
 // Names the kinds of which most objects have no box and are in none.
-QString figureFoot(const diagram::Board& board) {
-    constexpr std::size_t mostKinds = 3;
+QString figureFoot(const diagram::Board& board, std::size_t mostKinds) {
     std::set<application::ObjectId> shown;
     for (const diagram::Element& element : board.elements) shown.insert(element.id);
     std::map<std::string, qsizetype> kinds;
@@ -251,7 +250,10 @@ QString figureFoot(const diagram::Board& board) {
             parts << howManyOfKind(count, toQString(kind));
         else
             others += count;
-    if (others > 0) parts << ExportText::tr("%1 other objects").arg(others);
+    if (others > 0)
+        parts << (parts.isEmpty() ? ExportText::tr("%1 objects")
+                                  : ExportText::tr("%1 other objects"))
+                     .arg(others);
     return parts.isEmpty() ? QString() : ExportText::tr("Not drawn: %1").arg(parts.join(", "));
 }
 
@@ -393,7 +395,8 @@ FigureWords figureWords(const Frame& frame, const diagram::Board* board,
         words.foot = board ? QString() : dotted({options.source, clusterFoot(frame)});
     } else if (board->isFigure) {
         words.counts = toQString(board->common);
-        words.foot = figureFoot(*board);
+        words.foot = figureFoot(*board, 3);
+        words.briefFoot = figureFoot(*board, 1);
     } else {
         words.counts = applicationCounts(frame);
         words.remarks = applicationRemarks(frame) + options.remarks;

@@ -14,6 +14,7 @@ struct FigureWords {
     QStringList troubles; // The drawing has no room for these reasons.
     QStringList remarks;
     QString foot;
+    QString briefFoot = {}; // For where only this fits beside the legend.
 };
 
 // The board is that of the whole figure, and null for a view of the machines.

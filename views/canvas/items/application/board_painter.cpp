@@ -206,7 +206,7 @@ QPainterPath pathWithGaps(const diagram::Road& road, const std::vector<diagram::
 // curve is wide, so that it has several and shows its direction. Returns their outline.
 QPainterPath dashesAlong(const diagram::Road& road, const std::vector<diagram::Point>& gaps,
                          diagram::Point origin, double width) {
-    constexpr double period = 6.5, dash = 4, radius = 15, step = 0.5, aroundGap = 5;
+    constexpr double period = 6.5, dash = 4, radius = 12, step = 0.5, aroundGap = 5;
     const QPainterPath whole = toQt(road, radius);
     const std::vector corners(road.points.begin() + 1, road.points.end() - 1);
     const int steps = int(whole.length() / step);
@@ -220,9 +220,15 @@ QPainterPath dashesAlong(const diagram::Road& road, const std::vector<diagram::P
             };
         };
         const auto corner = std::ranges::find_if(corners, isWithin(radius));
-        const double along = corner == corners.end()
-                                 ? at.x() + origin.x + at.y() + origin.y
-                                 : std::abs(at.x() - corner->x) - std::abs(at.y() - corner->y);
+        // Each half of a curve has the dashes of the straight line that it leaves.
+        diagram::Point straight{at.x(), at.y()};
+        if (corner != corners.end()) {
+            const auto axis = std::abs(at.x() - corner->x) < std::abs(at.y() - corner->y)
+                                  ? &diagram::Point::x
+                                  : &diagram::Point::y;
+            straight.*axis = (*corner).*axis;
+        }
+        const double along = straight.x + origin.x + straight.y + origin.y;
         const bool drawn = std::abs(std::remainder(along, period)) <= dash / 2 &&
                            std::ranges::none_of(gaps, isWithin(aroundGap));
         if (drawn) down ? dashes.lineTo(at) : dashes.moveTo(at);
@@ -319,7 +325,11 @@ void paintElement(Drawing& d, const diagram::Board& board, const diagram::Elemen
         paintShape(d, board, element, box, hovered);
     for (const diagram::Icon& icon : element.icons)
         if (element.form != BoardForm::Volume)
-            paintIcon(d, icon, d(paper && icon.sign != "Hint" ? Tone::Ink : Tone::InkSoft));
+            paintIcon(d, icon,
+                      d(paper && icon.sign != "Hint" &&
+                                (!board.isFigure || icon.sign != "PersistentVolumeClaim")
+                            ? Tone::Ink
+                            : Tone::InkSoft));
     for (const diagram::Label& label : element.labels) paintLabel(d, label);
 }
 

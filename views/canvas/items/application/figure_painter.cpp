@@ -104,6 +104,11 @@ void paintFigureShape(Drawing& d, const diagram::Element& element, const QRectF&
     QPainterPath marks;
     const QPainterPath outline = shapeOf(element, box, marks);
     d.fill(outline, inks.ground);
+    if (element.form == FigureForm::Store) {
+        QPainterPath lid;
+        lid.addEllipse(QRectF(box.topLeft(), QPointF(box.right(), marks.boundingRect().bottom())));
+        d.fill(lid, d.look()(Tone::Panel, 0.7));
+    }
     d.stroke(outline, inks.border, inks.width,
              element.hollow ? QVector<double>{3, 3} : QVector<double>());
     d.stroke(marks, inks.border, inks.width);
