@@ -226,9 +226,6 @@ struct Graph {
     bool running = false;               // Read from a cluster, so it has state.
     std::vector<Node> others = {};      // Ids and manifests of what is left out for its kind.
     bool hidesCalls = false;            // A side file does.
-    std::set<ObjectId> unscraped = {};  // No Prometheus selects their ServiceMonitors.
-    // How many ServiceMonitors of each Prometheus select none of the workloads.
-    std::map<ObjectId, std::size_t> targetsElsewhere = {};
 
     // Returns null when there is no such node.
     const Node* find(const ObjectId& id) const;

@@ -1270,26 +1270,6 @@
         <translation>llama a webhooks</translation>
     </message>
     <message>
-        <source>{n} more</source>
-        <translation>{n} más</translation>
-    </message>
-    <message>
-        <source>{first} and {last}</source>
-        <translation>{first} y {last}</translation>
-    </message>
-    <message>
-        <source>Called by {parts}.</source>
-        <translation>Recibe llamadas de {parts}.</translation>
-    </message>
-    <message>
-        <source>Called at {ports} by {parts}.</source>
-        <translation>Recibe en {ports} llamadas de {parts}.</translation>
-    </message>
-    <message>
-        <source>Calls {parts}.</source>
-        <translation>Llama a {parts}.</translation>
-    </message>
-    <message>
         <source>No call shown</source>
         <translation>Sin llamadas mostradas</translation>
     </message>
@@ -1298,44 +1278,12 @@
         <translation>No se muestran: {parts}</translation>
     </message>
     <message>
-        <source>Monitoring</source>
-        <translation>Supervisión</translation>
-    </message>
-    <message>
-        <source>Monitoring and shared parts</source>
-        <translation>Supervisión y partes compartidas</translation>
-    </message>
-    <message>
-        <source>Shared parts</source>
-        <translation>Partes compartidas</translation>
-    </message>
-    <message>
-        <source>not scraped by Prometheus</source>
-        <translation>Prometheus no lee sus métricas</translation>
-    </message>
-    <message>
-        <source>No known call, besides those noted below</source>
-        <translation>Sin llamadas conocidas, salvo las anotadas abajo</translation>
-    </message>
-    <message>
         <source>The only calls found go to stores.</source>
         <translation>Las únicas llamadas halladas van a almacenes.</translation>
     </message>
     <message>
         <source>beside a name: its own store ({n} in all)</source>
         <translation>junto a un nombre: su propio almacén ({n} en total)</translation>
-    </message>
-    <message>
-        <source>own store</source>
-        <translation>almacén propio</translation>
-    </message>
-    <message>
-        <source>scrapes {n} more target</source>
-        <translation>lee {n} destino más</translation>
-    </message>
-    <message>
-        <source>scrapes {n} more targets</source>
-        <translation>lee {n} destinos más</translation>
     </message>
     <message>
         <source>scrapes metrics</source>
@@ -1350,24 +1298,44 @@
         <translation>no declarado</translation>
     </message>
     <message>
-        <source>{title} (not all their calls are listed)</source>
-        <translation>{title} (no constan todas sus llamadas)</translation>
-    </message>
-    <message>
-        <source>all workloads above</source>
-        <translation>todas las cargas de arriba</translation>
-    </message>
-    <message>
-        <source>all workloads above except {parts}</source>
-        <translation>todas las cargas de arriba salvo {parts}</translation>
-    </message>
-    <message>
         <source>Service only</source>
         <translation>solo un Service</translation>
     </message>
     <message>
         <source>undeclared</source>
         <translation>no declarado</translation>
+    </message>
+    <message>
+        <source>No other known call</source>
+        <translation>Sin otras llamadas conocidas</translation>
+    </message>
+    <message>
+        <source>Monitoring, drawn without its lines</source>
+        <translation>Supervisión, dibujada sin sus líneas</translation>
+    </message>
+    <message>
+        <source>Monitoring and shared parts, drawn without their lines</source>
+        <translation>Supervisión y partes compartidas, dibujadas sin sus líneas</translation>
+    </message>
+    <message>
+        <source>Shared parts, drawn without their lines</source>
+        <translation>Partes compartidas, dibujadas sin sus líneas</translation>
+    </message>
+    <message>
+        <source>calls {n} parts</source>
+        <translation>llama a {n} partes</translation>
+    </message>
+    <message>
+        <source>called by {n} parts</source>
+        <translation>lo llaman {n} partes</translation>
+    </message>
+    <message>
+        <source>{entry} path {path}</source>
+        <translation>ruta {path} de {entry}</translation>
+    </message>
+    <message>
+        <source>Inside, each with its own store</source>
+        <translation>Interior, cada una con su propio almacén</translation>
     </message>
 </context>
 <context>

@@ -200,7 +200,7 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count(board.elements, Form::Visitors, &diagram::Element::form), 1);
     }
 
-    void manyLinesToOneTargetBecomeANoteOrOneLine() {
+    void manyLinesToOneTargetBecomeACountOrOneLine() {
         QString yaml = unit("traces"), paths;
         for (int i = 0; i < 8; ++i) {
             yaml += unit(QString("w%1").arg(i), calls("traces"));
@@ -215,8 +215,7 @@ private Q_SLOTS:
         for (const Detail detail : {Detail::Overview, Detail::Normal}) {
             const diagram::Board board = page(graph, detail);
             QCOMPARE(board.connectors.size(), 3U); // One is the visitors'.
-            QVERIFY(base::findBy(board.elements, &diagram::Element::name,
-                                 "Called at :80 by all workloads above."));
+            QVERIFY(base::findBy(board.elements, &diagram::Element::detail, "called by 8 parts"));
         }
     }
 

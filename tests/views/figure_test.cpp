@@ -357,25 +357,25 @@ private Q_SLOTS:
         QCOMPARE(few.flaws() + many.flaws(), QString());
         QVERIFY(few.texts.contains("Inside") && few.texts.contains("Data"));
         QVERIFY(few.says("No call is known besides those drawn.") && few.says("part2-mongo"));
-        QVERIFY(many.says("own store") && many.texts.contains("part8") &&
-                many.texts.contains("…-mongo") && many.says("9 Deployments") &&
+        QVERIFY(many.says("each with its own store") && many.texts.contains("part8") &&
                 !many.says("part8-mongo"));
     }
 
     void numberedWorkloadsShareABoxOnlyIfNothingElseDiffers() {
-        const auto with = [](const QString& lastAsks) {
+        const auto with = [](const QString& lastAsks, QString others = {}) {
             const QString yaml = figureChain("shop", 2) + figureUnit("shop", "log") +
                                  figureUnit("shop", "shard-10", lastAsks);
-            QString others;
             for (int i = 0; i < 10; ++i)
                 others += figureUnit("shop", QStringLiteral("shard-%1").arg(i), "log:80");
             return DrawnFigure(frameOfManifests(yaml + others), cluster::Subject::Application);
         };
         QVERIFY(with("log:80").says("0…10") && with("log:80").says("11 Deployments"));
         QVERIFY(!with("shop-part-0:80").says("Deployments"));
+        const DrawnFigure bare = with("log:80", figureUnit("shop", "shard", "log:80"));
+        QVERIFY(bare.says("12 Deployments") && !bare.says("0…10"));
     }
 
-    void theCallsOfMonitorsAreSaidInWordsOnlyWhereTheyAreMany() {
+    void theCallsOfMonitorsAreCountedOnlyWhereTheyAreMany() {
         const auto with = [](int senders) {
             QString yaml = figureChain("shop", 2) + figureUnit("shop", "jaeger", "opensearch:80") +
                            figureUnit("shop", "opensearch");
@@ -386,18 +386,18 @@ private Q_SLOTS:
         const DrawnFigure few = with(3), many = with(6);
         QCOMPARE(few.flaws() + many.flaws(), QString());
         QVERIFY(!few.says("Monitoring") && many.says("Monitoring"));
-        QVERIFY(many.says("by all workloads above except shop-part-0 and shop-part-1."));
-        QVERIFY(many.says("Calls opensearch.") && many.says("besides those noted below"));
+        QVERIFY(many.says("called by 6 parts") && many.texts.contains("opensearch") &&
+                many.says("No other known call"));
     }
 
-    void aNoteTellsNamesakesApart() {
+    void namesakesCountAsTwoCallers() {
         QString yaml = figureUnit("prod", "cache");
         for (const char* ns : {"prod", "test"})
             for (const char* name : {"cart", "orders", "web"})
                 yaml += figureUnit(ns, name, "cache.prod:80");
         const DrawnFigure figure(frameOfManifests(yaml), cluster::Subject::Application);
         QCOMPARE(figure.flaws(), QString());
-        QVERIFY(figure.says("6 callers") && figure.says("prod/web, test/cart,"));
+        QVERIFY(figure.says("called by 6 parts"));
     }
 
     void aQueueBehindALoadBalancerHasVisitors() {

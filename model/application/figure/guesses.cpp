@@ -50,25 +50,16 @@ public:
         for (const Node& monitor : graph_.others) {
             const api::Located manifest{*monitor.manifest};
             if (monitor.id.kind != "ServiceMonitor" || monitor.id.ns != ns ||
-                manifest.at("spec.selector").value.is_null())
+                manifest.at("spec.selector").value.is_null() ||
+                !selectorMatches(wanted, labelsAt(manifest.at("metadata.labels"))))
                 continue;
-            const bool selected = selectorMatches(wanted, labelsAt(manifest.at("metadata.labels")));
-            bool elsewhere = selected;
             for (const Node* scraped : byNamespace_[ns])
-                for (const ObjectId& service : services_[scraped->id]) {
-                    if (!selectorMatches(manifest.at("spec.selector"),
-                                         graph_.find(service)->labels))
-                        continue;
-                    elsewhere = false;
-                    (selected ? scraped_ : graph_.unscraped).insert(scraped->id);
-                    if (selected)
+                for (const ObjectId& service : services_[scraped->id])
+                    if (selectorMatches(manifest.at("spec.selector"), graph_.find(service)->labels))
                         add(prometheus, *scraped,
                             {.port = scrapedPort(manifest, *graph_.find(service)),
                              .found = {MAQUETA_TEXT("Application", "in a ServiceMonitor")}});
-                }
-            if (elsewhere) ++graph_.targetsElsewhere[prometheus.id];
         }
-        for (const ObjectId& id : scraped_) graph_.unscraped.erase(id);
     }
 
     // Dapr's sidecar calls for a pod what its Configuration names, and the Components in its scope.
@@ -206,7 +197,6 @@ private:
     std::map<std::string, std::vector<const Node*>> policies_;
     std::map<ObjectId, std::vector<ObjectId>> services_;
     std::map<ObjectId, std::set<ObjectId>> callers_;
-    std::set<ObjectId> scraped_;
 };
 
 // Several workloads take a whole ConfigMap of addresses. One of them that has its own address in it

@@ -11,18 +11,16 @@ namespace {
 void frameLoneParts(FigureParts& figure, const Survey& survey) {
     std::vector<bool> linked(figure.parts.size());
     for (const FigureCall& call : figure.calls) linked[call.from] = linked[call.to] = true;
-    bool inNotes = false, unshown = survey.graph().hidesCalls;
+    bool others = false;
     for (std::size_t p = 0; p < figure.parts.size(); ++p) {
         FigurePart& part = figure.parts[p];
-        if (linked[p] || !part.group.empty() || !part.note.empty() || part.atFoot) continue;
-        const bool noted = !survey.options().fillsPage && !figure.notesTitle.empty();
-        inNotes = inNotes || (part.inNotes && noted);
-        unshown = unshown || (part.inNotes && !noted);
+        if (linked[p] || !part.group.empty() || part.isHub || part.atFoot) continue;
+        others = others || part.lacksLines;
         part.atFoot = !survey.options().fillsPage;
-        figure.frames[part.group = noCallGroup] = survey.say(
-            {unshown   ? MAQUETA_TEXT("Board", "No call shown")
-             : inNotes ? MAQUETA_TEXT("Board", "No known call, besides those noted below")
-                       : MAQUETA_TEXT("Board", "No known call")});
+        figure.frames[part.group = noCallGroup] =
+            survey.say({survey.graph().hidesCalls ? MAQUETA_TEXT("Board", "No call shown")
+                        : others                  ? MAQUETA_TEXT("Board", "No other known call")
+                                                  : MAQUETA_TEXT("Board", "No known call")});
     }
 }
 
@@ -134,8 +132,7 @@ private:
     // Names alone would hide that a part is not the usual one.
     bool hidesExceptions() const {
         return std::ranges::any_of(figure_.parts, [](const FigurePart& part) {
-            if (part.keepsPods)
-                return part.role == FigurePart::Role::Workload && !part.facts.empty();
+            if (part.keepsPods) return part.pods > 0 && !part.facts.empty();
             return part.pods > 1 || (part.pods > 0 && !part.facts.empty());
         });
     }
@@ -401,7 +398,7 @@ private:
         if (all && anyPod(false)) sketch_.explain("FigurePod", MAQUETA_TEXT("Board", "pod"));
         if (anyPod(true)) sketch_.explain("UnreadyPod", MAQUETA_TEXT("Board", "not ready"));
         if (all && has(Role::Entry)) sketch_.explain("Entry", MAQUETA_TEXT("Board", "entry"));
-        if (hasOwnStores() && arranged_.says != Says::Ports)
+        if (hasOwnStores())
             sketch_.explain(
                 "Store", MAQUETA_TEXT("Board", "beside a name: its own store ({n} in all)"),
                 {{"n",
@@ -442,9 +439,9 @@ void drawFigure(const Survey& survey, Board& board) {
     const LayoutOptions& options = survey.options();
     FigureParts figure = partsOf(survey);
     if (figure.parts.size() > manyParts) figure = withNumberedPartsFolded(std::move(figure));
-    figure = withOwnStoresFolded(withSharedPartsInNotes(std::move(figure), survey));
+    figure = withOwnStoresFolded(withSharedPartsApart(std::move(figure), survey));
     if (figure.parts.empty()) return;
-    if (figure.frames.empty() && figure.notesTitle.empty() && knowsOnlyOwnStores(figure))
+    if (figure.frames.empty() && figure.sharedTitle.empty() && knowsOnlyOwnStores(figure))
         figure.knowsCalls = false;
     // Frames that somebody has asked for go before the bands.
     const bool inBands = !figure.knowsCalls && figure.frames.empty();

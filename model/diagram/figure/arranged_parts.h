@@ -13,7 +13,7 @@ struct ArrangedParts {
     std::vector<Box> boxes = {};             // One per part.
     std::vector<layered::Route> routes = {}; // One per call.
     std::vector<layered::Frame> frames = {};
-    std::vector<Label> words = {}; // Those of the notes, placed as by Sketch::write().
+    std::vector<Label> words = {}; // Those at the foot, placed as by Sketch::write().
     Box bounds = {};
     bool fits = false;
     bool inWholeRows = false; // The layers follow from the top down, and none wraps.

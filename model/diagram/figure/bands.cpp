@@ -17,11 +17,14 @@ public:
     // Titles above the rows leave room for one more column, which a long figure needs.
     ArrangedParts run() {
         ArrangedParts out = inBands();
-        if (page_.y <= 0 || out.bounds.h <= (fills() ? 1 : 0.7) * page_.y) return out;
+        // The title of the owners of stores is too long to stand beside them.
+        const bool longTitle = std::ranges::any_of(figure_.parts, &FigurePart::hasOwnStore);
+        if (!longTitle && (page_.y <= 0 || out.bounds.h <= (fills() ? 1 : 0.7) * page_.y))
+            return out;
         indent_ = aroundBand;
         head_ = belowBandTitle;
         ArrangedParts wider = inBands();
-        return wider.bounds.h < out.bounds.h ? wider : out;
+        return longTitle || wider.bounds.h < out.bounds.h ? wider : out;
     }
 
 private:
@@ -121,6 +124,14 @@ private:
             else
                 (hasOneOf(waysIn, p) ? entry : keeps ? data : inside).push_back(p);
         }
+        // Where all stores are signs, their owners take the place of the data.
+        const auto isOwner = [&](std::size_t p) { return figure_.parts[p].hasOwnStore; };
+        const bool ownersLast =
+            data.empty() && pairs.empty() && std::ranges::any_of(inside, isOwner);
+        if (ownersLast) {
+            std::ranges::copy_if(inside, std::back_inserter(data), isOwner);
+            std::erase_if(inside, isOwner);
+        }
         // All rows keep to the same columns, unless a name is much longer.
         for (const double most = (head_ > 0 ? 1.46 : 1.25) * column;
              const auto* parts : {&inside, &data})
@@ -150,13 +161,15 @@ private:
         }
         if (!data.empty())
             bands[2] = united(bands[2], putRows(data, column, centred, nextY(2), out));
-        frameBands(bands, out);
+        frameBands(bands, ownersLast, out);
         return out;
     }
 
-    void frameBands(const std::array<Box, 3>& bands, ArrangedParts& out) const {
+    void frameBands(const std::array<Box, 3>& bands, bool ownersLast, ArrangedParts& out) const {
         const std::array titles{MAQUETA_TEXT("Board", "Entry"), MAQUETA_TEXT("Board", "Inside"),
-                                MAQUETA_TEXT("Board", "Data")};
+                                ownersLast
+                                    ? MAQUETA_TEXT("Board", "Inside, each with its own store")
+                                    : MAQUETA_TEXT("Board", "Data")};
         const Box all = grown(united(united(bands[0], bands[1]), bands[2]), aroundBand);
         out.bounds = {0, 0,
                       std::max(all.right(), fills() ? all.bottom() * page_.x / page_.y : page_.x),

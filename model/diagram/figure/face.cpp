@@ -41,20 +41,19 @@ double Face::widthOf(const Row& row) {
 Face::Face(const FigurePart& part, Says says, const Survey& survey)
     : part_(part), padding_(says == Says::Names && !part.keepsPods ? 9 : usualPadding) {
     using Role = FigurePart::Role;
-    constexpr std::int32_t mostBesideName = 3;
+    constexpr std::int32_t mostBesideName = 4;
     const bool hasPods = (says != Says::Names || part.keepsPods) && part.pods > 0;
     const bool apart = hasPods && (part.pods > mostBesideName || part.narrow);
     Row title = hasPods && !apart ? pods() : Row();
     if (part.role == Role::Visitors) title.push_back({Item::Kind::Icon, "Visitors"});
     title.push_back({Item::Kind::Text, part.name,
                      part.role == Role::Missing ? Label::Style{15, 400, true} : figureName});
-    if (part.hasOwnStore && says != Says::Ports) title.push_back({Item::Kind::Icon, "Store"});
+    if (part.hasOwnStore) title.push_back({Item::Kind::Icon, "Store"});
     rows_.push_back(std::move(title));
     if (apart) rows_.push_back(pods());
     if (says != Says::Names || part.broken || part.role == Role::Group || part.hasNamesake ||
-        (part.keepsPods && part.role == Role::Store) || (part.isHub && !part.atFoot) ||
-        (part.role == Role::Entry && !survey.options().fillsPage))
-        addFacts(says, survey);
+        part.isHub || (part.role == Role::Entry && !survey.options().fillsPage))
+        addFacts(says);
 }
 
 Face::Row Face::pods() const {
@@ -69,7 +68,7 @@ Face::Row Face::pods() const {
 }
 
 // At most two rows have them.
-void Face::addFacts(Says says, const Survey& survey) {
+void Face::addFacts(Says says) {
     constexpr double usualRow = 140, narrowRow = 110, longestFact = 220;
     std::vector<Row> facts;
     if (says == Says::Ports && !part_.ports.empty() && part_.role != FigurePart::Role::Entry)
@@ -78,8 +77,6 @@ void Face::addFacts(Says says, const Survey& survey) {
                                                        std::to_string(part_.ports.size() - 1)
                                                  : portsText(part_.ports, 2),
                           figureCode}});
-    if (says == Says::Ports && part_.hasOwnStore)
-        facts.push_back({{Item::Kind::Text, survey.say({MAQUETA_TEXT("Board", "own store")})}});
     for (const std::string& fact : part_.facts)
         facts.push_back({{Item::Kind::Text, shortened(fact, figureSoft, longestFact)}});
     if (says == Says::Images && !part_.image.empty() && !base::isAmong(part_.image, part_.facts))

@@ -1,7 +1,5 @@
 #include "diagram/figure/figure_foot.h"
 
-#include "base/strings.h"
-#include "diagram/board/text_layout.h"
 #include "diagram/figure/part_blocks.h"
 #include "picture/indices.h"
 
@@ -9,20 +7,6 @@ namespace maqueta::diagram {
 namespace {
 
 constexpr double withinFootFrame = 11, betweenFootBoxes = 13;
-
-std::vector<std::string> rowsOfNote(std::string_view note, double width) {
-    std::vector<std::string> rows;
-    for (const std::string_view sentence : base::wordsOf(note, "\n")) {
-        const std::size_t first = rows.size();
-        for (const std::string_view word : base::wordsOf(sentence))
-            if (rows.size() > first &&
-                labelWidth(rows.back() + ' ' + std::string(word), figureSoft) <= width)
-                rows.back().append(" ").append(word);
-            else
-                rows.push_back(shortened(std::string(word), figureSoft, width));
-    }
-    return rows;
-}
 
 class FootMaker {
 public:
@@ -32,18 +16,13 @@ public:
     }
 
     ArrangedParts run() {
-        const bool slide = survey_.options().fillsPage;
-        std::vector<std::size_t> lone, noted;
+        Parts lone, shared;
         for (const std::size_t p : cluster::indicesBy(
-                 figure_.parts.size(), [&](std::size_t i) { return figure_.parts[i].name; })) {
-            const FigurePart& part = figure_.parts[p];
-            if (part.atFoot && part.group == noCallGroup)
-                lone.push_back(p);
-            else if (!slide && (part.atFoot || !part.note.empty()))
-                noted.push_back(p);
-        }
-        addFrame(noCallGroup, lone, &FootMaker::putRows);
-        addFrame(figure_.notesTitle, noted, &FootMaker::putTable);
+                 figure_.parts.size(), [&](std::size_t i) { return figure_.parts[i].name; }))
+            if (const FigurePart& part = figure_.parts[p]; part.atFoot)
+                (part.group == noCallGroup ? lone : shared).push_back(p);
+        addFrame(figure_.sharedTitle, shared);
+        addFrame(noCallGroup, lone);
         if (!figure_.leftOut.empty()) {
             constexpr Label::Style style{figureName.px, 400,
                                          true}; // No word of a slide is smaller.
@@ -61,13 +40,12 @@ private:
         return Face(figure_.parts[part], says_, survey_).size() + Point{6, 0};
     }
 
-    void addFrame(const std::string& key, const Parts& parts,
-                  void (FootMaker::*put)(const Parts&)) {
+    void addFrame(const std::string& key, const Parts& parts) {
         constexpr double belowLayers = 18, belowFrame = 9, forTitle = 29;
         if (parts.empty()) return;
         const double top = y_ + (out_.frames.empty() ? belowLayers : belowFrame);
         y_ = top + forTitle;
-        (this->*put)(parts);
+        putRows(parts);
         y_ += withinFootFrame;
         out_.frames.push_back({key, {0, top, width_, y_ - top}});
     }
@@ -83,54 +61,29 @@ private:
             return all <= room;
         };
         while (fitInOneRow(0) && !fitInOneRow(usual)) usual -= 1;
+        // The rows are of about one length.
+        const double inRow =
+            std::max(1.0, std::floor((room + betweenFootBoxes) / (usual + betweenFootBoxes)));
+        const double most =
+            fitInOneRow(usual)
+                ? double(parts.size())
+                : std::ceil(double(parts.size()) / std::ceil(double(parts.size()) / inRow));
         for (auto first = parts.begin(); first != parts.end();) {
             auto end = first;
             Point row{-betweenFootBoxes, 0};
-            for (; end != parts.end(); ++end) {
+            for (; end != parts.end() && double(end - first) < most; ++end) {
                 const Point size{std::max(usual, sizeOf(*end).x), sizeOf(*end).y};
                 if (end != first && row.x + betweenFootBoxes + size.x > room) break;
                 out_.boxes[*end] = {row.x + betweenFootBoxes, 0, size.x, 0};
                 row = {out_.boxes[*end].right(), std::max(row.y, size.y)};
             }
-            const bool only = first == parts.begin() && end == parts.end();
             if (first != parts.begin()) y_ += betweenFootBoxes;
             for (; first != end; ++first) {
                 Box& box = out_.boxes[*first];
-                box = {box.x + withinFootFrame + (only ? (room - row.x) / 2 : 0), y_, box.w, row.y};
+                box = {box.x + withinFootFrame + (room - row.x) / 2, y_, box.w, row.y};
             }
             y_ += row.y;
         }
-    }
-
-    // Each note stands beside its part, or beside its name if the part is in the layers. The parts
-    // without one follow.
-    void putTable(const Parts& all) {
-        constexpr double textRow = 17, betweenNotes = 9;
-        Parts parts = all, plain = all;
-        std::erase_if(parts, [&](std::size_t p) { return figure_.parts[p].note.empty(); });
-        std::erase_if(plain, [&](std::size_t p) { return !figure_.parts[p].note.empty(); });
-        double column = 0;
-        for (const std::size_t p : parts) column = std::max(column, sizeOf(p).x);
-        const double left = withinFootFrame + column + betweenFootBoxes;
-        for (const std::size_t p : parts) {
-            const FigurePart& part = figure_.parts[p];
-            const auto rows = rowsOfNote(part.note, width_ - left - withinFootFrame);
-            const double box = part.atFoot ? sizeOf(p).y : textRow,
-                         text = textRow * double(rows.size());
-            if (p != parts.front()) y_ += betweenNotes;
-            const double middle = y_ + std::max(box, text) / 2;
-            if (part.atFoot)
-                out_.boxes[p] = {withinFootFrame, middle - box / 2, column, box};
-            else
-                out_.words.push_back({{withinFootFrame, middle}, part.name, figureBold});
-            for (double y = middle - (text - textRow) / 2; const std::string& row : rows) {
-                out_.words.push_back({{left, y}, row, figureSoft});
-                y += textRow;
-            }
-            y_ += std::max(box, text);
-        }
-        if (!parts.empty() && !plain.empty()) y_ += betweenFootBoxes;
-        putRows(plain);
     }
 
     const FigureParts& figure_;

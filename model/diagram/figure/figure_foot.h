@@ -1,4 +1,4 @@
-// The frames below a figure's layers: the parts without a known call, and the notes.
+// The frames below a figure's layers: the shared parts, and those without a known call.
 #pragma once
 
 #include "diagram/figure/arranged_parts.h"

@@ -63,7 +63,17 @@ FigureParts withNumberedPartsFolded(FigureParts whole) {
         for (const auto& [number, p] : parts)
             if (number != least) folded[p] = true, standFor(first, whole.parts[p]);
         first.name += "…" + std::to_string(most);
-        const auto count = std::int32_t(parts.size());
+        auto count = std::int32_t(parts.size());
+        // One that has no number may belong to them, too.
+        for (std::size_t p = 0; p < whole.parts.size(); ++p)
+            if (const FigurePart& bare = whole.parts[p]; bare.pods > 0 && bare.name + '-' == stem &&
+                                                         !folded[p] && lookOf(whole, p) == look) {
+                folded[p] = true;
+                standFor(first, bare);
+                first.name = bare.name;
+                ++count;
+                break;
+            }
         first.pods *= count;
         first.unready *= count;
         std::erase(first.facts, first.node->id.kind);
@@ -82,7 +92,7 @@ std::vector<std::size_t> callsToOwnStores(const FigureParts& figure) {
         const FigurePart &owner = figure.parts[call.from], &store = figure.parts[call.to];
         if (owner.role == FigurePart::Role::Workload && store.role == FigurePart::Role::Store &&
             calls[call.from] == 1 && callers[call.to] == 1 && calls[call.to] == 0 &&
-            !call.problem && !store.broken && !store.inNotes && owner.group == store.group)
+            !call.problem && !store.broken && !store.lacksLines && owner.group == store.group)
             found.push_back(c);
     }
     return found;
@@ -93,34 +103,16 @@ FigureParts withOwnStoresFolded(FigureParts whole) {
     const std::vector<std::size_t> own = callsToOwnStores(whole);
     if (own.size() < leastStores) return whole;
     std::vector<bool> folded(whole.parts.size());
-    std::map<std::string, std::vector<std::size_t>> stores; // By the ends of their names.
     for (const std::size_t c : own) {
         const FigureCall& call = whole.calls[c];
-        const std::string& name = whole.parts[call.to].name;
-        stores[name.substr(name.rfind('-') + 1)].push_back(call.to);
-        whole.parts[call.from].hasOwnStore = true;
+        FigurePart &owner = whole.parts[call.from], &store = whole.parts[call.to];
+        owner.hasOwnStore = folded[call.to] = true;
+        standFor(owner, store);
         whole.guessesOwnStores = whole.guessesOwnStores || call.dashed;
-    }
-    std::erase_if(whole.calls,
-                  [&](const FigureCall& call) { return whole.parts[call.from].hasOwnStore; });
-    // One cylinder stands for those of a kind.
-    for (const auto& [end, all] : stores) {
-        FigurePart& first = whole.parts[all.front()];
-        for (const std::size_t store : all)
-            if (store != all.front()) folded[store] = true, standFor(first, whole.parts[store]);
-        first.inNotes = true;
-        if (all.size() == 1) continue;
-        first.name = "…-" + end;
-        for (const std::size_t store : all)
-            if (store != all.front())
-                first.pods += whole.parts[store].pods, first.unready += whole.parts[store].unready;
-        first.facts = {std::to_string(all.size()) + ' ' + first.node->id.kind + 's'};
-        for (const std::size_t store : all)
-            if (whole.parts[store].ports != first.ports) first.ports.clear();
     }
     eraseParts(whole, folded);
     whole.knowsCalls =
-        !whole.notesTitle.empty() || std::ranges::any_of(whole.calls, [&](const FigureCall& call) {
+        !whole.sharedTitle.empty() || std::ranges::any_of(whole.calls, [&](const FigureCall& call) {
             return !isWayIn(whole.parts[call.from]);
         });
     return whole;
@@ -129,7 +121,7 @@ FigureParts withOwnStoresFolded(FigureParts whole) {
 FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey) {
     FigureParts out{.parts = {},
                     .calls = {},
-                    .notesTitle = whole.notesTitle,
+                    .sharedTitle = whole.sharedTitle,
                     .leftOut = whole.leftOut,
                     .shortenedNames = whole.shortenedNames,
                     .knowsCalls = true};

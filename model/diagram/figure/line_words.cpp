@@ -160,8 +160,10 @@ bool LineWords::atTail(std::size_t line, const std::vector<std::string>& texts, 
                 (branches > 2 || distance(points[i - 1], points[i]) < size.x + longTrack))
                 continue;
             // On a track the words begin beside the box that the line has left.
-            const double first =
-                i % 2 == 0 ? board_.elements[board_.connectors[line].from].box.w / 2 + 6 : 4;
+            const double first = i % 2 == 0
+                                     ? board_.elements[board_.connectors[line].from].box.w / 2 + 6
+                                 : i > 1 ? 8
+                                         : 4;
             if (const auto corner =
                     placeBeside(points[i - 1], points[i], size, first, first + 6 * nearFork,
                                 fromOtherLines, alone ? std::optional(line) : std::nullopt)) {

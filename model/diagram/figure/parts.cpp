@@ -143,13 +143,6 @@ private:
         const ObjectId& id = part.node->id;
         const auto* workload = part.node->as<application::Workload>();
         part.pods = workload ? workload->replicas.value_or(1) : 1;
-        if (const auto more = graph_.targetsElsewhere.find(id);
-            more != graph_.targetsElsewhere.end())
-            part.facts.push_back(survey_.count(more->second,
-                                               MAQUETA_TEXT("Board", "scrapes {n} more target"),
-                                               MAQUETA_TEXT("Board", "scrapes {n} more targets")));
-        if (graph_.unscraped.contains(id))
-            part.facts.push_back(survey_.say({MAQUETA_TEXT("Board", "not scraped by Prometheus")}));
         if (cluster::runsOnEachNode(id.kind))
             part.facts.push_back(survey_.say({MAQUETA_TEXT("Board", "one pod per node")}));
         for (const std::size_t edge : survey_.to(id, EdgeType::Scales)) {

@@ -27,11 +27,10 @@ struct FigurePart {
     bool narrow = false;      // Its pods stand below its name.
     bool keepsPods = false;   // It has them also where it says only its name.
     bool isApiServer = false; // It is dark, as in the architecture.
-    bool hasOwnStore = false; // The line to it is not drawn.
+    bool hasOwnStore = false; // That store has no box, and is among `services`.
     bool hasNamesake = false; // Only its facts tell this entry from another.
     bool isHub = false;       // Most parts call it.
-    std::string note = {};    // Sentences, one a line, on its calls that are not drawn.
-    bool inNotes = false;     // A note or a sign stands for calls of it.
+    bool lacksLines = false;  // Some of its calls are only counted.
     bool atFoot = false;      // It has no line, and stands in a frame below the layers.
 };
 
@@ -48,8 +47,8 @@ struct FigureParts {
     std::vector<FigurePart> parts;
     std::vector<FigureCall> calls;
     std::map<std::string, std::string> frames = {}; // The title of each group.
-    std::string notesTitle = {};
-    std::string leftOut = {};                    // A slide names the parts of the notes.
+    std::string sharedTitle = {};
+    std::string leftOut = {};                    // A slide only names the shared parts.
     std::string usual = {}, shortenedNames = {}; // Sentences on what the parts do not say.
     bool knowsCalls = false;                     // Enough of them for layers.
     bool guessesOwnStores = false;               // Of those that are folded.
@@ -74,7 +73,7 @@ FigureParts partsOf(const Survey& survey);
 void eraseParts(FigureParts& figure, const std::vector<bool>& marked);
 // Returns the calls of workloads that call only a store, which no other calls.
 std::vector<std::size_t> callsToOwnStores(const FigureParts& figure);
-// Where there are many of those, a sign in its caller's box stands for each line.
+// Where there are many of those, a sign in its caller's box stands for each store.
 FigureParts withOwnStoresFolded(FigureParts whole);
 // "store-0…2" stands for three or more workloads that differ only in their number.
 FigureParts withNumberedPartsFolded(FigureParts whole);
@@ -84,7 +83,7 @@ FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey);
 // common.cpp. Takes what most workloads share out of their boxes, and says it once.
 void sayCommonOnce(const Survey& survey, FigureParts& figure);
 
-// shared_parts.cpp. The lines of monitors and hubs would cover a figure, so notes replace them.
-FigureParts withSharedPartsInNotes(FigureParts whole, const Survey& survey);
+// shared_parts.cpp. The lines of monitors and hubs would cover a figure, so they are only counted.
+FigureParts withSharedPartsApart(FigureParts whole, const Survey& survey);
 
 } // namespace maqueta::diagram

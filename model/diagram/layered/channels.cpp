@@ -209,7 +209,7 @@ private:
                 if (cellOf(pin).kind == Cell::Kind::Lane && !cellOf(pin).passes(channel_) &&
                     !base::findBy(
                         *others, [&](std::size_t other) { return x_[other]; }, x_[pin]))
-                    cost += own->size() > 2 ? 6 * costOfJog : costOfJog;
+                    cost += (own->size() > 1 ? 5 : 1) * costOfJog;
         }
         return cost;
     }

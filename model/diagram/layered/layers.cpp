@@ -157,6 +157,31 @@ private:
         bool lines = false, fans = false;
     };
 
+    // A line should not go out to its lane, and then come back.
+    double costOfDetours(const std::vector<double>& xs) const {
+        double cost = 0;
+        for (const std::vector<Cells::Hop>& hops : cells_.hops) {
+            if (hops.size() < 2) continue;
+            const double from = xs[cells_.pins[hops[0].upper].cell],
+                         lane = xs[cells_.pins[hops[0].lower].cell],
+                         to = xs[cells_.pins[hops[1].lower].cell];
+            cost += 0.5 * (std::abs(from - lane) + std::abs(lane - to) - std::abs(from - to));
+        }
+        return cost;
+    }
+
+    // Neighbours with the same caller, and no other line, should keep the order of their names.
+    double costOfDisorder(const Indices& order) const {
+        constexpr double costOfPair = 60;
+        double cost = 0;
+        Indices last(cells_.all.size()); // The last such target of each caller.
+        for (const std::size_t c : order)
+            if (const Cell& cell = cells_.all[c];
+                c < cells_.vertices && cell.up.size() == 1 && cell.down.empty())
+                cost += std::exchange(last[cell.up.front().other], c) > c ? costOfPair : 0;
+        return cost;
+    }
+
     Attempt attempt(Indices order) const {
         constexpr double costOfExcess = 200, costOfLane = 120;
         Attempt made{.order = std::move(order), .xs = {}};
@@ -168,10 +193,11 @@ private:
         made.excess = std::max(0.0, width - spacing_.widest * spacing_.stretch.x - 0.01);
         made.cost = made.channels.cost + costOfLane * double(lanes()) + width / 2 +
                     (spacing_.forWindow ? 0 : costOfExcess * made.excess);
+        if (!spacing_.forWindow) made.cost += costOfDetours(made.xs) + costOfDisorder(made.order);
         // The way in should be the figure's axis.
         for (std::size_t v = 0; v < cells_.vertices && !spacing_.forWindow; ++v)
             if (graph_.vertices[v].stands == Stands::First)
-                made.cost += std::abs(made.xs[v] - width / 2) / 2;
+                made.cost += std::abs(made.xs[v] - width / 2);
         return made;
     }
 

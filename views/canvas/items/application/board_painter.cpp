@@ -453,7 +453,7 @@ void paintSign(Drawing& d, std::string_view sign, QPointF middle) {
         paintArrowhead(d, middle + QPointF(13, 0), {1, 0}, line);
     } else {
         paintIcon(d, {std::string(sign), {middle.x(), middle.y()}, sign == "Problem" ? 18.0 : 16.0},
-                  d(Tone::Ink));
+                  d(d.look().paper && sign == "PersistentVolumeClaim" ? Tone::InkSoft : Tone::Ink));
     }
 }
 
