@@ -1194,10 +1194,6 @@
         <translation>No se conoce ninguna llamada entre estas cargas de trabajo.</translation>
     </message>
     <message>
-        <source>volume of {size}</source>
-        <translation>volumen de {size}</translation>
-    </message>
-    <message>
         <source>cut off</source>
         <translation>aislado</translation>
     </message>
@@ -1310,18 +1306,6 @@
         <translation>Sin otras llamadas conocidas</translation>
     </message>
     <message>
-        <source>Monitoring, drawn without its lines</source>
-        <translation>Supervisión, dibujada sin sus líneas</translation>
-    </message>
-    <message>
-        <source>Monitoring and shared parts, drawn without their lines</source>
-        <translation>Supervisión y partes compartidas, dibujadas sin sus líneas</translation>
-    </message>
-    <message>
-        <source>Shared parts, drawn without their lines</source>
-        <translation>Partes compartidas, dibujadas sin sus líneas</translation>
-    </message>
-    <message>
         <source>calls {n} parts</source>
         <translation>llama a {n} partes</translation>
     </message>
@@ -1336,6 +1320,26 @@
     <message>
         <source>Inside, each with its own store</source>
         <translation>Interior, cada una con su propio almacén</translation>
+    </message>
+    <message>
+        <source>{n} pods</source>
+        <translation>{n} pods</translation>
+    </message>
+    <message>
+        <source>Monitoring, without its lines to the rest</source>
+        <translation>Supervisión, sin sus líneas hacia el resto</translation>
+    </message>
+    <message>
+        <source>Monitoring and shared parts, without their lines to the rest</source>
+        <translation>Supervisión y partes compartidas, sin sus líneas hacia el resto</translation>
+    </message>
+    <message>
+        <source>Shared parts, without their lines to the rest</source>
+        <translation>Partes compartidas, sin sus líneas hacia el resto</translation>
+    </message>
+    <message>
+        <source>calls {n} more parts</source>
+        <translation>llama a {n} partes más</translation>
     </message>
 </context>
 <context>

@@ -362,7 +362,8 @@ private Q_SLOTS:
     }
 
     void numberedWorkloadsShareABoxOnlyIfNothingElseDiffers() {
-        const auto with = [](const QString& lastAsks, QString others = {}) {
+        const auto with = [](const QString& lastAsks) {
+            QString others;
             const QString yaml = figureChain("shop", 2) + figureUnit("shop", "log") +
                                  figureUnit("shop", "shard-10", lastAsks);
             for (int i = 0; i < 10; ++i)
@@ -371,8 +372,11 @@ private Q_SLOTS:
         };
         QVERIFY(with("log:80").says("0…10") && with("log:80").says("11 Deployments"));
         QVERIFY(!with("shop-part-0:80").says("Deployments"));
-        const DrawnFigure bare = with("log:80", figureUnit("shop", "shard", "log:80"));
-        QVERIFY(bare.says("12 Deployments") && !bare.says("0…10"));
+        QString yaml = figureChain("shop", 10);
+        for (const char* name : {"disk", "disk-0", "disk-1", "disk-2"})
+            yaml += figureUnit("shop", name);
+        const DrawnFigure bare(frameOfManifests(yaml), cluster::Subject::Application);
+        QVERIFY(bare.texts.contains("disk") && bare.says("4 Deployments"));
     }
 
     void theCallsOfMonitorsAreCountedOnlyWhereTheyAreMany() {

@@ -115,8 +115,7 @@ Encoded renderPng(const Frame& frame, const PictureOptions& options, const Progr
 
 diagram::Outline renderOutline(const Frame& frame, const PictureOptions& asked) {
     if (!frame.picture) return {};
-    PictureOptions options = fittedToSlide(frame, asked);
-    if (options.figure) options.figure->foot = false;
+    const PictureOptions options = fittedToSlide(frame, asked);
     if (options.isOwnFigure())
         return diagram::outlineOf(ownFigure(figureFrame(frame, options), *options.figure),
                                   {.only = {}, .local = {}, .glyph = glyphPathData});

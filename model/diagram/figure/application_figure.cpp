@@ -53,11 +53,6 @@ bool hasWideFan(const FigureParts& figure) {
 ArrangedParts arrangeWithMostDetail(FigureParts& figure, const Survey& survey) {
     constexpr std::size_t fewParts = 9, mostWithPorts = 30;
     const LayoutOptions& options = survey.options();
-    const auto withEach = [&](bool FigurePart::*flag) {
-        FigureParts changed = figure;
-        for (FigurePart& part : changed.parts) part.*flag = true;
-        return changed;
-    };
     if (options.detail == application::Detail::Overview)
         return arrangeParts(figure, Says::Names, survey);
     ArrangedParts out;
@@ -70,7 +65,16 @@ ArrangedParts arrangeWithMostDetail(FigureParts& figure, const Survey& survey) {
     // Narrow boxes may let equal callees stand side by side.
     const bool narrows = out.fits && figure.knowsCalls && !out.inWholeRows && hasWideFan(figure);
     if (out.fits && !narrows) return out;
-    FigureParts other = withEach(narrows ? &FigurePart::narrow : &FigurePart::keepsPods);
+    FigureParts other = figure;
+    for (FigurePart& part : other.parts) {
+        part.keepsPods = !narrows;
+        part.narrow = narrows && part.unready == 0;
+        const bool counted = !part.facts.empty() && !part.facts.front().empty() &&
+                             base::isDigit(part.facts.front().front());
+        if (part.narrow && part.pods > 1 && !counted)
+            part.facts.insert(part.facts.begin(), survey.say({MAQUETA_TEXT("Board", "{n} pods"),
+                                                              {{"n", std::to_string(part.pods)}}}));
+    }
     if (ArrangedParts one = arrangeParts(other, narrows ? Says::Exceptions : Says::Names, survey);
         one.fits && (!narrows || one.inWholeRows)) {
         figure = std::move(other);
@@ -387,12 +391,6 @@ private:
             sketch_.explain("Guess", whyGuessed());
         else if (all && anyLine([](const Connector& line) { return line.dashed; }))
             sketch_.explain("Guess", MAQUETA_TEXT("Board", "undeclared"));
-        if (figure_.usualBytes > 0 && arranged_.says != Says::Names) {
-            std::erase_if(met,
-                          [](const auto& sign) { return sign.key == "PersistentVolumeClaim"; });
-            sketch_.explain("PersistentVolumeClaim", MAQUETA_TEXT("Board", "volume of {size}"),
-                            {{"size", capacityText(figure_.usualBytes)}});
-        }
         if (anyLine([](const Connector& line) { return line.problem.has_value(); }))
             sketch_.explain("Refused", MAQUETA_TEXT("Board", "fails"));
         if (all && anyPod(false)) sketch_.explain("FigurePod", MAQUETA_TEXT("Board", "pod"));

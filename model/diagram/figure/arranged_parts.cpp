@@ -41,7 +41,7 @@ public:
                 return !part.isHub && !part.broken && part.role != FigurePart::Role::Group;
             });
         if (fills() && onlyNames) page_ = page_ * (figureName.px / figureSoft.px);
-        foot_ = footOf(figure, says, survey, page_.x);
+        foot_ = footOf(*this);
         if (page_.y > 0) page_.y = std::max(page_.y / 3, page_.y - foot_.bounds.h);
     }
 
@@ -179,14 +179,21 @@ private:
         return parts;
     }
 
-    // Until then, `all` has only the boxes of partsInLayers().
+    std::vector<std::size_t> callsInLayers() const {
+        std::vector<std::size_t> calls = cluster::allIndices(figure_.calls.size());
+        std::erase_if(calls,
+                      [&](std::size_t c) { return figure_.parts[figure_.calls[c].from].atFoot; });
+        return calls;
+    }
+
+    // Until then, `all` has only the boxes and routes of what is in the layers.
     void addFoot(ArrangedParts& all) const {
         if (foot_.bounds.empty()) return;
         ArrangedParts foot = foot_;
         moveBy(foot, {all.bounds.centre().x - page_.x / 2, all.bounds.bottom()});
-        for (std::size_t b = 0; const std::size_t p : partsInLayers())
-            foot.boxes[p] = all.boxes[b++];
+        put(all, partsInLayers(), callsInLayers(), all.bounds.corner(), foot);
         all.boxes = std::move(foot.boxes);
+        all.routes = std::move(foot.routes);
         all.words = std::move(foot.words);
         all.frames.insert(all.frames.end(), foot.frames.begin(), foot.frames.end());
         all.bounds = united(all.bounds, foot.bounds);
@@ -195,7 +202,7 @@ private:
     ArrangedParts inLayers() const {
         const std::vector<std::size_t> parts = partsInLayers();
         if (parts.empty()) return {.bounds = {0, 0, 1, 1}};
-        layered::Input input = inputOf(parts, cluster::allIndices(figure_.calls.size()));
+        layered::Input input = inputOf(parts, callsInLayers());
         for (const auto& [key, title] : figure_.frames)
             input.groups.push_back({key, labelWidth(title, figureBold) + 22, 28});
         for (const layered::Block& block : input.blocks)

@@ -28,16 +28,6 @@ public:
     }
 
 private:
-    // `of` has the boxes of these parts and the routes of these calls. Returns its new bounds.
-    static Box put(ArrangedParts of, const std::vector<std::size_t>& parts,
-                   const std::vector<std::size_t>& calls, Point corner, ArrangedParts& out) {
-        moveBy(of, corner - of.bounds.corner());
-        for (std::size_t b = 0; b < parts.size(); ++b) out.boxes[parts[b]] = of.boxes[b];
-        for (std::size_t r = 0; r < calls.size(); ++r)
-            out.routes[calls[r]] = std::move(of.routes[r]);
-        return of.bounds;
-    }
-
     layered::Input bandInput(const std::vector<std::size_t>& parts,
                              const std::vector<std::size_t>& calls) const {
         layered::Input input = inputOf(parts, calls);

@@ -102,25 +102,6 @@ std::string sharedServiceOf(const Survey& survey, const FigurePart& part) {
     return survey.from(service, application::EdgeType::Selects).size() > 1 ? service.name : "";
 }
 
-// Returns the value that six at least have, and more than half of those that have any.
-template <class Value>
-Value repeatedIn(const std::vector<Value>& values) {
-    constexpr std::ptrdiff_t least = 6;
-    for (const Value value : values)
-        if (const auto n = std::ranges::count(values, value);
-            n >= least && 2 * n > std::ssize(values))
-            return value;
-    return 0;
-}
-
-void findUsualVolume(FigureParts& figure) {
-    std::vector<std::int64_t> volumes;
-    for (const FigurePart& part : figure.parts)
-        if (part.bytes > 0) volumes.push_back(part.bytes);
-    figure.usualBytes = repeatedIn(volumes);
-    for (FigurePart& part : figure.parts) part.usualBytes = part.bytes == figure.usualBytes;
-}
-
 } // namespace
 
 void sayCommonOnce(const Survey& survey, FigureParts& figure) {
@@ -128,7 +109,6 @@ void sayCommonOnce(const Survey& survey, FigureParts& figure) {
     for (FigurePart& part : figure.parts)
         if (part.node && part.node->as<application::Workload>()) workloads.push_back(&part);
     if (workloads.empty()) return;
-    if (survey.options().hasFoot) findUsualVolume(figure);
     figure.shortenedNames = shortenNames(survey, figure, workloads);
     const auto isServed = [&](const FigurePart& part) {
         return !survey.to(part.node->id, application::EdgeType::Selects).empty();

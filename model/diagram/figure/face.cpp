@@ -43,7 +43,7 @@ Face::Face(const FigurePart& part, Says says, const Survey& survey)
     using Role = FigurePart::Role;
     constexpr std::int32_t mostBesideName = 4;
     const bool hasPods = (says != Says::Names || part.keepsPods) && part.pods > 0;
-    const bool apart = hasPods && (part.pods > mostBesideName || part.narrow);
+    const bool apart = hasPods && part.pods > mostBesideName && !part.narrow;
     Row title = hasPods && !apart ? pods() : Row();
     if (part.role == Role::Visitors) title.push_back({Item::Kind::Icon, "Visitors"});
     title.push_back({Item::Kind::Text, part.name,
@@ -59,17 +59,17 @@ Face::Face(const FigurePart& part, Says says, const Survey& survey)
 Face::Row Face::pods() const {
     constexpr std::int32_t most = 6;
     Row row;
-    for (std::int32_t i = 0; i < (part_.pods > most ? 1 : part_.pods); ++i)
+    for (std::int32_t i = 0; i < (part_.pods > most || part_.narrow ? 1 : part_.pods); ++i)
         row.push_back({i < part_.pods - part_.unready ? Item::Kind::Pod : Item::Kind::UnreadyPod});
     for (std::size_t i = 0; i + 1 < row.size(); ++i) row[i].close = true;
-    if (part_.pods > most)
+    if (part_.pods > most && !part_.narrow)
         row.push_back({Item::Kind::Text, "×" + std::to_string(part_.pods), figurePlain});
     return row;
 }
 
 // At most two rows have them.
 void Face::addFacts(Says says) {
-    constexpr double usualRow = 140, narrowRow = 110, longestFact = 220;
+    constexpr double usualRow = 140, longestFact = 220;
     std::vector<Row> facts;
     if (says == Says::Ports && !part_.ports.empty() && part_.role != FigurePart::Role::Entry)
         facts.push_back({{Item::Kind::Text,
@@ -81,21 +81,16 @@ void Face::addFacts(Says says) {
         facts.push_back({{Item::Kind::Text, shortened(fact, figureSoft, longestFact)}});
     if (says == Says::Images && !part_.image.empty() && !base::isAmong(part_.image, part_.facts))
         facts.insert(facts.begin() + (part_.broken ? 1 : 0), {{Item::Kind::Text, part_.image}});
-    if (part_.bytes > 0 && part_.usualBytes)
-        rows_.back().push_back({Item::Kind::Icon, "PersistentVolumeClaim"});
-    else if (part_.bytes > 0)
+    if (part_.bytes > 0)
         facts.push_back({{Item::Kind::Icon, "PersistentVolumeClaim"},
                          {Item::Kind::Text, capacityText(part_.bytes)}});
     const std::size_t first = rows_.size();
-    const double room = std::max(usualRow, widthOf(rows_.front()));
+    const double room = std::max(part_.narrow ? 0 : usualRow, widthOf(rows_.front()));
     for (Row& fact : facts) {
         const bool icon = fact.front().kind == Item::Kind::Icon;
         const bool full = rows_.size() == first + 2;
-        if (part_.narrow && rows_.size() == 2 && first == 2 &&
-            widthOf(rows_.back()) + widthOf(fact) <= narrowRow) {
-            rows_.back().insert(rows_.back().end(), fact.begin(), fact.end());
-        } else if (rows_.size() > first &&
-                   widthOf(rows_.back()) + widthOf(fact) + 10 <= room * (full ? 1.4 : 1)) {
+        if (rows_.size() > first &&
+            widthOf(rows_.back()) + widthOf(fact) + 10 <= room * (full ? 1.4 : 1)) {
             if (!icon) rows_.back().push_back({Item::Kind::Text, "·"});
             rows_.back().insert(rows_.back().end(), fact.begin(), fact.end());
         } else if (!full) {

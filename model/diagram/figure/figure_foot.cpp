@@ -1,6 +1,6 @@
 #include "diagram/figure/figure_foot.h"
 
-#include "diagram/figure/part_blocks.h"
+#include "base/strings.h"
 #include "picture/indices.h"
 
 namespace maqueta::diagram {
@@ -8,11 +8,11 @@ namespace {
 
 constexpr double withinFootFrame = 11, betweenFootBoxes = 13;
 
-class FootMaker {
+class FootMaker : PartBlocks {
 public:
-    FootMaker(const FigureParts& figure, Says says, const Survey& survey, double width)
-        : figure_(figure), says_(says), survey_(survey), width_(width) {
-        out_.boxes.resize(figure.parts.size());
+    explicit FootMaker(const PartBlocks& blocks) : PartBlocks(blocks), width_(page_.x) {
+        out_.routes.resize(figure_.calls.size());
+        out_.boxes.resize(figure_.parts.size());
     }
 
     ArrangedParts run() {
@@ -36,18 +36,32 @@ public:
 private:
     using Parts = std::vector<std::size_t>;
 
-    Point sizeOf(std::size_t part) const {
-        return Face(figure_.parts[part], says_, survey_).size() + Point{6, 0};
-    }
+    Point sizeOf(std::size_t part) const { return PartBlocks::sizeOf(part) + Point{10, 0}; }
 
     void addFrame(const std::string& key, const Parts& parts) {
         constexpr double belowLayers = 18, belowFrame = 9, forTitle = 29;
         if (parts.empty()) return;
         const double top = y_ + (out_.frames.empty() ? belowLayers : belowFrame);
         y_ = top + forTitle;
-        putRows(parts);
+        Parts calls = cluster::allIndices(figure_.calls.size());
+        std::erase_if(calls,
+                      [&](std::size_t c) { return !base::isAmong(figure_.calls[c].from, parts); });
+        calls.empty() ? putRows(parts) : putLayers(parts, calls);
         y_ += withinFootFrame;
         out_.frames.push_back({key, {0, top, width_, y_ - top}});
+    }
+
+    void putLayers(const Parts& parts, const Parts& calls) {
+        layered::Input input = inputOf(parts, calls);
+        sortByName(input, parts);
+        for (layered::Block& block : input.blocks) block.width += 10;
+        input.pageWidth -= 2 * withinFootFrame;
+        input.stems = true;
+        ArrangedParts one = placed(input);
+        input.stretch.x = std::clamp(0.8 * input.pageWidth / one.bounds.w, 1.0, 1.3);
+        if (ArrangedParts wider = placed(input); wider.bounds.w <= input.pageWidth)
+            one = std::move(wider);
+        y_ = put(one, parts, calls, {(width_ - one.bounds.w) / 2, y_}, out_).bottom();
     }
 
     void putRows(const Parts& parts) {
@@ -86,9 +100,6 @@ private:
         }
     }
 
-    const FigureParts& figure_;
-    Says says_;
-    const Survey& survey_;
     double width_;
     double y_ = 0; // All that has its place ends here.
     ArrangedParts out_;
@@ -96,8 +107,8 @@ private:
 
 } // namespace
 
-ArrangedParts footOf(const FigureParts& figure, Says says, const Survey& survey, double width) {
-    return FootMaker(figure, says, survey, width).run();
+ArrangedParts footOf(const PartBlocks& blocks) {
+    return FootMaker(blocks).run();
 }
 
 } // namespace maqueta::diagram

@@ -1,11 +1,11 @@
 // The frames below a figure's layers: the shared parts, and those without a known call.
 #pragma once
 
-#include "diagram/figure/arranged_parts.h"
+#include "diagram/figure/part_blocks.h"
 
 namespace maqueta::diagram {
 
-// It is that wide, begins at the origin, and has boxes only for the parts at the foot.
-ArrangedParts footOf(const FigureParts& figure, Says says, const Survey& survey, double width);
+// It has the width of the page, and begins at the origin. Only its own boxes and routes are set.
+ArrangedParts footOf(const PartBlocks& blocks);
 
 } // namespace maqueta::diagram

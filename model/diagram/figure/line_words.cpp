@@ -63,7 +63,7 @@ std::optional<Point> LineWords::placeBeside(Point from, Point to, Point size, do
                     other.road.crosses(squareAround(before, 1)));
         };
         if (alone && std::ranges::any_of(board_.connectors, sharesIt)) continue;
-        const Point off = upright ? Point{size.x / 2 + 7.5, 0} : Point{0, -size.y / 2 - 5.5};
+        const Point off = upright ? Point{size.x / 2 + 7, 0} : Point{0, -size.y / 2 - 5.5};
         for (const Point aside : {off, off * -1}) {
             const Point corner = middle + aside - size * 0.5;
             const Box place{corner.x, corner.y, size.x, size.y};

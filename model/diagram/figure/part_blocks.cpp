@@ -83,6 +83,14 @@ void moveBy(ArrangedParts& all, Point by) {
     all.bounds = all.bounds.movedBy(by);
 }
 
+Box put(ArrangedParts of, const std::vector<std::size_t>& parts,
+        const std::vector<std::size_t>& calls, Point corner, ArrangedParts& out) {
+    moveBy(of, corner - of.bounds.corner());
+    for (std::size_t b = 0; b < parts.size(); ++b) out.boxes[parts[b]] = of.boxes[b];
+    for (std::size_t r = 0; r < calls.size(); ++r) out.routes[calls[r]] = std::move(of.routes[r]);
+    return of.bounds;
+}
+
 double usualWidthOf(std::vector<double> widths) {
     if (widths.empty()) return 0;
     std::ranges::sort(widths);

@@ -30,6 +30,9 @@ protected:
 
 ArrangedParts placed(const layered::Input& input, bool* wrapped = nullptr);
 void moveBy(ArrangedParts& all, Point by);
+// `of` has the boxes of these parts and the routes of these calls. Returns its bounds in `out`.
+Box put(ArrangedParts of, const std::vector<std::size_t>& parts,
+        const std::vector<std::size_t>& calls, Point corner, ArrangedParts& out);
 // Boxes of one width stand in columns. A few wide ones keep theirs, or the rest would be empty.
 double usualWidthOf(std::vector<double> widths);
 void alignLoneBlocks(layered::Input& input, std::string_view group);

@@ -20,11 +20,10 @@ struct FigurePart {
     std::set<std::int32_t> ports = {};
     std::int32_t firstPort = 0; // As its Service lists them.
     std::int64_t bytes = 0;     // Of its volumes.
-    bool usualBytes = false;
     std::int32_t pods = 0, unready = 0;
     std::optional<std::size_t> problem = {}; // Index into Graph::problems.
     bool broken = false;
-    bool narrow = false;      // Its pods stand below its name.
+    bool narrow = false;      // It has one hexagon, and its facts count its pods.
     bool keepsPods = false;   // It has them also where it says only its name.
     bool isApiServer = false; // It is dark, as in the architecture.
     bool hasOwnStore = false; // That store has no box, and is among `services`.
@@ -52,7 +51,6 @@ struct FigureParts {
     std::string usual = {}, shortenedNames = {}; // Sentences on what the parts do not say.
     bool knowsCalls = false;                     // Enough of them for layers.
     bool guessesOwnStores = false;               // Of those that are folded.
-    std::int64_t usualBytes = 0; // The legend has it, where most volumes would repeat it.
 };
 
 inline bool isWayIn(const FigurePart& part) {

@@ -74,6 +74,7 @@ private:
                    std::ranges::any_of(figure_.calls, [&](const FigureCall& other) {
                        return other.from == call.from && !monitors_[other.to];
                    });
+        if (monitors_[call.from] && monitors_[call.to]) return false;
         return (to.isHub && call.paths.empty()) || monitors_[call.from] || monitors_[call.to];
     }
 
@@ -86,13 +87,19 @@ private:
             monitors = monitors || monitors_[p];
             hubs = hubs || (parts_[p].isHub && !monitors_[p]);
         }
-        for (const FigureCall& call : figure_.calls)
-            parts_[call.from].atFoot = parts_[call.to].atFoot = false;
+        // No line leaves the frame.
+        for (bool changed = true; std::exchange(changed, false);)
+            for (const FigureCall& call : figure_.calls)
+                if (parts_[call.from].atFoot != parts_[call.to].atFoot) {
+                    parts_[call.from].atFoot = parts_[call.to].atFoot = false;
+                    changed = true;
+                }
         figure_.sharedTitle = survey_.say(
-            {!hubs ? MAQUETA_TEXT("Board", "Monitoring, drawn without its lines")
+            {!hubs ? MAQUETA_TEXT("Board", "Monitoring, without its lines to the rest")
              : monitors
-                 ? MAQUETA_TEXT("Board", "Monitoring and shared parts, drawn without their lines")
-                 : MAQUETA_TEXT("Board", "Shared parts, drawn without their lines")});
+                 ? MAQUETA_TEXT("Board",
+                                "Monitoring and shared parts, without their lines to the rest")
+                 : MAQUETA_TEXT("Board", "Shared parts, without their lines to the rest")});
     }
 
     void addCounts(std::size_t index) {
@@ -109,13 +116,16 @@ private:
                 ++callers;
             if (call.from == index && parts_[call.to].role != FigurePart::Role::Missing) ++targets;
         }
+        // Beside lines, a count is of further calls.
+        const bool more = base::findBy(figure_.calls, &FigureCall::from, index) != nullptr;
         const auto drawn = std::size_t(std::ranges::count(figure_.calls, index, &FigureCall::to));
         const auto count = [&](std::size_t n, const char* pattern) {
             constexpr std::size_t worthSaying = 4;
             if (n >= worthSaying)
                 facts.insert(facts.begin(), survey_.say({pattern, {{"n", std::to_string(n)}}}));
         };
-        count(targets, MAQUETA_TEXT("Board", "calls {n} parts"));
+        count(targets, more ? MAQUETA_TEXT("Board", "calls {n} more parts")
+                            : MAQUETA_TEXT("Board", "calls {n} parts"));
         if (callers > 0) count(callers + drawn, MAQUETA_TEXT("Board", "called by {n} parts"));
         part.facts.insert(part.facts.end(), facts.begin(), facts.end());
     }

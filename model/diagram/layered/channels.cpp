@@ -109,10 +109,18 @@ private:
                                 [&](std::size_t other) { return x_[other] == x_[pin]; }))
             return;
         for (const std::size_t other : own.others) {
-            const bool pair = own.others.size() == 1 && cells_.pins[other].others.size() == 1;
+            // Of a fork, the branch that nobody joins may be straight.
+            const bool joined = own.upper && own.others.size() == 2 &&
+                                cells_.pins[own.others[0]].others.size() +
+                                        cells_.pins[own.others[1]].others.size() >
+                                    2;
+            const bool pair =
+                (own.others.size() == 1 || joined) && cells_.pins[other].others.size() == 1;
             if (!pair && std::abs(x_[other] - x_[pin]) > std::min(near, reachOf(pin) * 0.7))
                 continue;
-            const double between = (x_[pin] + x_[other]) / 2;
+            // A small step is left to the arrowhead, so that the line leaves its box in the middle.
+            const bool small = own.upper && std::abs(x_[other] - x_[pin]) < near * 0.6;
+            const double between = small ? x_[pin] : (x_[pin] + x_[other]) / 2;
             if (pair && mayMove(pin, between) && mayMove(other, between)) x_[other] = between;
             const bool gives = !own.upper || pair || cellOf(other).kind == Cell::Kind::Lane;
             if (gives && mayMove(pin, x_[other])) {

@@ -174,11 +174,15 @@ private:
     double costOfDisorder(const Indices& order) const {
         constexpr double costOfPair = 60;
         double cost = 0;
-        Indices last(cells_.all.size()); // The last such target of each caller.
-        for (const std::size_t c : order)
-            if (const Cell& cell = cells_.all[c];
-                c < cells_.vertices && cell.up.size() == 1 && cell.down.empty())
-                cost += std::exchange(last[cell.up.front().other], c) > c ? costOfPair : 0;
+        Indices before;
+        const auto callerOf = [&](std::size_t c) { return cells_.all[c].up.front().other; };
+        for (const std::size_t c : order) {
+            if (c >= cells_.vertices || cells_.all[c].up.size() != 1 || !cells_.all[c].down.empty())
+                continue;
+            for (const std::size_t other : before)
+                cost += other > c && callerOf(other) == callerOf(c) ? costOfPair : 0;
+            before.push_back(c);
+        }
         return cost;
     }
 

@@ -62,7 +62,6 @@ struct LayoutOptions {
     double pageWidth = 0;
     double pageHeight = 0;  // What the page leaves for the diagram. 0 means any height.
     bool fillsPage = false; // The diagram will be enlarged to the page, so it takes its shape.
-    bool hasFoot = true;    // A legend below a figure can say what most of its parts have.
     // The rest concerns the application alone.
     double wider = 1;     // Factor for the width of units and the x of `positions`.
     double larger = 1;    // Factor for the text of a diagram that is zoomed out.

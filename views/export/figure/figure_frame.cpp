@@ -94,7 +94,6 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
     constexpr double aroundDiagram = 135; // The title, two lines below it, and two of the legend.
     diagram::Point room{page.width - 2 * figureMargin, page.height - aroundDiagram};
     layout->fillsPage = page.filled;
-    layout->hasFoot = figure.foot && !page.filled;
     if (page.filled) {
         constexpr double title = 90;
         room = diagram::Point{page.width - 2 * slideMargin,
