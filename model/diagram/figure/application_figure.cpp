@@ -251,9 +251,15 @@ private:
                 continue;
             ports.insert(figure_.calls[c].ports.begin(), figure_.calls[c].ports.end());
         }
-        for (const auto& [tip, head] : heads)
-            if (const auto& [line, ports] = head; !ports.empty())
+        std::set<std::tuple<std::size_t, double, std::set<std::int32_t>>> written;
+        for (const auto& [tip, head] : heads) {
+            const auto& [line, ports] = head;
+            const FigureCall& call = figure_.calls[line];
+            // Arrowheads side by side have them once, but a line with two heads needs both.
+            const bool isNew = written.emplace(call.to, std::get<2>(tip), ports).second;
+            if (!ports.empty() && (isNew || hasTwoHeads(figure_, call)))
                 words.atHead(line, {portsText(ports, 2), portsText(ports, 1)});
+        }
     }
 
     bool nameCallers(LineWords& words, std::size_t call, double stem,

@@ -32,7 +32,7 @@ LineWords::LineWords(Board& board, double pageWidth) : board_(board), pageWidth_
                                      {box.right(), box.y, 1, box.h}});
     }
     for (const Connector& line : board.connectors)
-        taken_.push_back(squareAround(line.road.points.back(), line.problem ? 13 : 4));
+        taken_.push_back(squareAround(line.road.points.back(), line.problem ? 13 : 3.5));
 }
 
 bool LineWords::isFree(const Box& place) const {
@@ -91,27 +91,28 @@ void LineWords::addRemark(const Box& place, const std::string& text, const Label
 }
 
 bool LineWords::atHead(std::size_t line, const std::vector<std::string>& texts) {
-    constexpr double farthest = 40;
+    constexpr double farthest = 40, betweenWords = 14;
     Connector& own = board_.connectors[line];
     const std::vector<Point>& points = own.road.points;
     for (const std::string& text : texts) {
         const Point size = sizeOfWords(text, figureCode);
         const Point tip = points.back(), before = points[points.size() - 2];
         const double first = tip.x == before.x ? 4 : 8;
-        // The same words at another arrowhead keep their distance.
+        // Words at other arrowheads keep their distance, or both would be read as one.
         const std::size_t taken = taken_.size();
-        for (const Connector& other : board_.connectors)
-            if (other.to == own.to && other.label && other.label->text == text)
-                taken_.push_back(
-                    grown({other.label->at.x, other.label->at.y - wordsBaseline, size.x, size.y},
-                          10)
-                        .movedBy(other.road.points.front()));
-        auto corner = placeBeside(tip, before, size, first, first, fromOtherLines);
-        if (!corner)
-            corner = placeBeside(tip, before, size, 4, taken_.size() > taken ? 12 : farthest, 0);
-        const bool repeats = taken_.size() > taken;
+        bool repeats = false;
+        for (const Connector& other : board_.connectors) {
+            if (!other.label) continue;
+            repeats = repeats || (other.to == own.to && other.label->text == text);
+            const Point at = other.road.points.front() + other.label->at;
+            taken_.push_back({at.x - betweenWords, at.y - wordsBaseline,
+                              labelWidth(other.label->text, figureCode) + 2 * betweenWords,
+                              size.y});
+        }
+        auto corner = placeBeside(tip, before, size, first, first, 8);
         taken_.resize(taken);
         if (!corner && repeats) return true;
+        if (!corner) corner = placeBeside(tip, before, size, 4, farthest, 0);
         if (!corner) continue;
         own.label = Label{*corner + Point{0, wordsBaseline} - points.front(), text, figureCode};
         board_.bounds =
