@@ -1322,10 +1322,6 @@
         <translation>Interior, cada una con su propio almacén</translation>
     </message>
     <message>
-        <source>{n} pods</source>
-        <translation>{n} pods</translation>
-    </message>
-    <message>
         <source>Monitoring, without its lines to the rest</source>
         <translation>Supervisión, sin sus líneas hacia el resto</translation>
     </message>

@@ -66,15 +66,7 @@ ArrangedParts arrangeWithMostDetail(FigureParts& figure, const Survey& survey) {
     const bool narrows = out.fits && figure.knowsCalls && !out.inWholeRows && hasWideFan(figure);
     if (out.fits && !narrows) return out;
     FigureParts other = figure;
-    for (FigurePart& part : other.parts) {
-        part.keepsPods = !narrows;
-        part.narrow = narrows && part.unready == 0;
-        const bool counted = !part.facts.empty() && !part.facts.front().empty() &&
-                             base::isDigit(part.facts.front().front());
-        if (part.narrow && part.pods > 1 && !counted)
-            part.facts.insert(part.facts.begin(), survey.say({MAQUETA_TEXT("Board", "{n} pods"),
-                                                              {{"n", std::to_string(part.pods)}}}));
-    }
+    for (FigurePart& part : other.parts) (narrows ? part.narrow : part.keepsPods) = true;
     if (ArrangedParts one = arrangeParts(other, narrows ? Says::Exceptions : Says::Names, survey);
         one.fits && (!narrows || one.inWholeRows)) {
         figure = std::move(other);
@@ -263,20 +255,23 @@ private:
     }
 
     bool nameCallers(LineWords& words, std::size_t call, double stem,
-                     const std::set<std::size_t>& callers) const {
+                     const std::set<std::size_t>& callers) {
+        if (namedCallers_.contains(callers)) return true;
         std::vector<std::string> names;
         for (const std::size_t caller : callers) names.push_back(figure_.parts[caller].name);
         const std::string last = std::move(names.back());
         names.pop_back();
-        return words.atStem(
-            call, stem,
-            sketch_.say({MAQUETA_TEXT("Board", "from {callers}"),
-                         {{"callers", base::joined(names, ", ")}}}),
-            sketch_.say({MAQUETA_TEXT("Board", "and {caller}"), {{"caller", last}}}));
+        const bool named =
+            words.atStem(call, stem,
+                         sketch_.say({MAQUETA_TEXT("Board", "from {callers}"),
+                                      {{"callers", base::joined(names, ", ")}}}),
+                         sketch_.say({MAQUETA_TEXT("Board", "and {caller}"), {{"caller", last}}}));
+        if (named) namedCallers_.insert(callers);
+        return named;
     }
 
     // A stem may lead to targets in several layers, which then share no track.
-    void nameStem(LineWords& words) {
+    void nameStems(LineWords& words) {
         for (std::size_t c = 0; c < figure_.calls.size(); ++c) {
             const std::vector<Point>& p = board_.connectors[c].road.points;
             if (p.size() < 6 || p[p.size() - 3].x != p[p.size() - 4].x) continue;
@@ -288,7 +283,7 @@ private:
                         targets.insert(figure_.calls[other].to);
             if (callers.size() > 1 && targets.size() > 1 && callers != targets &&
                 nameCallers(words, c, foot.y - p[p.size() - 4].y, callers))
-                return sketch_.explain("Trunk", MAQUETA_TEXT("Board", "each calls each"));
+                sketch_.explain("Trunk", MAQUETA_TEXT("Board", "each calls each"));
         }
     }
 
@@ -338,7 +333,7 @@ private:
             return trunk.callers.size() < 2 || trunk.targets.size() < 2 ||
                    trunk.callers == trunk.targets;
         });
-        if (trunks.empty()) return nameStem(words);
+        if (trunks.empty()) return nameStems(words);
         bool named = false;
         for (const Trunk& trunk : trunks)
             named = (trunk.stem > 0 && nameCallers(words, trunk.call, trunk.stem, trunk.callers)) ||
@@ -354,6 +349,7 @@ private:
                          {"other", name(*first.callers.rbegin())},
                          {"a", name(*first.targets.begin())},
                          {"b", name(*first.targets.rbegin())}});
+        nameStems(words);
     }
 
     // Why the dashed calls are not certain, if that is the same for all.
@@ -433,6 +429,7 @@ private:
     const ArrangedParts& arranged_;
     Board& board_;
     Sketch sketch_;
+    std::set<std::set<std::size_t>> namedCallers_;
     std::vector<std::size_t> bodies_; // The element of each part.
 };
 

@@ -43,7 +43,7 @@ Face::Face(const FigurePart& part, Says says, const Survey& survey)
     using Role = FigurePart::Role;
     constexpr std::int32_t mostBesideName = 4;
     const bool hasPods = (says != Says::Names || part.keepsPods) && part.pods > 0;
-    const bool apart = hasPods && part.pods > mostBesideName && !part.narrow;
+    const bool apart = hasPods && part.pods > (part.narrow ? 1 : mostBesideName);
     Row title = hasPods && !apart ? pods() : Row();
     if (part.role == Role::Visitors) title.push_back({Item::Kind::Icon, "Visitors"});
     title.push_back({Item::Kind::Text, part.name,
@@ -59,10 +59,10 @@ Face::Face(const FigurePart& part, Says says, const Survey& survey)
 Face::Row Face::pods() const {
     constexpr std::int32_t most = 6;
     Row row;
-    for (std::int32_t i = 0; i < (part_.pods > most || part_.narrow ? 1 : part_.pods); ++i)
+    for (std::int32_t i = 0; i < (part_.pods > most ? 1 : part_.pods); ++i)
         row.push_back({i < part_.pods - part_.unready ? Item::Kind::Pod : Item::Kind::UnreadyPod});
     for (std::size_t i = 0; i + 1 < row.size(); ++i) row[i].close = true;
-    if (part_.pods > most && !part_.narrow)
+    if (part_.pods > most)
         row.push_back({Item::Kind::Text, "×" + std::to_string(part_.pods), figurePlain});
     return row;
 }
@@ -81,9 +81,12 @@ void Face::addFacts(Says says) {
         facts.push_back({{Item::Kind::Text, shortened(fact, figureSoft, longestFact)}});
     if (says == Says::Images && !part_.image.empty() && !base::isAmong(part_.image, part_.facts))
         facts.insert(facts.begin() + (part_.broken ? 1 : 0), {{Item::Kind::Text, part_.image}});
-    if (part_.bytes > 0)
-        facts.push_back({{Item::Kind::Icon, "PersistentVolumeClaim"},
-                         {Item::Kind::Text, capacityText(part_.bytes)}});
+    if (part_.bytes > 0) {
+        // It shares the row of the pods, where they have one.
+        Row& row = rows_.size() > 1 ? rows_.back() : facts.emplace_back();
+        row.insert(row.end(), {{Item::Kind::Icon, "PersistentVolumeClaim"},
+                               {Item::Kind::Text, capacityText(part_.bytes)}});
+    }
     const std::size_t first = rows_.size();
     const double room = std::max(part_.narrow ? 0 : usualRow, widthOf(rows_.front()));
     for (Row& fact : facts) {

@@ -54,11 +54,11 @@ private:
     void putLayers(const Parts& parts, const Parts& calls) {
         layered::Input input = inputOf(parts, calls);
         sortByName(input, parts);
-        for (layered::Block& block : input.blocks) block.width += 10;
+        for (layered::Block& block : input.blocks) block.width += 10, block.grows = false;
         input.pageWidth -= 2 * withinFootFrame;
         input.stems = true;
         ArrangedParts one = placed(input);
-        input.stretch.x = std::clamp(0.8 * input.pageWidth / one.bounds.w, 1.0, 1.3);
+        input.stretch.x = std::clamp(0.8 * input.pageWidth / one.bounds.w, 1.0, 1.7);
         if (ArrangedParts wider = placed(input); wider.bounds.w <= input.pageWidth)
             one = std::move(wider);
         y_ = put(one, parts, calls, {(width_ - one.bounds.w) / 2, y_}, out_).bottom();

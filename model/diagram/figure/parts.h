@@ -23,7 +23,7 @@ struct FigurePart {
     std::int32_t pods = 0, unready = 0;
     std::optional<std::size_t> problem = {}; // Index into Graph::problems.
     bool broken = false;
-    bool narrow = false;      // It has one hexagon, and its facts count its pods.
+    bool narrow = false;      // Several pods stand below its name.
     bool keepsPods = false;   // It has them also where it says only its name.
     bool isApiServer = false; // It is dark, as in the architecture.
     bool hasOwnStore = false; // That store has no box, and is among `services`.

@@ -84,13 +84,17 @@ private:
         for (std::size_t c = 0; c < cells_.size(); ++c)
             for (const Cell::Tie& tie : cells_[c].down) {
                 const Cell &upper = cells_[c], &lower = cells_[tie.other];
-                const int above = offCentre(upper, upper.down, tie),
-                          below = offCentre(lower, lower.up, {tie.channel, c});
+                int above = offCentre(upper, upper.down, tie),
+                    below = offCentre(lower, lower.up, {tie.channel, c});
                 const bool lane = upper.kind == Cell::Kind::Lane || lower.kind == Cell::Kind::Lane;
                 const bool wayIn = !lane && graph_.vertices[c].round && !lower.down.empty();
+                // A lane of several callers weighs more than the line of one.
+                const bool heavy =
+                    upper.kind == Cell::Kind::Lane && upper.up.size() > 1 && upper.down.size() == 1;
+                if (heavy) below = 0;
                 if (std::max(above, below) <= (lane || wayIn ? 1 : 0))
-                    found.emplace_back(wayIn ? -1 : 2 * (above + below) + (lane ? 0 : 1), c,
-                                       tie.other);
+                    found.emplace_back(wayIn || heavy ? -1 : 2 * (above + below) + (lane ? 0 : 1),
+                                       c, tie.other);
             }
         std::ranges::sort(found);
         return found;

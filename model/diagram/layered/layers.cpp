@@ -172,7 +172,7 @@ private:
 
     // Neighbours with the same caller, and no other line, should keep the order of their names.
     double costOfDisorder(const Indices& order) const {
-        constexpr double costOfPair = 60;
+        constexpr double costOfPair = 90;
         double cost = 0;
         Indices before;
         const auto callerOf = [&](std::size_t c) { return cells_.all[c].up.front().other; };
@@ -198,6 +198,12 @@ private:
         made.cost = made.channels.cost + costOfLane * double(lanes()) + width / 2 +
                     (spacing_.forWindow ? 0 : costOfExcess * made.excess);
         if (!spacing_.forWindow) made.cost += costOfDetours(made.xs) + costOfDisorder(made.order);
+        // Words stand right of their arrowhead, unless the page ends there.
+        constexpr double forWords = 54, costOfOtherSide = 150;
+        for (const Arc& arc : graph_.arcs)
+            if (spacing_.stems && arc.words > 0 &&
+                made.xs[arc.to] + forWords > std::max(width, spacing_.widest))
+                made.cost += costOfOtherSide;
         // The way in should be the figure's axis.
         for (std::size_t v = 0; v < cells_.vertices && !spacing_.forWindow; ++v)
             if (graph_.vertices[v].stands == Stands::First)

@@ -45,7 +45,7 @@ public:
         };
         double bottom = 0;
         for (const Box& each : drawing_.boxes) bottom = std::max(bottom, each.bottom());
-        const Box lower{box.x, bottom + linePitch, box.w, box.h};
+        const Box lower{box.x, bottom + 2 * linePitch, box.w, box.h};
         const Point corner{fork.x, lower.centre().y}, side = nearestIn(lower, corner);
         // All other lines of the box must end at its top, and so can grow longer.
         const auto holds = [&](const Road& other) {
