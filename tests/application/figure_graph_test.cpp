@@ -201,7 +201,7 @@ private Q_SLOTS:
     }
 
     void manyLinesToOneTargetBecomeACountOrOneLine() {
-        QString yaml = unit("traces"), paths;
+        QString yaml = unit("traces") + unit("mail", calls("w7")), paths;
         for (int i = 0; i < 8; ++i) {
             yaml += unit(QString("w%1").arg(i), calls("traces"));
             paths += QString("{path: /%1, pathType: Prefix, backend: {service: {name: w%2, port: "
@@ -214,7 +214,7 @@ private Q_SLOTS:
                                  "spec: {rules: [{http: {paths: [" + paths + "]}}]}"));
         for (const Detail detail : {Detail::Overview, Detail::Normal}) {
             const diagram::Board board = page(graph, detail);
-            QCOMPARE(board.connectors.size(), 3U); // One is the visitors'.
+            QCOMPARE(board.connectors.size(), 4U); // One is the visitors', and one mail's.
             QVERIFY(base::findBy(board.elements, &diagram::Element::detail, "called by 8 parts"));
         }
     }

@@ -395,13 +395,21 @@ private Q_SLOTS:
     }
 
     void namesakesCountAsTwoCallers() {
-        QString yaml = figureUnit("prod", "cache");
+        QString yaml = figureUnit("prod", "cache") + figureChain("prod", 2);
         for (const char* ns : {"prod", "test"})
             for (const char* name : {"cart", "orders", "web"})
                 yaml += figureUnit(ns, name, "cache.prod:80");
         const DrawnFigure figure(frameOfManifests(yaml), cluster::Subject::Application);
         QCOMPARE(figure.flaws(), QString());
         QVERIFY(figure.says("called by 6 parts"));
+    }
+
+    void linesToOnePartAreDrawnWhereThereAreNoOthers() {
+        QString yaml = figureUnit("shop", "cache");
+        for (const char* name : {"ads", "cart", "mail", "pay", "tax", "web"})
+            yaml += figureUnit("shop", name, "cache:80");
+        const DrawnFigure figure(frameOfManifests(yaml), cluster::Subject::Application);
+        QVERIFY(figure.texts.contains(":80") && !figure.says("called by"));
     }
 
     void aQueueBehindALoadBalancerHasVisitors() {

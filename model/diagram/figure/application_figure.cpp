@@ -440,6 +440,8 @@ void drawFigure(const Survey& survey, Board& board) {
     const LayoutOptions& options = survey.options();
     FigureParts figure = partsOf(survey);
     if (figure.parts.size() > manyParts) figure = withNumberedPartsFolded(std::move(figure));
+    // Folded groups have few lines, so all are drawn.
+    const FigureParts whole = figure.frames.empty() ? FigureParts() : figure;
     figure = withOwnStoresFolded(withSharedPartsApart(std::move(figure), survey));
     if (figure.parts.empty()) return;
     if (figure.frames.empty() && figure.sharedTitle.empty() && knowsOnlyOwnStores(figure))
@@ -465,7 +467,8 @@ void drawFigure(const Survey& survey, Board& board) {
             }
         }
         if ((!arranged.fits || options.larger > 1) && !layered.frames.empty()) {
-            const FigureParts folded = withGroupsFolded(layered, survey);
+            const FigureParts folded =
+                withGroupsFolded(whole.parts.empty() ? layered : whole, survey);
             FigureDrawer(survey, folded, arrangeParts(folded, Says::Names, survey), board).run();
             return;
         }

@@ -38,7 +38,7 @@ public:
         const bool onlyNames =
             says == Says::Names && figure.frames.empty() && figure.knowsCalls &&
             std::ranges::all_of(figure.parts, [](const FigurePart& part) {
-                return !part.isHub && !part.broken && part.role != FigurePart::Role::Group;
+                return !part.hasCounts && !part.broken && part.role != FigurePart::Role::Group;
             });
         if (fills() && onlyNames) page_ = page_ * (figureName.px / figureSoft.px);
         foot_ = footOf(*this);
@@ -215,6 +215,17 @@ private:
         input.stems = !fills();
         input.tucks = fills();
         ArrangedParts found = best(input);
+        // A stem is not worth a crossing.
+        if (layered::Input plain = input;
+            input.stems && layered::crossingsOf(found.routes) > 0 && hasSharedTargets(input)) {
+            plain.stems = false;
+            if (ArrangedParts one = best(plain);
+                fits(one.bounds) &&
+                layered::crossingsOf(one.routes) < layered::crossingsOf(found.routes)) {
+                input = std::move(plain);
+                found = std::move(one);
+            }
+        }
         if (!fits(found.bounds) && std::exchange(input.stems, false)) {
             input.tucks = true;
             found = best(input);

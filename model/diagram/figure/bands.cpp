@@ -24,6 +24,11 @@ public:
         indent_ = aroundBand;
         head_ = belowBandTitle;
         ArrangedParts wider = inBands();
+        // A slide that must shrink its words has longer rows for it.
+        for (int round = 0; fills() && wider.bounds.h > page_.y && round < 12; ++round) {
+            page_ = page_ * 1.08;
+            wider = inBands();
+        }
         return longTitle || wider.bounds.h < out.bounds.h ? wider : out;
     }
 

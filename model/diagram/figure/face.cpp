@@ -52,7 +52,7 @@ Face::Face(const FigurePart& part, Says says, const Survey& survey)
     rows_.push_back(std::move(title));
     if (apart) rows_.push_back(pods());
     if (says != Says::Names || part.broken || part.role == Role::Group || part.hasNamesake ||
-        part.isHub || (part.role == Role::Entry && !survey.options().fillsPage))
+        part.hasCounts || (part.role == Role::Entry && !survey.options().fillsPage))
         addFacts(says);
 }
 

@@ -29,6 +29,7 @@ struct FigurePart {
     bool hasOwnStore = false; // That store has no box, and is among `services`.
     bool hasNamesake = false; // Only its facts tell this entry from another.
     bool isHub = false;       // Most parts call it.
+    bool hasCounts = false;   // Its facts count calls that have no line.
     bool lacksLines = false;  // Some of its calls are only counted.
     bool atFoot = false;      // It has no line, and stands in a frame below the layers.
 };

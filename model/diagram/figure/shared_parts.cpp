@@ -22,7 +22,12 @@ public:
         std::vector<FigureCall> drawn;
         for (const FigureCall& call : figure_.calls)
             (isOnlyCounted(call) ? counted_ : drawn).push_back(call);
-        if (counted_.empty()) return std::move(figure_);
+        // Lines to one part cover nothing where there are no others.
+        const auto isOther = [&](const FigureCall& call) {
+            return !isWayIn(parts_[call.from]) && call.to != counted_.front().to;
+        };
+        if (counted_.empty() || std::ranges::none_of(figure_.calls, isOther))
+            return std::move(figure_);
         figure_.calls = std::move(drawn);
         for (const FigureCall& call : counted_)
             parts_[call.from].lacksLines = parts_[call.to].lacksLines = true;
@@ -64,18 +69,19 @@ private:
             monitors_.assign(parts_.size(), false);
     }
 
-    // A fault keeps its line, unless its target is what is missing. So does an entry that would
-    // else lead nowhere.
+    // A fault keeps its line, unless its target is what is missing. So do a named call, and an
+    // entry that would else lead nowhere.
     bool isOnlyCounted(const FigureCall& call) const {
         const FigurePart &from = parts_[call.from], &to = parts_[call.to];
         if (call.problem && !(to.isHub && to.role == FigurePart::Role::Missing)) return false;
+        if (call.edge && !survey_.graph().edges[*call.edge].label.empty()) return false;
         if (isWayIn(from))
             return monitors_[call.to] &&
                    std::ranges::any_of(figure_.calls, [&](const FigureCall& other) {
                        return other.from == call.from && !monitors_[other.to];
                    });
         if (monitors_[call.from] && monitors_[call.to]) return false;
-        return (to.isHub && call.paths.empty()) || monitors_[call.from] || monitors_[call.to];
+        return to.isHub || monitors_[call.from] || monitors_[call.to];
     }
 
     // A part does not leave its group, nor the place that a person gave it.
@@ -118,7 +124,10 @@ private:
         }
         // Beside lines, a count is of further calls.
         const bool more = base::findBy(figure_.calls, &FigureCall::from, index) != nullptr;
-        const auto drawn = std::size_t(std::ranges::count(figure_.calls, index, &FigureCall::to));
+        const auto drawn =
+            std::size_t(std::ranges::count_if(figure_.calls, [&](const FigureCall& call) {
+                return call.to == index && !isWayIn(parts_[call.from]);
+            }));
         const auto count = [&](std::size_t n, const char* pattern) {
             constexpr std::size_t worthSaying = 4;
             if (n >= worthSaying)
@@ -127,6 +136,7 @@ private:
         count(targets, more ? MAQUETA_TEXT("Board", "calls {n} more parts")
                             : MAQUETA_TEXT("Board", "calls {n} parts"));
         if (callers > 0) count(callers + drawn, MAQUETA_TEXT("Board", "called by {n} parts"));
+        part.hasCounts = !facts.empty();
         part.facts.insert(part.facts.end(), facts.begin(), facts.end());
     }
 
