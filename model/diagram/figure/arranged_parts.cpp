@@ -11,6 +11,8 @@ namespace {
 
 // A slide may enlarge its smallest text from 18 pt to twice that.
 constexpr double mostEnlarged = 2;
+// More take long to lay out, and hardly fit a page with wider boxes or from left to right.
+constexpr std::size_t manyBlocks = 20;
 
 // Whether two callers have two targets in common.
 bool hasSharedTargets(const layered::Input& input) {
@@ -73,6 +75,8 @@ private:
         std::pair<bool, double> least;
         layered::Input tried = input;
         for (const bool rightwards : {false, true}) {
+            if (rightwards && !fills() && fits(found.bounds) && input.blocks.size() > manyBlocks)
+                break;
             tried.rightwards = rightwards;
             bool wrapped = false;
             ArrangedParts one = placed(tried, &wrapped);
@@ -138,6 +142,7 @@ private:
         constexpr double roomyBox = 104, morePadding = 11, nearly = 36;
         if (!fits(tight.bounds)) return tight;
         for (const double least : {roomyBox, 0.0}) {
+            if (input.blocks.size() > manyBlocks) break;
             layered::Input wide = input;
             for (layered::Block& block : wide.blocks)
                 if (block.grows)
