@@ -43,38 +43,6 @@ bool hasDistinctNames(const FigureParts& figure) {
     });
 }
 
-bool hasWideFan(const FigureParts& figure) {
-    return std::ranges::any_of(figure.calls, [&](const FigureCall& call) {
-        return std::ranges::count(figure.calls, call.from, &FigureCall::from) > 5;
-    });
-}
-
-// Drops details until the figure fits. The parts get the form with which it does.
-ArrangedParts arrangeWithMostDetail(FigureParts& figure, const Survey& survey) {
-    constexpr std::size_t fewParts = 9, mostWithPorts = 30;
-    const LayoutOptions& options = survey.options();
-    if (options.detail == application::Detail::Overview)
-        return arrangeParts(figure, Says::Names, survey);
-    ArrangedParts out;
-    if (options.fillsPage && figure.parts.size() <= fewParts)
-        out = arrangeParts(figure, Says::Images, survey);
-    if (!out.fits && (figure.knowsCalls || figure.parts.size() <= mostWithPorts))
-        out = arrangeParts(figure, figure.knowsCalls ? Says::Exceptions : Says::Ports, survey);
-    if (options.fillsPage || !options.positions.empty())
-        return out.fits ? out : arrangeParts(figure, Says::Names, survey);
-    // Narrow boxes may let equal callees stand side by side.
-    const bool narrows = out.fits && figure.knowsCalls && !out.inWholeRows && hasWideFan(figure);
-    if (out.fits && !narrows) return out;
-    FigureParts other = figure;
-    for (FigurePart& part : other.parts) (narrows ? part.narrow : part.keepsPods) = true;
-    if (ArrangedParts one = arrangeParts(other, narrows ? Says::Exceptions : Says::Names, survey);
-        one.fits && (!narrows || one.inWholeRows)) {
-        figure = std::move(other);
-        return one;
-    }
-    return out.fits ? out : arrangeParts(figure, Says::Names, survey);
-}
-
 class FigureDrawer {
 public:
     FigureDrawer(const Survey& survey, const FigureParts& figure, const ArrangedParts& arranged,

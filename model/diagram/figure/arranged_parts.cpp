@@ -24,6 +24,12 @@ bool hasSharedTargets(const layered::Input& input) {
     return false;
 }
 
+bool hasWideFan(const FigureParts& figure) {
+    return std::ranges::any_of(figure.calls, [&](const FigureCall& call) {
+        return std::ranges::count(figure.calls, call.from, &FigureCall::from) > 5;
+    });
+}
+
 std::size_t bendsOf(const ArrangedParts& all) {
     std::set<std::pair<double, double>> bends;
     for (const layered::Route& route : all.routes)
@@ -257,6 +263,31 @@ std::vector<std::string> pathTexts(const FigureCall& call) {
 
 ArrangedParts arrangeParts(const FigureParts& figure, Says says, const Survey& survey) {
     return PartArranger(figure, says, survey).run();
+}
+
+ArrangedParts arrangeWithMostDetail(FigureParts& figure, const Survey& survey) {
+    constexpr std::size_t fewParts = 9, mostWithPorts = 30;
+    const LayoutOptions& options = survey.options();
+    if (options.detail == application::Detail::Overview)
+        return arrangeParts(figure, Says::Names, survey);
+    ArrangedParts out;
+    if (options.fillsPage && figure.parts.size() <= fewParts)
+        out = arrangeParts(figure, Says::Images, survey);
+    if (!out.fits && (figure.knowsCalls || figure.parts.size() <= mostWithPorts))
+        out = arrangeParts(figure, figure.knowsCalls ? Says::Exceptions : Says::Ports, survey);
+    if (options.fillsPage || !options.positions.empty())
+        return out.fits ? out : arrangeParts(figure, Says::Names, survey);
+    // Narrow boxes may let equal callees stand side by side.
+    const bool narrows = out.fits && figure.knowsCalls && !out.inWholeRows && hasWideFan(figure);
+    if (out.fits && !narrows) return out;
+    FigureParts other = figure;
+    for (FigurePart& part : other.parts) (narrows ? part.narrow : part.keepsPods) = true;
+    if (ArrangedParts one = arrangeParts(other, narrows ? Says::Exceptions : Says::Names, survey);
+        one.fits && (!narrows || one.inWholeRows)) {
+        figure = std::move(other);
+        return one;
+    }
+    return out.fits ? out : arrangeParts(figure, Says::Names, survey);
 }
 
 } // namespace maqueta::diagram

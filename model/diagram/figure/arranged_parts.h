@@ -23,6 +23,8 @@ struct ArrangedParts {
 // Without a known call, the parts stand in the bands Entry, Inside and Data. Their frames have
 // these titles as their keys.
 ArrangedParts arrangeParts(const FigureParts& figure, Says says, const Survey& survey);
+// Drops details until the figure fits. The parts get the form with which it does.
+ArrangedParts arrangeWithMostDetail(FigureParts& figure, const Survey& survey);
 
 // The ways to write a call's paths, from the longest on.
 std::vector<std::string> pathTexts(const FigureCall& call);
