@@ -1337,6 +1337,18 @@
         <source>calls {n} more parts</source>
         <translation>llama a {n} partes más</translation>
     </message>
+    <message>
+        <source>calls {n} more part</source>
+        <translation>llama a {n} parte más</translation>
+    </message>
+    <message>
+        <source>calls {n} part</source>
+        <translation>llama a {n} parte</translation>
+    </message>
+    <message>
+        <source>called by {n} part</source>
+        <translation>lo llama {n} parte</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>

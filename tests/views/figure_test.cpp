@@ -404,6 +404,15 @@ private Q_SLOTS:
         QVERIFY(figure.says("called by 6 parts"));
     }
 
+    void aMonitorInItsNamespaceCountsEvenOneCall() {
+        QString yaml = figureChain("shop", 2) + figureUnit("ops", "jaeger") +
+                       figureUnit("ops", "prometheus", "web.shop:80");
+        for (const char* name : {"ads", "cart", "mail", "pay", "tax", "web"})
+            yaml += figureUnit("shop", name, "jaeger.ops:80");
+        const DrawnFigure figure(frameOfManifests(yaml), cluster::Subject::Application);
+        QVERIFY(figure.says("called by 6 parts") && figure.says("calls 1 part"));
+    }
+
     void linesToOnePartAreDrawnWhereThereAreNoOthers() {
         QString yaml = figureUnit("shop", "cache");
         for (const char* name : {"ads", "cart", "mail", "pay", "tax", "web"})

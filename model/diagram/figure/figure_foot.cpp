@@ -24,8 +24,8 @@ public:
         addFrame(figure_.sharedTitle, shared);
         addFrame(noCallGroup, lone);
         if (!figure_.leftOut.empty()) {
-            constexpr Label::Style style{figureName.px, 400,
-                                         true}; // No word of a slide is smaller.
+            // No word of a slide may be smaller.
+            constexpr Label::Style style{figureName.px, 400, true};
             out_.words.push_back({{0, y_ + 17}, shortened(figure_.leftOut, style, width_), style});
             y_ += 26;
         }

@@ -31,7 +31,7 @@ struct FigurePart {
     bool isHub = false;       // Most parts call it.
     bool hasCounts = false;   // Its facts count calls that have no line.
     bool lacksLines = false;  // Some of its calls are only counted.
-    bool atFoot = false;      // It has no line, and stands in a frame below the layers.
+    bool atFoot = false;      // It stands in a frame below the layers, which no line leaves.
 };
 
 struct FigureCall {

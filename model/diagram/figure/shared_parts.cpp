@@ -76,7 +76,7 @@ private:
         if (call.problem && !(to.isHub && to.role == FigurePart::Role::Missing)) return false;
         if (call.edge && !survey_.graph().edges[*call.edge].label.empty()) return false;
         if (isWayIn(from))
-            return monitors_[call.to] &&
+            return monitors_[call.to] && !call.paths.empty() &&
                    std::ranges::any_of(figure_.calls, [&](const FigureCall& other) {
                        return other.from == call.from && !monitors_[other.to];
                    });
@@ -114,10 +114,9 @@ private:
         std::vector<std::string> facts;
         for (const FigureCall& call : counted_) {
             if (call.to == index && isWayIn(parts_[call.from]))
-                facts.push_back(survey_.say(
-                    {MAQUETA_TEXT("Board", "{entry} path {path}"),
-                     {{"entry", parts_[call.from].name},
-                      {"path", call.paths.empty() ? "/" : base::joined(call.paths, " ")}}}));
+                facts.push_back(survey_.say({MAQUETA_TEXT("Board", "{entry} path {path}"),
+                                             {{"entry", parts_[call.from].name},
+                                              {"path", base::joined(call.paths, " ")}}}));
             else if (call.to == index)
                 ++callers;
             if (call.from == index && parts_[call.to].role != FigurePart::Role::Missing) ++targets;
@@ -128,16 +127,22 @@ private:
             std::size_t(std::ranges::count_if(figure_.calls, [&](const FigureCall& call) {
                 return call.to == index && !isWayIn(parts_[call.from]);
             }));
-        const auto count = [&](std::size_t n, const char* pattern) {
-            constexpr std::size_t worthSaying = 4;
-            if (n >= worthSaying)
-                facts.insert(facts.begin(), survey_.say({pattern, {{"n", std::to_string(n)}}}));
-        };
-        count(targets, more ? MAQUETA_TEXT("Board", "calls {n} more parts")
-                            : MAQUETA_TEXT("Board", "calls {n} parts"));
-        if (callers > 0) count(callers + drawn, MAQUETA_TEXT("Board", "called by {n} parts"));
+        // The title of the frame says that lines are missing. Outside it, only a count does.
+        const std::size_t worthSaying = part.atFoot ? 4 : 1;
+        if (targets >= worthSaying)
+            facts.insert(facts.begin(),
+                         more ? survey_.count(targets, MAQUETA_TEXT("Board", "calls {n} more part"),
+                                              MAQUETA_TEXT("Board", "calls {n} more parts"))
+                              : survey_.count(targets, MAQUETA_TEXT("Board", "calls {n} part"),
+                                              MAQUETA_TEXT("Board", "calls {n} parts")));
+        if (callers > 0 && callers + drawn >= worthSaying)
+            facts.insert(facts.begin(),
+                         survey_.count(callers + drawn, MAQUETA_TEXT("Board", "called by {n} part"),
+                                       MAQUETA_TEXT("Board", "called by {n} parts")));
         part.hasCounts = !facts.empty();
-        part.facts.insert(part.facts.end(), facts.begin(), facts.end());
+        // A box has room for few facts, and a fault stays the first.
+        part.facts.insert(part.facts.begin() + (part.broken && !part.facts.empty() ? 1 : 0),
+                          facts.begin(), facts.end());
     }
 
     // What only a monitor names, and nobody declares, is no part of the application. A slide has
