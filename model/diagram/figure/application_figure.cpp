@@ -215,7 +215,7 @@ private:
         for (const auto& [tip, head] : heads) {
             const auto& [line, ports] = head;
             const FigureCall& call = figure_.calls[line];
-            // Arrowheads side by side have them once, but a line with two heads needs both.
+            // Arrowheads side by side share a port. A line with two heads has one at each head.
             const bool isNew = written.emplace(call.to, std::get<2>(tip), ports).second;
             if (!ports.empty() && (isNew || hasTwoHeads(figure_, call)))
                 words.atHead(line, {portsText(ports, 2), portsText(ports, 1)});
@@ -355,7 +355,6 @@ private:
         if (all && anyLine([](const Connector& line) { return !line.dashed; }))
             sketch_.explain("Call", arranged_.says == Says::Names || !figure_.knowsCalls
                                         ? MAQUETA_TEXT("Board", "calls")
-
                                         : MAQUETA_TEXT("Board", "calls, at this port"));
         if (anyLine([](const Connector& line) { return line.dashed && line.edge; }))
             sketch_.explain("Guess", whyGuessed());

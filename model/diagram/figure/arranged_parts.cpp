@@ -24,6 +24,10 @@ bool hasSharedTargets(const layered::Input& input) {
     return false;
 }
 
+bool isInWholeRows(const ArrangedParts& all) {
+    return !all.rightwards && !all.wrapped;
+}
+
 bool hasWideFan(const FigureParts& figure) {
     return std::ranges::any_of(figure.calls, [&](const FigureCall& call) {
         return std::ranges::count(figure.calls, call.from, &FigureCall::from) > 5;
@@ -84,14 +88,13 @@ private:
             if (rightwards && !fills() && fits(found.bounds) && input.blocks.size() > manyBlocks)
                 break;
             tried.rightwards = rightwards;
-            bool wrapped = false;
-            ArrangedParts one = placed(tried, &wrapped);
+            ArrangedParts one = placed(tried);
             // On a slide the larger text wins. A page has one size of text, and should be short.
             double cost = fills() ? 1 / enlargement(one.bounds)
                                   : one.bounds.h * (1 + (rightwards ? costOfRightwards : 0));
             if (fits(one.bounds))
                 cost *= 1 + costOfCrossing * double(layered::crossingsOf(one.routes)) +
-                        (wrapped ? costOfWrapping : 0);
+                        (one.wrapped ? costOfWrapping : 0);
             else if (!fills())
                 cost *= std::pow(std::max(1.0, one.bounds.w / page_.x), 8);
             if (rightwards && std::pair(!fits(one.bounds), cost) >= least) continue;
@@ -278,12 +281,12 @@ ArrangedParts arrangeWithMostDetail(FigureParts& figure, const Survey& survey) {
     if (options.fillsPage || !options.positions.empty())
         return out.fits ? out : arrangeParts(figure, Says::Names, survey);
     // Narrow boxes may let equal callees stand side by side.
-    const bool narrows = out.fits && figure.knowsCalls && !out.inWholeRows && hasWideFan(figure);
+    const bool narrows = out.fits && figure.knowsCalls && !isInWholeRows(out) && hasWideFan(figure);
     if (out.fits && !narrows) return out;
     FigureParts other = figure;
     for (FigurePart& part : other.parts) (narrows ? part.narrow : part.keepsPods) = true;
     if (ArrangedParts one = arrangeParts(other, narrows ? Says::Exceptions : Says::Names, survey);
-        one.fits && (!narrows || one.inWholeRows)) {
+        one.fits && (!narrows || isInWholeRows(one))) {
         figure = std::move(other);
         return one;
     }

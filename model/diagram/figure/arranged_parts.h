@@ -16,8 +16,8 @@ struct ArrangedParts {
     std::vector<Label> words = {}; // Those at the foot, placed as by Sketch::write().
     Box bounds = {};
     bool fits = false;
-    bool inWholeRows = false; // The layers follow from the top down, and none wraps.
-    bool entryPorts = false;  // Only the lines to entries bear their ports.
+    bool rightwards = false, wrapped = false; // As in layered::Input and layered::Placement.
+    bool entryPorts = false;                  // Only the lines to entries bear their ports.
 };
 
 // Without a known call, the parts stand in the bands Entry, Inside and Data. Their frames have

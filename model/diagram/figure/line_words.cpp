@@ -72,7 +72,7 @@ std::optional<Point> LineWords::placeBeside(Point from, Point to, Point size, do
                 upright && at > 3 * nearFork && std::ranges::any_of(taken_, [&](const Box& box) {
                     return box.intersects(grown(place, 9));
                 });
-            // Just below another line's branch, they would seem to be its.
+            // Words just below another line's branch would be read as that line's.
             const bool belowBranch = alone && upright &&
                                      from == board_.connectors[*alone].road.points.front() &&
                                      isCrossed({place.x, place.y - nearFork, place.w, nearFork});
@@ -156,7 +156,8 @@ bool LineWords::atTail(std::size_t line, const std::vector<std::string>& texts, 
     for (const std::string& text : texts)
         for (std::size_t i = 1; i < points.size() && !text.empty(); ++i) {
             const Point size = sizeOfWords(text, style);
-            // A short track is too near to the other branches, and three have their words alike.
+            // Words on a short track are too near to the other branches. Three or more branches
+            // all have their words beside upright stretches.
             if (i % 2 == 0 &&
                 (branches > 2 || distance(points[i - 1], points[i]) < size.x + longTrack))
                 continue;

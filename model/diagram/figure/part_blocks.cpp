@@ -62,15 +62,15 @@ void PartBlocks::sortByName(layered::Input& input, const std::vector<std::size_t
         input.blocks[b].key.insert(0, figure_.parts[parts[b]].name + ' ');
 }
 
-ArrangedParts placed(const layered::Input& input, bool* wrapped) {
+ArrangedParts placed(const layered::Input& input) {
     layered::Placement placement = layered::place(input);
-    if (wrapped) *wrapped = placement.wrapped;
     std::vector<layered::Route> routes = layered::route(input, placement);
     return {.boxes = std::move(placement.boxes),
             .routes = std::move(routes),
             .frames = std::move(placement.frames),
             .bounds = placement.bounds,
-            .inWholeRows = !input.rightwards && !placement.wrapped};
+            .rightwards = input.rightwards,
+            .wrapped = placement.wrapped};
 }
 
 void moveBy(ArrangedParts& all, Point by) {

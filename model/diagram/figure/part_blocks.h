@@ -28,7 +28,7 @@ protected:
     Point page_;
 };
 
-ArrangedParts placed(const layered::Input& input, bool* wrapped = nullptr);
+ArrangedParts placed(const layered::Input& input);
 void moveBy(ArrangedParts& all, Point by);
 // `of` has the boxes of these parts and the routes of these calls. Returns its bounds in `out`.
 Box put(ArrangedParts of, const std::vector<std::size_t>& parts,

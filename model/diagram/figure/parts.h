@@ -24,7 +24,7 @@ struct FigurePart {
     std::optional<std::size_t> problem = {}; // Index into Graph::problems.
     bool broken = false;
     bool narrow = false;      // Several pods stand below its name.
-    bool keepsPods = false;   // It has them also where it says only its name.
+    bool keepsPods = false;   // It shows its pods even with Says::Names.
     bool isApiServer = false; // It is dark, as in the architecture.
     bool hasOwnStore = false; // That store has no box, and is among `services`.
     bool hasNamesake = false; // Only its facts tell this entry from another.
