@@ -2,6 +2,7 @@
 
 #include "base/check.h"
 #include "story/conclusion.h"
+#include "story/obstacles.h"
 #include "story/plots.h"
 #include "story/words.h"
 
@@ -25,11 +26,33 @@ std::ptrdiff_t importanceOf(const Step& step, Goal goal) {
     return late ? std::ssize(order) : std::ranges::find(order, step.milestone) - order.begin();
 }
 
-base::Sentence leaderIn(const cluster::Picture& now) {
-    if (now.etcdLeader < 0 || now.etcdMembers < 2) return {};
+std::string leaderOf(const cluster::Picture& now, cluster::ProcessKind kind) {
+    for (const cluster::ProcessPicture& process : now.processes)
+        if (process.kind == kind && process.running && process.leads)
+            return now.machines[process.machine].spec.name;
+    return {};
+}
+
+base::Sentence stateBefore(const cluster::Picture& now) {
+    const Conclusion state = stateOf(now);
+    if (state.outcome != Outcome::Met) return state.says;
+    if (now.etcdLeader < 0 || now.etcdMembers < 2) return state.why;
     return {
-        MAQUETA_TEXT("Story", "{machine} leads etcd."),
-        {{"machine", now.machines[now.processes[std::size_t(now.etcdLeader)].machine].spec.name}}};
+        MAQUETA_TEXT("Story", "{machine} leads etcd, and {n} {n|pod runs|pods run}."),
+        {{"machine", now.machines[now.processes[std::size_t(now.etcdLeader)].machine].spec.name},
+         {"n", std::to_string(servingPods(now))}}};
+}
+
+// A panel marks the new holders of the Leases, so its sentence is about them.
+base::Sentence takeoverIn(const Story& story, const cluster::Picture& now) {
+    const std::string scheduler = leaderOf(now, cluster::ProcessKind::Scheduler),
+                      manager = leaderOf(now, cluster::ProcessKind::ControllerManager);
+    if (story.goal != Goal::Fault || !story.tally.scheduler || !story.tally.controllerManager ||
+        scheduler.empty() || manager.empty())
+        return {};
+    return {MAQUETA_TEXT("Story", "The Scheduler on {scheduler} and the Controller Manager on "
+                                  "{manager} have taken over."),
+            {{"scheduler", scheduler}, {"manager", manager}}};
 }
 
 base::Sentence titleOf(const Story& story) {
@@ -60,11 +83,13 @@ Panel lastPanel(const Story& story, sim::Time shown, sim::Time now, const Pictur
                                   &cluster::PodPicture::look);
     };
     const auto then = !early ? present : pictureAt(last <= shown ? judged : last);
-    return {ending(*then) > ending(*present) ? present : then,
+    const auto picture = ending(*then) > ending(*present) ? present : then;
+    return {picture,
             nullptr,
             {end.outcome == Outcome::Open ? MAQUETA_TEXT("Story", "So far")
                                           : MAQUETA_TEXT("Story", "After")},
-            end.says + end.why};
+            (end.outcome == Outcome::Met ? takeoverIn(story, *picture) : base::Sentence()) +
+                end.says};
 }
 
 } // namespace
@@ -82,12 +107,8 @@ Storyboard storyboardOf(std::shared_ptr<const Story> story, sim::Time now,
     if (compares) {
         const sim::Time first = std::min(story->action->at, steps.front()->beat->at);
         const auto before = pictureAt(first - sim::milliseconds(100));
-        const Conclusion state = stateOf(*before);
         out.panels.push_back(
-            {before,
-             nullptr,
-             {MAQUETA_TEXT("Story", "Before")},
-             leaderIn(*before) + (state.outcome == Outcome::Met ? state.why : state.says)});
+            {before, nullptr, {MAQUETA_TEXT("Story", "Before")}, stateBefore(*before)});
     }
     std::ranges::stable_sort(steps, {},
                              [&](const auto& step) { return importanceOf(*step, story->goal); });

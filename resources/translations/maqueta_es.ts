@@ -1206,20 +1206,8 @@
         <translation>sin pods</translation>
     </message>
     <message>
-        <source>from {callers}</source>
-        <translation>de {callers}</translation>
-    </message>
-    <message>
-        <source>and {caller}</source>
-        <translation>y {caller}</translation>
-    </message>
-    <message>
         <source>likely call</source>
         <translation>llamada probable</translation>
-    </message>
-    <message>
-        <source>guessed, without an address</source>
-        <translation>supuesta, sin dirección</translation>
     </message>
     <message>
         <source>Every call between these workloads is a guess.</source>
@@ -1254,10 +1242,6 @@
         <translation>{one} y {other} llaman a {a} y a {b}</translation>
     </message>
     <message>
-        <source>allowed by a NetworkPolicy, so likely a call</source>
-        <translation>permitida por una NetworkPolicy: llamada probable</translation>
-    </message>
-    <message>
         <source>one pod per node</source>
         <translation>un pod por nodo</translation>
     </message>
@@ -1278,10 +1262,6 @@
         <translation>Las únicas llamadas halladas van a almacenes.</translation>
     </message>
     <message>
-        <source>beside a name: its own store ({n} in all)</source>
-        <translation>junto a un nombre: su propio almacén ({n} en total)</translation>
-    </message>
-    <message>
         <source>scrapes metrics</source>
         <translation>lee métricas</translation>
     </message>
@@ -1290,16 +1270,8 @@
         <translation>No se conoce ninguna llamada. Los almacenes se asocian a sus dueños por el nombre.</translation>
     </message>
     <message>
-        <source>not declared</source>
-        <translation>no declarado</translation>
-    </message>
-    <message>
         <source>Service only</source>
         <translation>solo un Service</translation>
-    </message>
-    <message>
-        <source>undeclared</source>
-        <translation>no declarado</translation>
     </message>
     <message>
         <source>No other known call</source>
@@ -1348,6 +1320,50 @@
     <message>
         <source>called by {n} part</source>
         <translation>lo llama {n} parte</translation>
+    </message>
+    <message>
+        <source>guessed from a NetworkPolicy</source>
+        <translation>supuesta por una NetworkPolicy</translation>
+    </message>
+    <message>
+        <source>Service without pods</source>
+        <translation>Service sin pods</translation>
+    </message>
+    <message>
+        <source>not in the manifests</source>
+        <translation>sin manifiesto</translation>
+    </message>
+    <message>
+        <source>calls {n} shared part</source>
+        <translation>llama a {n} parte compartida</translation>
+    </message>
+    <message>
+        <source>calls {n} shared parts</source>
+        <translation>llama a {n} partes compartidas</translation>
+    </message>
+    <message>
+        <source>from {callers} and</source>
+        <translation>de {callers} y</translation>
+    </message>
+    <message>
+        <source>guessed by name</source>
+        <translation>supuesta por el nombre</translation>
+    </message>
+    <message>
+        <source>has its own store</source>
+        <translation>tiene su propio almacén</translation>
+    </message>
+    <message>
+        <source>{size} per pod</source>
+        <translation>{size} por pod</translation>
+    </message>
+    <message>
+        <source>{n} more</source>
+        <translation>{n} más</translation>
+    </message>
+    <message>
+        <source>called by {part}</source>
+        <translation>lo llama {part}</translation>
     </message>
 </context>
 <context>
@@ -4196,8 +4212,8 @@
         <translation>%1 máquinas de etcd</translation>
     </message>
     <message>
-        <source>%1 objects</source>
-        <translation>%1 objetos</translation>
+        <source>%1 others</source>
+        <translation>otros %1</translation>
     </message>
 </context>
 <context>
@@ -16035,10 +16051,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Antes</translation>
     </message>
     <message>
-        <source>{machine} leads etcd.</source>
-        <translation>{machine} es el líder de etcd.</translation>
-    </message>
-    <message>
         <source>No pod was created. Only those of the other version were deleted.</source>
         <translation>No se creó ningún pod. Solo se borraron los de la otra versión.</translation>
     </message>
@@ -16661,6 +16673,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Its kubelet has to stop it, and gives its program time to finish.</source>
         <translation>Su kubelet tiene que detenerlo, y da tiempo a su programa para terminar.</translation>
+    </message>
+    <message>
+        <source>{machine} leads etcd, and {n} {n|pod runs|pods run}.</source>
+        <translation>{machine} es el líder de etcd, y {n} {n|pod funciona|pods funcionan}.</translation>
+    </message>
+    <message>
+        <source>The Scheduler on {scheduler} and the Controller Manager on {manager} have taken over.</source>
+        <translation>El Scheduler de {scheduler} y el Controller Manager de {manager} han tomado el relevo.</translation>
     </message>
 </context>
 <context>

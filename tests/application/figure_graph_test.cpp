@@ -60,6 +60,17 @@ class FigureGraphTest : public QObject {
         options.detail = detail;
         return diagram::boardOf(nullptr, options, std::make_shared<const Graph>(graph));
     }
+    static QStringList wordsOn(const diagram::Board& board) {
+        QStringList words;
+        for (const diagram::Element& element : board.elements)
+            for (const diagram::Label& label : element.labels)
+                words << QString::fromStdString(label.text);
+        return words;
+    }
+    static diagram::Box boxOf(const diagram::Board& board, const std::string& name) {
+        const auto* element = base::findBy(board.elements, &diagram::Element::name, name);
+        return element ? element->box : diagram::Box();
+    }
     static QString edges(const Graph& graph,
                          application::EdgeType type = application::EdgeType::Calls) {
         QStringList all;
@@ -121,6 +132,68 @@ private Q_SLOTS:
         QCOMPARE(edges(figure(twoKeys + unit("b", whole))), "a?c b?c");
         // Nobody takes this one for another key.
         QCOMPARE(edges(figure(taking("{C_ADDR: 'c:80'}") + unit("b", whole))), "a>c b>c");
+    }
+
+    void aReplicaOfAStoreIsGuessedToCallItsPrimary() {
+        QCOMPARE(edges(figure(unit("redis-follower") + unit("redis-leader"))),
+                 "redis-follower?redis-leader");
+        QCOMPARE(edges(figure(unit("web-replica") + unit("web-primary"))), "");
+    }
+
+    void onlyTheBoxOfAnUndeclaredTargetIsDashed() {
+        const diagram::Board board = page(figure(unit("web", calls("billing"))));
+        QCOMPARE(board.connectors.size(), 1U);
+        QVERIFY(!board.connectors.front().dashed &&
+                board.elements[board.connectors.front().to].hollow);
+    }
+
+    void shardsThatBearOneNameShareABoxAndCountTheirPods() {
+        const auto shard = [](const QString& name, int pods) {
+            return QString(
+                       "---\n{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: %1, labels: "
+                       "{app.kubernetes.io/name: intake}}, spec: {replicas: %2, selector: "
+                       "{matchLabels: {app: %1}}, template: {metadata: {labels: {app: %1}}, spec: "
+                       "{containers: [{name: c, image: intake}]}}, volumeClaimTemplates: "
+                       "[{metadata: "
+                       "{name: data}, spec: {resources: {requests: {storage: 2Gi}}}}]}}\n")
+                .arg(name)
+                .arg(pods);
+        };
+        QString yaml = shard("intake", 1) + shard("intake-east", 2) + shard("intake-west", 2);
+        for (const QChar name : QString("abcdefghij")) yaml += unit(name, calls("j"));
+        const diagram::Board board = page(figure(yaml));
+        const QStringList words = wordsOn(board);
+        QVERIFY(words.contains("3 StatefulSets") && words.contains("2 GiB per pod") &&
+                !words.contains("intake-east"));
+        QCOMPARE(std::ranges::count(board.elements, Form::Pod, &diagram::Element::form), 10 + 5);
+    }
+
+    void whatNobodyCallsMovesDownWithItsOwnTargets() {
+        const auto asks = [](const QString& first, const QString& second) {
+            return "args: ['http://" + first + ":80', 'http://" + second + ":80']";
+        };
+        const diagram::Board board = page(figure(
+            unit("web", asks("api", "ads")) + unit("ads") + unit("api", asks("orders", "mail")) +
+            unit("mail") + unit("orders", calls("login")) + unit("login") +
+            unit("report", asks("basket", "login")) + unit("basket", calls("login"))));
+        const diagram::Box report = boxOf(board, "report"), api = boxOf(board, "api");
+        QVERIFY(!report.empty() && (report.y == api.y || report.x == api.x));
+    }
+
+    void manyPartsWithoutACallKeepTheirPortsOnAPageAndAreCountedOnASlide() {
+        QString yaml;
+        for (int i = 0; i < 40; ++i)
+            yaml += unit(QString("%1service%2x").arg(QChar('a' + i % 20)).arg(i));
+        QCOMPARE(wordsOn(page(figure(yaml))).count(":80"), 40);
+        diagram::LayoutOptions slide;
+        slide.pageWidth = 680, slide.pageHeight = 200, slide.fillsPage = true;
+        const diagram::Board board =
+            diagram::boardOf(nullptr, slide, std::make_shared<const Graph>(figure(yaml)));
+        const QStringList words = wordsOn(board);
+        QVERIFY(board.bounds.h <= slide.pageHeight);
+        QCOMPARE(words.filter("service").size() +
+                     words.filter(" more").value(0).section(' ', 0, 0).toInt(),
+                 40);
     }
 
     void aPrometheusScrapesWhatItsMonitorsSelect() {

@@ -471,6 +471,9 @@ private Q_SLOTS:
         QCOMPARE(figure.flaws(), QString());
         QVERIFY(figure.millimetres.height() <= 245 && figure.says("01:00.0") &&
                 figure.says("gives its vote"));
+        QVERIFY(figure.says("have taken over."));
+        QCOMPARE(figure.texts.filter(". "),
+                 QStringList{"Each panel marks what has changed. The rest is pale."});
         std::multiset<int> lefts;
         for (const views::Written& word : figure.words)
             if (word.shown == "worker-3") lefts.insert(qRound(word.ink.left() / 4));

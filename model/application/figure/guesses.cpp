@@ -104,6 +104,20 @@ public:
                     add(*user, database);
     }
 
+    // "db-replica" copies "db-primary" or "db".
+    void followPrimary(const Node& replica) {
+        const std::size_t dash = replica.id.name.rfind('-');
+        if (dash == std::string::npos ||
+            !base::isListed(replica.id.name.substr(dash + 1),
+                            "replica replicas follower secondary slave standby"))
+            return;
+        for (const Node* primary : byNamespace_[replica.id.ns])
+            for (const char* end : {"-primary", "-leader", "-master", ""})
+                if (primary->id.name == replica.id.name.substr(0, dash) + end &&
+                    tierOf(*primary) == Tier::Storage)
+                    add(replica, *primary);
+    }
+
 private:
     static std::int32_t scrapedPort(const api::Located& monitor, const Node& service) {
         for (const api::Located& endpoint : monitor.all("spec.endpoints"))
@@ -241,6 +255,8 @@ void addGuessedCalls(Graph& graph) {
             guesser.followDapr(node);
     for (const Node& node : graph.nodes)
         if (tierOf(node) == Tier::Storage) guesser.followName(node);
+    for (const Node& node : graph.nodes)
+        if (tierOf(node) == Tier::Storage) guesser.followPrimary(node);
     graph.sort();
 }
 

@@ -211,15 +211,18 @@ private:
                 continue;
             ports.insert(figure_.calls[c].ports.begin(), figure_.calls[c].ports.end());
         }
-        std::set<std::tuple<std::size_t, double, std::set<std::int32_t>>> written;
-        for (const auto& [tip, head] : heads) {
-            const auto& [line, ports] = head;
-            const FigureCall& call = figure_.calls[line];
-            // Arrowheads side by side share a port. A line with two heads has one at each head.
-            const bool isNew = written.emplace(call.to, std::get<2>(tip), ports).second;
-            if (!ports.empty() && (isNew || hasTwoHeads(figure_, call)))
-                words.atHead(line, {portsText(ports, 2), portsText(ports, 1)});
-        }
+        // Arrowheads on one side of a box share a port. A line with two heads has it first.
+        std::set<std::tuple<std::size_t, std::set<std::int32_t>, double>> written;
+        for (const bool twoHeads : {true, false})
+            for (const auto& [tip, head] : heads) {
+                const auto& [line, ports] = head;
+                const FigureCall& call = figure_.calls[line];
+                const std::tuple side{call.to, ports, std::get<2>(tip)};
+                if (!ports.empty() && hasTwoHeads(figure_, call) == twoHeads &&
+                    !written.contains(side) &&
+                    words.atHead(line, {portsText(ports, 2), portsText(ports, 1)}))
+                    written.insert(side);
+            }
     }
 
     bool nameCallers(LineWords& words, std::size_t call, double stem,
@@ -229,11 +232,10 @@ private:
         for (const std::size_t caller : callers) names.push_back(figure_.parts[caller].name);
         const std::string last = std::move(names.back());
         names.pop_back();
-        const bool named =
-            words.atStem(call, stem,
-                         sketch_.say({MAQUETA_TEXT("Board", "from {callers}"),
-                                      {{"callers", base::joined(names, ", ")}}}),
-                         sketch_.say({MAQUETA_TEXT("Board", "and {caller}"), {{"caller", last}}}));
+        const bool named = words.atStem(call, stem,
+                                        sketch_.say({MAQUETA_TEXT("Board", "from {callers} and"),
+                                                     {{"callers", base::joined(names, ", ")}}}),
+                                        last);
         if (named) namedCallers_.insert(callers);
         return named;
     }
@@ -328,9 +330,8 @@ private:
             const application::Edge& edge = survey_.graph().edges[*line.edge];
             reasons.insert(
                 edge.origin != application::EdgeOrigin::Guess ? MAQUETA_TEXT("Board", "likely call")
-                : edge.found.empty()
-                    ? MAQUETA_TEXT("Board", "guessed, without an address")
-                    : MAQUETA_TEXT("Board", "allowed by a NetworkPolicy, so likely a call"));
+                : edge.found.empty() ? MAQUETA_TEXT("Board", "guessed by name")
+                                     : MAQUETA_TEXT("Board", "guessed from a NetworkPolicy"));
         }
         return reasons.size() > 1 || survey_.options().fillsPage ? MAQUETA_TEXT("Board", "guessed")
                                                                  : reasons.begin()->data();
@@ -358,18 +359,12 @@ private:
                                         : MAQUETA_TEXT("Board", "calls, at this port"));
         if (anyLine([](const Connector& line) { return line.dashed && line.edge; }))
             sketch_.explain("Guess", whyGuessed());
-        else if (all && anyLine([](const Connector& line) { return line.dashed; }))
-            sketch_.explain("Guess", MAQUETA_TEXT("Board", "undeclared"));
         if (anyLine([](const Connector& line) { return line.problem.has_value(); }))
             sketch_.explain("Refused", MAQUETA_TEXT("Board", "fails"));
         if (all && anyPod(false)) sketch_.explain("FigurePod", MAQUETA_TEXT("Board", "pod"));
         if (anyPod(true)) sketch_.explain("UnreadyPod", MAQUETA_TEXT("Board", "not ready"));
         if (all && has(Role::Entry)) sketch_.explain("Entry", MAQUETA_TEXT("Board", "entry"));
-        if (hasOwnStores())
-            sketch_.explain(
-                "Store", MAQUETA_TEXT("Board", "beside a name: its own store ({n} in all)"),
-                {{"n",
-                  std::to_string(std::ranges::count_if(figure_.parts, &FigurePart::hasOwnStore))}});
+        if (hasOwnStores()) sketch_.explain("Store", MAQUETA_TEXT("Board", "has its own store"));
         if (all && has(Role::Store)) sketch_.explain("Store", MAQUETA_TEXT("Board", "store"));
         if (all && has(Role::Queue)) sketch_.explain("Queue", MAQUETA_TEXT("Board", "queue"));
         for (Board::Sign& sign : met)
@@ -406,7 +401,7 @@ void drawFigure(const Survey& survey, Board& board) {
     constexpr std::size_t manyParts = 12;
     const LayoutOptions& options = survey.options();
     FigureParts figure = partsOf(survey);
-    if (figure.parts.size() > manyParts) figure = withNumberedPartsFolded(std::move(figure));
+    if (figure.parts.size() > manyParts) figure = withShardsFolded(std::move(figure));
     // Folded groups have few lines, so all are drawn.
     const FigureParts whole = figure.frames.empty() ? FigureParts() : figure;
     figure = withOwnStoresFolded(withSharedPartsApart(std::move(figure), survey));

@@ -13,6 +13,7 @@ namespace {
 constexpr double mostEnlarged = 2;
 // More take long to lay out, and hardly fit a page with wider boxes or from left to right.
 constexpr std::size_t manyBlocks = 20;
+constexpr std::size_t mostInBoxes = 30; // More parts need low boxes.
 
 // Whether two callers have two targets in common.
 bool hasSharedTargets(const layered::Input& input) {
@@ -24,8 +25,21 @@ bool hasSharedTargets(const layered::Input& input) {
     return false;
 }
 
+double roomyWidth(double least) {
+    return std::max(least + 14, 104.0);
+}
+
 bool isInWholeRows(const ArrangedParts& all) {
     return !all.rightwards && !all.wrapped;
+}
+
+bool hasSameLayers(const ArrangedParts& one, const ArrangedParts& other) {
+    constexpr double nearly = 36;
+    return one.rightwards
+               ? one.bounds.h <= other.bounds.h + nearly
+               : std::ranges::equal(one.boxes, other.boxes, [](const Box& a, const Box& b) {
+                     return std::abs(a.y - b.y) < nearly;
+                 });
 }
 
 bool hasWideFan(const FigureParts& figure) {
@@ -44,8 +58,8 @@ std::size_t bendsOf(const ArrangedParts& all) {
 
 class PartArranger : PartBlocks {
 public:
-    PartArranger(const FigureParts& figure, Says says, const Survey& survey)
-        : PartBlocks(figure, says, survey) {
+    PartArranger(const FigureParts& figure, Says says, const Survey& survey, bool tall)
+        : PartBlocks(figure, says, survey, tall) {
         // Names are larger than other words, so a slide of names alone can be drawn smaller.
         const bool onlyNames =
             says == Says::Names && figure.frames.empty() && figure.knowsCalls &&
@@ -53,8 +67,7 @@ public:
                 return !part.hasCounts && !part.broken && part.role != FigurePart::Role::Group;
             });
         if (fills() && onlyNames) page_ = page_ * (figureName.px / figureSoft.px);
-        foot_ = footOf(*this);
-        if (page_.y > 0) page_.y = std::max(page_.y / 3, page_.y - foot_.bounds.h);
+        if (page_.y > 0) page_.y = std::max(page_.y / 3, page_.y - footOf(*this).bounds.h);
     }
 
     ArrangedParts run() const {
@@ -147,44 +160,74 @@ private:
 
     // Lines and their words are easier to follow with more room, where the page has it.
     ArrangedParts withAir(layered::Input input, ArrangedParts tight) const {
-        const Point most = input.rightwards ? Point{1.5, 1.15} : Point{1.5, 1.45};
-        constexpr double roomyBox = 104, morePadding = 11, nearly = 36;
+        const Point most = input.rightwards ? Point{1.5, 1.15} : Point{1.8, 1.45};
         if (!fits(tight.bounds)) return tight;
-        for (const double least : {roomyBox, 0.0}) {
-            if (input.blocks.size() > manyBlocks) break;
-            layered::Input wide = input;
+        const auto isAsGood = [&](const ArrangedParts& one) {
+            return fits(one.bounds) &&
+                   layered::crossingsOf(one.routes) <= layered::crossingsOf(tight.routes);
+        };
+        if (layered::Input wide = input;
+            input.blocks.size() <= manyBlocks && tight.bounds.w < 0.95 * page_.x) {
             for (layered::Block& block : wide.blocks)
-                if (block.grows)
-                    block.width = std::max(block.width + morePadding, least), block.height += 3;
+                if (block.grows) block.width = roomyWidth(block.width);
             // The words at an arrowhead should end above its box.
             for (const layered::Link& link : wide.links)
                 if (double& width = wide.blocks[link.to].width;
-                    least > 0 && !wide.rightwards && link.words.y < 20)
+                    !wide.rightwards && link.words.y < 20)
                     width = std::max(width, 2 * (link.words.x - 8));
-            ArrangedParts one = placed(wide);
-            const bool sameLayers =
-                input.rightwards
-                    ? one.bounds.h <= tight.bounds.h + nearly
-                    : std::ranges::equal(one.boxes, tight.boxes, [](const Box& a, const Box& b) {
-                          return std::abs(a.y - b.y) < nearly;
-                      });
-            if (!fits(one.bounds) || !sameLayers || bendsOf(one) > bendsOf(tight) ||
-                layered::crossingsOf(one.routes) > layered::crossingsOf(tight.routes))
-                continue;
-            input = std::move(wide);
-            tight = std::move(one);
-            break;
+            if (ArrangedParts one = placed(wide);
+                isAsGood(one) && hasSameLayers(one, tight) && bendsOf(one) <= bendsOf(tight)) {
+                input = std::move(wide);
+                tight = std::move(one);
+            }
         }
         const double high = page_.y > 0 ? page_.y : most.y * tight.bounds.h;
         // A figure that is high already gains less from more height.
         input.stretch = {std::clamp(0.98 * page_.x / tight.bounds.w, 1.0, most.x),
-                         std::clamp(0.6 * high / tight.bounds.h,
+                         std::clamp(0.66 * high / tight.bounds.h,
                                     std::clamp(0.96 * high / tight.bounds.h, 1.0, 1.15), most.y)};
-        ArrangedParts airy = placed(input);
-        return fits(airy.bounds) &&
-                       layered::crossingsOf(airy.routes) <= layered::crossingsOf(tight.routes)
-                   ? airy
-                   : tight;
+        for (int round = 0; round < 3; ++round) {
+            if (ArrangedParts airy = placed(input); isAsGood(airy)) return airy;
+            input.stretch.x = 1 + 0.6 * (input.stretch.x - 1);
+        }
+        return tight;
+    }
+
+    // Narrow boxes grow into the free room beside them. A line that ends in a side gets shorter.
+    void widenBoxes(const layered::Input& input, ArrangedParts& all) const {
+        constexpr double fromOthers = 19, shortestToSide = 80;
+        const std::vector<Box> before = all.boxes;
+        const double left = all.bounds.centre().x - page_.x / 2;
+        for (std::size_t b = 0; b < before.size() && all.frames.empty(); ++b) {
+            const Box& box = before[b];
+            double by = std::min({(roomyWidth(input.blocks[b].width) - box.w) / 2, box.x - left,
+                                  left + page_.x - box.right()});
+            for (const Box& other : before)
+                if (&other != &box && other.y < box.bottom() && box.y < other.bottom())
+                    by = std::min(
+                        by,
+                        (std::max(other.x - box.right(), box.x - other.right()) - fromOthers) / 2);
+            std::vector<Point*> ends;
+            for (layered::Route& route : all.routes) {
+                std::vector<Point>& p = route.road.points;
+                const auto endsInSide = [&](Point& end, Point next) {
+                    if (end.y != next.y || !grown(box, 0.1).contains(end)) return false;
+                    by = std::min(by, std::abs(end.x - next.x) - shortestToSide);
+                    ends.push_back(&end);
+                    return true;
+                };
+                if (p.size() < 2 || endsInSide(p.front(), p[1]) ||
+                    endsInSide(p.back(), p[p.size() - 2]))
+                    continue;
+                while (by > 0 && route.road.crosses({box.x - by - fromOthers, box.y + 1,
+                                                     box.w + 2 * (by + fromOthers), box.h - 2}))
+                    by -= 2;
+            }
+            if (by <= 0 || !input.blocks[b].grows) continue;
+            all.boxes[b] = {box.x - by, box.y, box.w + 2 * by, box.h};
+            for (Point* end : ends) end->x += end->x < box.centre().x ? -by : by;
+        }
+        for (const Box& box : all.boxes) all.bounds = united(all.bounds, box);
     }
 
     std::vector<std::size_t> partsInLayers() const {
@@ -202,9 +245,8 @@ private:
 
     // Until then, `all` has only the boxes and routes of what is in the layers.
     void addFoot(ArrangedParts& all) const {
-        if (foot_.bounds.empty()) return;
-        ArrangedParts foot = foot_;
-        moveBy(foot, {all.bounds.centre().x - page_.x / 2, all.bounds.bottom()});
+        ArrangedParts foot = footOf(*this, all);
+        if (foot.bounds.empty()) return;
         put(all, partsInLayers(), callsInLayers(), all.bounds.corner(), foot);
         all.boxes = std::move(foot.boxes);
         all.routes = std::move(foot.routes);
@@ -228,6 +270,7 @@ private:
         alignLoneBlocks(input, noCallGroup);
         input.stems = !fills();
         input.tucks = fills();
+        input.alignsTops = !fills() && figure_.frames.contains(noCallGroup);
         ArrangedParts found = best(input);
         // A stem is not worth a crossing.
         if (layered::Input plain = input;
@@ -244,10 +287,11 @@ private:
             input.tucks = true;
             found = best(input);
         }
-        return fills() ? stretched(input, std::move(found)) : withAir(input, std::move(found));
+        if (fills()) return stretched(input, std::move(found));
+        found = withAir(input, std::move(found));
+        if (input.blocks.size() <= 2 * manyBlocks) widenBoxes(input, found);
+        return found;
     }
-
-    ArrangedParts foot_;
 };
 
 } // namespace
@@ -265,21 +309,38 @@ std::vector<std::string> pathTexts(const FigureCall& call) {
 }
 
 ArrangedParts arrangeParts(const FigureParts& figure, Says says, const Survey& survey) {
-    return PartArranger(figure, says, survey).run();
+    const bool tall = !survey.options().fillsPage && survey.options().pageHeight > 0 &&
+                      says != Says::Names && figure.parts.size() <= mostInBoxes;
+    ArrangedParts out = PartArranger(figure, says, survey, tall).run();
+    const bool tooHigh = !out.fits && out.bounds.w <= survey.options().pageWidth + 1;
+    return tall && tooHigh ? PartArranger(figure, says, survey, false).run() : out;
 }
 
 ArrangedParts arrangeWithMostDetail(FigureParts& figure, const Survey& survey) {
-    constexpr std::size_t fewParts = 9, mostWithPorts = 30;
+    constexpr std::size_t fewParts = 9;
     const LayoutOptions& options = survey.options();
     if (options.detail == application::Detail::Overview)
         return arrangeParts(figure, Says::Names, survey);
     ArrangedParts out;
     if (options.fillsPage && figure.parts.size() <= fewParts)
         out = arrangeParts(figure, Says::Images, survey);
-    if (!out.fits && (figure.knowsCalls || figure.parts.size() <= mostWithPorts))
+    const bool lists = !figure.knowsCalls && figure.parts.size() > mostInBoxes;
+    for (FigurePart& part : figure.parts) part.isListed = lists && !options.fillsPage;
+    if (!out.fits)
         out = arrangeParts(figure, figure.knowsCalls ? Says::Exceptions : Says::Ports, survey);
-    if (options.fillsPage || !options.positions.empty())
-        return out.fits ? out : arrangeParts(figure, Says::Names, survey);
+    if (options.fillsPage || !options.positions.empty()) {
+        if (!out.fits) out = arrangeParts(figure, Says::Names, survey);
+        if (out.fits || figure.knowsCalls || !options.positions.empty()) return out;
+        // The bands of a slide name as many parts as it has room for.
+        for (std::size_t most = mostInBoxes; most > 0; --most) {
+            FigureParts fewer = withLonePartsFolded(figure, most, survey);
+            if (ArrangedParts one = arrangeParts(fewer, Says::Names, survey); one.fits) {
+                figure = std::move(fewer);
+                return one;
+            }
+        }
+        return out;
+    }
     // Narrow boxes may let equal callees stand side by side.
     const bool narrows = out.fits && figure.knowsCalls && !isInWholeRows(out) && hasWideFan(figure);
     if (out.fits && !narrows) return out;

@@ -128,15 +128,21 @@ private:
             std::erase_if(inside, isOwner);
         }
         // All rows keep to the same columns, unless a name is much longer.
-        for (const double most = (head_ > 0 ? 1.46 : 1.25) * column;
+        for (const double most = (figure_.parts.front().isListed ? 2
+                                  : head_ > 0                    ? 1.46
+                                                                 : 1.25) *
+                                 column;
              const auto* parts : {&inside, &data})
             for (const std::size_t p : *parts)
                 if (sizeOf(p).x <= most) column = std::max(column, sizeOf(p).x);
         const double room = page_.x - indent_ - aroundBand + betweenColumns;
         const auto longest = double(std::max({inside.size(), data.size(), pairs.size()}));
         const double columns = std::min(longest, std::floor(room / (column + betweenColumns)));
-        const bool full = !fills() && columns >= 4;
+        const bool full =
+            !fills() && (columns >= 4 || (columns > 0 && figure_.parts.front().isListed));
         if (full) column = std::floor(room / columns) - betweenColumns;
+        if (!fills() && !full && columns > 0)
+            column = std::min(column + 44, std::floor(room / columns) - betweenColumns);
         const bool centred = !fills() && !full && pairs.empty();
         ArrangedParts out{.boxes = std::vector<Box>(figure_.parts.size()),
                           .routes = std::vector<layered::Route>(figure_.calls.size())};

@@ -31,7 +31,7 @@ private:
 
     static double widthOf(const Row& row);
     Row pods() const;
-    void addFacts(Says says);
+    void addFacts(Says says, const Survey& survey);
 
     const FigurePart& part_;
     double padding_; // Above and below its rows, together.

@@ -5,7 +5,8 @@
 
 namespace maqueta::diagram {
 
-// It has the width of the page, and begins at the origin. Only its own boxes and routes are set.
-ArrangedParts footOf(const PartBlocks& blocks);
+// Only its own boxes and routes are set. It has the width of the page, and follows `layers`. The
+// parts without a call move up into a lower corner of those, where one is free.
+ArrangedParts footOf(const PartBlocks& blocks, const ArrangedParts& layers = {});
 
 } // namespace maqueta::diagram

@@ -1,8 +1,10 @@
 // Makes a figure smaller by letting one part stand for several.
 #include "base/strings.h"
 #include "diagram/figure/parts.h"
+#include "picture/indices.h"
 
 #include <algorithm>
+#include <span>
 
 namespace maqueta::diagram {
 namespace {
@@ -23,7 +25,46 @@ auto lookOf(const FigureParts& figure, std::size_t index) {
             lines.emplace(call.from == index, call.from + call.to - index, call.ports, call.paths,
                           call.dashed, call.problem.has_value());
     return std::tuple(part.node->id.kind, part.role, part.group, part.facts, part.ports, part.bytes,
-                      part.pods, part.unready, part.broken, lines);
+                      part.broken, lines);
+}
+
+// Lets one part stand for all of a series, if they are enough and look alike.
+bool foldSeries(FigureParts& whole, const std::vector<std::size_t>& series, std::string name,
+                std::vector<bool>& folded) {
+    constexpr std::size_t leastParts = 3;
+    if (series.size() < leastParts || std::ranges::any_of(series, [&](std::size_t p) {
+            return folded[p] || lookOf(whole, p) != lookOf(whole, series.front());
+        }))
+        return false;
+    FigurePart& first = whole.parts[series.front()];
+    for (const std::size_t p : std::span(series).subspan(1)) {
+        folded[p] = true;
+        standFor(first, whole.parts[p]);
+        first.pods += whole.parts[p].pods;
+        first.unready += whole.parts[p].unready;
+        if (!first.hasBytesPerPod) first.bytes += whole.parts[p].bytes;
+    }
+    first.name = std::move(name);
+    std::erase(first.facts, first.node->id.kind);
+    first.facts.insert(first.facts.begin(),
+                       std::to_string(series.size()) + ' ' + first.node->id.kind + 's');
+    return true;
+}
+
+// The part itself comes first.
+std::vector<std::size_t> shardsOf(const FigureParts& figure, std::size_t index) {
+    std::vector<std::size_t> shards{index};
+    const std::string& name = figure.parts[index].node->id.name;
+    for (std::size_t p = 0; p < figure.parts.size(); ++p) {
+        const FigurePart& other = figure.parts[p];
+        if (other.pods == 0 || !other.node->id.name.starts_with(name + '-')) continue;
+        const auto label = other.node->labels.find("app.kubernetes.io/name");
+        if ((label != other.node->labels.end() && label->second == name &&
+             other.image == figure.parts[index].image) ||
+            base::wholeNumber<int>(std::string_view(other.node->id.name).substr(name.size() + 1)))
+            shards.push_back(p);
+    }
+    return shards;
 }
 
 } // namespace
@@ -41,44 +82,24 @@ void eraseParts(FigureParts& figure, const std::vector<bool>& marked) {
     for (FigureCall& call : figure.calls) call.from = place[call.from], call.to = place[call.to];
 }
 
-FigureParts withNumberedPartsFolded(FigureParts whole) {
-    constexpr std::size_t leastParts = 3;
-    std::map<std::string, std::map<int, std::size_t>> series; // By what precedes the number.
-    for (std::size_t p = 0; p < whole.parts.size(); ++p) {
-        const std::string& name = whole.parts[p].name;
-        const std::size_t digits = name.rfind('-') + 1;
-        if (const auto number = base::wholeNumber<int>(std::string_view(name).substr(digits));
-            number && whole.parts[p].pods > 0)
-            series[name.substr(0, digits)][*number] = p;
-    }
+FigureParts withShardsFolded(FigureParts whole) {
     std::vector<bool> folded(whole.parts.size());
-    for (const auto& [stem, parts] : series) {
-        const int least = parts.begin()->first, most = parts.rbegin()->first;
-        const auto look = lookOf(whole, parts.begin()->second);
-        if (parts.size() < leastParts || std::size_t(most - least) + 1 != parts.size() ||
-            std::ranges::any_of(
-                parts, [&](const auto& each) { return lookOf(whole, each.second) != look; }))
+    std::map<std::string, std::map<int, std::size_t>> numbered; // By what precedes the number.
+    for (std::size_t p = 0; p < whole.parts.size(); ++p) {
+        const std::string name = whole.parts[p].name;
+        if (whole.parts[p].pods == 0 || foldSeries(whole, shardsOf(whole, p), name, folded))
             continue;
-        FigurePart& first = whole.parts[parts.begin()->second];
-        for (const auto& [number, p] : parts)
-            if (number != least) folded[p] = true, standFor(first, whole.parts[p]);
-        first.name += "…" + std::to_string(most);
-        auto count = std::int32_t(parts.size());
-        // One that has no number may belong to them, too.
-        for (std::size_t p = 0; p < whole.parts.size(); ++p)
-            if (const FigurePart& bare = whole.parts[p]; bare.pods > 0 && bare.name + '-' == stem &&
-                                                         !folded[p] && lookOf(whole, p) == look) {
-                folded[p] = true;
-                standFor(first, bare);
-                first.name = bare.name;
-                ++count;
-                break;
-            }
-        first.pods *= count;
-        first.unready *= count;
-        std::erase(first.facts, first.node->id.kind);
-        first.facts.insert(first.facts.begin(),
-                           std::to_string(count) + ' ' + first.node->id.kind + 's');
+        const std::size_t digits = name.rfind('-') + 1;
+        if (const auto number = base::wholeNumber<int>(std::string_view(name).substr(digits)))
+            numbered[name.substr(0, digits)][*number] = p;
+    }
+    for (const auto& [stem, parts] : numbered) {
+        const int least = parts.begin()->first, most = parts.rbegin()->first;
+        std::vector<std::size_t> series;
+        for (const auto& [number, p] : parts) series.push_back(p);
+        if (std::size_t(most - least) + 1 == series.size())
+            foldSeries(whole, series, whole.parts[series.front()].name + "…" + std::to_string(most),
+                       folded);
     }
     eraseParts(whole, folded);
     return whole;
@@ -115,6 +136,27 @@ FigureParts withOwnStoresFolded(FigureParts whole) {
         !whole.sharedTitle.empty() || std::ranges::any_of(whole.calls, [&](const FigureCall& call) {
             return !isWayIn(whole.parts[call.from]);
         });
+    return whole;
+}
+
+FigureParts withLonePartsFolded(FigureParts whole, std::size_t most, const Survey& survey) {
+    std::vector<bool> folded(whole.parts.size()), linked = folded;
+    for (const FigureCall& call : whole.calls) linked[call.from] = linked[call.to] = true;
+    std::map<std::pair<FigurePart::Role, bool>, std::vector<std::size_t>> sorts;
+    for (const std::size_t p :
+         cluster::indicesBy(whole.parts.size(), [&](std::size_t i) { return whole.parts[i].name; }))
+        if (const FigurePart& part = whole.parts[p]; !linked[p] && !part.broken && part.node)
+            sorts[{part.role, part.hasOwnStore}].push_back(p);
+    for (const auto& [sort, parts] : sorts) {
+        if (parts.size() <= most + 1) continue;
+        FigurePart& rest = whole.parts[parts[most]];
+        for (const std::size_t p : std::span(parts).subspan(most + 1))
+            folded[p] = true, standFor(rest, whole.parts[p]);
+        rest.isRest = true;
+        rest.name = survey.say(
+            {MAQUETA_TEXT("Board", "{n} more"), {{"n", std::to_string(parts.size() - most)}}});
+    }
+    eraseParts(whole, folded);
     return whole;
 }
 

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <set>
 
 namespace maqueta::diagram {
 namespace {
@@ -14,22 +15,39 @@ using PodList = std::vector<const cluster::PodPicture*>;
 
 constexpr double barePodPitch = 18, namedPodPitch = 38;
 
-double namedWidthOf(const cluster::PodPicture& pod) {
-    return std::max(barePodPitch, labelWidth(pod.workload, figurePlain) + 3);
-}
-
-// Each line has its width. There is none if a name is wider than the room.
-std::vector<std::pair<PodList, double>> linesOfNames(const PodList& pods, double width) {
-    std::vector<std::pair<PodList, double>> lines;
-    for (const cluster::PodPicture* pod : pods) {
-        if (namedWidthOf(*pod) > width - 2) return {};
-        if (lines.empty() || lines.back().second + namedWidthOf(*pod) > width - 2)
-            lines.emplace_back();
-        lines.back().first.push_back(pod);
-        lines.back().second += namedWidthOf(*pod);
+// Leaves out the words with which the names of all workloads begin.
+class PodNames {
+public:
+    explicit PodNames(const cluster::Picture& now) {
+        std::set<std::string_view> names;
+        for (const cluster::PodPicture& pod : now.pods) names.insert(pod.workload);
+        if (names.size() < 2) return;
+        const std::string_view first = *names.begin();
+        const auto shared = std::ranges::mismatch(first, *names.rbegin()).in1 - first.begin();
+        prefix_ = first.substr(0, std::size_t(shared)).rfind('-') + 1;
     }
-    return lines;
-}
+
+    std::string of(const cluster::PodPicture& pod) const { return pod.workload.substr(prefix_); }
+    double widthOf(const cluster::PodPicture& pod) const {
+        return std::max(barePodPitch, labelWidth(of(pod), figurePlain) + 3);
+    }
+
+    // Each line has its width. There is none if a name is wider than the room.
+    std::vector<std::pair<PodList, double>> linesOf(const PodList& pods, double width) const {
+        std::vector<std::pair<PodList, double>> lines;
+        for (const cluster::PodPicture* pod : pods) {
+            if (widthOf(*pod) > width - 2) return {};
+            if (lines.empty() || lines.back().second + widthOf(*pod) > width - 2)
+                lines.emplace_back();
+            lines.back().first.push_back(pod);
+            lines.back().second += widthOf(*pod);
+        }
+        return lines;
+    }
+
+private:
+    std::size_t prefix_ = 0; // Its length.
+};
 
 PodList podsAt(const cluster::Picture& now, std::uint32_t machine) {
     PodList pods;
@@ -39,15 +57,16 @@ PodList podsAt(const cluster::Picture& now, std::uint32_t machine) {
     return pods;
 }
 
-void sketchNamedPods(Sketch& sketch, const PodList& pods, const Box& room) {
-    const auto lines = linesOfNames(pods, room.w);
+void sketchNamedPods(Sketch& sketch, const PodList& pods, const PodNames& names, const Box& room) {
+    const auto lines = names.linesOf(pods, room.w);
     double y = room.centre().y - namedPodPitch * double(lines.size()) / 2 + 11;
     for (const auto& [line, width] : lines) {
         double x = room.x;
         for (const cluster::PodPicture* pod : line) {
-            const double cell = namedWidthOf(*pod) + (room.w - width) / double(line.size());
+            const double cell = names.widthOf(*pod) + (room.w - width) / double(line.size());
             sketch.pod({x + cell / 2, y}, 9, pod->ns, pod->workload, !pod->running);
-            sketch.remark({x + cell / 2, y + 18}, pod->workload, figurePlain, Label::Align::Middle);
+            sketch.remark({x + cell / 2, y + 18}, names.of(*pod), figurePlain,
+                          Label::Align::Middle);
             x += cell;
         }
         y += namedPodPitch;
@@ -112,10 +131,11 @@ void sketchMachine(Sketch& sketch, const cluster::Picture& now, std::uint32_t ma
 
 double heightOfNamedPods(const cluster::Picture& now, const std::vector<std::uint32_t>& machines,
                          double width) {
+    const PodNames names(now);
     std::size_t most = 1;
     for (const std::uint32_t machine : machines) {
         const PodList pods = podsAt(now, machine);
-        const std::size_t lines = linesOfNames(pods, width).size();
+        const std::size_t lines = names.linesOf(pods, width).size();
         if (lines == 0 && !pods.empty()) return std::numeric_limits<double>::infinity();
         most = std::max(most, lines);
     }
@@ -125,7 +145,7 @@ double heightOfNamedPods(const cluster::Picture& now, const std::vector<std::uin
 void sketchPods(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine, const Box& room,
                 bool named) {
     const PodList pods = podsAt(now, machine);
-    named ? sketchNamedPods(sketch, pods, room) : sketchBarePods(sketch, pods, room);
+    named ? sketchNamedPods(sketch, pods, PodNames(now), room) : sketchBarePods(sketch, pods, room);
     for (const cluster::PodPicture* pod : pods)
         sketch.explain(pod->running ? "Pod" : "UnreadyPod",
                        pod->running ? MAQUETA_TEXT("Board", "pod")

@@ -4,11 +4,18 @@
 
 namespace maqueta::diagram {
 
-PartBlocks::PartBlocks(const FigureParts& figure, Says says, const Survey& survey)
+PartBlocks::PartBlocks(const FigureParts& figure, Says says, const Survey& survey, bool tall)
     : figure_(figure)
     , says_(says)
     , survey_(survey)
-    , page_{survey.options().pageWidth, survey.options().pageHeight} {}
+    , page_{survey.options().pageWidth, survey.options().pageHeight}
+    , tall_(tall) {}
+
+Point PartBlocks::sizeOf(std::size_t part) const {
+    const Point size = Face(figure_.parts[part], says_, survey_).size();
+    return tall_ && figure_.parts[part].role != FigurePart::Role::Visitors ? size + Point{0, 9}
+                                                                           : size;
+}
 
 layered::Input PartBlocks::inputOf(const std::vector<std::size_t>& parts,
                                    const std::vector<std::size_t>& calls) const {
@@ -59,7 +66,8 @@ layered::Input PartBlocks::inputOf(const std::vector<std::size_t>& parts,
 
 void PartBlocks::sortByName(layered::Input& input, const std::vector<std::size_t>& parts) const {
     for (std::size_t b = 0; b < parts.size(); ++b)
-        input.blocks[b].key.insert(0, figure_.parts[parts[b]].name + ' ');
+        input.blocks[b].key.insert(
+            0, figure_.parts[parts[b]].isRest ? "~" : figure_.parts[parts[b]].name + ' ');
 }
 
 ArrangedParts placed(const layered::Input& input) {

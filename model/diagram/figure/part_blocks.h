@@ -7,12 +7,10 @@ namespace maqueta::diagram {
 
 class PartBlocks {
 protected:
-    PartBlocks(const FigureParts& figure, Says says, const Survey& survey);
+    PartBlocks(const FigureParts& figure, Says says, const Survey& survey, bool tall);
 
     bool fills() const { return survey_.options().fillsPage; }
-    Point sizeOf(std::size_t part) const {
-        return Face(figure_.parts[part], says_, survey_).size();
-    }
+    Point sizeOf(std::size_t part) const;
     bool hasEntryPorts() const {
         return says_ == Says::Ports || (says_ == Says::Names && !figure_.knowsCalls && !fills());
     }
@@ -26,6 +24,7 @@ protected:
     Says says_;
     const Survey& survey_;
     Point page_;
+    bool tall_; // Boxes are higher than their words need.
 };
 
 ArrangedParts placed(const layered::Input& input);

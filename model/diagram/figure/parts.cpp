@@ -88,9 +88,12 @@ private:
                                 .name = node.id.name});
         part.isHub = plan.hubCallers > 0;
         if (const auto* service = node.as<application::Service>()) {
-            part.facts = {service->externalName.empty()
-                              ? survey_.say({MAQUETA_TEXT("Board", "Service only")})
-                              : service->externalName};
+            part.lacksPods =
+                !service->selector.empty() && survey_.from(node.id, EdgeType::Selects).empty();
+            part.facts = {!service->externalName.empty() ? service->externalName
+                          : part.lacksPods
+                              ? survey_.say({MAQUETA_TEXT("Board", "Service without pods")})
+                              : survey_.say({MAQUETA_TEXT("Board", "Service only")})};
         } else if (other && other->routes && plan.tier == application::Tier::Entry) {
             part.role = Role::Entry;
             part.facts = {std::exchange(part.name, node.id.kind)};
@@ -176,13 +179,16 @@ private:
                     part.ports.insert(port.port);
                 }
         if (!workload) return;
+        std::int64_t perPod = 0, shared = 0;
         for (const application::ClaimTemplate& claim : workload->claimTemplates)
-            part.bytes += claim.bytes;
+            perPod += claim.bytes;
         std::set<ObjectId> counted(workload->madeClaims.begin(), workload->madeClaims.end());
         for (const std::size_t edge : survey_.from(id, EdgeType::Uses))
             if (const auto* claim = graph_.find(graph_.edges[edge].to)->as<application::Claim>();
                 claim && counted.insert(graph_.edges[edge].to).second)
-                part.bytes += claim->bytes;
+                shared += claim->bytes;
+        part.hasBytesPerPod = shared == 0;
+        part.bytes = shared == 0 ? perPod : shared + perPod * part.pods;
     }
 
     void addDoor(const application::Node& node, const std::string& group) {
@@ -234,13 +240,14 @@ private:
         const application::Problem& problem = graph_.problems[plan.problems.front()];
         if (problem.kind != application::Problem::Kind::Service) return;
         const bool abroad = problem.target.ns != problem.object.ns;
-        FigurePart& part = add(
-            {.key = plan.key,
-             .role = Role::Missing,
-             .group = plan.group,
-             .name = problem.target.name + (abroad ? '.' + problem.target.ns : ""),
-             .facts = {survey_.say({problem.certain ? MAQUETA_TEXT("Board", "no such Service")
-                                                    : MAQUETA_TEXT("Board", "not declared")})}});
+        FigurePart& part =
+            add({.key = plan.key,
+                 .role = Role::Missing,
+                 .group = plan.group,
+                 .name = problem.target.name + (abroad ? '.' + problem.target.ns : ""),
+                 .facts = {survey_.say({problem.certain
+                                            ? MAQUETA_TEXT("Board", "no such Service")
+                                            : MAQUETA_TEXT("Board", "not in the manifests")})}});
         part.isHub = plan.hubCallers > 0;
         part.problem = plan.problems.front();
         part.broken = problem.certain;
@@ -311,7 +318,11 @@ private:
         FigureCall* call =
             problem.target.kind == "Service" ? callOf(problem.object.text(), target) : nullptr;
         if (call) {
-            if (problem.certain) call->problem = index;
+            // The address is written, so only the box that it leads to is dashed.
+            if (problem.certain)
+                call->problem = index;
+            else
+                call->dashed = false;
             if (problem.port != 0) call->ports.insert(problem.port);
             addPaths(problem.object, problem.target, *call);
         } else if (const auto holder = home_.find(problem.object.text());

@@ -23,22 +23,26 @@ struct FigurePart {
     std::int32_t pods = 0, unready = 0;
     std::optional<std::size_t> problem = {}; // Index into Graph::problems.
     bool broken = false;
-    bool narrow = false;      // Several pods stand below its name.
-    bool keepsPods = false;   // It shows its pods even with Says::Names.
-    bool isApiServer = false; // It is dark, as in the architecture.
-    bool hasOwnStore = false; // That store has no box, and is among `services`.
-    bool hasNamesake = false; // Only its facts tell this entry from another.
-    bool isHub = false;       // Most parts call it.
-    bool hasCounts = false;   // Its facts count calls that have no line.
-    bool lacksLines = false;  // Some of its calls are only counted.
-    bool atFoot = false;      // It stands in a frame below the layers, which no line leaves.
+    bool hasBytesPerPod = false; // Each of its pods has volumes of that size.
+    bool lacksPods = false;      // It is a Service whose pods are not in the manifests.
+    bool narrow = false;         // Several pods stand below its name.
+    bool isListed = false;       // One of many in bands. Its name stands left, and its port right.
+    bool isRest = false;         // It counts the parts that have no room, and stands last.
+    bool keepsPods = false;      // It shows its pods even with Says::Names.
+    bool isApiServer = false;    // It is dark, as in the architecture.
+    bool hasOwnStore = false;    // That store has no box, and is among `services`.
+    bool hasNamesake = false;    // Only its facts tell this entry from another.
+    bool isHub = false;          // Most parts call it.
+    bool hasCounts = false;      // Its facts count calls that have no line.
+    bool lacksLines = false;     // Some of its calls are only counted.
+    bool atFoot = false;         // It stands in a frame below the layers, which no line leaves.
 };
 
 struct FigureCall {
     std::size_t from = 0, to = 0; // Indices of parts.
     std::set<std::int32_t> ports = {};
     std::vector<std::string> paths = {}; // Or the name that a side file gives it.
-    bool dashed = true;                  // All that it stands for are guesses, or lead nowhere.
+    bool dashed = true;                  // All that it stands for are guesses.
     std::optional<std::size_t> edge = {}, problem = {};
     bool pathsInBox = false; // They are among the facts of its target.
 };
@@ -74,8 +78,11 @@ void eraseParts(FigureParts& figure, const std::vector<bool>& marked);
 std::vector<std::size_t> callsToOwnStores(const FigureParts& figure);
 // Where there are many of those, a sign in its caller's box stands for each store.
 FigureParts withOwnStoresFolded(FigureParts whole);
-// "store-0…2" stands for three or more workloads that differ only in their number.
-FigureParts withNumberedPartsFolded(FigureParts whole);
+// "store-0…2" stands for three or more workloads that differ only in their number, and "store" for
+// as many shards that bear its name in their label app.kubernetes.io/name.
+FigureParts withShardsFolded(FigureParts whole);
+// Of the parts without a line, `most` stay of each sort. One box counts the others.
+FigureParts withLonePartsFolded(FigureParts whole, std::size_t most, const Survey& survey);
 // Puts one part in the place of each group.
 FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey);
 

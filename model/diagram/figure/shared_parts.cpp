@@ -33,7 +33,10 @@ public:
             parts_[call.from].lacksLines = parts_[call.to].lacksLines = true;
         moveToFoot();
         for (std::size_t p = 0; p < parts_.size(); ++p)
-            if (monitors_[p] || parts_[p].isHub) addCounts(p);
+            if (monitors_[p] || parts_[p].isHub)
+                addCounts(p);
+            else
+                explainLackOfLines(p);
         leaveOut();
         return std::move(figure_);
     }
@@ -108,9 +111,19 @@ private:
                  : MAQUETA_TEXT("Board", "Shared parts, without their lines to the rest")});
     }
 
+    // It would seem to take no part in the application.
+    void explainLackOfLines(std::size_t index) {
+        const auto calls = std::size_t(std::ranges::count(counted_, index, &FigureCall::from));
+        if (calls > 0 && !base::findBy(figure_.calls, &FigureCall::from, index) &&
+            !base::findBy(figure_.calls, &FigureCall::to, index))
+            parts_[index].facts.push_back(
+                survey_.count(calls, MAQUETA_TEXT("Board", "calls {n} shared part"),
+                              MAQUETA_TEXT("Board", "calls {n} shared parts")));
+    }
+
     void addCounts(std::size_t index) {
         FigurePart& part = parts_[index];
-        std::size_t callers = 0, targets = 0;
+        std::size_t callers = 0, targets = 0, lastCaller = 0;
         std::vector<std::string> facts;
         for (const FigureCall& call : counted_) {
             if (call.to == index && isWayIn(parts_[call.from]))
@@ -118,7 +131,7 @@ private:
                                              {{"entry", parts_[call.from].name},
                                               {"path", base::joined(call.paths, " ")}}}));
             else if (call.to == index)
-                ++callers;
+                ++callers, lastCaller = call.from;
             if (call.from == index && parts_[call.to].role != FigurePart::Role::Missing) ++targets;
         }
         // Beside lines, a count is of further calls.
@@ -129,13 +142,16 @@ private:
             }));
         // The title of the frame says that lines are missing. Outside it, only a count does.
         const std::size_t worthSaying = part.atFoot ? 4 : 1;
-        if (targets >= worthSaying)
+        if (targets >= worthSaying && !(part.atFoot && part.isHub))
             facts.insert(facts.begin(),
                          more ? survey_.count(targets, MAQUETA_TEXT("Board", "calls {n} more part"),
                                               MAQUETA_TEXT("Board", "calls {n} more parts"))
                               : survey_.count(targets, MAQUETA_TEXT("Board", "calls {n} part"),
                                               MAQUETA_TEXT("Board", "calls {n} parts")));
-        if (callers > 0 && callers + drawn >= worthSaying)
+        if (callers == 1)
+            facts.insert(facts.begin(), survey_.say({MAQUETA_TEXT("Board", "called by {part}"),
+                                                     {{"part", parts_[lastCaller].name}}}));
+        else if (callers > 0 && callers + drawn >= worthSaying)
             facts.insert(facts.begin(),
                          survey_.count(callers + drawn, MAQUETA_TEXT("Board", "called by {n} part"),
                                        MAQUETA_TEXT("Board", "called by {n} parts")));

@@ -464,7 +464,10 @@ private:
         const std::size_t disc =
             sketch_.box(Form::Card, {0, y + 3, 22, 22}, std::to_string(index_ + 1), Mark::Dark);
         sketch_.name(disc, tinted(figureBold, Tint::Inverse));
-        const std::string says = sentence();
+        // A panel has one sentence, and the first says most.
+        std::string says = sentence();
+        if (const std::size_t stop = says.find(". "); stop != std::string::npos)
+            says.erase(stop + 1);
         Element& words = sketch_[sketch_.box(Form::Remark,
                                              {indent, y, options_.pageWidth - indent, line}, says)];
         Shortfall ignored;

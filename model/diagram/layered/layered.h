@@ -68,8 +68,9 @@ struct Input {
     // Callers with the same targets join in one upright stem before their trunk branches. That is
     // easier to follow than a shared track, and needs more height.
     bool stems = false;
-    bool tucks = true;      // A frame of lone blocks may become narrow, to fill a free corner.
-    Point stretch = {1, 1}; // Factors for the distances between blocks.
+    bool tucks = true;       // A frame of lone blocks may become narrow, to fill a free corner.
+    bool alignsTops = false; // Unconnected parts side by side begin level, instead of ending so.
+    Point stretch = {1, 1};  // Factors for the distances between blocks.
 
     friend bool operator==(const Input&, const Input&) = default;
 };

@@ -7,6 +7,8 @@
 namespace maqueta::diagram::layered {
 namespace {
 
+constexpr double costOfLastBend = 150;
+
 struct Attempt {
     Indices order;
     std::vector<double> xs;
@@ -49,13 +51,17 @@ public:
             moveEachCell();
     }
 
-    // While lines cross, a small graph is improved from other starts. The first is the order with
-    // the fewest crossings, which may have lost only for its width.
+    // While lines cross or stray, a small graph is improved from other starts. The first is the
+    // order with the fewest crossings, which may have lost only for its width.
     void uncross() {
         constexpr std::size_t fewCells = 32, mostStarts = 4;
         if (!polished_ || cells_.all.size() > fewCells || !graph_.groups.empty()) return;
         improve();
-        for (std::size_t start = 0; best_.crossings() > 1 && start < mostStarts; ++start) {
+        const auto isFlawed = [&] {
+            return best_.crossings() > 1 ||
+                   (spacing_.stems && costOfDetours(best_.xs) >= costOfLastBend);
+        };
+        for (std::size_t start = 0; isFlawed() && start < mostStarts; ++start) {
             Attempt first =
                 std::exchange(best_, start == 0 ? clearest_ : attempt(orderOf(cells_, start)));
             moveEachCell();
@@ -166,6 +172,13 @@ private:
                          lane = xs[cells_.pins[hops[0].lower].cell],
                          to = xs[cells_.pins[hops[1].lower].cell];
             cost += 0.5 * (std::abs(from - lane) + std::abs(lane - to) - std::abs(from - to));
+            // Nor should it bend just before the only target that it has left.
+            const Cells::Hop& last = hops.back();
+            const std::size_t upper = cells_.pins[last.upper].cell;
+            if (std::abs(xs[upper] - xs[cells_.pins[last.lower].cell]) > 1 &&
+                std::ranges::count(cells_.all[upper].down, cells_.nets[last.net].channel,
+                                   &Cell::Tie::channel) == 1)
+                cost += costOfLastBend;
         }
         return cost;
     }
@@ -199,10 +212,9 @@ private:
                     (spacing_.forWindow ? 0 : costOfExcess * made.excess);
         if (!spacing_.forWindow) made.cost += costOfDetours(made.xs) + costOfDisorder(made.order);
         // Words stand right of their arrowhead, unless the page ends there.
-        constexpr double forWords = 54, costOfOtherSide = 150;
+        constexpr double costOfOtherSide = 150;
         for (const Arc& arc : graph_.arcs)
-            if (spacing_.stems && arc.words > 0 &&
-                made.xs[arc.to] + forWords > std::max(width, spacing_.widest))
+            if (spacing_.stems && made.xs[arc.to] + arc.port > std::max(width, spacing_.widest))
                 made.cost += costOfOtherSide;
         // The way in should be the figure's axis.
         for (std::size_t v = 0; v < cells_.vertices && !spacing_.forWindow; ++v)

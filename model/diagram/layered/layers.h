@@ -40,6 +40,7 @@ struct Arc {
     int style = 0;
     double words = 0; // The length of line that they need before the arrowhead.
     double name = 0;  // The width that its words need beside a lane.
+    double port = 0;  // The width of the words beside its arrowhead.
     friend auto operator<=>(const Arc&, const Arc&) = default;
 };
 

@@ -81,7 +81,8 @@ Digraph digraphOf(const Input& input, bool across, DrawnPart& part) {
                    0,
                    link.style,
                    across ? link.words.x : link.words.y,
-                   across ? 0 : link.name};
+                   across ? 0 : link.name,
+                   across ? 0 : link.words.x};
     };
     std::ranges::stable_sort(part.links, {}, arcOf);
     for (const std::size_t l : part.links) graph.arcs.push_back(arcOf(l));
@@ -206,7 +207,7 @@ private:
     // It rises from below as far as it can, but no further than to the foot of the page so far.
     // Only what has no lines goes into a free corner of another part.
     Point freePlace(const Box& size, bool tucks) const {
-        const Point apart{betweenParts * in_.stretch.x,
+        const Point apart{betweenParts * in_.stretch.x * (in_.stems && !tucks ? 2.5 : 1),
                           betweenParts * (tucks || in_.rightwards
                                               ? std::min(in_.stretch.y * in_.stretch.y, 2.0)
                                               : 1.6)};
@@ -216,7 +217,7 @@ private:
         std::optional<Point> best;
         for (const double x : lefts) {
             if (best && (x < 0 || x + size.w > in_.pageWidth)) continue;
-            double y = std::max(0.0, out_.bounds.bottom() - size.h);
+            double y = in_.alignsTops ? 0 : std::max(0.0, out_.bounds.bottom() - size.h);
             for (const Box& other : tucks ? taken_ : parts_)
                 if (other.x < x + size.w + apart.x - 0.5 && x < other.right() + apart.x - 0.5)
                     y = std::max(y, other.bottom() + apart.y);

@@ -50,6 +50,24 @@ Indices callOrder(const Digraph& graph) {
     return order;
 }
 
+// Moves each vertex on until it stands after all its callers. Returns the last layer.
+std::size_t followCallers(const Indices& order, const std::vector<Indices>& next, Indices& ranks) {
+    std::size_t last = 0;
+    for (const std::size_t v : order)
+        for (const std::size_t child : next[v]) {
+            ranks[child] = std::max(ranks[child] == noIndex ? 0 : ranks[child], ranks[v] + 1);
+            last = std::max(last, ranks[child]);
+        }
+    return last;
+}
+
+std::size_t lengthOfArcs(const std::vector<Indices>& next, const Indices& ranks) {
+    std::size_t length = 0;
+    for (std::size_t v = 0; v < next.size(); ++v)
+        for (const std::size_t child : next[v]) length += ranks[child] - ranks[v];
+    return length;
+}
+
 // Numbers the layers from 0, in the order of their keys.
 template <class Key>
 void renumber(Indices& ranks, const Key& keyOf) {
@@ -103,23 +121,26 @@ Indices ranksOf(const Digraph& graph, const Spacing& spacing) {
     }
     // The first layer is the visitors' alone.
     Indices ranks(count, noIndex);
-    std::size_t last = 0;
-    for (const std::size_t v : order) {
-        if (!called[v] && next[v].empty()) continue;
-        if (!called[v]) ranks[v] = graph.vertices[v].stands == Stands::First ? 0 : 1;
-        last = std::max(last, ranks[v]);
-        for (const std::size_t child : next[v])
-            ranks[child] = std::max(ranks[child] == noIndex ? 0 : ranks[child], ranks[v] + 1);
-    }
+    for (const std::size_t v : order)
+        if (!called[v] && !next[v].empty())
+            ranks[v] = graph.vertices[v].stands == Stands::First ? 0 : 1;
+    const std::size_t last = followCallers(order, next, ranks);
     for (const std::size_t v : order)
         if (called[v] && next[v].empty() && graph.vertices[v].stands == Stands::Last)
             ranks[v] = last;
-    for (const std::size_t v : order) {
-        if (called[v] || next[v].empty() || ranks[v] == 0) continue;
-        // What nobody calls moves on to what it calls, so that its lines are short.
-        ranks[v] =
-            ranks[std::ranges::min(next[v], {}, [&](std::size_t to) { return ranks[to]; })] - 1;
-    }
+    // What nobody calls moves on, and its targets with it, while that shortens the lines.
+    for (const std::size_t v : order)
+        while (!called[v] && !next[v].empty() && ranks[v] > 0) {
+            Indices later = ranks;
+            later[v] = std::max(
+                ranks[v] + 1,
+                ranks[std::ranges::min(next[v], {}, [&](std::size_t to) { return ranks[to]; })] -
+                    1);
+            if (followCallers(order, next, later) > last ||
+                lengthOfArcs(next, later) >= lengthOfArcs(next, ranks))
+                break;
+            ranks = std::move(later);
+        }
     addLoneVertices(graph, spacing, ranks);
     renumber(ranks, [&](std::size_t v) { return ranks[v]; });
     return ranks;

@@ -10,18 +10,19 @@ FigureLegend::FigureLegend(const Look& look, std::vector<CanvasSign> signs,
     : look_(look), signs_(std::move(signs)), words_(words), width_(width) {}
 
 double FigureLegend::flow(Drawing* d) const {
-    constexpr double signRoom = 31, signMiddle = 13, row = 21, between = 13, baseline = 15;
+    constexpr double signRoom = 31, signMiddle = 13, row = 21, between = 17, baseline = 15;
     const Words soft{.ink = look_(Tone::InkSoft)};
     QPointF at;
     for (const CanvasSign& sign : signs_) {
-        const double width = signRoom + textWidth(look_, sign.brief, soft);
+        const double half = std::min(9.0, 14 / sign.wide), toWords = 2 * half * sign.wide + 5;
+        const double width = toWords + textWidth(look_, sign.brief, soft);
         if (at.x() > 0 && at.x() + width > width_) at = {0, at.y() + row};
-        if (d) sign.paint(*d, at + QPointF(signMiddle, row / 2), std::min(9.0, 14 / sign.wide));
-        if (d) d->text(at + QPointF(signRoom, baseline), sign.brief, soft);
+        if (d) sign.paint(*d, at + QPointF(half * sign.wide, row / 2), half);
+        if (d) d->text(at + QPointF(toWords, baseline), sign.brief, soft);
         at.rx() += width + between;
     }
     const auto fitsBeside = [&](const QString& text) {
-        return at.x() > 0 && at.x() + between + textWidth(look_, text, soft) <= width_;
+        return at.x() > 0 && at.x() + textWidth(look_, text, soft) <= width_;
     };
     const bool brief =
         !fitsBeside(words_.foot) && !words_.briefFoot.isEmpty() && fitsBeside(words_.briefFoot);

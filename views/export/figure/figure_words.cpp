@@ -250,10 +250,7 @@ QString figureFoot(const diagram::Board& board, std::size_t mostKinds) {
             parts << howManyOfKind(count, toQString(kind));
         else
             others += count;
-    if (others > 0)
-        parts << (parts.isEmpty() ? ExportText::tr("%1 objects")
-                                  : ExportText::tr("%1 other objects"))
-                     .arg(others);
+    if (others > 0) parts << ExportText::tr("%1 others").arg(others);
     return parts.isEmpty() ? QString() : ExportText::tr("Not drawn: %1").arg(parts.join(", "));
 }
 
@@ -396,7 +393,7 @@ FigureWords figureWords(const Frame& frame, const diagram::Board* board,
     } else if (board->isFigure) {
         words.counts = toQString(board->common);
         words.foot = figureFoot(*board, 3);
-        words.briefFoot = figureFoot(*board, 1);
+        words.briefFoot = figureFoot(*board, 2);
     } else {
         words.counts = applicationCounts(frame);
         words.remarks = applicationRemarks(frame) + options.remarks;

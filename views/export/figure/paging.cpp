@@ -1,5 +1,6 @@
 #include "views/export/figure/paging.h"
 
+#include "base/strings.h"
 #include "diagram/board/board.h"
 #include "diagram/figure/sketch.h"
 #include "views/canvas/canvas_scene.h"
@@ -29,7 +30,10 @@ FigureDrawing withSignsOf(const diagram::Board& board, FigureDrawing drawing) {
              {},
              [sign = key](Drawing& d, QPointF at, double) { paintSign(d, sign, at); },
              {},
-             toQString(says)});
+             toQString(says),
+             base::isListed(key, "Call Guess Trunk Queue")   ? 1.45
+             : base::isListed(key, "Entry Lead Off Missing") ? 1.22
+                                                             : 1});
     const auto isSmall = [&](const diagram::Label& label) {
         return label.style.px <= drawing.smallestText;
     };

@@ -203,10 +203,10 @@ QPainterPath pathWithGaps(const diagram::Road& road, const std::vector<diagram::
 }
 
 // Dashes lie on a grid of the board, so lines that have joined do not fill each other's gaps. A
-// curve is wide, so that it has several and shows its direction. Returns their outline.
+// curve is one dash, so that it shows its direction. Returns their outline.
 QPainterPath dashesAlong(const diagram::Road& road, const std::vector<diagram::Point>& gaps,
                          diagram::Point origin, double width) {
-    constexpr double period = 6.5, dash = 4, radius = 12, step = 0.5, aroundGap = 5;
+    constexpr double period = 9, dash = 5.5, radius = 8, step = 0.5, aroundGap = 5;
     const QPainterPath whole = toQt(road, radius);
     const std::vector corners(road.points.begin() + 1, road.points.end() - 1);
     const int steps = int(whole.length() / step);
@@ -219,17 +219,9 @@ QPainterPath dashesAlong(const diagram::Road& road, const std::vector<diagram::P
                 return diagram::distance(point, {at.x(), at.y()}) < reach;
             };
         };
-        const auto corner = std::ranges::find_if(corners, isWithin(radius));
-        // Each half of a curve has the dashes of the straight line that it leaves.
-        diagram::Point straight{at.x(), at.y()};
-        if (corner != corners.end()) {
-            const auto axis = std::abs(at.x() - corner->x) < std::abs(at.y() - corner->y)
-                                  ? &diagram::Point::x
-                                  : &diagram::Point::y;
-            straight.*axis = (*corner).*axis;
-        }
-        const double along = straight.x + origin.x + straight.y + origin.y;
-        const bool drawn = std::abs(std::remainder(along, period)) <= dash / 2 &&
+        const double along = at.x() + origin.x + at.y() + origin.y;
+        const bool drawn = (std::ranges::any_of(corners, isWithin(radius)) ||
+                            std::abs(std::remainder(along, period)) <= dash / 2) &&
                            std::ranges::none_of(gaps, isWithin(aroundGap));
         if (drawn) down ? dashes.lineTo(at) : dashes.moveTo(at);
         down = drawn;
