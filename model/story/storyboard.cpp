@@ -74,16 +74,24 @@ Panel lastPanel(const Story& story, sim::Time shown, sim::Time now, const Pictur
     for (const auto& time : {story.tally.lastPodReady, story.tally.scheduler,
                              story.tally.controllerManager, story.tally.processBack})
         last = std::max(last, time.value_or(last));
-    const sim::Time judged = last + sim::seconds(2);
-    const bool early =
-        judged < now && conclusionOf(story, *pictureAt(judged)).says.text() == end.says.text();
     // Pods that are still ending would contradict the number in the sentence.
-    const auto ending = [](const cluster::Picture& picture) {
-        return std::ranges::count(picture.pods, cluster::PodLook::Terminating,
-                                  &cluster::PodPicture::look);
+    const auto hasNoMoreEnding = [&](const cluster::Picture& picture) {
+        const auto ending = [](const cluster::Picture& each) {
+            return std::ranges::count(each.pods, cluster::PodLook::Terminating,
+                                      &cluster::PodPicture::look);
+        };
+        return ending(picture) <= ending(*present);
     };
-    const auto then = !early ? present : pictureAt(last <= shown ? judged : last);
-    const auto picture = ending(*then) > ending(*present) ? present : then;
+    constexpr sim::Duration shortestWait = sim::seconds(2);
+    auto picture = present;
+    for (sim::Duration wait = shortestWait; last + wait < now; wait = wait * 2) {
+        const auto then = pictureAt(last + wait);
+        if (!hasNoMoreEnding(*then) || conclusionOf(story, *then).says.text() != end.says.text())
+            continue;
+        const auto atOnce = wait == shortestWait && last > shown ? pictureAt(last) : then;
+        picture = hasNoMoreEnding(*atOnce) ? atOnce : then;
+        break;
+    }
     return {picture,
             nullptr,
             {end.outcome == Outcome::Open ? MAQUETA_TEXT("Story", "So far")

@@ -1334,14 +1334,6 @@
         <translation>sin manifiesto</translation>
     </message>
     <message>
-        <source>calls {n} shared part</source>
-        <translation>llama a {n} parte compartida</translation>
-    </message>
-    <message>
-        <source>calls {n} shared parts</source>
-        <translation>llama a {n} partes compartidas</translation>
-    </message>
-    <message>
         <source>from {callers} and</source>
         <translation>de {callers} y</translation>
     </message>
@@ -1364,6 +1356,14 @@
     <message>
         <source>called by {part}</source>
         <translation>lo llama {part}</translation>
+    </message>
+    <message>
+        <source>not in the namespace {ns}</source>
+        <translation>no está en el namespace {ns}</translation>
+    </message>
+    <message>
+        <source>calls {parts}</source>
+        <translation>llama a {parts}</translation>
     </message>
 </context>
 <context>
@@ -4214,6 +4214,10 @@
     <message>
         <source>%1 others</source>
         <translation>otros %1</translation>
+    </message>
+    <message>
+        <source>1 other</source>
+        <translation>otro más</translation>
     </message>
 </context>
 <context>

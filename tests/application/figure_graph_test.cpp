@@ -135,9 +135,14 @@ private Q_SLOTS:
     }
 
     void aReplicaOfAStoreIsGuessedToCallItsPrimary() {
-        QCOMPARE(edges(figure(unit("redis-follower") + unit("redis-leader"))),
-                 "redis-follower?redis-leader");
-        QCOMPARE(edges(figure(unit("web-replica") + unit("web-primary"))), "");
+        const auto pair = [](const QString& first, const QString& second) {
+            return edges(
+                figure(unit("kv-follower").replace("image: kv-follower", "image: " + first) +
+                       unit("kv-leader").replace("image: kv-leader", "image: " + second)));
+        };
+        QCOMPARE(pair("redis", "redis"), "kv-follower?kv-leader");
+        QCOMPARE(pair("redis", "mongo"), "");
+        QCOMPARE(pair("nginx", "nginx"), "");
     }
 
     void onlyTheBoxOfAnUndeclaredTargetIsDashed() {

@@ -41,6 +41,15 @@ Encoded encodeOutline(const ExportSource& source, const PictureOptions& options,
     return {QByteArray::fromStdString(asText(outline))};
 }
 
+// On the screen, the calls of many Services run in one bundle, which only hovering tells apart.
+Encoded encodeDrawIo(const ExportSource& source, const PictureOptions& asked,
+                     const Progress& progress) {
+    PictureOptions options = asked;
+    if (options.subject == cluster::Subject::Traffic && !options.figure && options.only.isEmpty())
+        options.figure.emplace();
+    return encodeOutline<diagram::writeDrawIo>(source, options, progress);
+}
+
 Encoded encodeBoard(const ExportSource& source, const PictureOptions& options, const Progress&) {
     if (!options.isPaperBoard())
         return {.why = ExportText::tr("JSON describes only the print layout of the application")};
@@ -103,7 +112,7 @@ constexpr FormatInfo formatTable[] = {
      .nature = Nature::Film,
      .opens = true},
     {.format = DrawIo,
-     .write = encodeOutline<diagram::writeDrawIo>,
+     .write = encodeDrawIo,
      .name = "drawio",
      .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Shapes to edit (draw.io)"),

@@ -18,6 +18,12 @@ bool selectorMatches(const api::Located& written, const Labels& labels) {
     return selector.matches(map);
 }
 
+// The image of a workload, without its tag.
+std::string programOf(const Node& node) {
+    const auto* workload = node.as<Workload>();
+    return workload ? workload->mainImage.substr(0, workload->mainImage.find_last_of(":@")) : "";
+}
+
 class CallGuesser {
 public:
     explicit CallGuesser(Graph& graph) : graph_(graph) {
@@ -114,7 +120,7 @@ public:
         for (const Node* primary : byNamespace_[replica.id.ns])
             for (const char* end : {"-primary", "-leader", "-master", ""})
                 if (primary->id.name == replica.id.name.substr(0, dash) + end &&
-                    tierOf(*primary) == Tier::Storage)
+                    programOf(*primary) == programOf(replica))
                     add(replica, *primary);
     }
 

@@ -227,7 +227,10 @@ private:
 
     bool nameCallers(LineWords& words, std::size_t call, double stem,
                      const std::set<std::size_t>& callers) {
-        if (namedCallers_.contains(callers)) return true;
+        // A slide of names alone has no smaller words.
+        if (namedCallers_.contains(callers) ||
+            (survey_.options().fillsPage && arranged_.says == Says::Names))
+            return true;
         std::vector<std::string> names;
         for (const std::size_t caller : callers) names.push_back(figure_.parts[caller].name);
         const std::string last = std::move(names.back());
@@ -367,6 +370,10 @@ private:
         if (hasOwnStores()) sketch_.explain("Store", MAQUETA_TEXT("Board", "has its own store"));
         if (all && has(Role::Store)) sketch_.explain("Store", MAQUETA_TEXT("Board", "store"));
         if (all && has(Role::Queue)) sketch_.explain("Queue", MAQUETA_TEXT("Board", "queue"));
+        if (!all && !figure_.knowsCalls && !hasOwnStores() && callsToOwnStores(figure_).empty() &&
+            std::ranges::count_if(figure_.parts, &FigurePart::pods) > 1)
+            sketch_.explain("Remark",
+                            MAQUETA_TEXT("Board", "No call between these workloads is known."));
         for (Board::Sign& sign : met)
             if (all || sign.key == "Trunk") board_.signs.push_back(std::move(sign));
         keepLegendInOneLine();

@@ -198,10 +198,18 @@ private:
         constexpr double fromOthers = 19, shortestToSide = 80;
         const std::vector<Box> before = all.boxes;
         const double left = all.bounds.centre().x - page_.x / 2;
+        const bool wideAlready =
+            !std::ranges::equal(before, input.blocks, {}, &Box::w, &layered::Block::width);
         for (std::size_t b = 0; b < before.size() && all.frames.empty(); ++b) {
             const Box& box = before[b];
-            double by = std::min({(roomyWidth(input.blocks[b].width) - box.w) / 2, box.x - left,
-                                  left + page_.x - box.right()});
+            double wanted = wideAlready ? box.w : roomyWidth(box.w);
+            // Boxes in one column are either of one width, or clearly not.
+            for (const Box& other : before)
+                if (const double width = wideAlready ? other.w : roomyWidth(other.w);
+                    std::abs(other.centre().x - box.centre().x) < 1 && width < wanted + 12)
+                    wanted = std::max(wanted, width);
+            double by =
+                std::min({(wanted - box.w) / 2, box.x - left, left + page_.x - box.right()});
             for (const Box& other : before)
                 if (&other != &box && other.y < box.bottom() && box.y < other.bottom())
                     by = std::min(
@@ -268,7 +276,7 @@ private:
         if (!input.places.empty()) return placed(input);
         sortByName(input, parts);
         alignLoneBlocks(input, noCallGroup);
-        input.stems = !fills();
+        input.stems = !fills() || hasSharedTargets(input);
         input.tucks = fills();
         input.alignsTops = !fills() && figure_.frames.contains(noCallGroup);
         ArrangedParts found = best(input);
@@ -283,7 +291,8 @@ private:
                 found = std::move(one);
             }
         }
-        if (!fits(found.bounds) && std::exchange(input.stems, false)) {
+        if ((!fits(found.bounds) || (fills() && found.wrapped)) &&
+            std::exchange(input.stems, false)) {
             input.tucks = true;
             found = best(input);
         }
@@ -324,6 +333,7 @@ ArrangedParts arrangeWithMostDetail(FigureParts& figure, const Survey& survey) {
     ArrangedParts out;
     if (options.fillsPage && figure.parts.size() <= fewParts)
         out = arrangeParts(figure, Says::Images, survey);
+    if (out.wrapped) out.fits = false; // Images are not worth a broken layer.
     const bool lists = !figure.knowsCalls && figure.parts.size() > mostInBoxes;
     for (FigurePart& part : figure.parts) part.isListed = lists && !options.fillsPage;
     if (!out.fits)

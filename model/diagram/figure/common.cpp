@@ -34,10 +34,11 @@ std::string sharedPiece(const Workloads& workloads, const PiecesOf& piecesOf) {
     return best;
 }
 
+// A number alone is no name.
 std::vector<std::string> prefixesOf(const std::string& name) {
     std::vector<std::string> prefixes;
     for (std::size_t at = name.find('-', 2); at != std::string::npos; at = name.find('-', at + 1))
-        prefixes.push_back(name.substr(0, at + 1));
+        if (!base::isDigit(name[at + 1])) prefixes.push_back(name.substr(0, at + 1));
     return prefixes;
 }
 
@@ -54,7 +55,8 @@ std::string shortenNames(const Survey& survey, FigureParts& figure, const Worklo
     const std::string prefix = sharedPiece(workloads, prefixesOf),
                       ending = sharedPiece(workloads, endingsOf);
     const auto shortOf = [&](std::string_view name) {
-        if (name.starts_with(prefix) && name.size() > prefix.size())
+        if (name.starts_with(prefix) && name.size() > prefix.size() &&
+            !base::isDigit(name[prefix.size()]))
             name.remove_prefix(prefix.size());
         if (name.ends_with(ending) && name.size() > ending.size() + 1)
             name.remove_suffix(ending.size());

@@ -7,7 +7,7 @@ namespace maqueta::diagram {
 namespace {
 
 constexpr double faceRow = 17, usualPadding = 14, betweenItems = 4, lidOfStore = 12,
-                 endOfQueue = 20;
+                 endOfQueue = 24;
 
 constexpr std::int32_t mostPods = 8; // More are counted.
 
@@ -142,7 +142,7 @@ std::size_t Face::draw(Sketch& sketch, const Box& box) const {
     sketch[body].problem = part_.problem;
     sketch[body].broken = part_.broken;
     sketch[body].hollow = part_.role == Role::Missing || part_.lacksPods;
-    const Point middle = box.centre() + Point{part_.role == Role::Queue ? -endOfQueue / 3 : 0,
+    const Point middle = box.centre() + Point{part_.role == Role::Queue ? -0.4 * endOfQueue : 0,
                                               part_.role == Role::Store ? lidOfStore / 3 : 0};
     // Its rows and their items stand further apart where the box has room to spare.
     const Point spare = Point{box.w, box.h} - size();

@@ -109,7 +109,8 @@ bool LineWords::atHead(std::size_t line, const std::vector<std::string>& texts) 
                               labelWidth(other.label->text, figureCode) + 2 * betweenWords,
                               size.y});
         }
-        auto corner = placeBeside(tip, before, size, first, first, 8);
+        auto corner = placeBeside(tip, before, size, first + 3, first + 3, 8);
+        if (!corner) corner = placeBeside(tip, before, size, first, first, 8);
         taken_.resize(taken);
         if (!corner && repeats) return true;
         if (!corner) corner = placeBeside(tip, before, size, 4, farthest, 0);

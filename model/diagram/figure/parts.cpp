@@ -240,14 +240,20 @@ private:
         const application::Problem& problem = graph_.problems[plan.problems.front()];
         if (problem.kind != application::Problem::Kind::Service) return;
         const bool abroad = problem.target.ns != problem.object.ns;
+        const bool hasNamesake =
+            std::ranges::any_of(graph_.nodes, [&](const application::Node& node) {
+                return node.id.kind == "Service" && node.id.name == problem.target.name;
+            });
         FigurePart& part =
             add({.key = plan.key,
                  .role = Role::Missing,
                  .group = plan.group,
                  .name = problem.target.name + (abroad ? '.' + problem.target.ns : ""),
-                 .facts = {survey_.say({problem.certain
-                                            ? MAQUETA_TEXT("Board", "no such Service")
-                                            : MAQUETA_TEXT("Board", "not in the manifests")})}});
+                 .facts = {
+                     survey_.say({problem.certain ? MAQUETA_TEXT("Board", "no such Service")
+                                  : hasNamesake ? MAQUETA_TEXT("Board", "not in the namespace {ns}")
+                                                : MAQUETA_TEXT("Board", "not in the manifests"),
+                                  {{"ns", problem.target.ns}}})}});
         part.isHub = plan.hubCallers > 0;
         part.problem = plan.problems.front();
         part.broken = problem.certain;

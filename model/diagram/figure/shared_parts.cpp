@@ -113,12 +113,13 @@ private:
 
     // It would seem to take no part in the application.
     void explainLackOfLines(std::size_t index) {
-        const auto calls = std::size_t(std::ranges::count(counted_, index, &FigureCall::from));
-        if (calls > 0 && !base::findBy(figure_.calls, &FigureCall::from, index) &&
+        std::set<std::string> targets;
+        for (const FigureCall& call : counted_)
+            if (call.from == index) targets.insert(parts_[call.to].name);
+        if (!targets.empty() && !base::findBy(figure_.calls, &FigureCall::from, index) &&
             !base::findBy(figure_.calls, &FigureCall::to, index))
-            parts_[index].facts.push_back(
-                survey_.count(calls, MAQUETA_TEXT("Board", "calls {n} shared part"),
-                              MAQUETA_TEXT("Board", "calls {n} shared parts")));
+            parts_[index].facts.push_back(survey_.say({MAQUETA_TEXT("Board", "calls {parts}"),
+                                                       {{"parts", base::joined(targets, ", ")}}}));
     }
 
     void addCounts(std::size_t index) {

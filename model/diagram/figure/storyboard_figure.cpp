@@ -268,7 +268,6 @@ private:
 
     // A worker, or a machine of an external etcd.
     void addRow(const std::string& name, const Box& box) {
-        constexpr double pitch = 15;
         const cluster::MachinePicture* machine = now_.machine(name);
         const cluster::ProcessPicture* member = now_.processOn(machine, Kind::Etcd);
         const bool changed = member ? hasChanged(name, Kind::Etcd)
@@ -280,7 +279,7 @@ private:
         double x = box.x + 20 + labelWidth(labels.front().text, figureBold);
         const double right =
                          box.right() - 8 -
-                         (labels.size() > 1 ? labelWidth(labels.back().text, figureBold) + 6 : 0),
+                         (labels.size() > 1 ? labelWidth(labels.back().text, figureBold) + 8 : 0),
                      y = box.centre().y;
         if (member) return addState(made, *member, {x + 4, y}, changed || !before_);
         std::vector<std::pair<bool, const cluster::PodPicture*>> pods; // The new ones come last.
@@ -294,6 +293,9 @@ private:
                               &pod);
         }
         std::ranges::stable_sort(pods, {}, [](const auto& pod) { return pod.first; });
+        // Pods get a little smaller before any is only counted.
+        const double fitting = (right - x) / std::max(1.0, double(pods.size()) - 1),
+                     pitch = fitting < 9 ? 15 : std::min(15.0, fitting - 0.05);
         const auto room = std::size_t(std::max(0.0, (right - x) / pitch + 1));
         if (pods.size() > room && room > 0) {
             const std::size_t hidden = pods.size() - (room > 2 ? room - 2 : 0);
@@ -302,11 +304,11 @@ private:
             x += 2 * pitch;
         }
         for (std::size_t i = 0; i < std::min(room, pods.size()); ++i)
-            addPod(*pods[i].second, {x + pitch * double(i), y}, pods[i].first);
+            addPod(*pods[i].second, {x + pitch * double(i), y}, pods[i].first, pitch / 2 - 0.1);
     }
 
-    void addPod(const cluster::PodPicture& pod, Point at, bool strong) {
-        sketch_[sketch_.pod(at, 7.4, pod.ns, pod.workload, !pod.running)].mark =
+    void addPod(const cluster::PodPicture& pod, Point at, bool strong, double radius = 7.4) {
+        sketch_[sketch_.pod(at, radius, pod.ns, pod.workload, !pod.running)].mark =
             strong ? Mark::None : Mark::Pale;
         sketch_.explain(pod.running ? "Pod" : "UnreadyPod",
                         pod.running ? MAQUETA_TEXT("Board", "pod")
@@ -358,7 +360,7 @@ private:
 
     double addRecords(const std::vector<story::Named>& records, double y) {
         constexpr double width = 98, height = 22, mostWaiting = 4;
-        const std::size_t most = hasSnapshot(*board_.story) ? 3 : 4;
+        const std::size_t most = hasSnapshot(*board_.story) ? 3 : records.size() == 5 ? 5 : 4;
         const double middle = y + height / 2;
         double x = sketch_[sketch_.remark({2, middle},
                                           sketch_.say({MAQUETA_TEXT("Board", "etcd's records")}),

@@ -221,6 +221,9 @@ private:
             for (const Box& other : tucks ? taken_ : parts_)
                 if (other.x < x + size.w + apart.x - 0.5 && x < other.right() + apart.x - 0.5)
                     y = std::max(y, other.bottom() + apart.y);
+            // Rows that are nearly level look like a slip.
+            for (const Box& other : taken_)
+                if (in_.stems && x > 0 && other.w > 1 && std::abs(other.y - y) < 8) y = other.y;
             if (!best || y < best->y - 0.5 || (y < best->y + 0.5 && x < best->x)) best = {x, y};
         }
         return *best;

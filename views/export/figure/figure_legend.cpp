@@ -10,7 +10,7 @@ FigureLegend::FigureLegend(const Look& look, std::vector<CanvasSign> signs,
     : look_(look), signs_(std::move(signs)), words_(words), width_(width) {}
 
 double FigureLegend::flow(Drawing* d) const {
-    constexpr double signRoom = 31, signMiddle = 13, row = 21, between = 17, baseline = 15;
+    constexpr double signRoom = 31, signMiddle = 13, row = 21, between = 15, baseline = 15;
     const Words soft{.ink = look_(Tone::InkSoft)};
     QPointF at;
     for (const CanvasSign& sign : signs_) {

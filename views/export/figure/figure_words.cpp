@@ -246,11 +246,12 @@ QString figureFoot(const diagram::Board& board, std::size_t mostKinds) {
     QStringList parts;
     qsizetype others = 0;
     for (const auto& [kind, count] : sorted)
-        if (std::size_t(parts.size()) < mostKinds - (sorted.size() > mostKinds ? 1 : 0))
+        if (std::size_t(parts.size()) < mostKinds)
             parts << howManyOfKind(count, toQString(kind));
         else
             others += count;
-    if (others > 0) parts << ExportText::tr("%1 others").arg(others);
+    if (others > 0)
+        parts << howMany(others, ExportText::tr("1 other"), ExportText::tr("%1 others"));
     return parts.isEmpty() ? QString() : ExportText::tr("Not drawn: %1").arg(parts.join(", "));
 }
 
@@ -392,8 +393,8 @@ FigureWords figureWords(const Frame& frame, const diagram::Board* board,
         words.foot = board ? QString() : dotted({options.source, clusterFoot(frame)});
     } else if (board->isFigure) {
         words.counts = toQString(board->common);
-        words.foot = figureFoot(*board, 3);
-        words.briefFoot = figureFoot(*board, 2);
+        words.foot = figureFoot(*board, 2);
+        words.briefFoot = figureFoot(*board, 1);
     } else {
         words.counts = applicationCounts(frame);
         words.remarks = applicationRemarks(frame) + options.remarks;

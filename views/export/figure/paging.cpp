@@ -33,6 +33,7 @@ FigureDrawing withSignsOf(const diagram::Board& board, FigureDrawing drawing) {
              toQString(says),
              base::isListed(key, "Call Guess Trunk Queue")   ? 1.45
              : base::isListed(key, "Entry Lead Off Missing") ? 1.22
+             : key == "Remark"                               ? 0.01
                                                              : 1});
     const auto isSmall = [&](const diagram::Label& label) {
         return label.style.px <= drawing.smallestText;

@@ -202,26 +202,42 @@ QPainterPath pathWithGaps(const diagram::Road& road, const std::vector<diagram::
     return path;
 }
 
-// Dashes lie on a grid of the board, so lines that have joined do not fill each other's gaps. A
-// curve is one dash, so that it shows its direction. Returns their outline.
-QPainterPath dashesAlong(const diagram::Road& road, const std::vector<diagram::Point>& gaps,
-                         diagram::Point origin, double width) {
+// Dashes lie on a grid of the board, and a stretch that lines share is drawn by the first. Corners
+// and forks are solid, so that they show their direction. Returns the outline of all that.
+QPainterPath dashesAlong(const diagram::Board& board, const diagram::Connector& own,
+                         const diagram::Road& road, const std::vector<diagram::Point>& gaps,
+                         double width) {
     constexpr double period = 9, dash = 5.5, radius = 8, step = 0.5, aroundGap = 5;
+    const diagram::Point origin = own.road.points.front();
+    std::vector<diagram::Point> corners;
+    std::vector<const diagram::Road*> earlier;
+    for (const diagram::Connector& line : board.connectors) {
+        if (line.dashed != own.dashed || line.problem.has_value() != own.problem.has_value())
+            continue;
+        for (std::size_t i = 1; i + 1 < line.road.points.size(); ++i)
+            if (own.road.crosses(diagram::squareAround(line.road.points[i], 0.1)))
+                corners.push_back(line.road.points[i] - origin);
+        if (std::less()(&line, &own)) earlier.push_back(&line.road);
+    }
     const QPainterPath whole = toQt(road, radius);
-    const std::vector corners(road.points.begin() + 1, road.points.end() - 1);
     const int steps = int(whole.length() / step);
     QPainterPath dashes;
     bool down = false;
     for (int i = 0; i <= steps; ++i) {
         const QPointF at = whole.pointAtPercent(whole.percentAtLength(i * step));
+        const diagram::Point onBoard = origin + diagram::Point{at.x(), at.y()};
         const auto isWithin = [&](double reach) {
             return [&, reach](diagram::Point point) {
                 return diagram::distance(point, {at.x(), at.y()}) < reach;
             };
         };
-        const double along = at.x() + origin.x + at.y() + origin.y;
+        const auto covers = [&](const diagram::Road* other) {
+            return other->crosses(diagram::squareAround(onBoard, 0.1));
+        };
+        const bool inDash = i * step < dash / 2 ||
+                            std::abs(std::remainder(onBoard.x + onBoard.y, period)) <= dash / 2;
         const bool drawn = (std::ranges::any_of(corners, isWithin(radius)) ||
-                            std::abs(std::remainder(along, period)) <= dash / 2) &&
+                            (inDash && std::ranges::none_of(earlier, covers))) &&
                            std::ranges::none_of(gaps, isWithin(aroundGap));
         if (drawn) down ? dashes.lineTo(at) : dashes.moveTo(at);
         down = drawn;
@@ -355,7 +371,7 @@ void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Conn
     if (!dangles) road.points.back() = tip - way * std::min(length, arrowheadLength - 2);
     const bool dashed = connector.problem || connector.dashed;
     if (dashed && board.onPaper)
-        d.fill(dashesAlong(road, gaps, connector.road.points.front(), width), ink);
+        d.fill(dashesAlong(board, connector, road, gaps, width), ink);
     else
         d.stroke(pathWithGaps(road, gaps), ink, width,
                  dashed ? QVector<double>{5, 4} : QVector<double>());

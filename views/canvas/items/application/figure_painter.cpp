@@ -146,7 +146,7 @@ bool paintFigureSign(Drawing& d, std::string_view sign, QPointF at, diagram::Tin
             d.strokeAt(at, toQt(way, 3), ink, 1.4);
         }
     else
-        return false;
+        return sign == "Remark"; // It has only its words.
     return true;
 }
 
