@@ -13,6 +13,7 @@
 #include <QScopeGuard>
 #include <QSignalSpy>
 #include <QSpinBox>
+#include <QtEndian>
 
 using namespace maqueta;
 using tests::waitMs;
@@ -226,8 +227,13 @@ private Q_SLOTS:
         length->setValue(1);
         field("Scale")->setCurrentIndex(field("Scale")->findText(QString::fromUtf8("1×")));
         const QString path = stage_.folder() + "/film.gif";
+        const QSize previewed = box()->options().size;
         exportTo(path);
-        QVERIFY(read(path).startsWith("GIF89a"));
+        const QByteArray gif = read(path);
+        QVERIFY(gif.startsWith("GIF89a"));
+        QCOMPARE(QSize(qFromLittleEndian<quint16>(gif.data() + 6),
+                       qFromLittleEndian<quint16>(gif.data() + 8)),
+                 previewed);
     }
 
     void theClipboardHasPixelsAndShapes() {

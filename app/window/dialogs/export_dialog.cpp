@@ -304,6 +304,8 @@ views::PictureOptions ExportDialog::options() const {
     options.caption = caption_->isChecked() && !isWebPage();
     if (wantsLesson() || (isWebPage() && what() == What::Everything))
         options.size = views::webPictureSize;
+    // An animation may open on an empty cluster, and keeps one size.
+    if (options.film) options.size = views::sizeOf(scene_.source->frame, options);
     options.document = document_->isChecked();
     options.secrets = views::infoOf(format()).opens && secrets_->isChecked();
     return options;

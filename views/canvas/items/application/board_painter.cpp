@@ -325,6 +325,7 @@ void paintShape(Drawing& d, const diagram::Board& board, const diagram::Element&
 
 void paintElement(Drawing& d, const diagram::Board& board, const diagram::Element& element,
                   bool hovered) {
+    if (element.form == BoardForm::Button && !d.look().controls) return;
     const QRectF box(0, 0, element.box.w / board.larger, element.box.h / board.larger);
     const bool paper = board.onPaper;
     if (board.isFigure)
