@@ -78,19 +78,19 @@ private:
         step.frame.transits = nullptr;
         step.bold = inLanguage(beat.question->text);
         step.question.emplace().why = inLanguage(beat.question->why);
-        QVector<views::Part> offered;
         for (const lessons::Question::Answer& answer : beat.question->answers) {
             step.question->answers << inLanguage(answer.text);
             step.question->right << answer.right;
-            if (const views::Part part = views::partNamed(answer.part)) offered << part;
         }
-        if (!offered.isEmpty()) step.frame.focus = offered;
+        step.frame.focus = views::partsToChoose(*beat.question);
+        step.frame.step = nullptr;
     }
 
     // After the last sentence all of the cluster counts again.
     WebStep& addLast(const QString& heading, const lessons::Words& words) {
         WebStep& step = add(heading);
         step.frame.focus.clear();
+        step.frame.step = nullptr;
         step.frame.transits = nullptr;
         step.rest = inLanguage(words);
         step.remark = inLanguage(lesson_.note);

@@ -56,6 +56,12 @@ void Branches::show(std::uint32_t branch, sim::Time at) {
     const std::optional<sim::Time> parting = journal.parting(journal.current(), branch);
     playhead_.pause();
     if (compared_ && compared_->branch() == branch) stopComparing();
+    std::optional<LessonShow>& lesson = playhead_.lesson_;
+    if (lesson && journal.current() == 0) lesson->leave({lookahead_, playhead_.movie_});
+    if (lesson && branch == 0) {
+        branchFilms_.insert_or_assign(journal.current(), lookahead_.branchFilm());
+        return playhead_.resumeLesson();
+    }
     const auto begin = journal.branches()[branch].begin;
     const bool otherBegin = begin.get() != journal.begin();
     branchFilms_.insert_or_assign(journal.current(), lookahead_.branchFilm());

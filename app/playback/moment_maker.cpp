@@ -32,14 +32,18 @@ void MomentMaker::tell(Moment& moment) {
         frame.caption = {.bold = tr("This cluster is running."),
                          .rest = tr("Add a worker, drag in a Deployment, or switch a machine off."),
                          .welcomes = true};
-    else if (lesson_ && (!lesson_->over() || !director.storyAt(movie_)))
-        frame.caption = captionOf(told);
+    else if (lesson_ && (!lesson_->isLeft() || !director.storyAt(movie_)))
+        frame.caption = lesson_->questionCaption(told).value_or(captionOf(told));
     else
         narrator_.tell(moment, director, says());
     if (lesson_) frame.focus = lesson_->focus(told, movie_);
+    // A lesson's sentence has the arrow of the story, where that tells the same beat.
+    if (told && told->step && !frame.focus.isEmpty() && !lesson_->questionCaption(told))
+        frame.step = told->step;
     const bool schedules = isAboutScheduling(told) && (frame.step || told->cue >= 0);
-    frame.verdicts = schedules || (lesson_ && !lesson_->over() && frame.focus.isEmpty());
-    frame.messages = lesson_ && !lesson_->over();
+    frame.verdicts = schedules || (lesson_ && !lesson_->isLeft() && frame.focus.isEmpty());
+    frame.messages = frame.teaches = lesson_ && !lesson_->isLeft();
+    frame.verdicts = frame.verdicts && !frame.asks;
     if (schedules) frame.toldPod = told->beat.object;
 }
 

@@ -10,7 +10,8 @@ namespace maqueta::app {
 namespace {
 
 constexpr double filmAheadMs = 4000;
-constexpr double longestStepMs = 900; // Whoever asks for the next step has read this one.
+constexpr double longestStepMs = 900;        // Whoever asks for the next step has read this one.
+constexpr double longestLessonStepMs = 2500; // Its messages need time to be seen.
 // A request travels for this long at most while a command waits, at this many times its pace.
 constexpr double hurriedLagMs = 1800;
 constexpr double hurriedRate = 6;
@@ -78,8 +79,12 @@ bool Playhead::moveOn(double wallMs) {
     const auto question = lesson_ ? lesson_->nextQuestion(film(), movie_) : std::nullopt;
     if (question && next >= *question) {
         next = std::max(movie_, *question);
-        lesson_->ask(film(), movie_);
-        pause();
+        if (movie_ >= *question) {
+            if (playing_ && lesson_->lingers(told(), movie_, step)) return true;
+            playsAfterAnswer_ = playing_;
+            pause();
+            return lesson_->ask(told());
+        }
     }
     if (const auto turn = movieOfTurn(); turn && next >= *turn) {
         next = *turn;
@@ -136,7 +141,7 @@ void Playhead::hurry(double wallMs) {
 }
 
 bool Playhead::knowsWhatComes() const {
-    return run_ || (lesson_ && !lesson_->over()) || movie_ < shown() ||
+    return run_ || (lesson_ && !lesson_->isLeft()) || movie_ < shown() ||
            history_.journal().forksAt(history_.now());
 }
 
@@ -153,7 +158,7 @@ bool Playhead::timePasses() const {
 
 void Playhead::play() {
     cancelRun();
-    if (lesson_) lesson_->skipQuestion();
+    if (lesson_ && !lesson_->answer({})) lesson_->endExplaining();
     playing_ = true;
     pausedByUndo_ = false;
     pauseAt_.reset(); // of a step that still runs
@@ -187,7 +192,7 @@ void Playhead::changeSpeed(bool faster) {
 }
 
 void Playhead::setBuilding(bool building) {
-    if (building && pacing_ == diagram::Pacing::Story && (!lesson_ || lesson_->over())) {
+    if (building && pacing_ == diagram::Pacing::Story && (!lesson_ || lesson_->isLeft())) {
         const double rate = rate_;
         setSpeed(diagram::Pacing::Clock, 1);
         storyRate_ = rate;
@@ -213,8 +218,36 @@ void Playhead::reshootAfterShown() {
 
 // --- steps
 
+void Playhead::resumeLesson() {
+    LessonShow::Bookmark place = lesson_->resume();
+    history_.switchTo(0, place.film.film().simulatedAt(place.movie));
+    lookahead_ = std::move(place.film);
+    movie_ = place.movie;
+    ++reshoots_;
+    if (storyRate_)
+        pacing_ = diagram::Pacing::Story, rate_ = *std::exchange(storyRate_, std::nullopt);
+    lookahead_.setPacing(pacing_, rate_);
+}
+
+// A question takes two steps: it is asked, and its answer is shown. Returns false when this step
+// is neither.
+bool Playhead::stepAtQuestion() {
+    // A step that is still under way ends at once.
+    if (pauseAt_ && !playing_) {
+        movie_ = *pauseAt_;
+        lookahead_.show(movie_);
+        history_.advance(std::max(history_.now(), std::min(film().simulatedAt(movie_),
+                                                           turn_.value_or(sim::Time::never()))));
+    }
+    pause();
+    playsAfterAnswer_ = false;
+    const bool stays = lesson_->answer({}) || lesson_->ask(told());
+    lesson_->endExplaining();
+    return stays;
+}
+
 void Playhead::stepForward() {
-    if (lesson_) lesson_->skipQuestion();
+    if (inLesson() && stepAtQuestion()) return;
     pause();
     explored_ = true;
     lookahead_.runAhead(history_, movie_ + filmAheadMs);
@@ -234,18 +267,22 @@ void Playhead::stepForward() {
                                                film().movieAt(last->beat.at + untilConclusion)));
     if (!next && !inLesson()) next = film().nextBeat(movie_);
     pauseAt_ = next.value_or(film().end());
-    if (!inLesson()) stepRate_ = (*pauseAt_ - movie_) / longestStepMs;
+    stepRate_ = (*pauseAt_ - movie_) / (inLesson() ? longestLessonStepMs : longestStepMs);
 }
 
 void Playhead::stepBack() {
     pause();
-    const std::optional<double> beat = film().previousBeat(movie_);
-    if (!lesson_ || lesson_->over()) {
-        const diagram::Director::Told* step = told();
-        if (step && step->story && movie_ < step->readUntil())
-            step = lookahead_.director().toldAt(std::nextafter(step->movie, 0.0));
-        return void(scrub(step && step->movie < movie_ ? step->movie : beat.value_or(0)));
-    }
+    if (lesson_ && !lesson_->isLeft()) return stepBackInLesson();
+    const diagram::Director::Told* step = told();
+    if (step && step->story && movie_ < step->readUntil())
+        step = lookahead_.director().toldAt(std::nextafter(step->movie, 0.0));
+    scrub(step && step->movie < movie_ ? step->movie : film().previousBeat(movie_).value_or(0));
+}
+
+void Playhead::stepBackInLesson() {
+    playsAfterAnswer_ = false;
+    if (lesson_->askAgain(told())) return;
+    if (lesson_->asks()) return lesson_->moveTo(told());
     // From within a beat to the one before it, at last to where the stage is ready. What went on
     // after the last one is gone through beat by beat, as forwards.
     const diagram::Director::Told* before = nullptr;
@@ -255,8 +292,9 @@ void Playhead::stepBack() {
         if (one.cue > 0) before = std::exchange(here, &one);
     }
     if (const double last = here ? settled(*here) : 0; !inLesson() && movie_ > last)
-        return void(scrub(std::max(beat.value_or(0), last)));
+        return void(scrub(std::max(film().previousBeat(movie_).value_or(0), last)));
     scrub(before ? settled(*before) : film().movieAt(lesson_->begin()));
+    if (here) lesson_->ask(told());
 }
 
 // What appears or flashes there has come to rest a little later, before the next one is told.
@@ -315,8 +353,8 @@ void Playhead::stepEventBack() {
 
 // Before the moment where the run begins there is only what was told: the picture stays.
 bool Playhead::scrub(double movie, const std::atomic<bool>* stop) {
-    if (lesson_) lesson_->skipQuestion();
-    movie_ = std::clamp(movie, 0.0, std::max(shown(), movie_));
+    const double before = std::exchange(movie_, std::clamp(movie, 0.0, std::max(shown(), movie_)));
+    if (lesson_ && movie_ != before) lesson_->moveTo(told());
     explored_ |= movie_ < shown();
     pauseAt_.reset();
     hurried_.reset();

@@ -93,6 +93,9 @@ private:
     double movieOfBegin() const { return film().movieAt(history_.begin()); }
     const diagram::Director::Told* told() const { return lookahead_.director().toldAt(movie_); }
     bool inLesson() const { return lesson_ && lesson_->goesOn(told()); }
+    void resumeLesson();
+    bool stepAtQuestion();
+    void stepBackInLesson();
     double settled(const diagram::Director::Told& told) const; // in movie time
     std::optional<double> nextStop() const; // of a step, as far as the film is known
     bool rests() const { return !playing_ && !pauseAt_ && !run_ && !hurried_; }
@@ -119,6 +122,7 @@ private:
     std::optional<LessonShow> lesson_;
     std::optional<sim::Time> turn_; // The film of an exercise holds there until the student begins.
     bool turnIsDue_ = false;
+    bool playsAfterAnswer_ = false; // The question came while the film played by itself.
 };
 
 } // namespace maqueta::app

@@ -82,9 +82,9 @@ void MainWindow::compose() {
     w.inspector = new views::Inspector(centre);
     w.dock = new DockPages(session_, centre);
     w.caption = new views::CaptionStrip(centre);
-    w.question = new views::QuestionBar(w.caption);
     running_ = new views::RunStrip(w.caption);
     w.timeline = new views::TimelineBar(centre);
+    w.question = new views::QuestionBar(w.timeline);
     w.layout = new WindowLayout(
         centre,
         {recovery, w.canvas, w.request, w.compare, w.caption, w.timeline, w.palette, w.dock},

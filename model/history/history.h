@@ -71,12 +71,6 @@ public:
     std::optional<Act> undo(std::uint64_t backTo = 0);
     // Plays the act that was taken back again, at its own time.
     std::optional<Act> redo();
-    // Forgets the acts of the current branch after that moment, which has to lie as far as the run
-    // ever came.
-    void forgetActsAfter(sim::Time at) {
-        MAQUETA_CHECK(at >= end_);
-        journal_.forgetAfter(at);
-    }
     // Goes to that moment of another branch. What is left behind keeps its beats, its journal and a
     // few checkpoints; everything else is computed again when somebody comes back.
     void switchTo(std::uint32_t branch, sim::Time to);

@@ -85,9 +85,6 @@ public:
     const Act* redo();
     // This model has done the act again, perhaps to another pod.
     void doneAgain(std::uint64_t number, cluster::Intervention what);
-    // Forgets acts of the current branch that lie after that moment: a script's, that nobody waits
-    // for any more.
-    void forgetAfter(sim::Time at);
     void switchTo(std::uint32_t branch) {
         current_ = branch;
         branches_[branch].left = {}; // it can change from now on

@@ -8199,6 +8199,22 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>Exercise start</source>
         <translation>Inicio del ejercicio</translation>
     </message>
+    <message>
+        <source>experiment %1</source>
+        <translation>experimento %1</translation>
+    </message>
+    <message>
+        <source>Right, %1: %2</source>
+        <translation>Correcto, %1: %2</translation>
+    </message>
+    <message>
+        <source>Not quite. It is %1: %2</source>
+        <translation>No exactamente. Es la %1: %2</translation>
+    </message>
+    <message>
+        <source>The answer is %1: %2</source>
+        <translation>La respuesta es la %1: %2</translation>
+    </message>
 </context>
 <context>
     <name>Locale</name>
@@ -19407,6 +19423,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>Exercise: open a hint</source>
         <translation>Ejercicio: abrir una pista</translation>
     </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>Volver a la lección</translation>
+    </message>
+    <message>
+        <source>Lesson: choose an answer</source>
+        <translation>Lección: elegir una respuesta</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::DockPages</name>
@@ -23570,6 +23594,17 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::LessonOffers</name>
+    <message>
+        <source>What if?</source>
+        <translation>¿Y si…?</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>Volver a la lección</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::LessonPage</name>
     <message>
         <source>Lesson</source>
@@ -23888,12 +23923,12 @@ GPL-3.0-or-later</translation>
 <context>
     <name>maqueta::views::QuestionBar</name>
     <message>
-        <source>Skip</source>
-        <translation>Saltar</translation>
+        <source>Show</source>
+        <translation>Mostrar</translation>
     </message>
     <message>
-        <source>What if?</source>
-        <translation>¿Y si…?</translation>
+        <source>Show the answer</source>
+        <translation>Mostrar la respuesta</translation>
     </message>
 </context>
 <context>

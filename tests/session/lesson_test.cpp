@@ -1,5 +1,5 @@
 // Lessons in the player: the film tells the script's beats and nothing else, holds at its
-// questions, and is the person's own from the first act on.
+// questions, and waits while the person tries something.
 #include "app/course/course.h"
 #include "app/playback/player.h"
 #include "cluster/defaults.h"
@@ -31,6 +31,8 @@ class LessonPlayed : public QObject {
             std::make_unique<Player>(lessons::documentOf(*lesson, *performance),
                                      *cluster::configured(lesson->stage.cluster.settings.values));
         out.player->lesson().start(*lesson, *performance);
+        [&] { QVERIFY(!out.player->playing()); }();
+        out.player->play();
         return out;
     }
     // Ticks until the condition holds, passing questions over; wall milliseconds, or -1.
@@ -39,36 +41,59 @@ class LessonPlayed : public QObject {
         for (double wall = 0; wall < 300'000; wall += 16) {
             const auto moment = player.moment();
             if (holds(*moment)) return wall;
-            if (skip && !moment->lesson.question.text.isEmpty()) player.play();
+            if (skip && moment->frame.asks) player.play();
             player.tick(16);
         }
         return -1;
+    }
+    static void step(Player& player) {
+        player.stepForward();
+        for (int ticks = 0; ticks < 200 && !player.moment()->rests; ++ticks) player.tick(16);
+        QVERIFY(player.moment()->rests);
     }
     static auto beat(int number) {
         return [number](const app::Moment& m) { return m.frame.caption.beat == number; };
     }
 
 private Q_SLOTS:
-    // A presenter's remote: each press is the lesson's next beat, or the question before it.
-    void aStepIsTheLessonsNextBeat_data() { theCaptionsAreThoseOfTheScriptInItsOrder_data(); }
-    void aStepIsTheLessonsNextBeat() {
+    // Each press is the next beat, the question before it, or its answer. The teacher tries
+    // something at each, and comes back by the button or by Undo.
+    void aRemoteRunsAllOfItDespiteExperiments_data() {
+        theCaptionsAreThoseOfTheScriptInItsOrder_data();
+    }
+    void aRemoteRunsAllOfItDespiteExperiments() {
         QFETCH(QString, id);
         const Played played = start(id);
         Player& player = *played.player;
-        const int count = static_cast<int>(played.performance.beats.size());
-        const auto step = [&] {
-            player.stepForward();
-            for (int ticks = 0; ticks < 5000 && !player.moment()->rests; ++ticks) player.tick(16);
-            [&] { QVERIFY(player.moment()->rests); }();
+        const auto& beats = played.performance.beats;
+        bool undoes = false;
+        const auto stepTo = [&](const std::string& part) {
+            step(player);
+            const auto before = player.moment();
+            QVERIFY2(before->frame.caption.bold.contains(QString::fromStdString(part)),
+                     part.c_str());
+            QVERIFY(player.actions().act(cluster::AddMachine{}, player.displayed()).ok);
+            player.play();
+            for (int ticks = 0; ticks < 20; ++ticks) player.tick(50);
+            QVERIFY(player.moment()->lesson.isLeft);
+            (undoes = !undoes) ? void(player.actions().undo()) : player.lesson().goBack();
+            QCOMPARE(player.moment()->frame.caption, before->frame.caption);
+            QCOMPARE(player.moment()->fingerprint, before->fingerprint);
         };
-        for (int told = 1; told <= count; ++told) {
-            step();
-            if (!player.moment()->lesson.question.text.isEmpty()) step(); // it is passed over
-            QCOMPARE(player.moment()->frame.caption.beat, told);
+        for (const lessons::PerformedBeat& told : beats) {
+            if (told.question) {
+                stepTo(told.question->text.en);
+                stepTo(
+                    std::ranges::find_if(told.question->answers, &lessons::Question::Answer::right)
+                        ->text.en);
+            }
+            stepTo(told.bold.en);
         }
-        for (int told = count - 1; told >= 0; --told) {
+        for (std::size_t told = beats.size(); told-- > 0;) {
             player.stepBack();
-            QCOMPARE(player.moment()->frame.caption.beat, told);
+            QCOMPARE(player.moment()->frame.asks, beats[told].question.has_value());
+            if (beats[told].question) player.stepBack();
+            QCOMPARE(player.moment()->frame.caption.beat, int(told));
             QVERIFY(player.moment()->frame.picture->now >= played.performance.begin);
         }
     }
@@ -156,46 +181,40 @@ private Q_SLOTS:
     void theFilmHoldsAtAQuestionUntilItIsAnswered() {
         const Played played = start(QStringLiteral("scheduling"));
         Player& player = *played.player;
-        const auto asks = [](const app::Moment& m) { return !m.lesson.question.text.isEmpty(); };
+        const auto asks = [](const app::Moment& m) { return m.frame.asks; };
         QVERIFY(playUntil(player, asks, false) >= 0);
         const double held = player.moment()->frame.movieMs;
         QCOMPARE(player.moment()->frame.caption.beat, 4);
         for (int i = 0; i < 300; ++i) player.tick(16);
         QCOMPARE(player.moment()->frame.movieMs, held);
-        const views::LessonQuestion question = player.moment()->lesson.question;
-        QCOMPARE(question.answers.size(), 3);
-        QCOMPARE(question.answers[1].part.machine, QStringLiteral("worker-2"));
+        QCOMPARE(player.moment()->lesson.answers.size(), 3);
+        QCOMPARE(player.moment()->lesson.answers[1].part.machine, QStringLiteral("worker-2"));
         player.lesson().answer(0);
-        player.tick(16);
-        QVERIFY(!player.moment()->lesson.right);
-        QVERIFY(player.moment()->lesson.verdict.contains(QStringLiteral("worker-2")));
+        QCOMPARE(player.moment()->frame.caption.bold, "Not quite. It is B: worker-2");
         QVERIFY(playUntil(player, beat(5), false) >= 0);
-        // It is not asked again by going back.
-        player.scrub(held - 500);
-        player.play();
-        QVERIFY(playUntil(player, beat(6), false) >= 0);
+        // Whoever goes step by step keeps the pace after an answer.
+        player.stepBack();
+        player.lesson().answer(1);
+        QCOMPARE(player.moment()->frame.caption.outcome, story::Outcome::Met);
+        QVERIFY(player.moment()->rests);
     }
 
-    void theFirstActMakesTheWorldThePersonsOwn() {
-        const Played played = start(QStringLiteral("node-failure"));
+    void anExperimentIsABranchOnWhichTheScriptDoesNothing() {
+        const Played played = start(QStringLiteral("tour-several"));
         Player& player = *played.player;
-        QVERIFY(playUntil(player, beat(2)) >= 0);
-        QVERIFY(player.moment()->undoText.isEmpty());
-        QVERIFY(player.actions().act(cluster::PowerOn{"worker-4"}, player.displayed()).ok);
-        auto moment = player.moment();
-        QVERIFY(moment->lesson.id.isEmpty());
-        QVERIFY(moment->frame.focus.isEmpty());
-        QVERIFY(!moment->undoText.isEmpty());
-        QCOMPARE(moment->branch, "main");
-        // The script acts no more: nothing but what was done is in the journal.
-        const auto path = player.history().journal().path();
-        QCOMPARE(path.size(), played.performance.stageActs + 2);
-        QVERIFY(std::holds_alternative<cluster::PowerOn>(path.back()->what));
-        // The script's own act can be taken back, too.
+        QVERIFY(playUntil(player, beat(1)) >= 0);
+        QVERIFY(!player.actions().act(cluster::PowerOff{"nowhere"}, player.displayed()).ok);
+        QVERIFY(!player.moment()->lesson.isLeft && player.moment()->undoText.isEmpty());
+        QVERIFY(player.actions().act(cluster::PowerOff{"worker-2"}, player.displayed()).ok);
+        QVERIFY(player.moment()->frame.focus.isEmpty());
+        QCOMPARE(player.moment()->branch, "experiment 1");
+        QCOMPARE(player.history().journal().pathLength(), played.performance.stageActs + 1);
         QVERIFY(player.actions().undo().ok);
-        QVERIFY(player.actions().undo().ok);
-        QVERIFY(cluster::pictureOf(player.history().world()).machine("worker-4")->on);
-        QVERIFY(player.moment()->undoText.isEmpty());
+        QCOMPARE(player.history().journal().pathLength(), played.performance.acts.size());
+        QVERIFY(player.actions().redo().ok && player.moment()->lesson.isLeft);
+        player.lesson().goBack();
+        player.play();
+        QVERIFY(playUntil(player, beat(int(played.performance.beats.size()))) >= 0);
     }
 
     void aLessonIsSavedAsItsJournal() {

@@ -235,17 +235,14 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowExposed(&strip, waitMs));
         int asked = 0;
         for (const std::string& name : app::welcomeLessons()) {
-            const QString id = QString::fromStdString(name);
             const auto lesson = app::loadLesson(name);
             QVERIFY(lesson.ok());
             for (const lessons::ScriptBeat& beat : lesson->beats) {
                 if (!beat.question) continue;
-                views::LessonState state;
-                state.id = id;
-                state.question.text = views::inLanguage(beat.question->text);
+                QVector<views::LessonAnswer> answers;
                 for (const auto& answer : beat.question->answers)
-                    state.question.answers.append({views::inLanguage(answer.text), {}});
-                bar.setState(state);
+                    answers.append({views::inLanguage(answer.text), {}});
+                bar.setAnswers(answers);
                 stage_.settle();
                 checkTexts(&strip);
                 ++asked;

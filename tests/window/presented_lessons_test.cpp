@@ -1,10 +1,11 @@
 // Every lesson as a class sees it at 1366x768: at each beat, at each question and in between, no
-// word is cut or covered.
+// word is cut or covered. MAQUETA_LESSON_PICTURES names a folder for a picture of each step.
 #include "app/course/course.h"
 #include "app/course/lesson_file.h"
 #include "app/playback/player.h"
 #include "test_program.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/lessons/lesson_offers.h"
 #include "window/word_checks.h"
 
 using namespace maqueta;
@@ -16,7 +17,8 @@ class PresentedLessonsTest : public tests::WordChecks {
     void check(const app::Moment& moment) {
         app::MainWindow& window = stage_.window();
         window.findChild<views::RequestPanel*>()->setPicture(*moment.frame.picture);
-        window.findChild<views::QuestionBar*>()->setState(moment.lesson);
+        window.findChild<views::QuestionBar*>()->setAnswers(moment.lesson.answers);
+        window.findChild<views::LessonOffers*>()->setState(moment.lesson);
         window.captionStrip()->notify({}, false);
         window.captionStrip()->setCaption(moment.frame.caption);
         if (moment.lesson.subject) stage_.canvas()->setSubject(*moment.lesson.subject);
@@ -84,6 +86,11 @@ private Q_SLOTS:
                 if (ticks % 20 == 0) check(*player.moment());
             }
             check(*player.moment());
+            if (const QString folder = qEnvironmentVariable("MAQUETA_LESSON_PICTURES");
+                !folder.isEmpty())
+                QVERIFY(stage_.window().grab().save(QString("%1/%2-%3-%4.png")
+                                                        .arg(folder, id, language)
+                                                        .arg(steps, 2, 10, QChar('0'))));
         }
         QCOMPARE(std::size_t(player.moment()->frame.caption.beat), performance->beats.size());
         QVERIFY2(wrong_.isEmpty(), qPrintable("\n  " + wrong_.join("\n  ")));

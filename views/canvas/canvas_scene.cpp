@@ -41,6 +41,8 @@ void CanvasScene::setFrame(const Frame& frame) {
     frame_ = frame;
     if (empty()) return;
     spotlight_ = ofPlane && frame.step ? spotlightOf(*frame.step, picture()) : Spotlight{};
+    if (ofPlane && frame.teaches)
+        spotlight_ = spotlightOf(frame.focus, std::move(spotlight_), frame.asks);
     if (!spotlight_.lit.isEmpty()) frame_.focus = spotlight_.lit;
     if (arranged || frame_.picture != before) {
         follow(arranged ? nullptr : before.get());

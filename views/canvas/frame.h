@@ -56,6 +56,7 @@ struct Frame {
     std::string toldPod = {};   // the pod whose scheduling the caption tells, as beats name it
     bool messages = true;       // Without them, only the arrow of the step is drawn.
     bool verdicts = true; // of the scheduler; a lesson shows them only where it speaks of them
+    bool teaches = false; // `focus` is what a lesson speaks of.
     bool asks = false;    // a lesson asks a question: the picture does not give the answer away
     bool switches = true; // An exercise may forbid switching machines off.
     bool machines = true; // It may also forbid adding machines, and snapshots.

@@ -64,4 +64,15 @@ Spotlight spotlightOf(const story::Step& step, const cluster::Picture& picture) 
     return out;
 }
 
+Spotlight spotlightOf(const QVector<Part>& parts, Spotlight ofStep, bool areChoices) {
+    if (parts.isEmpty()) return ofStep;
+    if (!areChoices && parts.first().kind == Part::Kind::Process &&
+        !parts.first().machine.isEmpty())
+        ofStep.actor = parts.first();
+    else if (!parts.contains(ofStep.actor))
+        ofStep.actor = {};
+    ofStep.lit = parts + ofStep.lit;
+    return ofStep;
+}
+
 } // namespace maqueta::views

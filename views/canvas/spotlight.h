@@ -16,5 +16,8 @@ struct Spotlight {
 };
 
 Spotlight spotlightOf(const story::Step& step, const cluster::Picture& picture);
+// Adds the parts that a lesson speaks of. The first acts if it is a process, unless they are
+// choices.
+Spotlight spotlightOf(const QVector<Part>& parts, Spotlight ofStep, bool areChoices);
 
 } // namespace maqueta::views

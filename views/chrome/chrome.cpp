@@ -28,12 +28,11 @@ QWidget#requestPanel { background: @panel; border-top: 1px solid @line; }
 QLabel#requestTitle { font-size: 14px; font-weight: 600; }
 QToolButton#leg { border: 1px solid @line2; border-radius: 10px; padding: 2px 10px; }
 QToolButton#leg:checked { background: @ink; color: @canvas; }
-QWidget#questionBar { background: @panel; border: 0; }
+QWidget#questionBar, QWidget#lessonOffers { background: @panel; border: 0; }
 QLabel#question { font-size: 16px; font-weight: 600; color: @ink; }
 QToolButton#answer { background: @panel; border: 1px solid @line2; font-size: 14px; color: @ink; }
 QLabel#question[remark="true"] { font-size: 12px; font-weight: 400; }
-QLabel#question[tight="true"] { font-size: 13px; }
-#questionBar QToolButton[tight="true"] { padding: 4px 5px; font-size: 12px; }
+#questionBar QToolButton#answer { padding: 0 6px; font-weight: 500; }
 QToolButton#answer:hover { border: 1px solid @ink; }
 QToolButton#answer:focus, QToolButton#skip:focus { background: @hover; color: @ink; }
 QToolButton { border: 0; border-radius: 7px; padding: 6px 10px; color: @ink2; background:

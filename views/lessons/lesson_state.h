@@ -11,16 +11,10 @@
 
 namespace maqueta::views {
 
-// A question that the film holds at.
-struct LessonQuestion {
-    struct Answer {
-        QString text;
-        Part part; // can be clicked on the canvas instead
-        friend bool operator==(const Answer&, const Answer&) = default;
-    };
-    QString text; // empty = none
-    QVector<Answer> answers;
-    friend bool operator==(const LessonQuestion&, const LessonQuestion&) = default;
+struct LessonAnswer {
+    QString text;
+    Part part; // can be clicked on the canvas instead
+    friend bool operator==(const LessonAnswer&, const LessonAnswer&) = default;
 };
 
 // Another lesson that this one offers at its end.
@@ -33,11 +27,9 @@ struct LessonVariant {
 struct LessonState {
     QString id; // empty = no lesson runs
     QString title;
-    QString note; // what is said beside the film
-    LessonQuestion question;
-    QString verdict; // on the answer that was given, while people read it
-    QString why;     // its reason
-    bool right = false;
+    QString note;                  // what is said beside the film
+    QVector<LessonAnswer> answers; // to the question that the caption asks
+    bool isLeft = false;   // It waits while the person tries something. The rest is empty then.
     bool finished = false; // its last beat is told
     QVector<LessonVariant> variants;
     QString nowYou; // It says what to try, once the lesson is finished.

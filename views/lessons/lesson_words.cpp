@@ -61,6 +61,13 @@ Part partNamed(const std::string& text) {
     return {};
 }
 
+QVector<Part> partsToChoose(const lessons::Question& question) {
+    QVector<Part> parts;
+    for (const lessons::Question::Answer& answer : question.answers)
+        if (const Part part = partNamed(answer.part); part && !parts.contains(part)) parts << part;
+    return parts.size() > 1 ? parts : QVector<Part>();
+}
+
 std::string nameOfPart(const Part& part) {
     const ObjectReference& object = part.object;
     const std::string path =

@@ -16,7 +16,13 @@ QString goalText(const lessons::Goal& goal);
 // member), "tray", "network", "shelf", "object Service default/web", "object Namespace shop",
 // "visitors NAME". None when the text names nothing.
 Part partNamed(const std::string& text);
-// It is the inverse, and returns nothing for a part that a lesson cannot name.
+// The parts of a question's answers. It has none where marking them would mark only one answer.
+QVector<Part> partsToChoose(const lessons::Question& question);
+// A class votes by it: "A" for the first answer.
+inline QString letterOf(std::size_t answer) {
+    return QChar(u'A' + int(answer));
+}
+// It is the inverse of partNamed(), and returns nothing for a part that a lesson cannot name.
 std::string nameOfPart(const Part& part);
 
 } // namespace maqueta::views

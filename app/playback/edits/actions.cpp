@@ -96,7 +96,17 @@ base::Status Actions::actForClient(cluster::Intervention what) {
 base::Status Actions::perform(cluster::Intervention what, const Displayed& seen, Reply& told) {
     playhead_.cancelRun();
     if (seen.at != history_.now()) history_.seek(seen.at);
-    lesson_.end();
+    // A refused action does not interrupt a lesson.
+    if (playhead_.lesson_ && !playhead_.lesson_->isLeft()) {
+        history_.advance(history_.now());
+        cluster::BlindObserver nobody;
+        if (base::Status status = cluster::World(history_.world())
+                                      .apply(what, history_.journal().nextNumber(), nobody);
+            !status)
+            return status;
+        playhead_.movie_ = seen.movie;
+        lesson_.leave();
+    }
     if (std::holds_alternative<cluster::SendRequest>(what)) moments_.showRequests();
     const std::uint32_t branch = history_.journal().current();
     std::optional<Lookahead::BranchFilm> old;
@@ -150,7 +160,7 @@ std::vector<views::EditAnswer> Actions::takeEditAnswers(bool giveUp) {
 
 void Actions::hold() {
     playhead_.pause();
-    lesson_.end();
+    lesson_.leave();
     history_.advance(history_.now()); // An act comes after every event of its moment.
 }
 

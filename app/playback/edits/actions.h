@@ -31,7 +31,7 @@ public:
     Reply edit(cluster::EditObjects what);
     // With `giveUp` those that still wait are told that no answer came.
     std::vector<views::EditAnswer> takeEditAnswers(bool giveUp = false);
-    // The film stops, a lesson ends, and the world is ready for an act.
+    // The film stops, a lesson is left, and the world is ready for an act.
     void hold();
 
     // The list of everything that was done is one, across branches and for cards and acts alike.

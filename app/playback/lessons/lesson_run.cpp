@@ -1,5 +1,7 @@
 #include "app/playback/lessons/lesson_run.h"
 
+#include "views/style/texts.h"
+
 #include <algorithm>
 
 namespace maqueta::app {
@@ -25,20 +27,23 @@ void LessonRun::start(lessons::Lesson lesson, lessons::Performance performance) 
     editor_.edits().clear();
     editor_.touch();
     editor_.saved();
-    playhead_.playing_ = true;
+    playhead_.playing_ = exercise_ != nullptr;
     if (nothingToWatch) skipToTurn();
 }
 
-// What the person does now happens in their own world: the script acts no more.
-void LessonRun::end() {
-    if (!lesson_ || lesson_->over()) return;
-    lesson_->end();
-    history_.forgetActsAfter(history_.end());
+void LessonRun::leave() {
+    if (!lesson_ || lesson_->isLeft()) return;
+    lesson_->leave({playhead_.lookahead_, playhead_.movie_});
+    history_.advance(history_.now()); // An act comes after every event of its moment.
+    const std::uint32_t branch = history_.fork(history_.actsDone(), history_.now());
+    history_.renameBranch(branch, views::LessonText::tr("experiment %1").arg(branch).toStdString());
+    history_.switchTo(branch, history_.now());
     playhead_.lookahead_.endScript(history_.world().nextSeq());
-    // What the script did until now can be taken back like one's own acts.
-    const auto path = history_.journal().path();
-    for (std::size_t i = lesson_->stageActs(); i < path.size(); ++i)
-        editor_.edits().add({.act = path[i]->number});
+    playhead_.reshoot(playhead_.movie_);
+}
+
+void LessonRun::goBack() {
+    if (lesson_ && lesson_->isLeft()) branches_.show(0, history_.now());
 }
 
 bool LessonRun::work(bool moved) {
@@ -51,7 +56,7 @@ bool LessonRun::work(bool moved) {
 
 void LessonRun::answer(std::size_t number) {
     if (!lesson_ || !lesson_->answer(number)) return;
-    playhead_.playing_ = true;
+    playhead_.playing_ = playhead_.playsAfterAnswer_;
     if (exercise_) exercise_->noteAnswer(lesson_->answeredBeat(), number);
 }
 

@@ -15,12 +15,14 @@ class LessonRun {
 public:
     LessonRun(Playhead& playhead, DocumentEditor& editor, Branches& branches);
 
-    // Plays a lesson: its script acts and tells until the person acts. The document is the one that
+    // Opens a lesson, which waits at its beginning. The document is the one that
     // lessons::documentOf() made of the performance.
     void start(lessons::Lesson lesson, lessons::Performance performance);
     // Answers the question at which the film waits.
     void answer(std::size_t number);
-    void end();
+    // What the person does next happens on a branch of its own, and the lesson waits at its step.
+    void leave();
+    void goBack();
 
     // An exercise's film ends at the student's turn, and nothing before that is shown afterwards.
     void skipToTurn();

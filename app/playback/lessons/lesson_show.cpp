@@ -32,53 +32,59 @@ std::vector<diagram::Director::Cue> LessonShow::cues() const {
     return cues;
 }
 
-void LessonShow::end() {
-    over_ = true;
-    asking_.reset();
-    verdict_.reset();
-}
-
 bool LessonShow::goesOn(const Told* told) const {
-    return !over_ && (!told || told->cue < static_cast<int>(performance_.beats.size()));
+    return !isLeft() && beatsTold(told) < performance_.beats.size();
 }
 
-std::optional<std::pair<std::size_t, double>>
-LessonShow::beatThatAsks(const diagram::MovieMap& film, double movie) const {
+std::optional<double> LessonShow::nextQuestion(const diagram::MovieMap& film, double movie) const {
     const auto& beats = performance_.beats;
-    for (std::size_t i = passed_; !over_ && i < beats.size(); ++i) {
-        if (!beats[i].question) continue;
-        const auto at = film.movieOf(beats[i].seq);
-        if (!at) return std::nullopt;
-        if (*at > movie) return std::pair(i, *at);
+    for (std::size_t i = passed_; !isLeft() && i < beats.size(); ++i) {
+        const auto own = film.movieOf(beats[i].seq);
+        if (!beats[i].question || (own && *own <= movie)) continue;
+        const auto before = i == 0 ? film.movieAt(begin()) : film.movieOf(beats[i - 1].seq);
+        if (!before) return std::nullopt;
+        const double settled = *before + diagram::flashMs;
+        return own ? std::min(settled, *own - justBeforeMs) : settled;
     }
     return std::nullopt;
 }
 
-std::optional<double> LessonShow::nextQuestion(const diagram::MovieMap& film, double movie) const {
-    const auto beat = beatThatAsks(film, movie);
-    return beat ? std::optional(beat->second - justBeforeMs) : std::nullopt;
+bool LessonShow::ask(const Told* told) {
+    const std::size_t beat = beatsTold(told);
+    if (!goesOn(told) || beat < passed_ || !performance_.beats[beat].question) return false;
+    asking_ = beat;
+    answered_ = false;
+    return true;
 }
 
-void LessonShow::ask(const diagram::MovieMap& film, double movie) {
-    if (const auto beat = beatThatAsks(film, movie)) asking_ = beat->first;
-}
-
-bool LessonShow::answer(std::size_t number) {
-    if (!asking_) return false;
-    const std::size_t beat = *asking_;
-    if (number >= performance_.beats[beat].question->answers.size()) return false;
-    skipQuestion();
-    verdict_ = number;
-    answered_ = beat;
-    const lessons::Question& question = *performance_.beats[beat].question;
+bool LessonShow::answer(std::optional<std::size_t> number) {
+    if (!asks()) return false;
+    const lessons::Question& question = *performance_.beats[*asking_].question;
+    if (number >= question.answers.size()) return false;
+    passed_ = *std::exchange(asking_, std::nullopt) + 1;
+    answered_ = true;
+    chosen_ = number;
     readingMs_ = diagram::MovieMap::readingMs(lettersOf(question.text, question.why));
     return true;
 }
 
+bool LessonShow::askAgain(const Told* told) {
+    if (!showsAnswer(told)) return false;
+    moveTo(told);
+    return ask(told);
+}
+
+void LessonShow::moveTo(const Told* told) {
+    if (isLeft()) return;
+    passed_ = beatsTold(told);
+    asking_.reset();
+    answered_ = false;
+    readingMs_ = lingeredMs_ = 0;
+}
+
 bool LessonShow::explains(double wallMs) {
-    if (!verdict_) return false;
+    if (isLeft() || readingMs_ <= 0) return false;
     readingMs_ -= wallMs;
-    if (readingMs_ <= 0) verdict_.reset();
     return true;
 }
 
@@ -90,14 +96,9 @@ bool LessonShow::lingers(const Told* told, double movie, double wallMs) {
     lingeredMs_ += wallMs;
     const views::Caption said = caption(told);
     const double readingMs = diagram::MovieMap::readingMs(int(said.bold.size() + said.rest.size()));
-    return movie + lingeredMs_ < (told ? told->movie : 0) + readingMs;
-}
-
-void LessonShow::skipQuestion() {
-    if (!asking_) return;
-    passed_ = *asking_ + 1;
-    asking_.reset();
-    verdict_.reset();
+    if (movie + lingeredMs_ < (told ? told->movie : 0) + readingMs) return true;
+    lingeredMs_ = 0;
+    return false;
 }
 
 views::Caption LessonShow::caption(const Told* told) const {
@@ -111,16 +112,34 @@ views::Caption LessonShow::caption(const Told* told) const {
             .of = static_cast<int>(p.beats.size())};
 }
 
+std::optional<views::Caption> LessonShow::questionCaption(const Told* told) const {
+    if (isLeft() || (!asking_ && !showsAnswer(told))) return std::nullopt;
+    const lessons::Question& question = *performance_.beats[beatsTold(told)].question;
+    views::Caption said = caption(told);
+    if (asking_)
+        return views::Caption{
+            .bold = inLanguage(question.text), .rest = {}, .beat = said.beat, .of = said.of};
+    const auto right = std::ranges::find_if(question.answers, &lessons::Question::Answer::right);
+    const bool isRight = chosen_ && question.answers[*chosen_].right;
+    const std::size_t shown = isRight ? *chosen_ : std::size_t(right - question.answers.begin());
+    said.bold = (isRight   ? LessonText::tr("Right, %1: %2")
+                 : chosen_ ? LessonText::tr("Not quite. It is %1: %2")
+                           : LessonText::tr("The answer is %1: %2"))
+                    .arg(views::letterOf(shown), inLanguage(question.answers[shown].text));
+    said.rest = inLanguage(question.why);
+    said.outcome = isRight || !chosen_ ? story::Outcome::Met : story::Outcome::Failed;
+    return said;
+}
+
 QVector<views::Part> LessonShow::focus(const Told* told, double movie) const {
     QVector<views::Part> out;
     const auto add = [&](const std::string& name) {
         if (const views::Part part = views::partNamed(name)) out.append(part);
     };
-    if (over_) return out;
-    if (asking_)
-        for (const auto& answer : performance_.beats[*asking_].question->answers) add(answer.part);
-    if (verdict_)
-        for (const auto& answer : performance_.beats[answered_].question->answers)
+    if (isLeft()) return out;
+    if (asking_) return views::partsToChoose(*performance_.beats[*asking_].question);
+    if (showsAnswer(told))
+        for (const auto& answer : performance_.beats[passed_ - 1].question->answers)
             if (answer.right) add(answer.part);
     if (!out.isEmpty() || !told || told->cue <= 0) return out;
     const lessons::PerformedBeat& beat =
@@ -135,28 +154,16 @@ QVector<views::Part> LessonShow::focus(const Told* told, double movie) const {
 
 views::LessonState LessonShow::state(const Told* told) const {
     views::LessonState out;
-    if (over_) return out;
+    out.isLeft = isLeft();
+    if (isLeft()) return out;
     const lessons::Performance& p = performance_;
     out.id = QString::fromStdString(lesson_.id);
     out.title = inLanguage(lesson_.title);
     out.note = inLanguage(lesson_.note);
-    if (asking_) {
-        const lessons::Question& question = *p.beats[*asking_].question;
-        out.question.text = inLanguage(question.text);
-        for (const lessons::Question::Answer& answer : question.answers)
-            out.question.answers.append({inLanguage(answer.text), views::partNamed(answer.part)});
-    }
+    if (asking_)
+        for (const lessons::Question::Answer& answer : p.beats[*asking_].question->answers)
+            out.answers.append({inLanguage(answer.text), views::partNamed(answer.part)});
     const int cue = told ? told->cue : 0;
-    if (verdict_) {
-        const lessons::Question& question = *p.beats[answered_].question;
-        const auto& answers = question.answers;
-        out.right = answers[*verdict_].right;
-        const auto right = std::ranges::find_if(answers, &lessons::Question::Answer::right);
-        out.verdict = out.right ? LessonText::tr("Right.")
-                                : LessonText::tr("Not quite. The right answer is: %1.")
-                                      .arg(inLanguage(right->text));
-        out.why = inLanguage(question.why);
-    }
     out.subject = lesson_.subject;
     for (int i = 0; i < cue; ++i)
         if (const auto subject = lesson_.beats[static_cast<std::size_t>(i)].subject)

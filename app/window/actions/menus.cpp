@@ -70,7 +70,8 @@ std::vector<Action> MenuTable::rows() {
         menu("selected", tr("Selected"), "partMenu"),
         menu("settings", tr("Settings"), "readsCommands"),
         menu("lessons", tr("&Lessons"),
-             "course nextLesson demonstrations openLessons - record results lessonKeys"),
+             "course backToLesson nextLesson demonstrations openLessons - record results "
+             "lessonKeys"),
         menu("demonstrations", tr("Demonstrations"), "demonstrationList"),
         menu("openLessons", tr("Open"), "openLesson openCourse"),
         menu("help", tr("&Help"), "firstSteps manual keys signs glossary about"),

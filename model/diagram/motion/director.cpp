@@ -93,6 +93,7 @@ void Director::watch(const cluster::Beat& beat, double shown) {
     }
     film_.add(film, shown);
     if (step || cue) tell(beat, cue);
+    if (cue && news == story::Teller::News::Step) told_.back().step = teller_.story()->steps.back();
 }
 
 void Director::tell(const cluster::Beat& beat, const Cue* cue) {

@@ -53,6 +53,7 @@ public:
         int cue = -1; // of the script's cues
         // Without a cue, it is the last step of this story.
         std::shared_ptr<const story::Story> story = {};
+        std::shared_ptr<const story::Step> step = {}; // With a cue: what a story would tell then.
 
         double readUntil() const; // Returns when a step has been read, in movie time.
     };

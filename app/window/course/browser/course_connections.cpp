@@ -11,6 +11,7 @@
 #include "views/chrome/caption_strip.h"
 #include "views/lessons/browser/course_browser.h"
 #include "views/lessons/browser/now_you_bar.h"
+#include "views/lessons/lesson_offers.h"
 #include "views/lessons/lesson_words.h"
 #include "views/lessons/question_bar.h"
 #include "views/style/as_is.h"
@@ -21,7 +22,10 @@
 namespace maqueta::app {
 
 CourseConnections::CourseConnections(Workspace& workspace)
-    : Feature(workspace), shelf_(workspace.preferences->settings()), nowYou_(new views::NowYouBar) {
+    : Feature(workspace)
+    , shelf_(workspace.preferences->settings())
+    , nowYou_(new views::NowYouBar)
+    , offers_(new views::LessonOffers(workspace.caption)) {
     workspace.layout->addBar(nowYou_);
     connect(nowYou_, &views::NowYouBar::accepted, this, [this] { startAfter(endedId_); });
     const auto closeNowYou = [this] {
@@ -45,12 +49,14 @@ CourseConnections::CourseConnections(Workspace& workspace)
 }
 
 void CourseConnections::connectWindow() {
+    using views::LessonOffers;
     using views::QuestionBar;
     const Workspace& w = workspace_;
     connect(w.question, &QuestionBar::answered, w.session, w.session->slot(&LessonRun::answer));
-    connect(w.question, &QuestionBar::skipped, w.session, w.session->slot(&Playhead::play));
-    connect(w.question, &QuestionBar::roomTaken, w.caption, &views::CaptionStrip::keepFree);
-    connect(w.question, &QuestionBar::lessonWanted, this, &CourseConnections::startVariant);
+    connect(w.question, &QuestionBar::skipped, w.session, w.session->slot(&Playhead::stepForward));
+    connect(offers_, &LessonOffers::backWanted, w.session, w.session->slot(&LessonRun::goBack));
+    connect(offers_, &LessonOffers::roomTaken, w.caption, &views::CaptionStrip::keepFree);
+    connect(offers_, &LessonOffers::lessonWanted, this, &CourseConnections::startVariant);
     connect(w.dock, &DockPages::courseWanted, this, &CourseConnections::browse);
     connect(w.paths, &PathSorter::lesson, this, &CourseConnections::start);
     connect(w.paths, &PathSorter::course, this, [this](const QString& folder) {
@@ -68,12 +74,18 @@ std::vector<Action> CourseConnections::actions() {
             ->popup(workspace_.canvas->mapToGlobal(QPoint()));
     };
     return {
-        {"course", tr("Course…"), {}, [this] { browse(); }},
+        {"course", tr("Course…"), {Qt::Key_F9}, [this] { browse(); }},
+        {.id = "backToLesson",
+         .text = tr("Back to the lesson"),
+         .keys = {Qt::Key_B},
+         .run = [this] { session().change(&LessonRun::goBack); },
+         .enabled = [this] { return session().latest() && session().latest()->lesson.isLeft; }},
         Action::provider("nextLesson", [this](QMenu& menu) { fillNext(menu); }),
         Action::provider("demonstrationList", [this](QMenu& menu) { fillDemonstrations(menu); }),
         {"lessonStrip", tr("Choose a demonstration"), {}, showDemonstrations},
         {"openLesson", tr("Open a lesson…"), {}, [this] { chooseLesson(); }},
         {"openCourse", tr("Open a course folder…"), {}, [this] { chooseFolder(); }},
+        lessonKeys("A, B, C, D", tr("Lesson: choose an answer")),
         lessonKeys("H", tr("Exercise: open a hint")),
     };
 }
@@ -218,7 +230,8 @@ std::optional<PlaceInCourse> CourseConnections::placeOf(const QString& id) const
 
 void CourseConnections::setMoment(const Moment& moment) {
     const views::LessonState& lesson = moment.lesson;
-    workspace_.question->setState(lesson);
+    workspace_.question->setAnswers(lesson.answers);
+    offers_->setState(lesson);
     if (lesson.finished && !lesson.isExercise && !moment.recording) {
         task_ = lesson.nowYou;
         if (std::exchange(endedId_, lesson.id) != lesson.id) {
@@ -226,6 +239,8 @@ void CourseConnections::setMoment(const Moment& moment) {
             return showNowYou();
         }
     }
+    if (!lesson.id.isEmpty() && !lesson.finished && !std::exchange(endedId_, {}).isEmpty())
+        nowYou_->hide();
     if (!nowYou_->isHidden()) showNowYou(); // The language may have changed.
 }
 

@@ -7,6 +7,7 @@
 
 namespace maqueta::views {
 class CourseBrowser;
+class LessonOffers;
 class NowYouBar;
 } // namespace maqueta::views
 
@@ -63,6 +64,7 @@ private:
     CourseShelf shelf_;
     views::CourseBrowser* browser_ = nullptr; // Made when it is first shown.
     views::NowYouBar* nowYou_;
+    views::LessonOffers* offers_;
     // With the next member, tells a file from a built-in lesson with the same id.
     QString startedName_;
     QString startedId_;
