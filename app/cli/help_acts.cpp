@@ -56,7 +56,7 @@ pods  a given number of pods match the filters, which are all optional
     not Ready counts as Unknown
   node (text), selector (text, as for kubectl -l), ready (true or false)
   image (text): without a tag, it matches every tag
-  restartsAtLeast, restartsAtMost (whole numbers from 0)
+  restartsAtLeast, restartsAtMost, usedMiBAtLeast (whole numbers from 0)
   assumed (true or false): Maqueta does not know the image or its program, and assumes it works
   {"at": "5m", "expect": "pods", "phase": "Pending", "count": 0}
   {"at": "5m", "expect": "pods", "node": "worker-2", "selector": "app=web", "count": 0}
@@ -95,6 +95,7 @@ reaches  a connection would arrive; nothing is sent, and packet loss is ignored
   to (text; required): the address that a program would use; from outside, as for visitors
   from (text): a pod or a workload; by default, a client outside the cluster
   every, not (true or false): every connection would arrive, or none would
+  workload, image (text): it counts only if this workload, or a container of this image, takes it
   {"at": "2m", "expect": "reaches", "from": "default/web", "to": "http://db:5432"}
 
 visitors  the counts of failed and answered visits are within limits; false if nobody came
@@ -114,6 +115,16 @@ file  a file in a running container matches; also takes the fields of log
   machine (text): instead of object, a file that was written on this machine
   {"at": "5m", "expect": "file", "object": "web", "path": "/etc/app/mode", "matches": "^live$"}
 
+snapshot  a file on a machine is a snapshot of etcd that holds an object
+  machine, path (text; required): where the file is
+  object (text; required): KIND/NAMESPACE/NAME or KIND/NAME
+  not (true or false): it is a snapshot without that object
+  {"at": "5m", "expect": "snapshot", "machine": "control-plane-1", "path": "/a", "object": "ns/a"}
+
+any  at least one of several expectations is true; takes the field of all
+  not (true or false): none is true
+  {"at": "2m", "expect": "any", "of": [{"expect": "ready", "node": "worker-1"}]}
+
 all  several expectations are true at the same time
   of (list of 1 to 20 expectations; required): they cannot have within or for
   {"at": "2m", "expect": "all", "of": [{"expect": "ready", "node": "*"}]}
@@ -123,6 +134,13 @@ survives  an expectation is met after each possible loss, tried on a copy of the
   then (expectation; required): checked once the cluster has noticed the loss. Its "within" and
     "for" count from the loss, and are at most one hour each
   {"at": "5m", "expect": "survives", "lose": "any-zone", "then": {"expect": "members", "count": 2}}
+
+after  an expectation is met after some actions, tried on a copy of the cluster
+  acts (list of 1 to 20 actions; required): "at" counts from the trial's beginning. The pod of an
+    exec may be a workload
+  wait (length of time; required): how long after the last action "then" begins to count
+  then (expectation; required)
+  {"at": "5m", "expect": "after", "acts": [{"act": "cordon", "node": "worker-1"}], "wait": "9s", "then": {"expect": "ready", "node": "*"}}
 
 Every expectation also accepts:
   within (length of time): how long it may take to become true; by default, it must be true

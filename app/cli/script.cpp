@@ -81,7 +81,7 @@ private:
         else
             entry.after = sim::readDuration(f, "at");
         if (expects) {
-            entry.what = expectations::readExpectation(f);
+            entry.what = expectations::readExpectation(f, document::readIntervention);
         } else {
             entry.what = document::readIntervention(f);
         }

@@ -2,7 +2,6 @@
 
 #include "app/platform/process.h"
 #include "base/recover.h"
-#include "base/strings.h"
 #include "base/utf8.h"
 #include "lessons/exercise/start.h"
 
@@ -89,42 +88,6 @@ lessons::Grade gradeFile(const lessons::Lesson& lesson, const lessons::Start& st
     return out;
 }
 
-// A spreadsheet takes an apostrophe to mean that the rest is text. One that splits at another
-// separator does not see the quotes, so a cell may begin after each separator in the text.
-std::string csvCell(const std::string& text) {
-    std::string out = text.starts_with('\t') || text.starts_with('\r') ? "\"'" : "\"";
-    bool mayBegin = true;
-    for (const char c : base::validUtf8(text)) {
-        if (mayBegin && base::contains("=+-@", c)) out += '\'';
-        const bool isBlank = static_cast<unsigned char>(c) <= ' ' || c == '"';
-        mayBegin = base::contains(",;\t\r\n", c) || (mayBegin && isBlank);
-        out.append(c == '"' ? 2 : 1, c == '\0' ? ' ' : c);
-    }
-    return out + '"';
-}
-
-std::string csvRow(const lessons::Grade& grade, std::size_t questions) {
-    std::string row = csvCell(grade.file) + ',' + csvCell(grade.name);
-    const auto add = [&](const std::string& cell) {
-        row.append(",").append(grade.error ? "" : cell);
-    };
-    row += grade.isOther ? "," : grade.solved ? ",yes" : ",no";
-    for (const lessons::Grade::Goal& goal : grade.goals) add(goal.met ? "yes" : "no");
-    add(std::to_string(grade.brokenRules));
-    for (std::size_t i = 0; i < questions; ++i) {
-        const bool given = i < grade.answers.size() && grade.answers[i].given;
-        add(!given ? "" : grade.answers[i].right ? "yes" : "no");
-    }
-    add(std::to_string(grade.hints.size()));
-    add(std::to_string(grade.steps.size()));
-    add(std::to_string(((grade.end - grade.turn).wholeSeconds() + 30) / 60));
-    if (!grade.error) return row + ",\r\n";
-    // Without a note, the "no" of an unchecked file would look like a failed attempt.
-    const std::string lead = "not checked: ";
-    const std::string& why = grade.error->message;
-    return row + ',' + csvCell(why.starts_with(lead) ? why : lead + why) + "\r\n";
-}
-
 } // namespace
 
 base::Result<std::vector<lessons::Grade>>
@@ -147,6 +110,9 @@ gradeFiles(const lessons::Lesson& lesson, const std::vector<HandInFile>& files,
         const GradingWatch::Excess excess = watch.finish();
         grades[i].file = base::validUtf8(files[i].path);
         grades[i].isOther = files[i].isOther;
+        grades[i].student = files[i].student;
+        grades[i].modified = files[i].modified;
+        grades[i].content = files[i].content;
         const std::lock_guard lock(mutex);
         if (grades[i].error && excess != GradingWatch::Excess::None) {
             if (excess == GradingWatch::Excess::Memory && threads > 1) return again.push_back(i);
@@ -174,20 +140,6 @@ gradeFiles(const lessons::Lesson& lesson, const std::vector<HandInFile>& files,
     if (!due.empty()) work();
     if (failure) return *failure;
     return grades;
-}
-
-std::string gradesAsCsv(const lessons::Lesson& lesson, const std::vector<lessons::Grade>& grades) {
-    std::string csv = "\xEF\xBB\xBF"
-                      "file,name,solved";
-    for (std::size_t i = 0; lesson.exercise && i < lesson.exercise->goals.size(); ++i)
-        csv.append(",goal_").append(std::to_string(i + 1));
-    csv += ",broken_rules";
-    std::size_t questions = 0;
-    for (const lessons::ScriptBeat& beat : lesson.beats)
-        if (beat.question) csv.append(",question_").append(std::to_string(++questions));
-    csv += ",hints,acts,minutes,error\r\n";
-    for (const lessons::Grade& grade : grades) csv += csvRow(grade, questions);
-    return csv;
 }
 
 } // namespace maqueta::app

@@ -18,8 +18,4 @@ gradeFiles(const lessons::Lesson& lesson, const std::vector<HandInFile>& files,
            const std::function<void(const lessons::Grade&)>& graded = {},
            lessons::Stop stop = nullptr, GradingLimits limits = {});
 
-// UTF-8 with a byte order mark. No cell can become a formula in a spreadsheet, whether that splits
-// at commas, semicolons or tabs.
-std::string gradesAsCsv(const lessons::Lesson& lesson, const std::vector<lessons::Grade>& grades);
-
 } // namespace maqueta::app

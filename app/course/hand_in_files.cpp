@@ -4,6 +4,7 @@
 #include "app/platform/paths.h"
 #include "base/bytes/archive.h"
 #include "base/bytes/encoding.h"
+#include "base/hash.h"
 #include "base/strings.h"
 #include "base/utf8.h"
 #include "document/packed.h"
@@ -122,7 +123,7 @@ private:
             !base::contains(json, "\"cursorNs\"") &&
             !(document::looksLikePicture(bytes) && document::documentInPicture(bytes)))
             return addOther(path, MAQUETA_TEXT("Refusals", "it is not a Maqueta submission"));
-        files.push_back({path});
+        files.push_back({.path = path, .content = base::hashBytes(bytes)});
         if (!onDisk) files.back().packed = std::make_shared<std::string>(document::packed(bytes));
     }
 
@@ -159,18 +160,21 @@ private:
         std::map<std::string, int> uses;
         while (const auto file = archive.nextFile()) {
             ++entries_;
-            std::string path = folder + base::validUtf8(file->path);
+            std::string path = folder + base::fileNameAsUtf8(file->path);
             if (const int use = ++uses[path]; use > 1) path += " (" + std::to_string(use) + ')';
             std::string content = archive.readUpTo(headBytes);
             if (isWorthReading(content)) content += archive.readUpTo(largestHandIn);
+            const std::size_t first = files.size();
             if (archive.flaw() == Flaw::None)
                 addContent(path, content, depth, false);
             else if (archive.flaw() != Flaw::Stopped)
                 addFlaw(path, archive.flaw());
+            for (HandInFile& found : std::span(files).subspan(first))
+                found.modified = file->modified;
             archive.skipFile();
         }
         for (const auto& [link, target] : archive.links())
-            addOther(folder + base::validUtf8(link), notFollowed);
+            addOther(folder + base::fileNameAsUtf8(link), notFollowed);
     }
 
     lessons::Stop stop_;
@@ -178,6 +182,22 @@ private:
     std::size_t entries_ = 0;
     std::uint64_t bytes_ = 0; // Read or unpacked.
 };
+
+// Canvas gives each upload its own number. Names such as lab_1_20261231_ana only look like its own.
+void nameStudents(std::vector<HandInFile>& files) {
+    std::map<std::uint64_t, std::string> uploads;
+    bool isCanvas = true;
+    for (HandInFile& file : files) {
+        file.student = lessons::studentOf(base::validUtf8(file.path));
+        if (file.student.platform != lessons::Student::Platform::Canvas) continue;
+        const std::size_t from = file.path.rfind('_' + std::to_string(file.student.upload) + '_');
+        const std::string name = file.path.substr(from, file.path.find('/', from) - from);
+        isCanvas = isCanvas && uploads.try_emplace(file.student.upload, name).first->second == name;
+    }
+    for (HandInFile& file : files)
+        if (!isCanvas && file.student.platform == lessons::Student::Platform::Canvas)
+            file.student = {};
+}
 
 } // namespace
 
@@ -208,6 +228,7 @@ base::Result<std::vector<HandInFile>> handInFiles(const std::vector<std::string>
                     "there are too many files: at most 2,000 submissions can be graded at once")},
                 path);
     }
+    nameStudents(files);
     return std::move(files);
 }
 

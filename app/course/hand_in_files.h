@@ -11,6 +11,9 @@ struct HandInFile {
     std::optional<base::Error> error = {};
     bool isOther = false;                           // No submission, as `error` says.
     std::shared_ptr<const std::string> packed = {}; // Null for a plain file on the disk.
+    lessons::Student student = {};
+    std::int64_t modified = 0; // These two are as in a grade.
+    std::uint64_t content = 0;
 
     base::Result<document::Document> read() const;
 };

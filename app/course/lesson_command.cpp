@@ -5,6 +5,7 @@
 #include "app/console/output.h"
 #include "app/console/progress_line.h"
 #include "app/course/course.h"
+#include "app/course/grade_tables.h"
 #include "app/course/grading.h"
 #include "app/course/lesson_file.h"
 #include "app/storage/document_file.h"
@@ -26,8 +27,8 @@ constexpr const char* lessonHelp = R"(Usage: maqueta lesson list [--format text|
        maqueta lesson check LESSON [--verbose]
        maqueta lesson try LESSON [--script FILE | --solution] [--for 10m] [--name TEXT]
                           --out SUBMISSION
-       maqueta lesson grade LESSON SUBMISSION_OR_FOLDER... [--format text|csv|json]
-       maqueta lesson export LESSON --to OUT [--language en|es]
+       maqueta lesson grade LESSON SUBMISSION_OR_FOLDER... [--format F] [--language en|es]
+       maqueta lesson export LESSON --to OUT [--language en|es] [--without-answers]
 
 Checks, grades and exports lessons and exercises without a window. LESSON is a .maqueta-lesson
 file, or the id of a built-in lesson.
@@ -50,11 +51,14 @@ try     simulates a student and writes a submission. A refused action is reporte
 grade   replays each submission from the start of the exercise and prints one row for it. If a file
         cannot be graded, its row says why. Submissions are found by their content, in folders, zip
         and tar files. Other files get a row too, but do not count. The limit is 2,000 submissions
-  --format F        text, csv or json
+        In a download from Moodle, Canvas or Teams, each student has one row: the newest attempt
+  --format F        text, csv or json; or moodle or canvas, to import into their gradebooks
+  --language L      the language in which you use Moodle: en or es (default: en)
 
-export  writes OUT.html to watch in a browser, or OUT.maqueta-lesson without the solution, to give
-        to the class
-  --language L      the language of the web page: en or es (default: en)
+export  writes OUT.html to watch in a browser, OUT.pdf as a teacher's sheet of two pages at most, or
+        OUT.maqueta-lesson without the solution, to give to the class
+  --language L      the language of the web page or the sheet: en or es (default: en)
+  --without-answers the sheet is for the class
 
 Exit status: 0 success, 1 the check or the command failed, 2 wrong usage.
 )";
@@ -159,11 +163,15 @@ int tryLesson(const Lesson& lesson, const Arguments& arguments) {
     return saved ? success : complain(saved.error(), workFailed);
 }
 
-Json rowAsJson(const lessons::Grade& grade) {
+Json rowAsJson(const lessons::Grade& grade, const std::string& remarks) {
     Json goals = Json::array();
     for (const lessons::Grade::Goal& goal : grade.goals) goals.push_back(goal.met);
     return {{"file", grade.file},
-            {"name", grade.name},
+            {"name", lessons::nameOf(grade)},
+            {"typed_name", grade.name},
+            {"id", grade.student.id},
+            {"grade", grade.error ? Json() : Json(grade.percent)},
+            {"remarks", remarks},
             {"submission", !grade.isOther},
             {"solved", grade.solved},
             {"goals", goals},
@@ -175,13 +183,13 @@ Json rowAsJson(const lessons::Grade& grade) {
 
 void printGrades(const std::vector<lessons::Grade>& grades) {
     print(stdout, "SOLVED  GOALS  BROKEN RULES  HINTS  ACTIONS  SUBMISSION\n");
-    for (const lessons::Grade& grade : grades) {
-        std::string goals;
+    const std::vector<std::string> remarks = remarksOnRows(grades);
+    for (std::size_t i = 0; i < grades.size(); ++i) {
+        const lessons::Grade& grade = grades[i];
+        std::string goals, who = lessons::nameOf(grade);
         for (const lessons::Grade::Goal& goal : grade.goals) goals += goal.met ? '+' : '-';
-        const std::string who =
-            oneLine(grade.name.empty()
-                        ? grade.file
-                        : std::string(grade.name).append(" (").append(grade.file).append(")"));
+        who = oneLine(who.empty() ? grade.file : who.append(" (").append(grade.file).append(")"));
+        if (!remarks[i].empty()) who.append(": ").append(oneLine(remarks[i]));
         if (grade.error)
             print(stdout, "%-44s %s: %s\n", grade.isOther ? "-" : "no", who.c_str(),
                   oneLine(grade.error->message).c_str());
@@ -199,9 +207,24 @@ void printGrades(const std::vector<lessons::Grade>& grades) {
     print(stdout, "A + marks a goal that is met.\n");
 }
 
+int printImport(const Lesson& lesson, const std::vector<lessons::Grade>& rows, bool moodle,
+                Language language) {
+    using enum lessons::Student::Platform;
+    const lessons::Student::Platform platform = moodle ? Moodle : Canvas;
+    if (std::ranges::none_of(rows, [&](auto& row) { return row.student.platform == platform; }))
+        return complain({.message = "no file's name has a student's ID: grade the zip as you "
+                                    "downloaded it from that platform"},
+                        workFailed);
+    for (const lessons::Grade& row : rows)
+        if (row.student ? row.error.has_value() : !row.isOther)
+            print(stderr, "%s gets no grade\n", oneLine(row.file).c_str());
+    std::fputs(gradesToImport(lesson, rows, platform, language).c_str(), stdout);
+    return success;
+}
+
 int gradeLesson(const Lesson& lesson, const Arguments& arguments) {
-    const auto format = formatOf(arguments, {"text", "csv", "json"});
-    if (!format) return wrongLessonUsage("--format can be text, csv or json");
+    const auto format = formatOf(arguments, {"text", "csv", "json", "moodle", "canvas"});
+    if (!format) return wrongLessonUsage("--format can be text, csv, json, moodle or canvas");
     const std::vector<std::string>& words = arguments.positional();
     if (words.size() < 2) return wrongLessonUsage("grade: name a submission, or a folder of them");
     const auto files = handInFiles({words.begin() + 1, words.end()});
@@ -213,11 +236,22 @@ int gradeLesson(const Lesson& lesson, const Arguments& arguments) {
                           [&](const auto&) { progress.count(++done, files->size()); });
     }();
     if (!grades) return complain(grades.error(), workFailed);
-    if (format == "text") printGrades(*grades);
-    if (format == "csv") std::fputs(gradesAsCsv(lesson, *grades).c_str(), stdout);
-    Json rows = Json::array();
-    for (const lessons::Grade& grade : *grades) rows.push_back(rowAsJson(grade));
-    if (format == "json") printJson(rows);
+    std::vector<lessons::Grade> rows;
+    for (const lessons::Grade& grade : *grades)
+        if (const std::size_t row = lessons::rowOf(rows, grade); grade.student && row < rows.size())
+            lessons::joinRow(rows[row], grade);
+        else
+            rows.push_back(grade);
+    if (format == "moodle" || format == "canvas")
+        return printImport(lesson, rows, format == "moodle",
+                           arguments.value("--language") == "es" ? Language::Spanish
+                                                                 : Language::English);
+    if (format == "text") printGrades(rows);
+    if (format == "csv") std::fputs(gradesAsCsv(lesson, rows).c_str(), stdout);
+    Json all = Json::array();
+    const std::vector<std::string> remarks = remarksOnRows(rows);
+    for (std::size_t i = 0; i < rows.size(); ++i) all.push_back(rowAsJson(rows[i], remarks[i]));
+    if (format == "json") printJson(all);
     std::error_code unknown;
     if (std::ranges::all_of(*files, &HandInFile::isOther) &&
         std::filesystem::is_directory(words[1], unknown))
@@ -229,25 +263,29 @@ int exportLesson(const Lesson& lesson, const Arguments& arguments, WriteLessonPa
     const auto to = arguments.value("--to");
     const std::string language = arguments.value("--language").value_or("en");
     if (!to) return wrongLessonUsage("export: --to is missing: name the file to write");
-    if (language != "en" && language != "es") return wrongLessonUsage("--language can be en or es");
     std::error_code unknown;
     if (std::filesystem::equivalent(*to, arguments.positional().front(), unknown))
         return wrongLessonUsage(
             "export: --to names the lesson itself, which would lose its solution");
-    if (manifest::endsIn(*to, {".html", ".htm"}))
-        return writePage ? writePage(lesson, *to, language)
+    const bool withAnswers = !arguments.has("--without-answers");
+    if (!withAnswers && !manifest::endsIn(*to, {".pdf"}))
+        return wrongLessonUsage("export: --without-answers is for a .pdf");
+    if (manifest::endsIn(*to, {".html", ".htm", ".pdf"}))
+        return writePage ? writePage(lesson, *to, language, withAnswers)
                          : wrongLessonUsage("export: pictures are not part of this build");
     if (!manifest::endsIn(*to, {lessons::fileEnding}))
-        return wrongLessonUsage("export: --to must end in .html or .maqueta-lesson");
+        return wrongLessonUsage("export: --to must end in .html, .pdf or .maqueta-lesson");
     const base::Status saved = saveLesson(lessons::forClass(lesson), *to);
     return saved ? success : complain(saved.error(), workFailed);
 }
 
 base::Result<Arguments> argumentsOf(const std::string& verb,
                                     const std::vector<std::string>& words) {
-    if (verb == "list" || verb == "grade") return Arguments::parse(words, {{"--format"}});
+    if (verb == "list") return Arguments::parse(words, {{"--format"}});
+    if (verb == "grade") return Arguments::parse(words, {{"--format"}, {"--language"}});
     if (verb == "check") return Arguments::parse(words, {{"--verbose", false}});
-    if (verb == "export") return Arguments::parse(words, {{"--to"}, {"--language"}});
+    if (verb == "export")
+        return Arguments::parse(words, {{"--to"}, {"--language"}, {"--without-answers", false}});
     if (verb == "try")
         return Arguments::parse(
             words, {{"--script"}, {"--solution", false}, {"--for"}, {"--name"}, {"--out"}});
@@ -267,6 +305,9 @@ int lessonCommand(const std::vector<std::string>& words, WriteLessonPage writePa
     const std::size_t most = verb == "list" ? 0 : 1;
     if (verb != "grade" && names.size() > most)
         return wrongLessonUsage(verb + ": unexpected argument " + names[most]);
+    if (const auto language = arguments->value("--language");
+        language && language != "en" && language != "es")
+        return wrongLessonUsage("--language can be en or es");
     if (verb == "list") return listLessons(*arguments);
     if (names.empty()) return wrongLessonUsage(verb + ": LESSON is missing");
     const auto lesson = loadLesson(names.front());

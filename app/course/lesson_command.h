@@ -7,7 +7,7 @@ namespace maqueta::app {
 
 // Returns the exit status. Only a build with the window can draw a page.
 using WriteLessonPage = int (*)(const lessons::Lesson& lesson, const std::string& path,
-                                const std::string& language);
+                                const std::string& language, bool withAnswers);
 
 int lessonCommand(const std::vector<std::string>& words, WriteLessonPage writePage = nullptr);
 

@@ -6,7 +6,7 @@
 #include "app/platform/files.h"
 #include "app/playback/lessons/open_lesson.h"
 #include "views/canvas/words.h"
-#include "views/export/web/web_page.h"
+#include "views/export/report/lesson_sheet.h"
 #include "views/lessons/lesson_words.h"
 #include "views/style/texts.h"
 
@@ -156,12 +156,15 @@ base::Result<views::WebPage> lessonPage(const lessons::Lesson& lesson, lessons::
 }
 
 int writeLessonPage(const lessons::Lesson& lesson, const std::string& path,
-                    const std::string& language) {
+                    const std::string& language, bool withAnswers) {
     const OffscreenApplication application(language);
     const auto page = lessonPage(lesson);
     if (!page) return complain(page.error(), workFailed);
+    const QString file = QString::fromStdString(path);
     const views::ExportOutcome outcome =
-        views::exportWebPage(*page, {}, QString::fromStdString(path), platform::replaceFile);
+        file.endsWith(".pdf", Qt::CaseInsensitive)
+            ? views::exportLessonSheet(*page, withAnswers, file, platform::replaceFile)
+            : views::exportWebPage(*page, {}, file, platform::replaceFile);
     const ExitStatus status =
         outcome.kind == views::ExportOutcome::Kind::Done ? success : workFailed;
     if (outcome.why.isEmpty()) return status;

@@ -14,8 +14,9 @@ namespace maqueta::app {
 base::Result<views::WebPage> lessonPage(const lessons::Lesson& lesson,
                                         lessons::Stop stop = nullptr);
 
-// For the command line. Returns the exit status. `language` is "en" or "es".
+// For the command line: a path that ends in .pdf gets the sheet. Returns the exit status.
+// `language` is "en" or "es".
 int writeLessonPage(const lessons::Lesson& lesson, const std::string& path,
-                    const std::string& language);
+                    const std::string& language, bool withAnswers);
 
 } // namespace maqueta::app

@@ -29,6 +29,7 @@ namespace maqueta::expectations {
 struct Place {
     bool afterLoss = false; // In the "then" of a trial, where the API may be out of date.
     int depth = 0;          // Number of enclosing expectations.
+    ActReader readAct = nullptr;
 };
 
 using Maker = std::shared_ptr<const Condition> (*)(base::Fields&, Place);
@@ -42,10 +43,10 @@ extern const Maker makeReady, makeLeader, makeMembers, makeNodes; // machines.cp
 extern const Maker makeAvailable, makePods, makeSpread;           // workloads.cpp
 extern const Maker makeField, makeExists;                         // stored.cpp
 extern const Maker makeCan, makeCanOnly;                          // rights.cpp
-extern const Maker makeLog, makeFile;                             // insides.cpp
+extern const Maker makeLog, makeFile, makeSnapshot;               // insides.cpp
 extern const Maker makeReaches, makeVisitors;                     // requests.cpp
 
-// Returns the condition that runs a whole trial of `then` when it is asked.
-std::shared_ptr<const Condition> survival(Loss lose, std::shared_ptr<const Expectation> then);
+// Returns the condition that runs the whole trial when it is asked.
+std::shared_ptr<const Condition> survival(Expectation trial);
 
 } // namespace maqueta::expectations

@@ -23,10 +23,10 @@ Expectation readInner(base::Fields& outer, const base::Json& json, std::string w
     return inner;
 }
 
-struct AllOf final : Condition {
+struct Compound : Condition {
     std::vector<std::shared_ptr<const Condition>> parts;
 
-    AllOf(base::Fields& f, Place place) {
+    Compound(base::Fields& f, Place place) {
         const base::Json* list = f.find("of");
         if (!list || !list->is_array() || list->empty() || list->size() > mostParts ||
             place.depth >= deepestPart) {
@@ -46,15 +46,51 @@ struct AllOf final : Condition {
         }
     }
 
+    bool changesSilently() const override {
+        return std::ranges::any_of(parts, [](const auto& part) { return part->changesSilently(); });
+    }
+    Sentence joinedBy(const char* pattern) const {
+        Sentence said;
+        for (const auto& part : parts)
+            said = said.empty()
+                       ? part->sentence()
+                       : Sentence{pattern, {}, {{"first", said}, {"second", part->sentence()}}};
+        return said;
+    }
+};
+
+struct AnyOf final : Compound {
+    bool negated;
+
+    AnyOf(base::Fields& f, Place place) : Compound(f, place), negated(f.flag("not", false)) {}
+
+    bool holds(const cluster::Observation& seen) const override {
+        return std::ranges::any_of(parts, [&](const auto& part) { return part->holds(seen); }) !=
+               negated;
+    }
+    Sentence sentence() const override {
+        Sentence any = joinedBy(MAQUETA_TEXT("Expectations", "{first}, or {second}"));
+        if (!negated) return any;
+        return {MAQUETA_TEXT("Expectations", "it is not so that {part}"),
+                {},
+                {{"part", std::move(any)}}};
+    }
+    Reading read(const cluster::Observation& seen) const override {
+        const auto met =
+            std::ranges::find_if(parts, [&](const auto& part) { return part->holds(seen); });
+        return {(met == parts.end() ? parts.front() : *met)->read(seen).now, holds(seen) ? 1. : 0.};
+    }
+};
+
+struct AllOf final : Compound {
+    using Compound::Compound;
+
     const Condition* firstOpen(const cluster::Observation& seen) const {
         for (const auto& part : parts)
             if (!part->holds(seen)) return part.get();
         return nullptr;
     }
     bool holds(const cluster::Observation& seen) const override { return !firstOpen(seen); }
-    bool changesSilently() const override {
-        return std::ranges::any_of(parts, [](const auto& part) { return part->changesSilently(); });
-    }
     bool lostForGood(const cluster::Observation& seen) const override {
         return std::ranges::any_of(parts,
                                    [&](const auto& part) { return part->lostForGood(seen); });
@@ -69,30 +105,19 @@ struct AllOf final : Condition {
         return sum;
     }
     Sentence sentence() const override {
-        Sentence said;
-        for (const auto& part : parts)
-            said = said.empty() ? part->sentence()
-                                : Sentence{MAQUETA_TEXT("Expectations", "{first}, and {second}"),
-                                           {},
-                                           {{"first", said}, {"second", part->sentence()}}};
-        return said;
+        return joinedBy(MAQUETA_TEXT("Expectations", "{first}, and {second}"));
     }
     static Sentence notSo(const Condition& part, Sentence now) {
         return {MAQUETA_TEXT("Expectations", "it is not so that {part} ({now})"),
                 {},
                 {{"part", part.sentence()}, {"now", std::move(now)}}};
     }
-    // A teacher may have given the goal other words, so the reading does not spell its parts out.
     Reading read(const cluster::Observation& seen) const override {
-        std::size_t met = 0;
+        const Condition* open = firstOpen(seen);
+        if (!open) return {{MAQUETA_TEXT("Expectations", "that is so")}, 1};
         double done = 0;
-        for (const auto& part : parts) {
-            const bool good = part->holds(seen);
-            met += good;
-            done += good ? 1 : part->read(seen).part;
-        }
-        return {{MAQUETA_TEXT("Expectations", "{count} of {all} conditions {count|is|are} met"),
-                 {{"count", std::to_string(met)}, {"all", std::to_string(parts.size())}}},
+        for (const auto& part : parts) done += part->holds(seen) ? 1 : part->read(seen).part;
+        return {{MAQUETA_TEXT("Expectations", "not yet: {part}"), {}, {{"part", open->sentence()}}},
                 done / static_cast<double>(parts.size())};
     }
     Mismatch explain(const cluster::Observation& seen) const override {
@@ -103,19 +128,39 @@ struct AllOf final : Condition {
     }
 };
 
-void readTrial(base::Fields& f, Place place, Expectation& out) {
-    const auto lose =
-        static_cast<Loss>(needChoice(f, "lose", {"any-worker", "any-control-plane", "any-zone"}));
+void readActs(base::Fields& f, Place place, Expectation& out) {
+    const base::Json* list = f.find("acts");
+    if (!place.readAct || !list || !list->is_array() || list->empty() || list->size() > mostParts)
+        return f.fail({MAQUETA_TEXT("Refusals", "acts must list 1 to {most} actions"),
+                       {{"most", std::to_string(mostParts)}}});
+    for (const base::Json& json : *list) {
+        base::Fields act(json, base::verbatim("acts " + std::to_string(out.acts.size() + 1)));
+        out.acts.push_back(
+            {act.has("at") ? sim::readDuration(act, "at") : sim::Duration(), place.readAct(act)});
+        act.nothingElse();
+        if (const auto& error = act.error()) f.fail(error->sentence);
+    }
+    std::ranges::stable_sort(out.acts, {}, &TimedAct::after);
+    out.wait = sim::readDuration(f, "wait");
+    if (std::max(out.acts.back().after, out.wait) > longestTrial)
+        f.fail({MAQUETA_TEXT("Refusals", "at and wait of a trial are at most {most}"),
+                {{"most", sim::durationText(longestTrial)}}});
+}
+
+void readTrial(base::Fields& f, Place place, bool losesMachines, Expectation& out) {
+    if (!losesMachines) readActs(f, place, out);
+    out.lose = losesMachines ? static_cast<Loss>(needChoice(
+                                   f, "lose", {"any-worker", "any-control-plane", "any-zone"}))
+                             : Loss::None;
     const base::Json* json = f.find("then");
     if (place.depth > 0)
-        return f.fail(
-            {MAQUETA_TEXT("Refusals", "survives cannot stand inside another expectation")});
+        return f.fail({MAQUETA_TEXT("Refusals", "{name} cannot stand inside another expectation"),
+                       {{"name", losesMachines ? "survives" : "after"}}});
     if (!json)
         return f.fail(base::Fields::about(MAQUETA_TEXT("Refusals", "{name} is missing"), "then"));
-    out.lose = lose;
-    out.then =
-        std::make_shared<const Expectation>(readInner(f, *json, "then", {.afterLoss = true}));
-    out.what = survival(lose, out.then);
+    out.then = std::make_shared<const Expectation>(
+        readInner(f, *json, "then", {.afterLoss = losesMachines}));
+    out.what = survival(out);
     if (std::max(out.then->within, out.then->lasting) > longestTrial)
         f.fail({MAQUETA_TEXT("Refusals", "within and for of a trial are at most {most}"),
                 {{"most", sim::durationText(longestTrial)}}});
@@ -123,19 +168,20 @@ void readTrial(base::Fields& f, Place place, Expectation& out) {
 
 Expectation readAt(base::Fields& f, Place place) {
     const std::pair<std::string_view, Maker> table[] = {
-        {"available", makeAvailable}, {"ready", makeReady},     {"leader", makeLeader},
-        {"pods", makePods},           {"field", makeField},     {"reaches", makeReaches},
-        {"visitors", makeVisitors},   {"log", makeLog},         {"survives", nullptr},
-        {"all", make<AllOf>},         {"exists", makeExists},   {"members", makeMembers},
-        {"nodes", makeNodes},         {"can", makeCan},         {"spread", makeSpread},
-        {"file", makeFile},           {"can-only", makeCanOnly}};
+        {"available", makeAvailable}, {"ready", makeReady},      {"leader", makeLeader},
+        {"pods", makePods},           {"field", makeField},      {"reaches", makeReaches},
+        {"visitors", makeVisitors},   {"log", makeLog},          {"survives", nullptr},
+        {"all", make<AllOf>},         {"exists", makeExists},    {"members", makeMembers},
+        {"nodes", makeNodes},         {"can", makeCan},          {"spread", makeSpread},
+        {"file", makeFile},           {"can-only", makeCanOnly}, {"any", make<AnyOf>},
+        {"after", nullptr},           {"snapshot", makeSnapshot}};
     std::vector<std::string_view> known;
     for (const auto& row : table) known.push_back(row.first);
     Expectation out;
-    if (const Maker maker = table[needChoice(f, "expect", known)].second)
+    if (const auto& [name, maker] = table[needChoice(f, "expect", known)]; maker)
         out.what = maker(f, place);
     else
-        readTrial(f, place, out);
+        readTrial(f, place, name == "survives", out);
     if (f.has("within")) out.within = sim::readDuration(f, "within");
     if (f.has("for")) out.lasting = sim::readDuration(f, "for");
     return out;
@@ -143,8 +189,8 @@ Expectation readAt(base::Fields& f, Place place) {
 
 } // namespace
 
-Expectation readExpectation(base::Fields& f) {
-    return readAt(f, {});
+Expectation readExpectation(base::Fields& f, ActReader readAct) {
+    return readAt(f, {.readAct = readAct});
 }
 
 Sentence sentenceOf(const Expectation& expected) {

@@ -3,6 +3,7 @@
 // may share it.
 #pragma once
 
+#include "acts/intervention.h"
 #include "base/fields.h"
 #include "cluster/query/predicate.h"
 #include "sim/time.h"
@@ -35,7 +36,13 @@ public:
     virtual bool lostForGood(const cluster::Observation&) const { return false; }
 };
 
-enum class Loss : std::uint8_t { AnyWorker, AnyControlPlane, AnyZone };
+// A trial with None loses no machine, and performs its own actions.
+enum class Loss : std::uint8_t { AnyWorker, AnyControlPlane, AnyZone, None };
+
+struct TimedAct {
+    sim::Duration after; // The beginning of its trial.
+    cluster::Intervention what;
+};
 
 struct Expectation {
     std::shared_ptr<const Condition> what;
@@ -44,10 +51,14 @@ struct Expectation {
     // An expectation with a loss is a trial (trial.h), and asking `what` runs all of it.
     std::optional<Loss> lose = {};
     std::shared_ptr<const Expectation> then = {};
+    std::vector<TimedAct> acts = {};
+    sim::Duration wait = {}; // After the last of them, before `then` counts.
 };
 
 // Reads "expect" and its fields, "within" and "for". `f` remembers what is wrong.
-Expectation readExpectation(base::Fields& f);
+// The format of actions belongs to a higher layer, so "after" needs `readAct`.
+using ActReader = cluster::Intervention (*)(base::Fields&);
+Expectation readExpectation(base::Fields& f, ActReader readAct = nullptr);
 // Returns the condition's sentence with its "for".
 base::Sentence sentenceOf(const Expectation& expected);
 

@@ -1,6 +1,8 @@
-// Conditions on the output and the files of containers.
+// Conditions on the output of containers, and on files.
 #include "expectations/conditions.h"
 #include "expectations/objects.h"
+#include "machines/etcd/shelf_snapshot.h"
+#include "machines/etcd/snapshot_bytes.h"
 #include "machines/static_pods/manifests.h"
 
 namespace maqueta::expectations {
@@ -63,8 +65,8 @@ struct TextInPods : Condition {
                      {{"name", object.shortName()}}}};
         return {
             {found.matching == 0
-                 ? MAQUETA_TEXT("Expectations", "nothing matches")
-                 : MAQUETA_TEXT("Expectations", "it matches in {count} of {all} {all|pod|pods}"),
+                 ? MAQUETA_TEXT("Expectations", "that text is not there")
+                 : MAQUETA_TEXT("Expectations", "the text is in {count} of {all} {all|pod|pods}"),
              {{"count", std::to_string(found.matching)}, {"all", std::to_string(found.pods)}}},
             enough(found) ? 1
             : negated     ? 0
@@ -109,7 +111,7 @@ struct MachineFileMatches final : Condition {
     bool changesSilently() const override { return true; }
     Reading read(const Observation& seen) const override {
         return holds(seen) ? Reading{sentence(), 1}
-                           : Reading{{MAQUETA_TEXT("Expectations", "nothing matches")}};
+                           : Reading{{MAQUETA_TEXT("Expectations", "that text is not there")}};
     }
     Sentence sentence() const override {
         const Sentence file{MAQUETA_TEXT("Expectations", "the file {path} of {name}"),
@@ -117,6 +119,48 @@ struct MachineFileMatches final : Condition {
         return {MAQUETA_TEXT("Expectations", "{text} matches \"{value}\""),
                 {{"value", pattern.text()}},
                 {{"text", file}}};
+    }
+};
+
+// A file on a machine is an intact snapshot of etcd, from a time when an object did or did not
+// exist.
+struct SnapshotFile final : Condition {
+    std::string machine, path;
+    ObjectName object;
+    bool negated;
+
+    SnapshotFile(base::Fields& f, Place)
+        : machine(needWord(f, "machine"))
+        , path(needWord(f, "path"))
+        , object(ObjectName::read(f, "object"))
+        , negated(f.flag("not", false)) {}
+
+    bool holds(const Observation& seen) const override {
+        return seen.world && read(seen).part == 1;
+    }
+    bool changesSilently() const override { return true; }
+    Reading read(const Observation& seen) const override {
+        const network::MachineId id = seen.world->findMachine(machine);
+        const std::string content = id.valid() ? readMachineFile(*seen.world, id, path) : "";
+        const auto snapshot = unpackSnapshot(content, path);
+        const auto saved = snapshot ? object.find(snapshot->content.root.table) : api::Versioned();
+        // An emptied cluster makes some objects anew, under their old names.
+        const auto first =
+            seen.start ? object.find(seen.start->storeRoot().table) : api::Versioned();
+        const bool has = saved && (negated || !first || first->meta.uid == saved->meta.uid);
+        return {{content.empty() ? MAQUETA_TEXT("Expectations", "there is no {object}")
+                 : !snapshot     ? MAQUETA_TEXT("Expectations", "{path} is no snapshot")
+                 : has ? MAQUETA_TEXT("Expectations", "{path} is from a time with {object}")
+                       : MAQUETA_TEXT("Expectations", "{path} is from a time without {object}"),
+                 {{"path", path}, {"object", content.empty() ? path : object.shown()}}},
+                snapshot && has != negated ? 1. : 0.};
+    }
+    Sentence sentence() const override {
+        return {
+            negated
+                ? MAQUETA_TEXT("Expectations", "{path} of {name} is a snapshot without {object}")
+                : MAQUETA_TEXT("Expectations", "{path} of {name} is a snapshot with {object}"),
+            {{"path", path}, {"name", machine}, {"object", object.shown()}}};
     }
 };
 
@@ -156,6 +200,7 @@ struct FileMatches final : TextInPods {
 
 } // namespace
 
+const Maker makeSnapshot = make<SnapshotFile>;
 const Maker makeLog = make<LogMatches>;
 const Maker makeFile = [](base::Fields& f, Place place) {
     return (f.has("machine") ? make<MachineFileMatches> : make<FileMatches>)(f, place);

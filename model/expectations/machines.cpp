@@ -148,7 +148,9 @@ struct MembersAnswer final : Condition {
     }
     Reading read(const Observation& seen) const override {
         const Quorum q = quorumIn(*seen.world);
-        return {{MAQUETA_TEXT("Expectations", "{count} of {all} {count|answers|answer}"),
+        return {{MAQUETA_TEXT(
+                     "Expectations",
+                     "etcd has {all} {all|member|members}, and {count} {count|answers|answer}"),
                  {{"count", std::to_string(q.answering)}, {"all", std::to_string(q.voters)}}},
                 wanted.part(std::int64_t(q.answering))};
     }

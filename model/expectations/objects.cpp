@@ -3,6 +3,7 @@
 #include "api/codec/parts.h"
 #include "api/discovery.h"
 #include "base/strings.h"
+#include "images/reference.h"
 
 namespace maqueta::expectations {
 namespace {
@@ -57,6 +58,14 @@ cluster::PodPlace placeOf(const cluster::World& world, const api::Pod& pod) {
     if (!machine.valid() || !world.machine(machine).on) return {};
     const node::PodRecord* record = world.runtime(machine).findFor(pod.meta);
     return {machine, record, record ? world.runtime(machine).sandboxOf(*record) : nullptr};
+}
+
+bool isImage(std::string_view image, std::string_view wanted) {
+    const images::Reference own = images::splitReference(image),
+                            asked = images::splitReference(wanted);
+    return images::repositoryName(own) == images::repositoryName(asked) &&
+           (!asked.tagged || own.tag == asked.tag) &&
+           (asked.digest.empty() || own.digest == asked.digest);
 }
 
 base::Text Resource::key(std::string_view ns, std::string_view object) const {

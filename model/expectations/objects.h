@@ -22,6 +22,9 @@ bool isReady(const cluster::World& world, const store::Root& root, const api::Po
 // The place has no record if the pod's machine is off or does not have the pod.
 cluster::PodPlace placeOf(const cluster::World& world, const api::Pod& pod);
 
+// An image has many spellings. `wanted` without a tag stands for all its tags.
+bool isImage(std::string_view image, std::string_view wanted);
+
 // A resource is a kind as the API serves it.
 struct Resource {
     api::Kind kind = api::Kind::Other;

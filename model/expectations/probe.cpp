@@ -57,6 +57,7 @@ Ways stoppedBy(traffic::Fate fate) {
 
 void Ways::add(const Ways& other) {
     anyArrives = anyArrives || other.anyArrives;
+    meetsStranger = meetsStranger || other.meetsStranger;
     if (firstFailure.empty()) firstFailure = other.firstFailure;
 }
 
@@ -74,8 +75,9 @@ Address::Address(std::string_view to) : aim(cluster::readAim(to)) {
         path = rest.substr(slash, rest.find('?', slash) - slash);
 }
 
-Probe::Probe(const cluster::World& world)
+Probe::Probe(const cluster::World& world, Answerer answerer)
     : w_(world)
+    , answerer_(std::move(answerer))
     , traffic_(presentTraffic(world))
     , known_(*traffic_->known)
     , dataplane_(world, traffic_) {}
@@ -100,9 +102,23 @@ Ways Probe::connect(const traffic::Client& client, network::MachineId machine, n
                     : client.pod && traffic::isPublic(end.address) && w_.plugged(machine);
         ways.add(!arrives                       ? lostOnTheWay()
                  : end.pod && !passesTo.empty() ? from(*end.pod, Address(passesTo))
-                                                : Ways{true});
+                                                : arriveAt(end));
     }
     return ways;
+}
+
+Ways Probe::arriveAt(const traffic::End& end) const {
+    const bool isDns = end.port == cluster::dnsPort().number;
+    if (isDns || (!answerer_.workload && answerer_.image.empty())) return {true};
+    const Ways stranger{false, {MAQUETA_TEXT("Expectations", "another program answers")}, true};
+    if (!end.pod || (answerer_.workload &&
+                     !api::ClusterView(w_.storeRoot()).owns(answerer_.workload->id(), *end.pod)))
+        return stranger;
+    if (answerer_.image.empty()) return {true};
+    const cluster::PodPlace place = placeOf(w_, *end.pod);
+    const node::ContainerRecord* listener =
+        dataplane_.listener(*end.pod, place.machine, place.record, tcpPort(end.port), {});
+    return listener && isImage(listener->image.view(), answerer_.image) ? Ways{true} : stranger;
 }
 
 Ways Probe::from(const api::Pod& pod, const Address& to) const {

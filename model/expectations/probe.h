@@ -4,6 +4,7 @@
 #pragma once
 
 #include "cluster/world.h"
+#include "expectations/objects.h"
 #include "visits/way.h"
 
 namespace maqueta::expectations {
@@ -12,6 +13,7 @@ namespace maqueta::expectations {
 struct Ways {
     bool anyArrives = false;
     base::Sentence firstFailure = {}; // Empty if all arrive.
+    bool meetsStranger = false;       // One ends at another than its Answerer.
 
     void add(const Ways& other);
 };
@@ -25,9 +27,15 @@ struct Address {
     explicit Address(std::string_view to);
 };
 
+// Who must take a connection, for it to count as arrived.
+struct Answerer {
+    std::optional<ObjectName> workload = {};
+    std::string image = {}; // Of the container that listens.
+};
+
 class Probe {
 public:
-    explicit Probe(const cluster::World& world);
+    explicit Probe(const cluster::World& world, Answerer answerer = {});
     Probe(const Probe&) = delete;
 
     Ways from(const api::Pod& pod, const Address& to) const;
@@ -38,6 +46,7 @@ private:
     // Each pod that is reached calls `passesTo` in turn, unless that is empty.
     Ways connect(const traffic::Client& client, network::MachineId machine, network::Ip to,
                  const traffic::Port& port, std::string_view passesTo = {}) const;
+    Ways arriveAt(const traffic::End& end) const;
     Ways enter(network::MachineId node, const cluster::Entrance& entrance) const;
     Ways enterByProxy(network::MachineId node, const traffic::Proxy* proxy,
                       const traffic::HttpRequest& request) const;
@@ -45,6 +54,7 @@ private:
     Ways enterAt(network::MachineId node, const Address& to) const;
 
     const cluster::World& w_;
+    Answerer answerer_;
     sim::Cow<cluster::TrafficState> traffic_;
     const traffic::Known& known_;
     cluster::WorldDataplane dataplane_;

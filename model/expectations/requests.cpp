@@ -13,12 +13,15 @@ struct Reaches final : Condition {
     std::string to;
     Address address;
     bool every, negated;
+    Answerer answerer;
 
     Reaches(base::Fields& f, Place)
         : to(needWord(f, "to"))
         , address(to)
         , every(f.flag("every", false))
         , negated(f.flag("not", false)) {
+        if (f.has("workload")) answerer.workload = ObjectName::readWorkload(f, "workload");
+        answerer.image = f.text("image");
         if (f.has("from")) asker = ObjectName::readWorkload(f, "from");
         if (address.call.host.empty() || address.call.port > UINT16_MAX)
             f.fail({MAQUETA_TEXT("Refusals", "to is no address, such as http://db:5432")});
@@ -27,7 +30,7 @@ struct Reaches final : Condition {
 
     // Returns nothing when no pod of the asker runs.
     std::optional<Ways> waysIn(const World& w) const {
-        const Probe probe(w);
+        const Probe probe(w, answerer);
         if (!asker) return probe.fromOutside(address, every);
         std::optional<Ways> ways;
         const api::ClusterView view = w.storeRoot();
@@ -49,6 +52,13 @@ struct Reaches final : Condition {
     }
     bool changesSilently() const override { return true; }
     Sentence sentence() const override {
+        if (!answerer.workload && answerer.image.empty()) return claim();
+        return {
+            MAQUETA_TEXT("Expectations", "{claim}, where {name} answers"),
+            {{"name", answerer.image.empty() ? answerer.workload->shortName() : answerer.image}},
+            {{"claim", claim()}}};
+    }
+    Sentence claim() const {
         const base::SentenceFields fields{{"from", asker ? asker->shortName() : ""}, {"to", to}};
         if (asker)
             return {negated ? MAQUETA_TEXT("Expectations", "{from} cannot reach {to}")
@@ -66,6 +76,8 @@ struct Reaches final : Condition {
             return {{MAQUETA_TEXT("Expectations", "{name} has no pod that runs"),
                      {{"name", asker ? asker->shortName() : ""}}}};
         const bool good = enough(*ways);
+        if (!good && !negated && ways->meetsStranger)
+            return {{MAQUETA_TEXT("Expectations", "another program answers")}};
         return {{!ways->anyArrives ? MAQUETA_TEXT("Expectations", "no connection arrives")
                  : every && !good  ? MAQUETA_TEXT("Expectations", "only some connections arrive")
                                    : MAQUETA_TEXT("Expectations", "connections arrive")},

@@ -22,8 +22,7 @@ constexpr sim::Duration longestOutage = sim::minutes(10);
 struct Survives final : Condition {
     Expectation trial;
 
-    Survives(Loss lose, std::shared_ptr<const Expectation> then)
-        : trial{.what = {}, .lose = lose, .then = std::move(then)} {}
+    explicit Survives(Expectation tried) : trial(std::move(tried)) {}
 
     Trial runOn(const cluster::World& world) const {
         Trial run(trial, world);
@@ -41,7 +40,9 @@ struct Survives final : Condition {
                     {{"length", sim::durationText(trial.then->within)}},
                     {{"what", then}}};
         return {
-            trial.lose == Loss::AnyWorker
+            trial.lose == Loss::None
+                ? MAQUETA_TEXT("Expectations", "after a change on a copy of the cluster, {then}")
+            : trial.lose == Loss::AnyWorker
                 ? MAQUETA_TEXT("Expectations", "after the loss of any one worker, {then}")
             : trial.lose == Loss::AnyZone
                 ? MAQUETA_TEXT("Expectations", "after the loss of any one zone, {then}")
@@ -53,7 +54,10 @@ struct Survives final : Condition {
         const Trial run = runOn(*seen.world);
         if (const auto& failure = run.failure())
             return {failure->says, share(std::int64_t(run.survived()), std::int64_t(run.losses()))};
-        return {{MAQUETA_TEXT("Expectations", "every loss was survived")}, 1};
+        return {{trial.lose == Loss::None
+                     ? MAQUETA_TEXT("Expectations", "that is so")
+                     : MAQUETA_TEXT("Expectations", "every loss was survived")},
+                1};
     }
     Mismatch explain(const cluster::Observation& seen) const override {
         const std::optional<Trial::Failure> failure = runOn(*seen.world).failure();
@@ -63,12 +67,15 @@ struct Survives final : Condition {
 
 } // namespace
 
-std::shared_ptr<const Condition> survival(Loss lose, std::shared_ptr<const Expectation> then) {
-    return std::make_shared<const Survives>(lose, std::move(then));
+std::shared_ptr<const Condition> survival(Expectation trial) {
+    return std::make_shared<const Survives>(std::move(trial));
 }
 
 Trial::Trial(const Expectation& expectation, cluster::World world)
-    : then_(*expectation.then), world_(std::move(world)) {
+    : then_(*expectation.then)
+    , acts_(expectation.acts)
+    , wait_(expectation.wait)
+    , world_(std::move(world)) {
     const Loss lose = expectation.lose.value_or(Loss::AnyWorker);
     listLosses(lose);
     if (!losses_.empty() && losses_.size() <= mostLosses) return;
@@ -85,6 +92,7 @@ Trial::Trial(const Expectation& expectation, cluster::World world)
 
 void Trial::listLosses(Loss lose) {
     using cluster::Role;
+    if (lose == Loss::None) return void(losses_.emplace_back());
     std::map<std::string, std::vector<std::string>> zones;
     for (std::uint32_t i = 0; i < world_.machineCount(); ++i) {
         const cluster::World::Machine& m = world_.machine({i});
@@ -100,11 +108,21 @@ void Trial::listLosses(Loss lose) {
             {{MAQUETA_TEXT("Expectations", "zone {name}"), {{"name", zone}}}, machines});
 }
 
-std::vector<cluster::Intervention> Trial::acts() const {
-    std::vector<cluster::Intervention> all;
-    for (const std::string& machine : losses_[survived_].machines)
-        all.emplace_back(cluster::PowerOff{machine});
-    return all;
+// An action that the copy refuses changes nothing, and `then` judges the result.
+void Trial::act(Copy& copy) const {
+    cluster::BlindObserver nobody;
+    const sim::Duration after = copy.world.now() - world_.now();
+    while (copy.done.size() < acts_.size() && acts_[copy.done.size()].after <= after) {
+        cluster::Intervention what = acts_[copy.done.size()].what;
+        // Nobody can know the name of a student's pod, so its workload may stand for it.
+        if (auto* exec = std::get_if<cluster::ExecInContainer>(&what)) {
+            const api::ClusterView view = copy.world.storeRoot();
+            for (const api::Pod* pod : view.podsOf({"", exec->ns, exec->pod}))
+                if (pod->ready()) exec->pod = pod->meta.name.str();
+        }
+        (void)copy.world.apply(what, 0, nobody);
+        copy.done.push_back({after, std::move(what)});
+    }
 }
 
 Trial::Copy Trial::begin() const {
@@ -112,9 +130,15 @@ Trial::Copy Trial::begin() const {
     Copy copy{.world = world_,
               .noticed = world_.now() + patience.nodeGrace + patience.controllerManagerLease +
                          leadersChange};
+    if (!acts_.empty()) {
+        copy.noticed = world_.now() + acts_.back().after + wait_;
+        return copy;
+    }
     cluster::BlindObserver nobody;
     // A machine that is on can always be switched off.
-    for (const cluster::Intervention& act : acts()) (void)copy.world.apply(act, 0, nobody);
+    for (const std::string& machine : losses_[survived_].machines)
+        (void)copy.world.apply(
+            copy.done.emplace_back(TimedAct{{}, cluster::PowerOff{machine}}).what, 0, nobody);
     // What must last is watched from the loss on, so that the outage counts.
     if (then_.lasting.ns > 0) copy.watch.emplace(then_, world_.now());
     return copy;
@@ -137,6 +161,7 @@ bool Trial::work(sim::Duration most) {
     while (!failure_ && survived_ < losses_.size()) {
         if (most.ns <= 0) return false;
         if (!copy_) copy_ = begin();
+        act(*copy_);
         // The steps do not depend on `most`, so neither does the verdict.
         copy_->world.runUntil(copy_->world.now() + betweenLooks, nobody);
         most = most - betweenLooks;
@@ -152,7 +177,7 @@ void Trial::look(Copy& copy) {
     if (now + newsSpreads < copy.noticed && knowsOfLoss(copy.world))
         copy.noticed = now + newsSpreads;
     if (!copy.watch && (now >= copy.noticed || what.lostForGood(seen)))
-        copy.watch.emplace(then_, world_.now());
+        copy.watch.emplace(then_, acts_.empty() ? world_.now() : now);
     if (const auto failures = what.failures(seen); failures && *failures != copy.failures) {
         copy.failures = *failures;
         copy.lastFailure = now;
@@ -160,9 +185,10 @@ void Trial::look(Copy& copy) {
     const Watch::State state = copy.watch ? copy.watch->look(seen) : Watch::State::Waiting;
     const bool calm = now >= copy.lastFailure + calmVisitors || now >= copy.noticed + longestOutage;
     if (state == Watch::State::Failed) {
-        failure_ = {acts(),
+        failure_ = {copy.done,
                     now,
-                    {MAQUETA_TEXT("Expectations", "without {lost}, {now}"),
+                    {acts_.empty() ? MAQUETA_TEXT("Expectations", "without {lost}, {now}")
+                                   : MAQUETA_TEXT("Expectations", "on a copy, {now}"),
                      {},
                      {{"lost", losses_[survived_].name}, {"now", what.read(seen).now}}},
                     what.explain(seen).why};

@@ -1,5 +1,5 @@
-// A trial tries each loss of a "survives" expectation on a copy of the world. It works in steps,
-// so that its caller can show progress and give up.
+// A trial tries each loss of a "survives" expectation on a copy of the world, or the actions of an
+// "after". It works in steps, so that its caller can show progress and give up.
 //
 // Right after a loss the API still looks healthy, so `then` is met no earlier than 5 s after the
 // lost Nodes stop being Ready. If nothing can notice the loss, the trial waits for the node's grace
@@ -22,10 +22,10 @@ class Trial {
 public:
     // What the failing copy went through, so that a player can show it.
     struct Failure {
-        std::vector<cluster::Intervention> loss; // Applied at the world's current time.
-        sim::Time at;                            // The copy had failed by then.
-        base::Sentence says;     // "without worker-2, 0 of 1 pods of cart are available"
-        base::Sentence why = {}; // May name the cause, so students do not see it.
+        std::vector<TimedAct> acts; // They count from the world's current time.
+        sim::Time at;               // The copy had failed by then.
+        base::Sentence says;        // "without worker-2, 0 of 1 pods of cart are available"
+        base::Sentence why = {};    // May name the cause, so students do not see it.
     };
 
     Trial(const Expectation& expectation, cluster::World world);
@@ -38,7 +38,7 @@ public:
 
 private:
     struct Outage {
-        base::Sentence name; // "worker-2", "zone a"
+        base::Sentence name; // "worker-2", "zone a". The trial of an "after" has none.
         std::vector<std::string> machines;
     };
     struct Copy {
@@ -47,14 +47,17 @@ private:
         sim::Time noticed; // The cluster knows of the loss by then, if it can know at all.
         std::int64_t failures = 0;
         sim::Time lastFailure = {};
+        std::vector<TimedAct> done = {};
     };
     void listLosses(Loss lose);
-    std::vector<cluster::Intervention> acts() const;
+    void act(Copy& copy) const;
     Copy begin() const;
     bool knowsOfLoss(const cluster::World& world) const;
     void look(Copy& copy);
 
     Expectation then_;
+    std::vector<TimedAct> acts_;
+    sim::Duration wait_;
     cluster::World world_;
     std::vector<Outage> losses_;
     std::size_t survived_ = 0;

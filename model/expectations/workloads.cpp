@@ -129,7 +129,7 @@ struct PodFilter {
     std::optional<ObjectName> workload;
     Selector selector;
     std::optional<bool> ready, assumed;
-    std::optional<std::int64_t> leastRestarts, mostRestarts;
+    std::optional<std::int64_t> leastRestarts, mostRestarts, leastMebibytes;
 
     explicit PodFilter(base::Fields& f)
         : ns(f.text("namespace"))
@@ -139,7 +139,8 @@ struct PodFilter {
         , ready(maybeFlag(f, "ready"))
         , assumed(maybeFlag(f, "assumed"))
         , leastRestarts(maybeCount(f, "restartsAtLeast"))
-        , mostRestarts(maybeCount(f, "restartsAtMost")) {
+        , mostRestarts(maybeCount(f, "restartsAtMost"))
+        , leastMebibytes(maybeCount(f, "usedMiBAtLeast")) {
         const std::vector<std::string_view> phases{"Pending", "Running", "Succeeded", "Failed",
                                                    "Unknown"};
         if (f.has("phase")) phase = phases[needChoice(f, "phase", phases)];
@@ -148,12 +149,18 @@ struct PodFilter {
         ns = workload->ns;
     }
 
-    // An image without a tag stands for all its tags.
     bool hasImage(const api::Pod& pod) const {
         return std::ranges::any_of(pod.spec->containers, [&](const api::Container& c) {
-            const std::string_view its = c.image.view();
-            return its == image || its.starts_with(image + ":") || its.starts_with(image + "@");
+            return isImage(c.image.view(), image);
         });
+    }
+    static std::int64_t memoryOf(const World& w, const api::Pod& pod) {
+        const PodPlace place = placeOf(w, pod);
+        std::int64_t sum = 0;
+        if (place.record)
+            for (const node::ContainerRecord& its : place.record->containers)
+                if (its.current.running(w.localTime(place.machine))) sum += its.memoryBytes;
+        return sum;
     }
     bool restartsFit(const api::Pod& pod) const {
         std::int64_t restarts = 0;
@@ -180,7 +187,8 @@ struct PodFilter {
                 (image.empty() || hasImage(*pod)) && restartsFit(*pod))
                 f(*pod, (phase.empty() || phaseOf(w, root, *pod) == phase) &&
                             (!ready || *ready == isReady(w, root, *pod)) &&
-                            (!assumed || *assumed == isAssumed(w, *pod)));
+                            (!assumed || *assumed == isAssumed(w, *pod)) &&
+                            (!leastMebibytes || memoryOf(w, *pod) >> 20 >= *leastMebibytes));
     }
     // Returns the pods in words, without their workload, their namespace and their node.
     Sentence noun(base::SentenceFields number) const {
@@ -209,6 +217,9 @@ struct PodFilter {
                    MAQUETA_TEXT("Expectations",
                                 "{things} with at most {value} {value|restart|restarts}"),
                    std::to_string(*mostRestarts));
+        if (leastMebibytes)
+            narrow(pods, MAQUETA_TEXT("Expectations", "{things} with at least {value} MiB in use"),
+                   std::to_string(*leastMebibytes));
         if (!workload && !ns.empty())
             narrow(pods, MAQUETA_TEXT("Expectations", "{things} in {value}"), ns);
         return pods;
@@ -223,7 +234,7 @@ struct PodCount final : Condition {
     PodCount(base::Fields& f, Place)
         : filter(f), wanted(f), phaseAlone(f.has("phase") && f.has("count")) {
         for (const char* other : {"node", "selector", "ready", "workload", "image", "assumed",
-                                  "restartsAtLeast", "restartsAtMost"})
+                                  "restartsAtLeast", "restartsAtMost", "usedMiBAtLeast"})
             phaseAlone = phaseAlone && !f.has(other);
     }
 
@@ -236,7 +247,7 @@ struct PodCount final : Condition {
         return seen.world && wanted.contain(countIn(*seen.world));
     }
     bool changesSilently() const override {
-        return filter.ready || filter.assumed || !filter.phase.empty();
+        return filter.ready || filter.assumed || filter.leastMebibytes || !filter.phase.empty();
     }
     Sentence sentence() const override {
         if (phaseAlone)

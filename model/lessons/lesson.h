@@ -104,6 +104,8 @@ struct Goal {
     expectations::Expectation expectation;
     std::string part;      // The goal stands at this part of the canvas.
     std::size_t needs = 0; // It counts once this earlier goal, from 1, is met.
+    Words missing =
+        {}; // It is shown while the goal is open, instead of what the expectation reads.
 };
 
 struct Hint {
@@ -133,6 +135,12 @@ struct Solution {
     std::string says;            // It names the mistake of a wrong one, for the lesson's author.
 };
 
+// The goals and rules of an earlier version, for the submissions that were made with it.
+struct Marking {
+    std::vector<Goal> goals;
+    std::vector<Goal> rules;
+};
+
 struct Exercise {
     Timing turn; // It never comes before the lesson's last beat or act.
     Words task;
@@ -140,9 +148,10 @@ struct Exercise {
     std::vector<Goal> rules;
     std::vector<Hint> hints;
     Tools tools;
-    // The file for a class has neither of these.
+    // The file for a class has none of these.
     std::optional<Solution> solution;
     std::vector<Solution> mistakes;
+    std::vector<Marking> earlier = {};
 };
 
 struct Lesson {
@@ -175,7 +184,7 @@ base::Json toJson(const cluster::BeatPattern& pattern);
 base::Json toJson(const Lesson& lesson);
 // Returns what the file holds, after reading it back: a file that would not open is never written.
 base::Result<std::string> checkedFileText(const Lesson& lesson, const std::string& file);
-// Leaves out the solution and the mistakes.
+// Leaves out the solution, the mistakes and the earlier versions.
 Lesson forClass(Lesson lesson);
 
 } // namespace maqueta::lessons

@@ -138,6 +138,7 @@ void scriptBeatFields(FieldIo& io, ScriptBeat& beat) {
 void goalFields(FieldIo& io, Goal& goal, std::int64_t earlier) {
     expectField(io, goal);
     wordsField(io, "text", goal.text);
+    wordsField(io, "missing", goal.missing);
     io.field(brief("part"), goal.part);
     io.number(brief("needs"), goal.needs, 0, earlier);
 }
@@ -172,26 +173,32 @@ void solutionFields(FieldIo& io, Solution& solution) {
         io.given("lengthMs") ? std::max(solution.length, last) : last + sim::minutes(2);
 }
 
-void exerciseFields(FieldIo& io, Exercise& exercise) {
-    std::vector<Goal>& goals = exercise.goals;
+void markingFields(FieldIo& io, std::vector<Goal>& goals, std::vector<Goal>& rules) {
     const auto nextGoalFields = [&](FieldIo& item, Goal& goal) {
         goalFields(item, goal, std::ssize(goals) - 1);
         if (item.reads() && goal.needs > 0 && goals[goal.needs - 1].expectation.lose)
             item.fail({MAQUETA_TEXT("Refusals", "a goal cannot wait for a trial")});
     };
+    io.list("goals", goals, nextGoalFields, mostGoals);
+    io.check(!goals.empty(), MAQUETA_TEXT("Refusals", "an exercise needs a goal"));
+    io.list(brief("rules"), rules, ruleFields, mostRules);
+}
+
+void exerciseFields(FieldIo& io, Exercise& exercise) {
     const auto hintFields = [&](FieldIo& item, Hint& hint) {
-        item.number(brief("goal"), hint.goal, 0, std::ssize(goals));
+        item.number(brief("goal"), hint.goal, 0, std::ssize(exercise.goals));
         requiredWords(item, "text", hint.text);
     };
     io.object("turn", exercise.turn, timingFields);
     requiredWords(io, "task", exercise.task);
-    io.list("goals", goals, nextGoalFields, mostGoals);
-    io.check(!goals.empty(), MAQUETA_TEXT("Refusals", "an exercise needs a goal"));
-    io.list(brief("rules"), exercise.rules, ruleFields, mostRules);
+    markingFields(io, exercise.goals, exercise.rules);
     io.list(brief("hints"), exercise.hints, hintFields, mostHints);
     toolsField(io, exercise.tools);
     io.object("solution", exercise.solution, solutionFields);
     io.list(brief("mistakes"), exercise.mistakes, solutionFields, mostHints);
+    io.list(
+        brief("earlier"), exercise.earlier,
+        [](FieldIo& item, Marking& old) { markingFields(item, old.goals, old.rules); }, mostHints);
 }
 
 void variantFields(FieldIo& io, Variant& variant) {
@@ -280,7 +287,7 @@ base::Result<Goal> goalOf(base::Json expect) {
     Goal goal;
     goal.expect = std::move(expect);
     Fields f(goal.expect, base::verbatim("expect"));
-    goal.expectation = expectations::readExpectation(f);
+    goal.expectation = expectations::readExpectation(f, document::readIntervention);
     if (goal.expectation.within.ns > 0)
         f.fail({MAQUETA_TEXT(
             "Refusals",
@@ -351,6 +358,7 @@ Lesson forClass(Lesson lesson) {
     if (lesson.exercise) {
         lesson.exercise->solution.reset();
         lesson.exercise->mistakes.clear();
+        lesson.exercise->earlier.clear();
     }
     return lesson;
 }

@@ -3091,6 +3091,10 @@
         <source>%1, with %2 errors so far</source>
         <translation>%1, con %2 errores hasta ahora</translation>
     </message>
+    <message>
+        <source>tried on a copy</source>
+        <translation>probado en una copia</translation>
+    </message>
 </context>
 <context>
     <name>Expectations</name>
@@ -3183,24 +3187,12 @@
         <translation>no se cumple: {part} ({now})</translation>
     </message>
     <message>
-        <source>{count} of {all} conditions {count|is|are} met</source>
-        <translation>se {count|cumple|cumplen} {count} de {all} condiciones</translation>
-    </message>
-    <message>
         <source>{what} for {length}</source>
         <translation>{what} durante {length}</translation>
     </message>
     <message>
         <source>{name} has no pod that runs</source>
         <translation>{name} no tiene ningún pod en marcha</translation>
-    </message>
-    <message>
-        <source>nothing matches</source>
-        <translation>nada coincide</translation>
-    </message>
-    <message>
-        <source>it matches in {count} of {all} {all|pod|pods}</source>
-        <translation>coincide en {count} de {all} {all|pod|pods}</translation>
     </message>
     <message>
         <source>{text} does not match &quot;{value}&quot;</source>
@@ -3253,10 +3245,6 @@
     <message>
         <source>voting {n|member that answers|members that answer}</source>
         <translation>{n|miembro con voto que responde|miembros con voto que responden}</translation>
-    </message>
-    <message>
-        <source>{count} of {all} {count|answers|answer}</source>
-        <translation>{count|responde|responden} {count} de {all}</translation>
     </message>
     <message>
         <source>{n|node|nodes}</source>
@@ -3738,6 +3726,70 @@
         <source>the name {name} does not resolve</source>
         <translation>el nombre {name} no se resuelve</translation>
     </message>
+    <message>
+        <source>{first}, or {second}</source>
+        <translation>{first}, o {second}</translation>
+    </message>
+    <message>
+        <source>it is not so that {part}</source>
+        <translation>no se cumple que {part}</translation>
+    </message>
+    <message>
+        <source>not yet: {part}</source>
+        <translation>falta: {part}</translation>
+    </message>
+    <message>
+        <source>that text is not there</source>
+        <translation>ese texto no aparece</translation>
+    </message>
+    <message>
+        <source>the text is in {count} of {all} {all|pod|pods}</source>
+        <translation>el texto aparece en {count} de {all} {all|pod|pods}</translation>
+    </message>
+    <message>
+        <source>{path} is no snapshot</source>
+        <translation>{path} no es una instantánea</translation>
+    </message>
+    <message>
+        <source>{path} is from a time with {object}</source>
+        <translation>{path} es de un momento con {object}</translation>
+    </message>
+    <message>
+        <source>{path} is from a time without {object}</source>
+        <translation>{path} es de un momento sin {object}</translation>
+    </message>
+    <message>
+        <source>{path} of {name} is a snapshot without {object}</source>
+        <translation>{path} de {name} es una instantánea sin {object}</translation>
+    </message>
+    <message>
+        <source>{path} of {name} is a snapshot with {object}</source>
+        <translation>{path} de {name} es una instantánea con {object}</translation>
+    </message>
+    <message>
+        <source>etcd has {all} {all|member|members}, and {count} {count|answers|answer}</source>
+        <translation>etcd tiene {all} {all|miembro|miembros}, y {count|responde|responden} {count}</translation>
+    </message>
+    <message>
+        <source>another program answers</source>
+        <translation>responde otro programa</translation>
+    </message>
+    <message>
+        <source>{claim}, where {name} answers</source>
+        <translation>{claim}, donde responde {name}</translation>
+    </message>
+    <message>
+        <source>after a change on a copy of the cluster, {then}</source>
+        <translation>tras un cambio en una copia del clúster, {then}</translation>
+    </message>
+    <message>
+        <source>on a copy, {now}</source>
+        <translation>en una copia, {now}</translation>
+    </message>
+    <message>
+        <source>{things} with at least {value} MiB in use</source>
+        <translation>{things} con al menos {value} MiB en uso</translation>
+    </message>
 </context>
 <context>
     <name>ExportText</name>
@@ -4218,6 +4270,22 @@
     <message>
         <source>1 other</source>
         <translation>otro más</translation>
+    </message>
+    <message>
+        <source>Steps that have no room here: %1.</source>
+        <translation>Pasos que no caben aquí: %1.</translation>
+    </message>
+    <message>
+        <source>Answer: %1. %2</source>
+        <translation>Respuesta: %1. %2</translation>
+    </message>
+    <message>
+        <source>Teacher&apos;s sheet, with the answers</source>
+        <translation>Hoja del profesor, con las respuestas</translation>
+    </message>
+    <message>
+        <source>Sheet for the class</source>
+        <translation>Hoja para la clase</translation>
     </message>
 </context>
 <context>
@@ -5024,6 +5092,26 @@
     <message>
         <source>rule {number} is broken {seconds} s into the exercise</source>
         <translation>la regla {number} se rompe {seconds} s después de empezar el ejercicio</translation>
+    </message>
+    <message>
+        <source>same file as {name}</source>
+        <translation>mismo archivo que {name}</translation>
+    </message>
+    <message>
+        <source>same actions at the same moments as {name}</source>
+        <translation>mismas acciones en los mismos momentos que {name}</translation>
+    </message>
+    <message>
+        <source>typed the name {name}</source>
+        <translation>escribió el nombre {name}</translation>
+    </message>
+    <message>
+        <source>the newest readable of {count} submissions</source>
+        <translation>la más reciente legible de {count} entregas</translation>
+    </message>
+    <message>
+        <source>graded by the goals of an earlier version</source>
+        <translation>calificada con los objetivos de una versión anterior</translation>
     </message>
 </context>
 <context>
@@ -11768,10 +11856,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>within y for van en all, no en sus partes</translation>
     </message>
     <message>
-        <source>survives cannot stand inside another expectation</source>
-        <translation>survives no puede ir dentro de otra expectativa</translation>
-    </message>
-    <message>
         <source>within and for of a trial are at most {most}</source>
         <translation>within y for de una prueba son de {most} como máximo</translation>
     </message>
@@ -12150,6 +12234,18 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>{kind} {name} is in {other}, too, and the one there is not used</source>
         <translation>{kind} {name} también está en {other}, y el de allí no se usa</translation>
+    </message>
+    <message>
+        <source>acts must list 1 to {most} actions</source>
+        <translation>acts debe tener de 1 a {most} acciones</translation>
+    </message>
+    <message>
+        <source>at and wait of a trial are at most {most}</source>
+        <translation>at y wait de una prueba son de {most} como máximo</translation>
+    </message>
+    <message>
+        <source>{name} cannot stand inside another expectation</source>
+        <translation>{name} no puede estar dentro de otra expectativa</translation>
     </message>
 </context>
 <context>
@@ -20714,6 +20810,14 @@ GPL-3.0-or-later</translation>
         <source>A web page&apos;s name ends in .html.</source>
         <translation>El nombre de una página web termina en .html.</translation>
     </message>
+    <message>
+        <source>Save the lesson as a sheet</source>
+        <translation>Guardar la lección como hoja</translation>
+    </message>
+    <message>
+        <source>%1-answers</source>
+        <translation>%1-respuestas</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::PinConnections</name>
@@ -21130,6 +21234,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>%1 has only the %2 submissions that are checked so far, with their names.</source>
         <translation>%1 solo tiene las %2 entregas comprobadas hasta ahora, con sus nombres.</translation>
+    </message>
+    <message>
+        <source>%1 has a grade from 0 to 100 for each student whose submission was checked.</source>
+        <translation>%1 tiene una nota de 0 a 100 para cada estudiante cuya entrega se ha comprobado.</translation>
     </message>
 </context>
 <context>
@@ -22985,6 +23093,14 @@ GPL-3.0-or-later</translation>
         <source>This shows the fault, the hints and the solution.</source>
         <translation>Esto muestra el fallo, las pistas y la solución.</translation>
     </message>
+    <message>
+        <source>Teacher&apos;s sheet…</source>
+        <translation>Hoja del profesor…</translation>
+    </message>
+    <message>
+        <source>Sheet for the class…</source>
+        <translation>Hoja para la clase…</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::EventList</name>
@@ -24392,16 +24508,16 @@ GPL-3.0-or-later</translation>
         <translation>%1 de %2</translation>
     </message>
     <message>
-        <source>the same actions at the same moments as %1</source>
-        <translation>las mismas acciones en los mismos momentos que %1</translation>
-    </message>
-    <message>
         <source>Actions: %1. Times of errors: %2.</source>
         <translation>Acciones: %1. Tramos con errores: %2.</translation>
     </message>
     <message>
         <source>Submission</source>
         <translation>Entrega</translation>
+    </message>
+    <message>
+        <source>Grade</source>
+        <translation>Nota</translation>
     </message>
 </context>
 <context>
@@ -24505,6 +24621,10 @@ GPL-3.0-or-later</translation>
         <source>Add submissions…</source>
         <translation>Añadir entregas…</translation>
     </message>
+    <message>
+        <source>Save for %1…</source>
+        <translation>Guardar para %1…</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::ResultsTable</name>
@@ -24532,10 +24652,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>action</source>
         <translation>acción</translation>
-    </message>
-    <message>
-        <source>same actions as %1</source>
-        <translation>mismas acciones que %1</translation>
     </message>
 </context>
 <context>

@@ -1,5 +1,6 @@
 // A teacher hands an exercise out, students hand it in, and the table says how they did.
 #include "app/program.h"
+#include "base/bytes/encoding.h"
 #include "test_program.h"
 
 #include <QDir>
@@ -16,6 +17,13 @@ class LessonCommandTest : public maqueta::tests::ProgramTest {
     QJsonArray listed(const QStringList& words) {
         return QJsonDocument::fromJson(start(words + QStringList{"--format", "json"}).out.toUtf8())
             .array();
+    }
+
+    void submit(const QString& file, const QString& name, bool solves, const char* at = "1m") {
+        QVERIFY(QDir(folder_.path()).mkpath(file.section('/', 0, -2)));
+        QStringList words{"lesson", "try", exercise_, "--for", at, "--name", name, "--out", file};
+        if (solves) words << "--solution";
+        QCOMPARE(start(words).status, 0);
     }
 
 private Q_SLOTS:
@@ -69,6 +77,48 @@ private Q_SLOTS:
         const QString csv = start({"lesson", "grade", exercise_, "in", "--format", "csv"}).out;
         const QString row = "\"in/a.maqueta\",\"'=1+1 \"\"x\"\"\",yes,yes,yes,0,";
         QVERIFY2(csv.contains(row), qPrintable(csv));
+    }
+
+    void eachStudentOfMoodleHasOneRow() {
+        const auto folder = [](const char* who) {
+            return QString("m/%1_assignsubmission_file/").arg(who);
+        };
+        submit(folder("Íñigo Seat_11") + "a.maqueta", "inigo", true);
+        submit(folder("Seat Two_12") + "a.maqueta", "inigo", true);
+        submit(folder("Seat Three_13") + "a.maqueta", "Three", false);
+        submit(folder("Seat Three_13") + "a (1).maqueta", "Three", true, "2m");
+        submit(folder("Seat Four_14") + "a.maqueta", "Four", false);
+        write(folder("Seat Four_14") + "notes.txt", "It did not work.");
+        const QJsonArray rows = listed({"lesson", "grade", exercise_, "m"});
+        QCOMPARE(rows.size(), 4);
+        QCOMPARE(rows[0]["grade"].toInt(-1), 0);
+        QVERIFY(rows[1]["remarks"].toString().contains("of 2 submissions"));
+        QCOMPARE(rows[2]["remarks"].toString(), "same file as Íñigo Seat. typed the name inigo");
+        QCOMPARE(rows[3]["remarks"].toString(), "same file as Seat Two");
+        const QString csv = start({"lesson", "grade", exercise_, "m", "--format", "moodle"}).out;
+        QVERIFY2(csv.contains("Participant 13,\"Seat Three\",100,-"), qPrintable(csv));
+        QCOMPARE(start({"lesson", "grade", exercise_, "m", "--format", "canvas"}).status, 1);
+    }
+
+    void theLastUploadToCanvasCounts() {
+        submit("c/oneseat_21_999_a.maqueta", "Seat One", true);
+        submit("c/oneseat_LATE_21_1000_a-1.maqueta", "Seat One", false);
+        const QString csv = start({"lesson", "grade", exercise_, "c", "--format", "canvas"}).out;
+        QVERIFY2(csv.contains("Student,ID,Section,") && csv.count("oneseat") == 1 &&
+                     csv.contains("\"oneseat\",21,,0"),
+                 qPrintable(csv));
+        // These names only look like those of Canvas.
+        submit("d/lab_1_20261231_one.maqueta", "One", true);
+        submit("d/lab_1_20261231_two.maqueta", "Two", false);
+        QCOMPARE(listed({"lesson", "grade", exercise_, "d"}).size(), 2);
+    }
+
+    void namesInOldCodePagesAreRead() {
+        using maqueta::base::fileNameAsUtf8;
+        QCOMPARE(fileNameAsUtf8("Pr\240ctica a\244o"), "Práctica año");
+        QCOMPARE(fileNameAsUtf8("Pr\341ctica a\361o"), "Práctica año");
+        QCOMPARE(fileNameAsUtf8("Stra\341e M\201ller"), "Straße Müller");
+        QCOMPARE(fileNameAsUtf8("\220\240\241\256\342\240"), "Работа");
     }
 };
 

@@ -1,4 +1,5 @@
 // Every expectation is asked about a small shop, and about what becomes of it.
+#include "document/document.h"
 #include "expectations/probe.h"
 #include "expectations/trial.h"
 #include "test_program.h"
@@ -87,7 +88,7 @@ std::vector<Json> shopObjects() {
 base::Result<expectations::Expectation> expectationOf(const std::string& text) {
     const Json json = jsonOf("{'expect': " + text + "}");
     base::Fields f(json, base::verbatim("row"));
-    expectations::Expectation read = expectations::readExpectation(f);
+    expectations::Expectation read = expectations::readExpectation(f, document::readIntervention);
     f.nothingElse();
     if (const auto& error = f.error()) return *error;
     return read;
@@ -325,6 +326,22 @@ private Q_SLOTS:
         for (const char* worker : {"worker-1", "worker-2", "worker-3"})
             act(world, cluster::PowerOff{worker}, 0);
         check(world, {{trial("worker", "'members', 'count': 3"), false, "no worker to lose"}});
+    }
+
+    void aChangeIsTriedOnACopy() {
+        const std::string after = "'after', 'wait': '20s', 'acts': [{'act': 'scale', 'name': "
+                                  "'web', 'replicas': 1}], 'then': {'expect': 'pods', ";
+        const std::string any = "'any', 'of': [{'expect': 'members', 'count': 1}, "
+                                "{'expect': 'members', 'count': 3}]";
+        const std::string reaches = "'reaches', 'to': 'service/default/web', ";
+        check(shop_, {{after + "'workload': 'web', 'count': 1}", true},
+                      {after + "'workload': 'web', 'count': 3}", false, "on a copy"},
+                      {"'pods', 'workload': 'web', 'count': 3", true},
+                      {any, true},
+                      {any + ", 'not': true", false},
+                      {reaches + "'workload': 'web', 'image': 'docker.io/library/nginx'", true},
+                      {reaches + "'workload': 'db'", false},
+                      {reaches + "'image': 'redis'", false}});
     }
 
     void whatIsWrongIsRefused() {

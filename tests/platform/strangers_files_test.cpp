@@ -1,4 +1,5 @@
 // Submissions as learning platforms deliver them, and charts with links.
+#include "app/course/grade_tables.h"
 #include "app/course/grading.h"
 #include "app/course/lesson_file.h"
 #include "app/input/links.h"

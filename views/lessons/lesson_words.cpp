@@ -21,10 +21,13 @@ std::optional<ProcessKind> processNamed(const QString& name) {
 
 } // namespace
 
-QString inLanguage(const lessons::Words& words) {
+lessons::Language lessonLanguage() {
     //: The code of the language that lessons are told in: en or es.
-    const bool spanish = LessonText::tr("en") == "es";
-    return toQString(words.in(spanish ? lessons::Language::Spanish : lessons::Language::English));
+    return LessonText::tr("en") == "es" ? lessons::Language::Spanish : lessons::Language::English;
+}
+
+QString inLanguage(const lessons::Words& words) {
+    return toQString(words.in(lessonLanguage()));
 }
 
 QString goalText(const lessons::Goal& goal) {

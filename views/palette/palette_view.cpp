@@ -227,6 +227,7 @@ void PaletteView::toggleGroup(const QListWidgetItem& heading) {
 void PaletteView::setTools(const std::optional<lessons::Tools>& tools) {
     if (std::exchange(tools_, tools) == tools) return;
     disarm();
+    all_ = tools.has_value(); // A student should see what there is.
     fill();
 }
 
@@ -275,6 +276,14 @@ void PaletteView::fill() {
             namesWidth_ =
                 std::max(namesWidth_, letters.horizontalAdvance(entry.name) + besideAName);
     if (!all_) groups = shortPaletteGroups();
+    const auto machines = std::ranges::find_if(groups, [](const PaletteGroup& group) {
+        return std::holds_alternative<NewMachine>(itemNamed(group.entries.front().item));
+    });
+    // Few exercises allow machines, and those are about them.
+    if (tools_ && machines != groups.end()) {
+        machines->folds = false;
+        std::rotate(groups.begin(), machines, machines + 1);
+    }
     list_->clear();
     foldedRows_ = 1;
     for (int index = 0; index < std::ssize(groups); ++index) {

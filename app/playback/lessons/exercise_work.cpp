@@ -20,15 +20,20 @@ struct ExerciseText {
     Q_DECLARE_TR_FUNCTIONS(ExerciseText)
 
 public:
-    static void tellTrial(ExerciseState::Goal& out, const GoalTrial& trial) {
+    static void tellTrial(ExerciseState::Goal& out, const lessons::Goal& goal,
+                          const GoalTrial& trial) {
+        const bool loses = goal.expectation.lose != expectations::Loss::None;
         const auto& verdict = trial.verdict();
         if (verdict && verdict->failure) {
-            out.now = views::sentenceText(verdict->failure->says);
+            out.now = goal.missing.empty() ? views::sentenceText(verdict->failure->says)
+                                           : inLanguage(goal.missing);
             out.hasFailedCopy = true;
         } else if (verdict) {
-            out.now = tr("%1 of %2 losses survived").arg(verdict->losses).arg(verdict->losses);
+            out.now = loses
+                          ? tr("%1 of %2 losses survived").arg(verdict->losses).arg(verdict->losses)
+                          : tr("tried on a copy");
             out.metAt = verdict->since;
-        } else if (const auto& running = trial.running()) {
+        } else if (const auto& running = trial.running(); running && loses) {
             out.now = tr("%1 of %2 losses tried").arg(running->survived()).arg(running->losses());
             out.sign.part =
                 double(running->survived()) / double(std::max<std::size_t>(running->losses(), 1));
@@ -51,7 +56,9 @@ public:
         } else {
             const expectations::Reading reading =
                 goal.expectation.what->read(referee.observation());
-            out.now = views::sentenceText(reading.now);
+            out.now = standing.state == Met || goal.missing.empty()
+                          ? views::sentenceText(reading.now)
+                          : inLanguage(goal.missing);
             // The ring of a goal that must last counts its seconds alone.
             if (goal.expectation.lasting.ns == 0) out.sign.part = reading.part;
             if (standing.state == Met) out.metAt = standing.since;
@@ -159,7 +166,7 @@ ExerciseState ExerciseWork::stateAt(const history::History& history, bool rests)
         if (standings_[i].state == lessons::Standing::State::Trial) {
             GoalTrial& trial = trials_.at(i);
             trial.follow(history);
-            ExerciseText::tellTrial(shown, trial);
+            ExerciseText::tellTrial(shown, goal, trial);
             out.trying = out.trying || !trial.verdict() ||
                          (rests && trial.verdict()->of != PathMoment::cursorOf(history));
         } else {
@@ -203,8 +210,8 @@ std::optional<FailedCopy> ExerciseWork::failedCopy(std::size_t goal, document::D
     if (!verdict || !verdict->failure) return std::nullopt;
     run.cursor = verdict->failure->at;
     run.journal.switchTo(run.journal.fork(verdict->of.acts, verdict->of.at));
-    for (const cluster::Intervention& loss : verdict->failure->loss)
-        run.journal.add(verdict->of.at, loss);
+    for (const expectations::TimedAct& act : verdict->failure->acts)
+        run.journal.add(verdict->of.at + act.after, act.what);
     return FailedCopy{std::move(run), verdict->of.at, views::sentenceText(verdict->failure->says)};
 }
 

@@ -10,6 +10,7 @@
 #include "app/window/dialogs/common.h"
 #include "app/window/dialogs/export_dialog.h"
 #include "base/recover.h"
+#include "views/export/report/lesson_sheet.h"
 #include "views/export/sheets.h"
 #include "views/style/file_names.h"
 #include "views/style/texts.h"
@@ -111,6 +112,14 @@ views::ExportOutcome webPageOf(PageWork work, const views::PictureOptions& optio
     if (!page) return {Kind::Cancelled};
     if (!*page) return {Kind::Failed, views::errorText(page->error())};
     return views::exportWebPage(**page, options, path, platform::replaceFile, std::ref(progress));
+}
+
+PageWork pageWorkOf(const LessonToExport& lesson) {
+    return [load = lesson.load](lessons::Stop stop) -> base::Result<views::WebPage> {
+        const auto loaded = load();
+        if (!loaded) return loaded.error();
+        return lessonPage(*loaded, stop);
+    };
 }
 
 PageWork pageWorkOf(const views::ExportSource& source, const views::PictureOptions& options,
@@ -229,14 +238,24 @@ void PictureSaver::exportLesson(const LessonToExport& lesson) {
     const QString path = askForPath(tr("Export the lesson as a web page"), html, lesson.name);
     if (path.isEmpty()) return;
     if (views::formatOfFile(path) != &html) return refuse(tr("A web page's name ends in .html."));
-    const PageWork work = [load = lesson.load](lessons::Stop stop) -> base::Result<views::WebPage> {
-        const auto loaded = load();
-        if (!loaded) return loaded.error();
-        return lessonPage(*loaded, stop);
-    };
     ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), jobs_,
                             workspace_.window);
-    tellOutcome(webPageOf(work, {}, path, progress),
+    tellOutcome(webPageOf(pageWorkOf(lesson), {}, path, progress),
+                tr("Written to %1").arg(views::shownPath(path)));
+}
+
+void PictureSaver::exportSheet(const LessonToExport& lesson, bool withAnswers) {
+    const QString path =
+        askForPath(tr("Save the lesson as a sheet"), views::infoOf(views::PictureFormat::Pdf),
+                   withAnswers ? tr("%1-answers").arg(lesson.name) : lesson.name);
+    if (path.isEmpty()) return;
+    ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), jobs_,
+                            workspace_.window);
+    const auto page = progress.waitFor(pageWorkOf(lesson));
+    if (page && !*page) return refuse(views::errorText(page->error()));
+    tellOutcome(page ? views::exportLessonSheet(**page, withAnswers, path, platform::replaceFile,
+                                                std::ref(progress))
+                     : views::ExportOutcome{views::ExportOutcome::Kind::Cancelled},
                 tr("Written to %1").arg(views::shownPath(path)));
 }
 

@@ -36,6 +36,7 @@ public:
     void copy();
     // Asks for a file, and writes the lesson there as a web page.
     void exportLesson(const LessonToExport& lesson);
+    void exportSheet(const LessonToExport& lesson, bool withAnswers);
     // Returns the lesson that is shown or being recorded. A web page is then of that one.
     std::function<std::optional<LessonToExport>()> findLesson;
 

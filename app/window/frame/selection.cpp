@@ -22,7 +22,7 @@ constexpr int roomyWidth = 1500; // From here on a selection opens Details.
 } // namespace
 
 Selection::Selection(Workspace& workspace) : Feature(workspace) {
-    workspace.layout->addSidePanel(workspace.inspector, WindowLayout::Stay::Briefly);
+    workspace.layout->addSidePanel(workspace.inspector);
     openSoon_.setSingleShot(true);
     connect(&openSoon_, &QTimer::timeout, this, &Selection::openWhereRoomIs);
     connect(&session().service<InspectionService>(), &InspectionService::inspected, this,

@@ -19,7 +19,6 @@ constexpr int lowPageHeight = 174;   // A heading, three table rows and a footer
 constexpr int usefulDockHeight = 140;
 constexpr int usefulDockWidth = 320;
 constexpr int highWindow = 780;
-constexpr int canvasBesidePanel = 940; // An exercise needs the board more than the palette's names.
 
 const QLatin1String besideKey("dockBeside"), dockHeightKey("dockHeight"), dockWidthKey("dockWidth");
 
@@ -103,28 +102,28 @@ bool WindowLayout::filterPage(QWidget* page, QEvent* event) {
     }
 }
 
-void WindowLayout::addSidePanel(QWidget* panel, Stay stay) {
+void WindowLayout::addSidePanel(QWidget* panel) {
     auto* cover = new QWidget(board_);
     views::newRow(cover, {}, views::usualSpacing, {panel});
     panel->hide();
     cover->hide();
     middle_->addWidget(cover);
-    sidePanels_.append({panel, stay});
+    sidePanels_.append(panel);
     panel->installEventFilter(this);
 }
 
 void WindowLayout::showSidePanel(QWidget* panel) {
     std::stable_partition(sidePanels_.begin(), sidePanels_.end(),
-                          [=](const SidePanel& one) { return one.panel == panel; });
+                          [=](const QWidget* one) { return one == panel; });
     panel->show();
     coverSidePanels();
 }
 
 void WindowLayout::coverSidePanels() {
     bool covered = false;
-    for (const SidePanel& one : std::as_const(sidePanels_)) {
-        one.panel->parentWidget()->setHidden(covered || one.panel->isHidden());
-        covered = covered || !one.panel->isHidden();
+    for (QWidget* panel : std::as_const(sidePanels_)) {
+        panel->parentWidget()->setHidden(covered || panel->isHidden());
+        covered = covered || !panel->isHidden();
     }
 }
 
@@ -163,7 +162,7 @@ std::function<void()> WindowLayout::withBoard(std::function<void()> run) {
 QList<QWidget*> WindowLayout::panels() const {
     QList<QWidget*> all{views_.recovery, views_.palette, views_.canvas, views_.compare,
                         views_.dock};
-    for (const SidePanel& one : sidePanels_) all << one.panel;
+    for (QWidget* panel : sidePanels_) all << panel;
     return all << bars_ << views_.caption << views_.timeline << bottomPanels_ << pages_;
 }
 
@@ -173,7 +172,7 @@ QWidget* WindowLayout::shownPage() const {
 }
 
 bool WindowLayout::showsSidePanel() const {
-    return !std::ranges::all_of(sidePanels_, &QWidget::isHidden, &SidePanel::panel);
+    return !std::ranges::all_of(sidePanels_, &QWidget::isHidden);
 }
 
 void WindowLayout::setPresenting(bool presenting) {
@@ -212,11 +211,8 @@ void WindowLayout::share() {
 void WindowLayout::shareWidth(int canvasWidth) {
     views::Dock* dock = views_.dock;
     int spare = centre_->width() - canvasWidth;
-    bool staysLong = false;
-    for (const SidePanel& one : std::as_const(sidePanels_)) {
-        if (!one.panel->parentWidget()->isHidden()) spare -= roomOf(one.panel).width();
-        staysLong = staysLong || (one.stay == Stay::Long && !one.panel->isHidden());
-    }
+    for (QWidget* panel : std::as_const(sidePanels_))
+        if (!panel->parentWidget()->isHidden()) spare -= roomOf(panel).width();
     const int strip = views_.palette->isHidden() ? 0 : views::PaletteView::stripWidth;
     const int useful = views::scaled(usefulDockWidth);
     // A form needs the window's width, and so do two branches that are compared.
@@ -230,8 +226,7 @@ void WindowLayout::shareWidth(int canvasWidth) {
         dock->setBeside(beside);
     }
     const int forDock = beside && !dock->isHidden() ? useful : 0;
-    const int forBoard = staysLong ? std::max(0, canvasBesidePanel - canvasWidth) : 0;
-    views_.palette->setCramped(views_.palette->wantedWidth() > spare - forDock - forBoard);
+    views_.palette->setCramped(views_.palette->wantedWidth() > spare - forDock);
     if (!beside) return;
     const int wanted = settings_.value(dockWidthKey, centre_->width() * 2 / 5).toInt();
     dock->setLength(

@@ -32,8 +32,7 @@ public:
     // Each of these takes a widget that its owner shows and hides.
     // Side panels share one place at the right: the one that was shown last covers the others.
     // For one that stays long, the palette gives up its names on a small screen.
-    enum class Stay : quint8 { Briefly, Long };
-    void addSidePanel(QWidget* panel, Stay stay = Stay::Long);
+    void addSidePanel(QWidget* panel);
     void addBottomPanel(QWidget* panel); // Below everything, in place of the timeline.
     void addBar(QWidget* bar);           // Above the caption.
     // A page replaces everything else, and keeps plain keys from the window's actions. The layout
@@ -62,11 +61,6 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    struct SidePanel {
-        QWidget* panel; // Its parent is hidden while another panel covers it.
-        Stay stay;
-    };
-
     bool filterPage(QWidget* page, QEvent* event);
     void coverSidePanels();
     void share();
@@ -83,7 +77,7 @@ private:
     QBoxLayout* middle_ = new QHBoxLayout;
     QBoxLayout* right_ = new QVBoxLayout;
     QBoxLayout* all_ = nullptr;
-    QList<SidePanel> sidePanels_; // The one that was shown last comes first.
+    QList<QWidget*> sidePanels_; // The one that was shown last comes first.
     QList<QWidget*> bottomPanels_, bars_, pages_;
     const QWidget* lowPage_ = nullptr;
     bool presenting_ = false;

@@ -70,4 +70,36 @@ std::string toUtf8(std::string bytes) {
     return order ? fromUtf16(bytes, *order) : std::move(bytes);
 }
 
+std::string fileNameAsUtf8(std::string_view name) {
+    if (invalidUtf8At(name) == std::string_view::npos) return std::string(name);
+    // The letters of each page from 0x80 on. A full stop stands for what is no letter.
+    constexpr std::u16string_view pages[] = {
+        u"ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø.Ø..áíóúñÑªº.............ÁÂÀ........"
+        u"......ãÃ........ðÐÊËÈ.ÍÎÏ.....Ì.ÓßÔÒõÕ.þÞÚÛÙýÝ..................",
+        u"..........Š.Œ.Ž...........š.œ.žŸ..........ª...............º....."
+        u"ÀÁÂÃÄÅÆÇÈÉÊËÌÍÎÏÐÑÒÓÔÕÖ.ØÙÚÛÜÝÞßàáâãäåæçèéêëìíîïðñòóôõö.øùúûüýþÿ",
+        u"АБВГДЕЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯабвгдежзийклмноп................"
+        u"................................рстуфхцчшщъыьэюяЁёЄєЇїЎў........"};
+    for (const std::u16string_view page : pages) {
+        std::string out;
+        bool reads = true;
+        char before = ' ';
+        int latinInRow = 0;
+        for (const char c : name) {
+            const bool isAscii = std::uint8_t(c) < 0x80;
+            const char16_t letter = isAscii ? char16_t(c) : page[std::uint8_t(c) - 0x80U];
+            const bool followsSmall = before >= 'a' && before <= 'z';
+            latinInRow = !isAscii && letter < u'Ѐ' ? latinInRow + 1 : 0;
+            reads = reads && latinInRow < 4 && (isAscii || letter != '.') &&
+                    !(followsSmall && letter >= u'À' && letter <= u'Þ') &&
+                    !(letter == u'ß' && std::string_view("aeiou").find(before) == name.npos &&
+                      std::uint8_t(before) < 0x80);
+            appendUtf8(out, letter);
+            before = c;
+        }
+        if (reads) return out;
+    }
+    return validUtf8(name);
+}
+
 } // namespace maqueta::base

@@ -18,4 +18,8 @@ std::string_view asUtf8(std::string_view bytes, std::string& storage);
 // The same for a text that the caller owns.
 std::string toUtf8(std::string bytes);
 
+// Windows writes the names in a zip in its old code page, and does not say which. Of 850, 1252 and
+// 866, this takes the first in which the name reads as words. UTF-8 stays as it is.
+std::string fileNameAsUtf8(std::string_view name);
+
 } // namespace maqueta::base

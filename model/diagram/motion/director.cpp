@@ -81,6 +81,7 @@ void Director::watch(const cluster::Beat& beat, double shown) {
     const bool step = !scripted && news == story::Teller::News::Step;
     if (scripted) {
         if (cue) film.captionCharacters = cue->characters;
+        film.holds = cue != nullptr;
         // What a script does begins when people have read what was said before.
         film.afterReading = beat.kind == cluster::BeatKind::Acted;
         film.hops = hopsTo(beat);
@@ -97,7 +98,7 @@ void Director::watch(const cluster::Beat& beat, double shown) {
 }
 
 void Director::tell(const cluster::Beat& beat, const Cue* cue) {
-    told_.push_back({.movie = film_.end(),
+    told_.push_back({.movie = film_.movieOf(beat.seq).value_or(film_.end()),
                      .beat = beat,
                      .cue = cue ? static_cast<int>(cue - script_.data()) : -1,
                      .story = cue ? nullptr : teller_.story()});

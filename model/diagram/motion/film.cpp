@@ -1,5 +1,6 @@
 #include "diagram/motion/film.h"
 #include "base/check.h"
+#include "diagram/motion/pose.h"
 #include "picture/indices.h"
 
 #include <algorithm>
@@ -181,6 +182,8 @@ void MovieMap::add(const FilmBeat& beat, double shown) {
     const double appears = from + gap;
     instantHeld_ = dt.ns > 0 ? 0 : instantHeld_ + gap;
     knots_.push_back({beat.at, appears, beat.seq});
+    if (beat.holds && pacing_ == Pacing::Story)
+        knots_.push_back({beat.at, appears + flashMs + 1, 0});
     if (beat.captionCharacters > 0) captionUntil_ = appears + readingMs(beat.captionCharacters);
     fixed_ = knots_.size();
 }

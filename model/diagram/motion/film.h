@@ -33,6 +33,7 @@ struct FilmBeat {
     bool afterReading = false;  // waits for the caption before even without one of its own
     bool brisk = false;         // No story tells it, so it takes no least time.
     bool interrupts = false;    // People first read the conclusion of another story.
+    bool holds = false;         // Time stands still until its picture has come to rest.
     sim::Duration wait = {};    // the named wait in force before it; zero = none
     std::vector<Hop> hops = {}; // the drawn messages that led to it, in their order
 };

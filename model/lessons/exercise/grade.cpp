@@ -89,6 +89,17 @@ std::vector<Grade::Answer> answersOf(const Lesson& lesson, const Start& start,
 
 } // namespace
 
+std::optional<Lesson> earlierVersionFor(const Lesson& lesson, const Lesson& copy) {
+    if (!lesson.exercise || sameVersion(lesson, copy)) return std::nullopt;
+    for (const Marking& marking : lesson.exercise->earlier) {
+        Lesson old = forClass(lesson);
+        old.exercise->goals = marking.goals;
+        old.exercise->rules = marking.rules;
+        if (sameVersion(old, copy)) return old;
+    }
+    return std::nullopt;
+}
+
 base::Error noExercise(const Lesson& lesson) {
     return base::refusal({MAQUETA_TEXT("Refusals", "{id} is a lesson to watch, and has no goals"),
                           {{"id", lesson.id}}});
@@ -106,6 +117,16 @@ Grade grade(const Lesson& lesson, const Start& start, const document::Document& 
     if (!lesson.exercise) return ungraded(lesson, noExercise(lesson));
     const auto handIn = handInOf(document);
     if (!handIn) return ungraded(lesson, handIn.error());
+    if (const auto old = earlierVersionFor(lesson, handIn->lesson)) {
+        // A class's table has the columns of today's version.
+        Grade out = grade(*old, start, document, stop);
+        out.isOfEarlierVersion = true;
+        out.goals.resize(lesson.exercise->goals.size(), {.met = out.solved, .since = out.end});
+        std::erase_if(out.breaches, [&](const Breach& breach) {
+            return breach.rule >= lesson.exercise->rules.size();
+        });
+        return out;
+    }
     StudentRun run(lesson, *lesson.exercise, start, stop);
     base::Status status = checkExercise(lesson, *handIn);
     if (status) status = runAgain(run, *lesson.exercise, document, *handIn);

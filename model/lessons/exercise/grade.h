@@ -8,6 +8,7 @@
 
 #include "lessons/exercise/hand_in.h"
 #include "lessons/exercise/standings.h"
+#include "lessons/results/student.h"
 
 namespace maqueta::lessons {
 
@@ -35,11 +36,17 @@ struct Grade {
     };
 
     std::string file;
-    std::string name;
+    std::string name; // As it was typed.
+    Student student;
+    std::int64_t modified = 0;           // Seconds since 1970, if an archive has the file's time.
+    std::uint64_t content = 0;           // A hash of the file; 0 if it was not read.
+    std::vector<std::string> superseded; // The student's other submissions.
     // Set if the file could not be graded. All the exercise's goals are then listed as open.
     std::optional<base::Error> error;
-    bool isOther = false; // The file is no submission, and counts in no total.
-    bool solved = false;  // Every goal is met and no rule is broken.
+    bool isOther = false;            // The file is no submission, and counts in no total.
+    bool solved = false;             // Every goal is met and no rule is broken.
+    int percent = 0;                 // Each goal that is met counts alike. A broken rule halves it.
+    bool isOfEarlierVersion = false; // Its goals and rules were those of that version.
     std::vector<Goal> goals;
     std::vector<Breach> breaches;
     std::size_t brokenRules = 0;
@@ -54,6 +61,8 @@ struct Grade {
 // `start` must be the lesson's start.
 Grade grade(const Lesson& lesson, const Start& start, const document::Document& document,
             Stop stop = nullptr);
+// Returns the lesson with the goals and rules of the copy that a submission has, if it had those.
+std::optional<Lesson> earlierVersionFor(const Lesson& lesson, const Lesson& copy);
 base::Error noExercise(const Lesson& lesson);
 Grade ungraded(const Lesson& lesson, base::Error why);
 

@@ -24,7 +24,7 @@ Json essenceOf(const Lesson& whole) {
         exercise.goals = whole.exercise->goals;
         exercise.rules = whole.exercise->rules;
         for (auto* list : {&exercise.goals, &exercise.rules})
-            for (Goal& goal : *list) goal.text = {}, goal.part.clear();
+            for (Goal& goal : *list) goal.text = goal.missing = {}, goal.part.clear();
     }
     return toJson(lesson);
 }

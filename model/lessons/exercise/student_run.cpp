@@ -127,6 +127,9 @@ Grade StudentRun::verdict() const {
     out.breaches = std::move(standings.breaches);
     out.solved = out.brokenRules == 0 && std::all_of(out.goals.begin(), out.goals.end(),
                                                      [](const Grade::Goal& g) { return g.met; });
+    out.percent =
+        int((out.brokenRules > 0 ? 50 : 100) *
+            std::ranges::count(out.goals, true, &Grade::Goal::met) / std::ssize(out.goals));
     out.steps = steps_;
     out.turn = turn_;
     out.end = referee_.world().now();

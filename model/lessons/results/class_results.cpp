@@ -1,5 +1,7 @@
 #include "lessons/results/class_results.h"
 
+#include <re2/re2.h>
+
 #include <algorithm>
 #include <map>
 #include <tuple>
@@ -37,7 +39,67 @@ std::vector<Trouble> troublesOfOne(const Grade& grade) {
     return out;
 }
 
+// Browsers and Moodle name a second file "work (1).maqueta".
+int copyNumberOf(const Grade& grade) {
+    static const RE2 numbered(R"(\((\d{1,6})\)[^/(]*$)");
+    int number = 0;
+    RE2::PartialMatch(grade.file, numbered, &number);
+    return number;
+}
+
+bool supersedes(const Grade& one, const Grade& other) {
+    // A platform may give each file the time at which it packed it.
+    constexpr std::int64_t packingSeconds = 60;
+    const bool timesTell = std::abs(one.modified - other.modified) > packingSeconds;
+    const auto rank = [&](const Grade& grade) {
+        return std::tuple(!grade.isOther, !grade.error, grade.student.upload,
+                          timesTell ? grade.modified : 0, copyNumberOf(grade), grade.end,
+                          grade.file);
+    };
+    return rank(one) >= rank(other) || one.file == other.file;
+}
+
 } // namespace
+
+std::size_t rowOf(const std::vector<Grade>& rows, const Grade& grade) {
+    const auto isIts = [&](const Grade& row) {
+        return row.file == grade.file || row.student.is(grade.student);
+    };
+    return std::size_t(std::ranges::find_if(rows, isIts) - rows.begin());
+}
+
+void joinRow(Grade& row, Grade grade) {
+    std::vector<std::string> others = std::move(row.superseded);
+    if (supersedes(grade, row)) std::swap(row, grade);
+    // Teams has all of a student's work in one tree, so what was not checked is no attempt there.
+    if (!grade.isOther && !(grade.error && grade.student.platform == Student::Platform::Teams) &&
+        std::ranges::count(others, grade.file) == 0)
+        others.push_back(grade.file);
+    std::erase(others, row.file);
+    row.superseded = std::move(others);
+}
+
+const std::string& nameOf(const Grade& grade) {
+    return grade.student ? grade.student.name : grade.name;
+}
+
+std::vector<base::Sentence> remarksOn(const Grade& grade, const std::string& typed,
+                                      const Grade* twin, const std::string& twinName) {
+    std::vector<base::Sentence> out;
+    if (twin)
+        out.push_back({twin->content == grade.content
+                           ? MAQUETA_TEXT("Findings", "same file as {name}")
+                           : MAQUETA_TEXT("Findings", "same actions at the same moments as {name}"),
+                       {{"name", twinName}}});
+    if (grade.student && !grade.student.answersTo(grade.name))
+        out.push_back({MAQUETA_TEXT("Findings", "typed the name {name}"), {{"name", typed}}});
+    if (!grade.superseded.empty())
+        out.push_back({MAQUETA_TEXT("Findings", "the newest readable of {count} submissions"),
+                       {{"count", std::to_string(grade.superseded.size() + 1)}}});
+    if (grade.isOfEarlierVersion)
+        out.push_back({MAQUETA_TEXT("Findings", "graded by the goals of an earlier version")});
+    return out;
+}
 
 std::vector<const Question*> questionsOf(const Lesson& lesson) {
     std::vector<const Question*> out;
@@ -77,10 +139,19 @@ std::vector<std::optional<std::size_t>> twinsOf(const std::vector<Grade>& grades
         return one.what.text() == other.what.text();
     };
     std::vector<std::optional<std::size_t>> twins(grades.size());
+    std::map<std::uint64_t, std::size_t> byContent;
+    for (std::size_t i = 0; i < grades.size(); ++i) {
+        if (grades[i].error || grades[i].content == 0) continue;
+        const auto [first, isNew] = byContent.try_emplace(grades[i].content, i);
+        if (isNew) continue;
+        twins[i] = first->second;
+        if (!twins[first->second]) twins[first->second] = i;
+    }
     for (const auto& [moments, group] : byMoments)
         for (const std::size_t one : group)
             for (const std::size_t other : group)
-                if (!twins[one] && grades[one].name != grades[other].name &&
+                if (!twins[one] && one != other &&
+                    (grades[one].student || grades[one].name != grades[other].name) &&
                     std::ranges::equal(grades[one].steps, grades[other].steps, same))
                     twins[one] = other;
     return twins;

@@ -15,8 +15,20 @@ bool brokeRule(const Grade& grade, std::size_t rule);
 // Returns the step that has the act with this number, or null.
 const Grade::Step* stepOf(const Grade& grade, std::uint64_t act);
 
-// Returns for each grade another one that has another name, and the same acts at the same moments.
+// A class has one row for each student whom a platform names, and else one for each file. Returns
+// the row of a grade, which is `rows.size()` if it needs a new one.
+std::size_t rowOf(const std::vector<Grade>& rows, const Grade& grade);
+// The row keeps the newest submission that could be checked.
+void joinRow(Grade& row, Grade grade);
+// Returns the platform's name of the student, or else the one that was typed.
+const std::string& nameOf(const Grade& grade);
+
+// Returns for each grade one of somebody else with the same file, or with the same actions at the
+// same moments.
 std::vector<std::optional<std::size_t>> twinsOf(const std::vector<Grade>& grades);
+// What a teacher should know beside the verdict. `typed` and `twinName` stand for the two names.
+std::vector<base::Sentence> remarksOn(const Grade& grade, const std::string& typed,
+                                      const Grade* twin, const std::string& twinName);
 
 // Sort key, lowest first: fewer goals, then more broken rules, then files that could not be graded,
 // those who solved the exercise, and last the files that are no submissions.

@@ -283,9 +283,13 @@ int System::unknown(std::string_view what) {
     SessionState* session = kernel_.state.session(self_.session);
     if (!session || session->status) return notFoundStatus;
     session->unknown = what.substr(0, longest);
+    const char* instead = base::isListed(what, "vi vim nano") ? " Edit the file under Files."
+                          : what == "kubectl"                 ? " Type it into the Terminal."
+                                                              : "";
     if (session->ofPerson)
         session->output.add(now(), session->tty ? Channel::Out : Channel::Err,
-                            "[model] The model does not know " + session->unknown + ".\n",
+                            "[model] The model does not know " + session->unknown + '.' + instead +
+                                '\n',
                             limits::outputBytes);
     else
         kernel_.metUnknown = true;

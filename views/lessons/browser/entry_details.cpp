@@ -41,6 +41,10 @@ EntryDetails::EntryDetails(QWidget* parent) : QWidget(parent) {
     column->addWidget(spoils_ = wrappingLabel("courseSmall", {}, this));
     spoils_->setAlignment(Qt::AlignHCenter);
     page_ = button("exportEntry", [this](const QString& name) { Q_EMIT pageWanted(name); });
+    teacherSheet_ =
+        button("teacherSheet", [this](const QString& name) { Q_EMIT sheetWanted(name, true); });
+    classSheet_ =
+        button("classSheet", [this](const QString& name) { Q_EMIT sheetWanted(name, false); });
     mark_ = button("markEntry",
                    [this](const QString& name) { Q_EMIT finishedChosen(name, !row_.finished); });
 }
@@ -92,8 +96,11 @@ void EntryDetails::setEntry(const CourseRow* row) {
                                         : QString());
     edit_->setAccessibleDescription(spoils_->text());
     page_->setText(tr("Export as a web page…"));
+    teacherSheet_->setText(tr("Teacher's sheet…"));
+    classSheet_->setText(tr("Sheet for the class…"));
     mark_->setText(row_.finished ? tr("Mark as not finished") : tr("Mark as finished"));
-    for (QPushButton* one : {start_, edit_, page_, mark_}) one->setEnabled(opens);
+    for (QPushButton* one : {start_, edit_, page_, teacherSheet_, classSheet_, mark_})
+        one->setEnabled(opens);
     auto* scroll = findChild<QScrollArea*>();
     scroll->setAccessibleName(row ? row_.title : tr("Lesson"));
     scroll->setAccessibleDescription(about_->text() + ' ' + how_->text());

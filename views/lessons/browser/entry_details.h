@@ -20,6 +20,7 @@ Q_SIGNALS:
     void startWanted(const QString& name);
     void editWanted(const QString& name);
     void pageWanted(const QString& name);
+    void sheetWanted(const QString& name, bool withAnswers);
     void finishedChosen(const QString& name, bool finished);
 
 private:
@@ -35,6 +36,8 @@ private:
     QPushButton* mark_;
     QPushButton* start_;
     QPushButton* edit_;
+    QPushButton* teacherSheet_;
+    QPushButton* classSheet_;
     QPushButton* page_;
 };
 

@@ -24,7 +24,8 @@ void ResultsModel::reset(std::shared_ptr<const lessons::Lesson> lesson) {
         append(Kind::Goal, lesson_->exercise->goals.size());
         append(Kind::Rule, lesson_->exercise->rules.size());
         append(Kind::Questions, lessons::questionsOf(*lesson_).empty() ? 0 : 1);
-        for (const Kind kind : {Kind::Hints, Kind::Minutes, Kind::Run, Kind::Play}) append(kind);
+        for (const Kind kind : {Kind::Grade, Kind::Hints, Kind::Minutes, Kind::Run, Kind::Play})
+            append(kind);
     }
     count();
     endResetModel();
@@ -32,10 +33,9 @@ void ResultsModel::reset(std::shared_ptr<const lessons::Lesson> lesson) {
 
 void ResultsModel::add(std::vector<lessons::Grade> grades) {
     for (lessons::Grade& one : grades) {
-        const auto known = std::ranges::find(grades_, one.file, &lessons::Grade::file);
-        const int row = int(known - grades_.begin());
-        if (known != grades_.end()) {
-            *known = std::move(one);
+        const int row = int(lessons::rowOf(grades_, one));
+        if (row < rowCount()) {
+            lessons::joinRow(grades_[std::size_t(row)], std::move(one));
             Q_EMIT dataChanged(index(row, 0), index(row, columnCount() - 1));
             continue;
         }
@@ -81,7 +81,7 @@ void ResultsModel::count() {
 
 QString ResultsModel::nameOf(int row) const {
     if (hidden_) return tr("No. %1").arg(numbers_.at(grade(row).file));
-    const QString name = toQString(grade(row).name).simplified();
+    const QString name = toQString(lessons::nameOf(grade(row))).simplified();
     return name.isEmpty() ? fileOf(row) : name;
 }
 
@@ -108,9 +108,20 @@ QString ResultsModel::reasonOf(int row) const {
     return why.startsWith(lead, Qt::CaseInsensitive) ? why : lead + ": " + why;
 }
 
-QString ResultsModel::twinOf(int row) const {
+QStringList ResultsModel::remarksOf(int row) const {
     const auto twin = row < std::ssize(twins_) ? twins_[std::size_t(row)] : std::nullopt;
-    return twin ? nameOf(int(*twin)) : QString();
+    QStringList out;
+    for (const base::Sentence& remark : lessons::remarksOn(
+             grade(row), hidden_ ? "…" : grade(row).name, twin ? &grades_[*twin] : nullptr,
+             twin ? nameOf(int(*twin)).toStdString() : ""))
+        out << sentenceText(remark).simplified();
+    return out;
+}
+
+lessons::Student::Platform ResultsModel::gradebook() const {
+    for (const lessons::Grade& one : grades_)
+        if (!one.student.id.empty()) return one.student.platform;
+    return {};
 }
 
 GoalStatus ResultsModel::verdictOf(int row, int at) const {
@@ -129,6 +140,7 @@ qint64 ResultsModel::valueOf(int row, int at) const {
     const lessons::Grade& one = grade(row);
     switch (column(at).kind) {
     case ResultsColumn::Kind::Questions: return qint64(lessons::rightAnswers(one));
+    case ResultsColumn::Kind::Grade: return one.percent;
     case ResultsColumn::Kind::Hints: return std::ssize(one.hints);
     case ResultsColumn::Kind::Minutes: return (one.end - one.turn).ns;
     case ResultsColumn::Kind::Run: return std::ssize(one.steps);
@@ -144,6 +156,7 @@ QString ResultsModel::titleOf(int at) const {
     case Kind::Rule: return goalText(lesson_->exercise->rules[index]).simplified();
     case Kind::Questions:
         return lessons::questionsOf(*lesson_).size() == 1 ? tr("Question") : tr("Questions");
+    case Kind::Grade: return tr("Grade");
     case Kind::Hints: return tr("Hints");
     case Kind::Minutes: return tr("Minutes");
     case Kind::Run: return tr("What happened, in order");
@@ -166,6 +179,7 @@ QString ResultsModel::shown(int row, int at) const {
     const Kind kind = column(at).kind;
     if (kind == Kind::Name) return nameOf(row);
     if (one.error) return {};
+    if (kind == Kind::Grade) return QString::number(one.percent);
     if (kind == Kind::Hints) return QString::number(one.hints.size());
     if (kind == Kind::Minutes) return QString::number(qRound((one.end - one.turn).seconds() / 60));
     const std::size_t right = lessons::rightAnswers(one);
@@ -179,10 +193,8 @@ QString ResultsModel::spoken(int row, int at) const {
     const lessons::Grade& one = grade(row);
     const auto [kind, index] = column(at);
     if (kind == Kind::Name) {
-        QString text = nameOf(row) + ": " + (one.error ? reasonOf(row) : standingOf(one));
-        if (const QString twin = twinOf(row); !twin.isEmpty())
-            text += '\n' + tr("the same actions at the same moments as %1").arg(twin);
-        return text;
+        const QString text = nameOf(row) + ": " + (one.error ? reasonOf(row) : standingOf(one));
+        return (QStringList(text) + remarksOf(row)).join('\n');
     }
     if (one.error) return reasonOf(row);
     const GoalStatus verdict = verdictOf(row, at);

@@ -15,7 +15,7 @@ namespace maqueta::views {
 
 struct ResultsColumn {
     // With an underlying type here, lupdate 6.8 loses the namespace of the class below.
-    enum class Kind { Name, Goal, Rule, Questions, Hints, Minutes, Run, Play };
+    enum class Kind { Name, Goal, Rule, Questions, Grade, Hints, Minutes, Run, Play };
     Kind kind = Kind::Name;
     std::size_t index = 0; // Index into the goals or the rules.
 
@@ -32,7 +32,7 @@ public:
 
     // Forgets all grades. The lesson is an exercise, or null.
     void reset(std::shared_ptr<const lessons::Lesson> lesson);
-    // The grade of a file that has a row takes that row.
+    // The grade of a file or a student that has a row joins that row.
     void add(std::vector<lessons::Grade> grades);
     // Gives each file the number that stands for it while names are hidden. The order is that of a
     // hash, because the alphabet would give the names away. The CSV always has the names.
@@ -48,7 +48,9 @@ public:
     QString nameOf(int row) const;
     QString fileOf(int row) const; // Empty while names are hidden.
     QString reasonOf(int row) const;
-    QString twinOf(int row) const; // The student with the same actions at the same moments, if any.
+    QStringList remarksOf(int row) const;
+    // The platform whose gradebook can import these grades, if any.
+    lessons::Student::Platform gradebook() const;
     GoalStatus verdictOf(int row, int column) const;
     // The rows of a column are sorted by this number.
     qint64 valueOf(int row, int column) const;

@@ -33,6 +33,7 @@ ResultsPage::ResultsPage(QWidget* replay, QWidget* parent)
     , hide_(new QPushButton(main_))
     , add_(new QPushButton(main_))
     , csv_(new QPushButton(main_))
+    , import_(new QPushButton(main_))
     , title_(new ElidedLabel({}, main_, "resultsTitle"))
     , totals_(new ElidedLabel({}, main_, "soft"))
     , notice_(new MessageBar("resultsNotice", main_))
@@ -54,12 +55,13 @@ void ResultsPage::compose() {
     hide_->setCheckable(true);
     add_->setObjectName("addHandIns");
     csv_->setObjectName("saveCsv");
+    import_->setObjectName("saveToImport");
     head_ = resultsRow({});
     titles_ = resultsRow({title_, totals_, nullptr});
     QBoxLayout* left = resultsRow({board_});
     left->addLayout(titles_, 1);
     head_->addLayout(left, 1);
-    head_->addLayout(resultsRow({hide_, add_, csv_}));
+    head_->addLayout(resultsRow({hide_, add_, csv_, import_}));
 
     QBoxLayout* cards = resultsRow({});
     for (TroubleCard*& card : cards_) cards->addWidget(card = new TroubleCard(main_), 1);
@@ -101,7 +103,9 @@ void ResultsPage::compose() {
 void ResultsPage::connectParts() {
     connect(board_, &QPushButton::clicked, this, &ResultsPage::boardWanted);
     connect(add_, &QPushButton::clicked, this, &ResultsPage::addWanted);
-    connect(csv_, &QPushButton::clicked, this, &ResultsPage::csvWanted);
+    for (QPushButton* button : {csv_, import_})
+        connect(button, &QPushButton::clicked, this,
+                [=, this] { Q_EMIT csvWanted(button == import_); });
     connect(notice_, &MessageBar::accepted, this, &ResultsPage::noticeAnswered);
     connect(notice_, &MessageBar::cancelled, this, &ResultsPage::noticeAnswered);
     connect(otherClass_, &QToolButton::clicked, this, &ResultsPage::classWanted);
@@ -112,7 +116,7 @@ void ResultsPage::connectParts() {
     });
     // After a click the arrows and Space go on working on the rows.
     for (QWidget* button :
-         {board_, hide_, add_, csv_, panel_->compareButton(), panel_->firstErrorButton()})
+         {board_, hide_, add_, csv_, import_, panel_->compareButton(), panel_->firstErrorButton()})
         button->setFocusPolicy(Qt::TabFocus);
     for (std::size_t i = 0; i < cards_.size(); ++i)
         connect(cards_[i], &TroubleCard::clicked, this, [this, i](bool on) {
@@ -219,6 +223,9 @@ void ResultsPage::showTotals() {
     if (others > 0) totals << tr("other files: %1").arg(others);
     totals_->setText(all > 0 ? totals.join(" · ") : QString());
     csv_->setEnabled(all > 0);
+    using enum lessons::Student::Platform;
+    import_->setVisible(results_->gradebook() != None);
+    import_->setText(tr("Save for %1…").arg(results_->gradebook() == Moodle ? "Moodle" : "Canvas"));
     legend_->setVisible(all > 0);
 
     ResultsOrder& order = table_->order();
@@ -294,7 +301,8 @@ void ResultsPage::place() {
     foot_->setGeometry(0, high, width(), foot);
     keys_->setVisible(any && width() >= scaled(1300));
     int buttons = 0;
-    for (const QWidget* button : {board_, hide_, add_, csv_}) buttons += button->sizeHint().width();
+    for (const QWidget* button : {board_, hide_, add_, csv_, import_})
+        if (!button->isHidden()) buttons += button->sizeHint().width();
     const int room = main_->width() - buttons - 2 * resultsMargin - 48;
     const int title = title_->sizeHint().width(), totals = totals_->sizeHint().width();
     const bool twoRows = room < scaled(260), stacked = !twoRows && title + totals > room;

@@ -43,7 +43,7 @@ Q_SIGNALS:
     void openWanted();
     void boardWanted();
     void addWanted();
-    void csvWanted();
+    void csvWanted(bool toImport);
     void classWanted();
     void exerciseWanted();
     void noticeAnswered();
@@ -65,7 +65,7 @@ private:
     ResultsModel* results_;
     QWidget* main_;
     QBoxLayout *head_ = nullptr, *titles_ = nullptr;
-    QPushButton *board_, *hide_, *add_, *csv_;
+    QPushButton *board_, *hide_, *add_, *csv_, *import_;
     ElidedLabel *title_, *totals_;
     MessageBar* notice_;
     std::array<TroubleCard*, lessons::mostTroubles> cards_{};

@@ -127,7 +127,7 @@ void ResultsTable::fillOrders(QMenu& menu) {
 }
 
 int ResultsTable::leastWidth() const {
-    int units = leastNameColumn + playColumn + 16;
+    int units = leastNameColumn + numberColumn + playColumn + 16;
     for (int column = 0; column < results_->columnCount(); ++column)
         if (results_->column(column).hasVerdicts()) units += numberColumn;
     return scaled(units);
@@ -137,7 +137,7 @@ void ResultsTable::fitColumns() {
     const int count = results_->columnCount();
     if (count == 0) return;
     const int play = count - 1, run = count - 2, minutes = count - 3, hints = count - 4;
-    const int verdicts = hints - 1;
+    const int grade = hints - 1, verdicts = grade - 1;
     const QFontMetrics letters(panelFont(12, semiBold));
     std::vector<int> widths(std::size_t(count), scaled(wordyColumn));
     const auto width = [&](int column) -> int& { return widths[std::size_t(column)]; };
@@ -146,11 +146,12 @@ void ResultsTable::fitColumns() {
     };
     qsizetype longestName = 0;
     for (int row = 0; row < results_->rowCount(); ++row)
-        longestName = std::max(longestName, results_->nameOf(row).size());
+        longestName = std::max(
+            {longestName, results_->nameOf(row).size(), results_->remarksOf(row).value(0).size()});
     width(0) = scaled(std::clamp(16 + 7 * int(longestName), leastNameColumn, widestNameColumn));
     width(play) = scaled(playColumn);
     width(run) = scaled(runColumn);
-    for (const int column : {hints, minutes})
+    for (const int column : {grade, hints, minutes})
         width(column) = letters.horizontalAdvance(results_->titleOf(column)) + scaled(18);
     for (const int column : {minutes, hints})
         if (spare() < 0) width(column) = 0;
@@ -223,6 +224,7 @@ void ResultsTable::paintHead(QPainter& p, const QRect& box, int column) const {
     };
     switch (results_->column(column).kind) {
     case ColumnKind::Name: title(foot, Qt::AlignLeft); break;
+    case ColumnKind::Grade:
     case ColumnKind::Hints:
     case ColumnKind::Minutes: title(foot, Qt::AlignRight); break;
     case ColumnKind::Run:
@@ -314,12 +316,11 @@ void ResultsTable::paintCell(QPainter& p, const QRect& box, const QModelIndex& c
     const QString text = cell.data().toString();
     const QPointF centre = QRectF(box).center();
     if (kind == ColumnKind::Name) {
-        const QString twin = results_->twinOf(row);
-        const int below = twin.isEmpty() ? 0 : scaled(14);
+        const QString remarks = results_->remarksOf(row).join(" · ");
+        const int below = remarks.isEmpty() ? 0 : scaled(14);
         drawTextLine(p, inner.adjusted(0, 0, 0, -below), text, font);
         if (below > 0)
-            drawTextLine(p, inner.adjusted(0, below, 0, 0), tr("same actions as %1").arg(twin),
-                         panelFont(12), Tone::InkSoft);
+            drawTextLine(p, inner.adjusted(0, below, 0, 0), remarks, panelFont(12), Tone::InkSoft);
     } else if (grade.error) {
         drawTextLine(p, whole.adjusted(columnWidth(0) + air, 0, -air, 0), results_->reasonOf(row),
                      panelFont(13), Tone::InkSoft);

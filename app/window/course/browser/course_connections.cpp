@@ -120,6 +120,9 @@ void CourseConnections::makeBrowser() {
     connect(details, &EntryDetails::pageWanted, this, [this](const QString& name) {
         workspace_.pictures->exportLesson(LessonToExport::named(name));
     });
+    connect(details, &EntryDetails::sheetWanted, this, [this](const QString& name, bool answers) {
+        workspace_.pictures->exportSheet(LessonToExport::named(name), answers);
+    });
     // The browser covers the captions.
     connect(workspace_.caption, &views::CaptionStrip::notified, browser_,
             [this](const QString& text, bool refusal) {

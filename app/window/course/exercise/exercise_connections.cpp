@@ -229,8 +229,10 @@ void ExerciseConnections::handIn() {
         SaveRequest where{tr("Submit"), tr("Submissions (*.maqueta)"), handInEnding.mid(1),
                           handInFileName(exercise, asks.name()), workspace_.files->ownFolder()};
         for (QString path; !(path = askSavePath(workspace_.window, where)).isEmpty();) {
-            if (path.endsWith(handInEnding, Qt::CaseInsensitive))
-                return session->handIn(path, asks.name());
+            if (path.endsWith(handInEnding, Qt::CaseInsensitive)) {
+                session->handIn(path, asks.name());
+                break;
+            }
             where.name = path + handInEnding; // The teacher's table reads no other files.
         }
     }

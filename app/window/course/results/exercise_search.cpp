@@ -82,7 +82,9 @@ FoundExercise findExercise(const QList<HandInFile>& handIns, const QStringList& 
         auto one = loadExercise(name);
         if (!one || one->lesson->id != claimed.id) continue;
         const auto isUsual = [&](const ClaimedVersion& version) {
-            return version.count == usual && lessons::sameVersion(version.lesson, *one->lesson);
+            return version.count == usual &&
+                   (lessons::sameVersion(version.lesson, *one->lesson) ||
+                    lessons::earlierVersionFor(*one->lesson, version.lesson));
         };
         if (std::ranges::none_of(versions, isUsual)) continue;
         // The teacher's own file has the solution, which the copy for the class lacks.

@@ -1,6 +1,6 @@
 #include "app/window/course/results/results_connections.h"
 
-#include "app/course/grading.h"
+#include "app/course/grade_tables.h"
 #include "app/platform/files.h"
 #include "app/window/course/browser/course_connections.h"
 #include "app/window/course/browser/path_sorter.h"
@@ -202,20 +202,27 @@ void ResultsConnections::drop(const QStringList& paths) {
     grading_->add(paths, course_.lessonFiles());
 }
 
-void ResultsConnections::saveCsv() {
-    const QString name = QFileInfo(grading_->exercise().name).completeBaseName();
+void ResultsConnections::saveCsv(bool toImport) {
+    const QString name =
+        QFileInfo(grading_->exercise().name).completeBaseName() + (toImport ? "-import" : "");
     const QString path =
         askSavePath(workspace_.window, {tr("Save as CSV"), tr("Tables (*.csv)"), "csv",
                                         views::portableFileName(name, ".csv"), nearFolder()});
     if (path.isEmpty() || !page_->results().lesson()) return;
     std::vector<lessons::Grade> grades = page_->results().grades();
     std::ranges::sort(grades, {}, &lessons::Grade::file);
-    const base::Status saved =
-        platform::replaceFile(path.toStdString(), gradesAsCsv(*page_->results().lesson(), grades));
+    const lessons::Lesson& lesson = *page_->results().lesson();
+    const base::Status saved = platform::replaceFile(
+        path.toStdString(), toImport ? gradesToImport(lesson, grades, page_->results().gradebook(),
+                                                      views::lessonLanguage())
+                                     : gradesAsCsv(lesson, grades));
     said_ = !saved ? views::errorText(saved.error())
             : grading_->waiting() > 0
                 ? tr("%1 has only the %2 submissions that are checked so far, with their names.")
                       .arg(QFileInfo(path).fileName(), QString::number(grades.size()))
+            : toImport
+                ? tr("%1 has a grade from 0 to 100 for each student whose submission was checked.")
+                      .arg(QFileInfo(path).fileName())
                 : tr("%1 has all rows, with their names.").arg(QFileInfo(path).fileName());
     showState();
 }

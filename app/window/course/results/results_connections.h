@@ -43,7 +43,7 @@ private:
     void askForClass();
     void askForHandIns();
     void askForExercise();
-    void saveCsv();
+    void saveCsv(bool toImport);
     void openOnBoard();
     void drop(const QStringList& paths);
     QString nearFolder() const; // Dialogs begin there.

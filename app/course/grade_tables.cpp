@@ -1,0 +1,108 @@
+#include "app/course/grade_tables.h"
+
+#include "base/strings.h"
+#include "base/utf8.h"
+
+namespace maqueta::app {
+namespace {
+
+constexpr const char* byteOrderMark = "\xEF\xBB\xBF";
+
+// A spreadsheet takes an apostrophe to mean that the rest is text. One that splits at another
+// separator does not see the quotes, so a cell may begin after each separator in the text.
+std::string csvCell(const std::string& text) {
+    std::string out = text.starts_with('\t') || text.starts_with('\r') ? "\"'" : "\"";
+    bool mayBegin = true;
+    for (const char c : base::validUtf8(text)) {
+        if (mayBegin && base::contains("=+-@", c)) out += '\'';
+        const bool isBlank = static_cast<unsigned char>(c) <= ' ' || c == '"';
+        mayBegin = base::contains(",;\t\r\n", c) || (mayBegin && isBlank);
+        out.append(c == '"' ? 2 : 1, c == '\0' ? ' ' : c);
+    }
+    return out + '"';
+}
+
+std::string csvRow(const lessons::Grade& grade, std::size_t questions) {
+    std::string row = csvCell(grade.file) + ',' + csvCell(lessons::nameOf(grade));
+    const auto add = [&](const std::string& cell) {
+        row.append(",").append(grade.error ? "" : cell);
+    };
+    row += grade.isOther ? "," : grade.solved ? ",yes" : ",no";
+    for (const lessons::Grade::Goal& goal : grade.goals) add(goal.met ? "yes" : "no");
+    add(std::to_string(grade.brokenRules));
+    for (std::size_t i = 0; i < questions; ++i) {
+        const bool given = i < grade.answers.size() && grade.answers[i].given;
+        add(!given ? "" : grade.answers[i].right ? "yes" : "no");
+    }
+    add(std::to_string(grade.hints.size()));
+    add(std::to_string(grade.steps.size()));
+    add(std::to_string(((grade.end - grade.turn).wholeSeconds() + 30) / 60));
+    if (!grade.error) return row + ',';
+    // Without a note, the "no" of an unchecked file would look like a failed attempt.
+    const std::string lead = "not checked: ";
+    const std::string& why = grade.error->message;
+    return row + ',' + csvCell(why.starts_with(lead) ? why : lead + why);
+}
+
+} // namespace
+
+std::vector<std::string> remarksOnRows(const std::vector<lessons::Grade>& rows) {
+    const auto twins = lessons::twinsOf(rows);
+    std::vector<std::string> out(rows.size());
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        const lessons::Grade* twin = twins[i] ? &rows[twins[i].value_or(0)] : nullptr;
+        const std::string who = !twin ? "" : twin->student ? twin->student.name : twin->file;
+        for (const base::Sentence& remark : lessons::remarksOn(rows[i], rows[i].name, twin, who))
+            out[i].append(out[i].empty() ? "" : ". ").append(remark.text());
+    }
+    return out;
+}
+
+std::string gradesAsCsv(const lessons::Lesson& lesson, const std::vector<lessons::Grade>& rows) {
+    std::string csv = std::string(byteOrderMark) + "file,name,solved";
+    for (std::size_t i = 0; lesson.exercise && i < lesson.exercise->goals.size(); ++i)
+        csv.append(",goal_").append(std::to_string(i + 1));
+    csv += ",broken_rules";
+    const std::size_t questions = lessons::questionsOf(lesson).size();
+    for (std::size_t i = 0; i < questions; ++i)
+        csv.append(",question_").append(std::to_string(i + 1));
+    csv += ",hints,acts,minutes,error,id,grade,typed_name,remarks\r\n";
+    const std::vector<std::string> remarks = remarksOnRows(rows);
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        const lessons::Grade& row = rows[i];
+        csv += csvRow(row, questions) + ',' + row.student.id + ',' +
+               (row.error ? "" : std::to_string(row.percent)) + ',' + csvCell(row.name) + ',' +
+               csvCell(remarks[i]) + "\r\n";
+    }
+    return csv;
+}
+
+std::string gradesToImport(const lessons::Lesson& lesson, const std::vector<lessons::Grade>& rows,
+                           lessons::Student::Platform platform, lessons::Language language) {
+    const bool moodle = platform == lessons::Student::Platform::Moodle;
+    const bool spanish = language == lessons::Language::Spanish;
+    std::string csv = byteOrderMark;
+    if (!moodle)
+        csv += "Student,ID,Section," + csvCell(lesson.title.in(language)) +
+               "\r\nPoints Possible,,,100\r\n";
+    else if (spanish)
+        csv += "Identificador,Nombre completo,Calificación,Última modificación (calificación)\r\n";
+    else
+        csv += "Identifier,Full name,Grade,Last modified (grade)\r\n";
+    for (const lessons::Grade& row : rows) {
+        if (row.error || row.student.platform != platform) continue;
+        const std::string name = csvCell(row.student.name), grade = std::to_string(row.percent);
+        // A dash is Moodle's own date for a grade that was never changed.
+        csv += moodle
+                   ? base::joined(
+                         std::vector<std::string>{(spanish ? "Participante " : "Participant ") +
+                                                      row.student.id,
+                                                  name, grade, "-"},
+                         ",")
+                   : base::joined(std::vector<std::string>{name, row.student.id, "", grade}, ",");
+        csv += "\r\n";
+    }
+    return csv;
+}
+
+} // namespace maqueta::app

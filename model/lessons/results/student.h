@@ -1,0 +1,29 @@
+// Who handed a file in, as the path in a learning platform's download says. A student cannot
+// choose that path, unlike the name in the file.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace maqueta::lessons {
+
+struct Student {
+    enum class Platform : std::uint8_t { None, Moodle, Canvas, Teams };
+    Platform platform = Platform::None;
+    std::string name = {};
+    std::string id = {};      // Teams has none.
+    std::uint64_t upload = 0; // It grows with each upload. Moodle has none.
+
+    explicit operator bool() const { return platform != Platform::None; }
+    // Nobody is the same as a student whom no platform names.
+    bool is(const Student& other) const {
+        return *this && platform == other.platform && id == other.id && name == other.name;
+    }
+    // Each word that was typed is in the name. Case, accents and the order of words do not count.
+    bool answersTo(std::string_view typed) const;
+};
+
+Student studentOf(const std::string& path);
+
+} // namespace maqueta::lessons

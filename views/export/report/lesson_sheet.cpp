@@ -1,0 +1,135 @@
+#include "views/export/report/lesson_sheet.h"
+
+#include "views/export/figure/paragraph.h"
+#include "views/export/report/report_pages.h"
+#include "views/export/screen_sheet.h"
+#include "views/export/sheets.h"
+#include "views/style/texts.h"
+
+namespace maqueta::views {
+namespace {
+
+constexpr std::size_t mostSheetPictures = 4;
+constexpr int mostSheetPages = 2;
+constexpr QSize sheetPicture(1000, 440);
+constexpr double sheetPictureScale = 0.72;
+
+class LessonSheet {
+public:
+    // Only the first `steps` are on it.
+    LessonSheet(const WebPage& lesson, bool withAnswers, std::size_t steps, std::size_t pictures)
+        : steps_(lesson.steps.data(), steps), withAnswers_(withAnswers) {
+        pages.paragraph(lesson.title, 24, semiBold);
+        pages.paragraph(lesson.subtitle, 14, regular, Tone::InkSoft);
+        pages.space(8);
+        std::vector<std::size_t> shown;
+        for (std::size_t i = 0; i < steps; ++i)
+            if (!steps_[i].question && !isBlank(i) && steps_[i].frame.picture) shown.push_back(i);
+        // The last step of a lesson has the picture of the one before it.
+        if (shown.size() > 1 && steps_[shown.back()].bold.isEmpty()) shown.pop_back();
+        for (std::size_t i = 0; i < steps; ++i) {
+            const auto place = std::size_t(std::ranges::find(shown, i) - shown.begin());
+            if (steps_[i].question)
+                ask(steps_[i], *steps_[i].question);
+            else
+                tell(i, pictures > 0 && place < shown.size() &&
+                            isEvenlyKept(place, shown.size(), std::min(pictures, shown.size())));
+        }
+        if (const std::size_t rest = lesson.steps.size() - steps; rest > 0)
+            pages.paragraph(ExportText::tr("Steps that have no room here: %1.").arg(rest), 13);
+    }
+
+    ReportPages pages;
+
+private:
+    bool isBlank(std::size_t step) const {
+        return !withAnswers_ && step > 0 && steps_[step - 1].question && steps_[step].lists.empty();
+    }
+
+    void tell(std::size_t index, bool withPicture) {
+        const WebStep& step = steps_[index];
+        const QString lead = step.bold.isEmpty() && index + 1 == steps_.size()
+                                 ? step.heading + ':'
+                                 : QString::number(++sentences_) + '.';
+        const QString text =
+            lead + ' ' +
+            (isBlank(index) ? QString(100, '_') : (step.bold + ' ' + step.rest).trimmed());
+        if (withPicture)
+            draw(step, text);
+        else
+            pages.paragraph(text, 13);
+        for (const WebStep::List& list : step.lists) {
+            if (!list.items.isEmpty()) pages.paragraph(list.heading, 13, semiBold);
+            for (const QString& item : list.items) pages.paragraph("– " + item, 13);
+        }
+        pages.paragraph(step.remark, 12, regular, Tone::InkSoft);
+    }
+
+    // A picture stays on the page of its sentence.
+    void draw(const WebStep& step, const QString& text) {
+        const Look look = ReportPages::look();
+        const Paragraph words(look, text, {.weight = semiBold, .ink = look(Tone::Ink)},
+                              ReportPages::width);
+        const QSizeF size = QSizeF(sheetPicture) * sheetPictureScale;
+        pages.block(words.height() + size.height() + 14, [=](Drawing& d, const QRectF& box) {
+            words.draw(d, box.topLeft());
+            const QRectF frame(box.topLeft() + QPointF(18, words.height() + 4), size);
+            QPainter& painter = d.painter();
+            painter.save();
+            painter.translate(frame.topLeft());
+            painter.scale(sheetPictureScale, sheetPictureScale);
+            screenSheet(step.frame, {.size = sheetPicture,
+                                     .transparent = true,
+                                     .subject = step.subject,
+                                     .legend = false,
+                                     .caption = false,
+                                     .controls = false})
+                ->draw(painter, {});
+            painter.restore();
+        });
+    }
+
+    void ask(const WebStep& step, const WebStep::Question& question) {
+        pages.space(4);
+        pages.paragraph(step.heading + ": " + step.bold, 14, semiBold);
+        QStringList answers, right;
+        for (qsizetype i = 0; i < question.answers.size(); ++i) {
+            const QString letter(QChar(u'A' + int(i)));
+            answers << letter + ") " + question.answers[i];
+            if (question.right[i]) right << letter;
+        }
+        pages.paragraph(answers.join(" · "), 13);
+        if (withAnswers_)
+            pages.paragraph(ExportText::tr("Answer: %1. %2").arg(right.join(", "), question.why),
+                            13, semiBold, Tone::Running);
+        pages.space(4);
+    }
+
+    std::span<const WebStep> steps_;
+    bool withAnswers_;
+    int sentences_ = 0;
+};
+
+} // namespace
+
+ExportOutcome exportLessonSheet(const WebPage& lesson, bool withAnswers, const QString& path,
+                                FileWriter replace, const Progress& progress) {
+    std::size_t steps = lesson.steps.size(), pictures = mostSheetPictures;
+    LessonSheet sheet(lesson, withAnswers, steps, pictures);
+    // Pictures give way first, and then the last steps.
+    while (sheet.pages.pageNumber() > mostSheetPages && steps > 0) {
+        if (pictures > 0)
+            --pictures;
+        else
+            steps -= 1 + steps / 20;
+        sheet = LessonSheet(lesson, withAnswers, steps, pictures);
+    }
+    const QString foot = withAnswers ? ExportText::tr("Teacher's sheet, with the answers")
+                                     : ExportText::tr("Sheet for the class");
+    const QByteArray pdf =
+        Sheets(lesson.title, sheet.pages.finish(lesson.title, foot)).pdf(progress);
+    if (pdf.isEmpty()) return {ExportOutcome::Kind::Cancelled};
+    return writeFile(path, pdf, replace);
+}
+
+} // namespace maqueta::views
