@@ -60,6 +60,11 @@ export  writes OUT.html to watch in a browser, OUT.pdf as a teacher's sheet of t
   --language L      the language of the web page or the sheet: en or es (default: en)
   --without-answers the sheet is for the class
 
+Limits: a submission above 64 MiB, 30 s of processor time or 768 MiB of memory is not checked. A
+zip that you name may have 1 GiB. One in a folder may hold 500 files and 256 MiB, and one inside
+another zip 64 MiB packed. An exercise has at most five goals, five rules and ten hints, and an
+attempt lasts at most six simulated hours. A course folder has at most 1,000 files in four levels.
+
 Exit status: 0 success, 1 the check or the command failed, 2 wrong usage.
 )";
 

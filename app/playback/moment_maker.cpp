@@ -37,6 +37,7 @@ void MomentMaker::tell(Moment& moment) {
     else
         narrator_.tell(moment, director, says());
     if (lesson_) frame.focus = lesson_->focus(told, movie_);
+    if (lesson_) lesson_->drawOver(frame, told);
     // A lesson's sentence has the arrow of the story, where that tells the same beat.
     if (told && told->step && !frame.focus.isEmpty() && !lesson_->questionCaption(told))
         frame.step = told->step;
@@ -79,6 +80,7 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     if (picture->now < closedRequest_) closedRequest_ = sim::Time::never();
     if (!picture->request.empty() && picture->request.front().began == closedRequest_)
         picture->request.clear();
+    if (lesson_) lesson_->select(*picture, playhead_.told());
     const sim::Time trail = trailBegin();
     const auto& transits = history_.transits();
     auto from = transits.end();

@@ -67,9 +67,12 @@ struct ScriptBeat {
     // The first such beat after the one before is told. Its globs may hold {fields} of beats that
     // were told before: "{created.object}".
     std::optional<cluster::BeatPattern> when;
-    int skip = 0;                 // So many such beats pass first.
-    Timing at;                    // Without `when`, the first message at this moment is told.
-    std::vector<std::string> eye; // parts of the canvas: "machine worker-4", "pod default/web-1"
+    int skip = 0; // So many such beats pass first.
+    // The first message at this moment is told. With `when`, it counts from that beat, so that the
+    // picture can show what follows from it.
+    Timing at;
+    // Parts of the canvas: "machine worker-4". One may have a label: "pod default/web-1 = app=web".
+    std::vector<std::string> eye;
     Words bold;
     Words rest;
     std::optional<Question> question;

@@ -126,6 +126,9 @@ void scriptBeatFields(FieldIo& io, ScriptBeat& beat) {
     io.need(beat.when || io.given("after") || io.given("afterMs"), "when");
     io.number(brief("skip"), beat.skip, 0, INT32_MAX);
     if (io.reads() || !beat.when) timingFields(io, beat.at);
+    if (beat.when && io.reads()) beat.at.after = {};
+    if (beat.when && (io.reads() || beat.at.after.ns > 0))
+        millisecondsField(io, "laterMs", beat.at.after);
     io.field(brief("eye"), beat.eye);
     wordsField(io, "rest", beat.rest);
     wordsField(io, "bold", beat.bold);

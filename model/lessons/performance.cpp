@@ -184,8 +184,17 @@ private:
         }
         if (out_.introSeq == 0 && !records_.empty()) out_.introSeq = records_.front().seq;
         for (; !records_.empty() && out_.beats.size() < lesson_.beats.size(); records_.pop_front())
-            if (comes(records_.front()) && passing_-- == 0)
-                if (Status status = found(records_.front()); !status) return status;
+            if (Status status = meet(records_.front()); !status) return status;
+        return {};
+    }
+
+    Status meet(const Record& record) {
+        const ScriptBeat& awaited = lesson_.beats[out_.beats.size()];
+        if (matched_ ? record.beat || record.at < matched_->at + awaited.at.after
+                     : !comes(record) || passing_-- != 0)
+            return {};
+        if (matched_ || !awaited.when || awaited.at.after.ns == 0) return found(record);
+        matched_ = record;
         return {};
     }
 
@@ -240,7 +249,8 @@ private:
     Status found(const Record& record) {
         const ScriptBeat& script = lesson_.beats[out_.beats.size()];
         values_.setNow(cluster::pictureOf(world_));
-        values_.found(script.id, record.at, record.beat ? &*record.beat : nullptr);
+        const Record cause = std::exchange(matched_, std::nullopt).value_or(record);
+        values_.found(script.id, cause.at, cause.beat ? &*cause.beat : nullptr);
         PerformedBeat beat{.seq = record.seq,
                            .at = record.at,
                            .eye = {},
@@ -297,6 +307,7 @@ private:
     Values values_;
     std::optional<cluster::BeatPattern> pattern_; // It recognises the awaited beat.
     int passing_ = 0;                             // So many more of them pass before it.
+    std::optional<Record> matched_;               // It has come, and is told a little later.
     Performance out_;
     bool playing_ = false;
 };

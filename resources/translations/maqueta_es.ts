@@ -1891,11 +1891,11 @@
     </message>
     <message>
         <source>%1: %2 counted, %3 run</source>
-        <translation>%1: cuentan %2, %3 en marcha</translation>
+        <translation>%1: cuentan %2, pero hay %3</translation>
     </message>
     <message>
         <source>%1 counted, %2 run</source>
-        <translation>cuentan %1, %2 en marcha</translation>
+        <translation>cuentan %1, pero hay %2</translation>
     </message>
     <message>
         <source>namespace %1</source>
@@ -21237,7 +21237,7 @@ GPL-3.0-or-later</translation>
     </message>
     <message>
         <source>%1 has a grade from 0 to 100 for each student whose submission was checked.</source>
-        <translation>%1 tiene una nota de 0 a 100 para cada estudiante cuya entrega se ha comprobado.</translation>
+        <translation>%1 tiene una nota de 0 a 100 para cada alumno cuya entrega se ha comprobado.</translation>
     </message>
 </context>
 <context>
@@ -22070,7 +22070,7 @@ GPL-3.0-or-later</translation>
     </message>
     <message>
         <source>Fit</source>
-        <translation>Encajar</translation>
+        <translation>Ajustar</translation>
     </message>
     <message>
         <source>Actual size</source>
@@ -23940,7 +23940,7 @@ GPL-3.0-or-later</translation>
     </message>
     <message>
         <source>Fit</source>
-        <translation>Encajar</translation>
+        <translation>Ajustar</translation>
     </message>
     <message>
         <source>Legend</source>

@@ -1,6 +1,5 @@
 // A teacher hands an exercise out, students hand it in, and the table says how they did.
 #include "app/program.h"
-#include "base/bytes/encoding.h"
 #include "test_program.h"
 
 #include <QDir>
@@ -111,14 +110,6 @@ private Q_SLOTS:
         submit("d/lab_1_20261231_one.maqueta", "One", true);
         submit("d/lab_1_20261231_two.maqueta", "Two", false);
         QCOMPARE(listed({"lesson", "grade", exercise_, "d"}).size(), 2);
-    }
-
-    void namesInOldCodePagesAreRead() {
-        using maqueta::base::fileNameAsUtf8;
-        QCOMPARE(fileNameAsUtf8("Pr\240ctica a\244o"), "Práctica año");
-        QCOMPARE(fileNameAsUtf8("Pr\341ctica a\361o"), "Práctica año");
-        QCOMPARE(fileNameAsUtf8("Stra\341e M\201ller"), "Straße Müller");
-        QCOMPARE(fileNameAsUtf8("\220\240\241\256\342\240"), "Работа");
     }
 };
 

@@ -58,6 +58,12 @@ private Q_SLOTS:
             QVERIFY2(parseJson(bytes, "").error().message.find("binary") != std::string::npos,
                      parseJson(bytes, "").error().text().c_str());
     }
+    void namesInOldCodePagesAreRead() {
+        QCOMPARE(fileNameAsUtf8("Pr\240ctica a\244o"), "Práctica año");
+        QCOMPARE(fileNameAsUtf8("Pr\341ctica a\361o"), "Práctica año");
+        QCOMPARE(fileNameAsUtf8("Stra\341e M\201ller"), "Straße Müller");
+        QCOMPARE(fileNameAsUtf8("\220\240\241\256\342\240"), "Работа");
+    }
 };
 
 MAQUETA_TEST(EncodingTest)

@@ -6,9 +6,13 @@
 // committed. The fonts are pinned: Inter and JetBrains Mono (packaging/setup.sh); without them
 // nothing is compared.
 #include "app/bench/made_cluster.h"
+#include "app/course/lesson_file.h"
 #include "app/storage/document_file.h"
+#include "app/window/course/results/results_connections.h"
 #include "dump/import.h"
+#include "lessons/exercise/start.h"
 #include "test_program.h"
+#include "views/lessons/results/results_page.h"
 #include "views/style/fonts.h"
 #include "views/whatif/whatif_panel.h"
 #include "window/window_stage.h"
@@ -163,6 +167,37 @@ class PicturesTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(!now().edits.empty(), waitMs);
         goTo(sim::Time{} + sim::seconds(100));
     }
+    void showAQuestion() {
+        stage_.key(Qt::Key_F11);
+        session().openLesson(QStringLiteral("tour-network"));
+        QTRY_VERIFY_WITH_TIMEOUT(now().lesson.id == "tour-network", waitMs);
+        while (now().lesson.answers.isEmpty() && !QTest::currentTestFailed()) {
+            const int step = now().frame.caption.beat;
+            stage_.key(Qt::Key_PageDown);
+            QTRY_VERIFY_WITH_TIMEOUT(
+                now().rests && (now().frame.caption.beat > step || !now().lesson.answers.isEmpty()),
+                waitMs);
+        }
+    }
+    void showTheResults() {
+        const auto lesson = app::loadLesson("highly-available");
+        const auto start = lessons::startOf(*lesson);
+        const QString folder = stage_.folder() + "/class";
+        for (const int seat : {1, 2, 3, 4}) {
+            lessons::Solution work = lesson->exercise.value_or(lessons::Exercise{})
+                                         .solution.value_or(lessons::Solution{});
+            if (seat > 2) work.acts.resize(std::size_t(4 - seat));
+            const QString own = folder + QString("/Seat %1_%1_assignsubmission_file").arg(seat);
+            const auto made = lessons::attempt(*lesson, *start, work,
+                                               "Seat " + std::to_string(seat == 2 ? 1 : seat));
+            QVERIFY(QDir().mkpath(own) &&
+                    app::saveDocument(made->handIn, own.toStdString() + "/a.maqueta"));
+        }
+        stage_.window().findChild<app::ResultsConnections*>()->open({folder});
+        const auto* page = stage_.window().findChild<views::ResultsPage*>();
+        QTRY_VERIFY_WITH_TIMEOUT(
+            page->shownGrade() && page->findChild<QWidget*>("resultsNotice")->isHidden(), waitMs);
+    }
     void showARecording() {
         stage_.trigger("record");
         const auto isChecked = [](const QAbstractButton* outcome) {
@@ -301,8 +336,9 @@ private Q_SLOTS:
     // packaging/screenshots.sh runs this with UPDATE_GOLDEN set.
     void theManualShowsTheWindowAsItIs_data() {
         QTest::addColumn<QString>("name");
-        for (const char* name : {"window", "window-es", "why", "election", "application",
-                                 "exercise", "exercise-es", "recording", "terminal", "own-cluster"})
+        for (const char* name :
+             {"window", "window-es", "why", "election", "application", "exercise", "exercise-es",
+              "lesson", "results", "recording", "terminal", "own-cluster"})
             QTest::newRow(name) << QString::fromLatin1(name);
     }
     void theManualShowsTheWindowAsItIs() {
@@ -316,6 +352,8 @@ private Q_SLOTS:
         if (name == "election") showAnElection();
         if (name == "application") showTheApplication();
         if (name.startsWith("exercise")) showAnExercise();
+        if (name == "lesson") showAQuestion();
+        if (name == "results") showTheResults();
         if (name == "recording") showARecording();
         if (name == "terminal") showTheTerminal();
         if (name == "own-cluster") showALostZone();

@@ -37,6 +37,7 @@ void CanvasScene::setFrame(const Frame& frame) {
     const diagram::StoryParts told = diagram::partsOf(ofPlane ? frame.story.get() : nullptr);
     const bool arranged = std::exchange(told_, told) != told || frame.layout != frame_.layout ||
                           frame.whatIf != frame_.whatIf || frame.machines != frame_.machines ||
+                          frame.teaches != frame_.teaches ||
                           ((board() || layout_.signs()) && frame.application != frame_.application);
     frame_ = frame;
     if (empty()) return;

@@ -48,6 +48,7 @@ struct Frame {
     std::shared_ptr<const story::Story> story;
     std::shared_ptr<const story::Step> step;
     QVector<Part> focus; // what to look at: everything else is dimmed; empty = everything counts
+    QVector<std::pair<Part, QString>> labels = {}; // A lesson writes them beside these parts.
     std::shared_ptr<const diagram::LayoutOptions>
         layout;                 // positions that a person gave; may be none
     double speed = 1;           // above 4 hops are straight, above 8 only states change
@@ -55,11 +56,12 @@ struct Frame {
     bool settled = false;       // time stands still: what fades in or flashes is seen as it will be
     std::string toldPod = {};   // the pod whose scheduling the caption tells, as beats name it
     bool messages = true;       // Without them, only the arrow of the step is drawn.
-    bool verdicts = true; // of the scheduler; a lesson shows them only where it speaks of them
-    bool teaches = false; // `focus` is what a lesson speaks of.
-    bool asks = false;    // a lesson asks a question: the picture does not give the answer away
-    bool switches = true; // An exercise may forbid switching machines off.
-    bool machines = true; // It may also forbid adding machines, and snapshots.
+    bool verdicts = true;     // of the scheduler; a lesson shows them only where it speaks of them
+    bool teaches = false;     // `focus` is what a lesson speaks of.
+    bool asks = false;        // a lesson asks a question: the picture does not give the answer away
+    bool requestSteps = true; // The steps of a followed request stand below the canvas.
+    bool switches = true;     // An exercise may forbid switching machines off.
+    bool machines = true;     // It may also forbid adding machines, and snapshots.
 
     const diagram::LayoutOptions& options() const {
         static const diagram::LayoutOptions none;

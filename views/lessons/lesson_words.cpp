@@ -39,7 +39,7 @@ QString goalText(const lessons::Goal& goal) {
 }
 
 Part partNamed(const std::string& text) {
-    const QStringList words = toQString(text).split(' ', Qt::SkipEmptyParts);
+    const QStringList words = toQString(text).section(" = ", 0, 0).split(' ', Qt::SkipEmptyParts);
     const QString kind = words.value(0);
     if (kind == "machine") return {.kind = Part::Kind::Machine, .machine = words.value(1)};
     if (kind == "process")

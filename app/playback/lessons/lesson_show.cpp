@@ -152,6 +152,26 @@ QVector<views::Part> LessonShow::focus(const Told* told, double movie) const {
     return out;
 }
 
+void LessonShow::select(cluster::Picture& picture, const Told* told) const {
+    if (!isLeft() && !lesson_.exercise &&
+        (!told || told->beat.kind != cluster::BeatKind::RequestStep))
+        picture.request.clear();
+    for (const lessons::PerformedBeat& beat : performance_.beats)
+        for (const std::string& eye : beat.eye)
+            picture.scope.allKinds = picture.scope.allKinds || eye.starts_with("object Role") ||
+                                     eye.starts_with("object ClusterRole");
+}
+
+void LessonShow::drawOver(views::Frame& frame, const Told* told) const {
+    if (isLeft() || lesson_.exercise) return;
+    // They speak of Services and policies, and may tell an answer.
+    frame.requestSteps = lesson_.subject == cluster::Subject::Traffic && !asking_;
+    if (beatsTold(told) == 0) return;
+    for (const std::string& eye : performance_.beats[beatsTold(told) - 1].eye)
+        if (const QString label = QString::fromStdString(eye).section(" = ", 1); !label.isEmpty())
+            frame.labels.append({views::partNamed(eye), label});
+}
+
 views::LessonState LessonShow::state(const Told* told) const {
     views::LessonState out;
     out.isLeft = isLeft();

@@ -59,6 +59,10 @@ public:
     std::optional<views::Caption> questionCaption(const Told* told) const;
     // What to look at: the parts that a question offers, or those of the beat that is told.
     QVector<views::Part> focus(const Told* told, double movie) const;
+    // Leaves out of the picture what the lesson does not speak of now, and adds what it needs.
+    void select(cluster::Picture& picture, const Told* told) const;
+    // Adds the labels of the beat that is told, and hides the steps of a request.
+    void drawOver(views::Frame& frame, const Told* told) const;
     views::LessonState state(const Told* told) const;
 
 private:

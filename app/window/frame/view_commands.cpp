@@ -124,7 +124,8 @@ void ViewCommands::prepare(const Moment&, Display& display) {
 void ViewCommands::setMoment(const Moment&) {
     const views::Frame& frame = workspace_.canvas->currentFrame();
     workspace_.top->tabs()->setFrame(frame);
-    workspace_.request->setPicture(*frame.picture);
+    static const cluster::Picture none;
+    workspace_.request->setPicture(frame.requestSteps ? *frame.picture : none);
     const auto& request = frame.picture->request;
     if (request.empty() || request.front().began == followed_) return;
     followed_ = request.front().began;

@@ -62,7 +62,9 @@ void drawProxy(Drawing& d, const CanvasScene& scene, std::uint32_t machine, cons
     Words gets{.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .mono = true};
     const QString address = toQString(leg->address);
     if (!decided || leg->toAddress == leg->address) { // Nothing is rewritten between pods.
-        if (d.fits(address, asked, room)) d.text({x, base}, address, asked);
+        // Alone, it would look like the address of the pod below it.
+        const QString goes = address.isEmpty() ? address : CanvasText::tr("to %1").arg(address);
+        d.text({x, base}, d.firstThatFits({goes, address}, asked, room), asked);
         return;
     }
     const bool none = leg->toAddress.empty();

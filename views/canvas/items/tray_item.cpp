@@ -45,9 +45,9 @@ void TrayItem::draw(Drawing& d) {
         // The pods and their reasons come first.
         if (d.fits(record, words, b.right() - 14 - taken))
             d.label({b.right() - 14, b.center().y()}, record, words);
-        else if (!stuck && tray.unseen == 0)
+        else if (!stuck && tray.unseen == 0 && d.fits(record, words, tray.title.w))
             d.label({b.x() + 8, b.center().y()}, record,
-                    {.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .widest = tray.title.w});
+                    {.px = 12, .weight = semiBold, .ink = look(Tone::Ink)});
     } else
         d.box(b, corner(), look(stuck ? Tone::Panel : Tone::Canvas),
               look(stuck ? Tone::Pending : Tone::Border), look.stroke(1.4), Qt::CustomDashLine);

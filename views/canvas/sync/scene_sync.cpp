@@ -6,6 +6,7 @@
 #include "views/canvas/items/legend_item.h"
 #include "views/canvas/items/motion.h"
 #include "views/canvas/items/request_item.h"
+#include "views/canvas/items/story/label_item.h"
 #include "views/canvas/items/workloads/pod_item.h"
 #include "views/canvas/items/workloads/sign_item.h"
 #include "views/canvas/notes/note_item.h"
@@ -64,6 +65,7 @@ void syncScene(SceneSync& sync, const diagram::LayoutOptions& options) {
             const QString key = QStringLiteral("note:%1:%2").arg(id).arg(note.piece);
             sync.keep<NoteItem>(key, id)->setNote(std::move(note));
         }
+    if (scene.frame().teaches) sync.single<LessonLabelsItem>("labels", layout.bounds);
     sync.single<LegendItem>("legend", layout.legend);
 }
 

@@ -144,15 +144,19 @@ void ResultsTable::fitColumns() {
     const auto spare = [&] {
         return viewport()->width() - std::accumulate(widths.begin(), widths.end(), 0);
     };
-    qsizetype longestName = 0;
-    for (int row = 0; row < results_->rowCount(); ++row)
-        longestName = std::max(
-            {longestName, results_->nameOf(row).size(), results_->remarksOf(row).value(0).size()});
+    qsizetype longestName = 0, longestRemarks = 0;
+    for (int row = 0; row < results_->rowCount(); ++row) {
+        longestName = std::max(longestName, results_->nameOf(row).size());
+        longestRemarks = std::max(longestRemarks, results_->remarksOf(row).join(" · ").size());
+    }
     width(0) = scaled(std::clamp(16 + 7 * int(longestName), leastNameColumn, widestNameColumn));
     width(play) = scaled(playColumn);
     width(run) = scaled(runColumn);
     for (const int column : {grade, hints, minutes})
         width(column) = letters.horizontalAdvance(results_->titleOf(column)) + scaled(18);
+    // Remarks matter more than hints and minutes, and take at most the room of those.
+    width(0) = std::clamp(scaled(16 + 6 * int(longestRemarks)), width(0),
+                          width(0) + std::max(0, spare() + width(hints) + width(minutes)));
     for (const int column : {minutes, hints})
         if (spare() < 0) width(column) = 0;
     const auto narrow = [&](int units) {

@@ -46,10 +46,10 @@ QString versionThatFits(const Look& look, std::int64_t version, double radius) {
 void fillVersioned(Drawing& d, QPointF at, double radius, const QColor& hue, bool old) {
     if (!old) return d.fill(hexagon(at, radius), hue);
     d.fill(hexagon(at, radius), d(Tone::Panel));
-    QPainterPath tip;
-    const double half = 0.866 * radius;
-    tip.addPolygon({{{-half, radius / 2}, {half, radius / 2}, {0, radius}}});
-    d.fill(tip.translated(at), hue);
+    // A hollow pod would be one that is not ready.
+    QColor pale = hue;
+    pale.setAlphaF(0.42F);
+    d.fill(hexagon(at, radius), pale);
 }
 
 void drawVersion(Drawing& d, QPointF at, double radius, const QString& version, const QColor& ink) {

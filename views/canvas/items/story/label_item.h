@@ -1,0 +1,16 @@
+// What a lesson writes beside the parts that it speaks of, such as a pod's address.
+#pragma once
+
+#include "views/canvas/items/part_item.h"
+
+namespace maqueta::views {
+
+class LessonLabelsItem final : public DecorationItem {
+public:
+    explicit LessonLabelsItem(const CanvasScene& scene) : DecorationItem(scene, Level::Note) {}
+
+protected:
+    void draw(Drawing& d) override;
+};
+
+} // namespace maqueta::views
