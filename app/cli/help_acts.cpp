@@ -140,7 +140,8 @@ after  an expectation is met after some actions, tried on a copy of the cluster
     exec may be a workload
   wait (length of time; required): how long after the last action "then" begins to count
   then (expectation; required)
-  {"at": "5m", "expect": "after", "acts": [{"act": "cordon", "node": "worker-1"}], "wait": "9s", "then": {"expect": "ready", "node": "*"}}
+  {"at": "5m", "expect": "after", "acts": [{"act": "cordon", "node": "worker-1"}], )"
+    R"("wait": "9s", "then": {"expect": "ready", "node": "*"}}
 
 Every expectation also accepts:
   within (length of time): how long it may take to become true; by default, it must be true

@@ -107,8 +107,7 @@ struct Goal {
     expectations::Expectation expectation;
     std::string part;      // The goal stands at this part of the canvas.
     std::size_t needs = 0; // It counts once this earlier goal, from 1, is met.
-    Words missing =
-        {}; // It is shown while the goal is open, instead of what the expectation reads.
+    Words missing = {};    // While the goal is open, it stands for what the expectation reads.
 };
 
 struct Hint {

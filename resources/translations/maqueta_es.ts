@@ -1727,11 +1727,11 @@
     </message>
     <message>
         <source>%1 vote, %2 learning · %3 must agree</source>
-        <translation>votan %1, %2 aprende · necesita %3</translation>
+        <translation>con voto: %1, sin voto: %2 · necesita %3</translation>
     </message>
     <message>
         <source>%1 vote, %2 learning</source>
-        <translation>votan %1, %2 aprende</translation>
+        <translation>con voto: %1, sin voto: %2</translation>
     </message>
     <message>
         <source>%1 + %2 · %3 must agree</source>
@@ -3736,7 +3736,7 @@
     </message>
     <message>
         <source>not yet: {part}</source>
-        <translation>falta: {part}</translation>
+        <translation>aún no se cumple: {part}</translation>
     </message>
     <message>
         <source>that text is not there</source>
@@ -24739,6 +24739,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>%1 errors</source>
         <translation>%1 errores</translation>
+    </message>
+    <message>
+        <source>Tried at the end: %1</source>
+        <translation>Probado al final: %1</translation>
     </message>
 </context>
 <context>

@@ -216,7 +216,9 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
             // web asks api and cart, and both ask db.
             QCOMPARE(read("s.mmd").count("asks"), 4);
             QCOMPARE(read("s.dot").count("asks"), 4);
-            QCOMPARE(read("s.drawio").count("endArrow=open"), 4);
+            // The traffic's page also has the visitors' arrow.
+            QCOMPARE(read("s.drawio").count("endArrow=open"),
+                     subject == QByteArray("traffic") ? 5 : 4);
             QVERIFY2(read("s.svg").contains(">asks<"), subject);
         }
     }

@@ -3,6 +3,9 @@
 #include "course/chromium.h"
 #include "test_program.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QRegularExpression>
 
 using maqueta::tests::Chromium;
@@ -91,6 +94,27 @@ private Q_SLOTS:
         QVERIFY(!pictures[1].contains("NotReady") && pictures[2].contains("NotReady"));
         start({"lesson", "export", "lost.maqueta-lesson", "--to", "again.html"});
         QVERIFY(read("again.html") == page);
+    }
+
+    void aSheetHasTwoPagesHoweverLongTheLessonIs() {
+        QJsonArray beats;
+        for (int i = 0; i < 90; ++i)
+            beats << QJsonObject{{"id", QString("s%1").arg(i)},
+                                 {"afterMs", 200 * i},
+                                 {"bold", QString("A long sentence. ").repeated(12)}};
+        write("long.maqueta-lesson", QJsonDocument({{"format", 1},
+                                                    {"id", "long"},
+                                                    {"title", "Long"},
+                                                    {"stage", QJsonObject()},
+                                                    {"beats", beats}})
+                                         .toJson());
+        for (const char* lesson : {"long.maqueta-lesson", "tour-several"}) {
+            const Ending ending = start({"lesson", "export", lesson, "--to", "sheet.pdf"});
+            QVERIFY2(ending.status == 0, qPrintable(ending.errors));
+            QCOMPARE(read("sheet.pdf").count("/Type /Page\n"), 2);
+        }
+        start({"lesson", "export", "tour-several", "--to", "class.pdf", "--without-answers"});
+        QVERIFY(read("class.pdf").startsWith("%PDF") && read("class.pdf") != read("sheet.pdf"));
     }
 
     void aQuietStretchIsAPageAndHoldsItsDocumentOnlyWhenAsked() {

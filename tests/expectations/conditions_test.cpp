@@ -256,7 +256,7 @@ private Q_SLOTS:
              {"'file', 'object': 'db', 'path': '/etc/hostname', 'matches': 'db-0'", true},
              {"'file', 'object': 'db', 'path': '/nothing', 'matches': '.*'", false},
              {"'all', 'of': [{'expect': 'ready', 'node': '*'}, {'expect': 'members', 'count': 5}]",
-              false, "3 of 3 answer"},
+              false, "etcd has 3 members"},
              {"'visitors', 'failedAtMost': 0", false, "no such visitors have come"}});
     }
 

@@ -114,6 +114,7 @@ private Q_SLOTS:
         int shortened = 0;
         for (int beat = 0; beat < 10; ++beat) {
             const views::Caption said = nextBeat(player)->frame.caption;
+            if (said.bold.endsWith('?')) continue;
             QVERIFY2((said.bold + said.rest).endsWith('.'), qPrintable(said.bold));
             shortened += said.rest.isEmpty();
         }
@@ -129,6 +130,7 @@ private Q_SLOTS:
         QVERIFY(leg[Question::Where].given(picture->now));
         QVERIFY(!leg[Question::Back].given(picture->now));
         nextBeat(player); // the question
+        nextBeat(player); // its answer
         const cluster::RequestLeg later = nextBeat(player)->frame.picture->request.at(0);
         QVERIFY(later[Question::Which].at < later[Question::Back].at);
     }

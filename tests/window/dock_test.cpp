@@ -231,6 +231,8 @@ private Q_SLOTS:
         stage_.window().dock()->open(page);
         QTRY_VERIFY_WITH_TIMEOUT(page->toPlainText().contains("of the course"), waitMs);
         stage_.session().openLesson("node-failure");
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.session().latest()->lesson.id == "node-failure", waitMs);
+        stage_.session().play();
         QTRY_VERIFY_WITH_TIMEOUT(page->toPlainText().contains("web runs"), waitMs);
         stage_.session().pause();
     }

@@ -43,6 +43,7 @@ private Q_SLOTS:
         stage_.open({.size = {1600, 1000}});
         stage_.session().openLesson(QStringLiteral("node-failure"));
         QTRY_VERIFY_WITH_TIMEOUT(caption().startsWith(QLatin1String("web runs")), tests::waitMs);
+        stage_.session().play();
         QTRY_VERIFY_WITH_TIMEOUT(caption().startsWith(QLatin1String("worker-4 has no power")),
                                  tests::waitMs);
         stage_.session().pause();

@@ -153,8 +153,11 @@ QVector<views::Part> LessonShow::focus(const Told* told, double movie) const {
 }
 
 void LessonShow::select(cluster::Picture& picture, const Told* told) const {
-    if (!isLeft() && !lesson_.exercise &&
-        (!told || told->beat.kind != cluster::BeatKind::RequestStep))
+    // In an experiment, the lesson's last request would look like a new one.
+    if (bookmark_
+            ? !picture.request.empty() && picture.request.front().began <
+                                              bookmark_->film.film().simulatedAt(bookmark_->movie)
+            : !lesson_.exercise && (!told || told->beat.kind != cluster::BeatKind::RequestStep))
         picture.request.clear();
     for (const lessons::PerformedBeat& beat : performance_.beats)
         for (const std::string& eye : beat.eye)

@@ -40,6 +40,7 @@ void pinFields(FieldIo& io, Pin& pin) {
 void draftGoalFields(FieldIo& io, Goal& goal) {
     expectField(io, goal);
     io.object(brief("text"), goal.text, languageFields);
+    io.object(brief("missing"), goal.missing, languageFields);
     io.field(brief("part"), goal.part);
     io.number(brief("needs"), goal.needs, 0, INT64_MAX);
 }

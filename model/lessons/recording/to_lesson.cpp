@@ -98,6 +98,7 @@ private:
         Spot record;
         std::shared_ptr<const cluster::Beat> beat; // Null for a message.
         bool asInOrigin = false;
+        bool isLater = false; // It is told after its beat, whose fields it has.
     };
 
     base::Status isWhole() const {
@@ -183,7 +184,9 @@ private:
             const std::size_t dot = name.find('.');
             const std::string_view of = name.substr(0, dot);
             if (dot == std::string_view::npos) {
-                if (name != "brace" && (told_.empty() || !told_.back().beat)) return false;
+                if (name != "brace" &&
+                    (told_.empty() || !(told_.back().beat || told_.back().isLater)))
+                    return false;
             } else if (of == "since" || of == "minutes") {
                 if (!toldAs(name.substr(dot + 1))) return false;
             } else if (originalBeat(of)) {
@@ -250,6 +253,7 @@ private:
                         : !told_.empty() && told_.back().record == origin_->beats[*index - 1];
         if (old.when ? !sameStart || !canBeFilled(toJson(*old.when).dump()) : !stillHolds(old.at))
             return;
+        told.isLater = old.when && old.at.after.ns > 0;
         beat.when = old.when;
         beat.skip = old.skip;
         beat.at = old.at;
@@ -411,6 +415,7 @@ private:
         if (origin_ && origin_->lesson.exercise) {
             const Exercise& old = *origin_->lesson.exercise;
             exercise.mistakes = old.mistakes;
+            exercise.earlier = old.earlier;
             if (origin_->turn == turn.at && stillHolds(old.turn) &&
                 origin_->beats.size() == told_.size() &&
                 std::ranges::all_of(told_, &Told::asInOrigin))

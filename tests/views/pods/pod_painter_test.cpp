@@ -55,7 +55,9 @@ private Q_SLOTS:
         QCOMPARE(words_, QStringList{"v1"});
         const QImage newest = paint(readyPod(), {.version = 2});
         QCOMPARE(words_, QStringList{"v2"});
-        QVERIFY(old.pixelColor(aboveTheText).lightness() > 220);
+        // White would make it look hollow, like a pod that is not ready.
+        const int pale = old.pixelColor(aboveTheText).lightness();
+        QVERIFY(pale > 170 && pale < 225);
         QVERIFY(newest.pixelColor(aboveTheText).lightness() < 140);
     }
 

@@ -37,7 +37,7 @@ void Minimap::setSeen(const QRectF& seen) {
     const QRectF common = all & seen;
     const double share =
         all.isEmpty() ? 1 : common.width() * common.height() / (all.width() * all.height());
-    setVisible(share < allOfIt);
+    setVisible(share < allOfIt && scene_.hasControls());
     const QWidget* home = parentWidget();
     const int foot =
         (scene_.board() ? scaled(int(WorkerLine::height)) : 0) + (scene_.hasButtons() ? 34 : 12);

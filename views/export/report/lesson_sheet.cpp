@@ -48,12 +48,14 @@ private:
 
     void tell(std::size_t index, bool withPicture) {
         const WebStep& step = steps_[index];
-        const QString lead = step.bold.isEmpty() && index + 1 == steps_.size()
-                                 ? step.heading + ':'
-                                 : QString::number(++sentences_) + '.';
+        // The numbers are those of the window, where the first sentence has none.
+        const int number = step.frame.caption.beat;
+        const QString lead = step.bold.isEmpty() && index + 1 == steps_.size() ? step.heading + ':'
+                             : number > 0 ? QString::number(number) + '.'
+                                          : QString();
         const QString text =
-            lead + ' ' +
-            (isBlank(index) ? QString(100, '_') : (step.bold + ' ' + step.rest).trimmed());
+            (lead + ' ' + (isBlank(index) ? QString(100, '_') : step.bold + ' ' + step.rest))
+                .simplified();
         if (withPicture)
             draw(step, text);
         else
@@ -107,7 +109,6 @@ private:
 
     std::span<const WebStep> steps_;
     bool withAnswers_;
-    int sentences_ = 0;
 };
 
 } // namespace

@@ -182,6 +182,8 @@ void ExercisePanel::fit() {
     QLayout* column = scroll_->widget()->layout();
     for (const GivenWay given : {GivenWay::Nothing, GivenWay::SecondLines, GivenWay::EarlierHints,
                                  GivenWay::MetGoals, GivenWay::Task}) {
+        // Who has not begun needs the task most.
+        if (given == GivenWay::Task && state_.met() == 0 && state_.hints.isEmpty()) break;
         givenWay_ = given;
         fill();
         for (QLayout* layout : scroll_->findChildren<QLayout*>()) layout->invalidate();

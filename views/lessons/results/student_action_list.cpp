@@ -98,7 +98,11 @@ StudentActionList::Line StudentActionList::lineOf(const lessons::StudentAction& 
                              : tr("Opened hint %1").arg(index + 1);
         break;
     }
-    case StudentActionKind::Goal: line.what = goalText(exercise.goals[index]); break;
+    case StudentActionKind::Goal:
+        line.what = goalText(exercise.goals[index]);
+        if (exercise.goals[index].expectation.lose)
+            line.what = tr("Tried at the end: %1").arg(line.what);
+        break;
     case StudentActionKind::Rule: line.what = goalText(exercise.rules[index]); break;
     case StudentActionKind::OpenGoal:
         line.what = goalText(exercise.goals[index]);
