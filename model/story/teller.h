@@ -20,6 +20,8 @@ public:
         Step     // The last step of story() is new.
     };
     News see(const cluster::Beat& beat);
+    // What follows from the actions so far is not told.
+    void endStories() { open_.clear(); }
     // The story that began or got a step last. Null before the first action.
     std::shared_ptr<const Story> story() const;
 

@@ -1618,7 +1618,7 @@
     </message>
     <message>
         <source>only %1 of %2 · %3 needed</source>
-        <translation>solo %1 de %2 · hacen falta %3</translation>
+        <translation>solo %1 de %2 · necesita %3</translation>
     </message>
     <message>
         <source>its etcd member leaves first</source>
@@ -1647,10 +1647,6 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1 de %2</translation>
-    </message>
-    <message>
-        <source>%1 copies</source>
-        <translation>%1 copias</translation>
     </message>
     <message>
         <source>%1 of %2 votes</source>
@@ -2120,10 +2116,6 @@
         <translation>tiene un taint</translation>
     </message>
     <message>
-        <source>1 copy</source>
-        <translation>1 copia</translation>
-    </message>
-    <message>
         <source>%1/s</source>
         <translation>%1/s</translation>
     </message>
@@ -2578,6 +2570,14 @@
     <message>
         <source>NotReady after %1</source>
         <translation>NotReady tras %1</translation>
+    </message>
+    <message>
+        <source>1 member</source>
+        <translation>1 miembro</translation>
+    </message>
+    <message>
+        <source>%1 members</source>
+        <translation>%1 miembros</translation>
     </message>
 </context>
 <context>
@@ -3736,7 +3736,7 @@
     </message>
     <message>
         <source>not yet: {part}</source>
-        <translation>aún no se cumple: {part}</translation>
+        <translation>esto aún es falso: “{part}”</translation>
     </message>
     <message>
         <source>that text is not there</source>
@@ -10561,7 +10561,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>the text ends inside {container}: &apos;{close}&apos; is missing</source>
-        <translation>el texto acaba dentro de {container}: falta &apos;{close}&apos;</translation>
+        <translation>el texto acaba en {container}: falta &apos;{close}&apos;</translation>
     </message>
     <message>
         <source>a JSON value</source>

@@ -201,6 +201,7 @@ private Q_SLOTS:
     void enterOpensACopyOnTheBoardAndTheMenuLeadsBack() {
         const QByteArray before = bytesOf(folder_ + "/3.maqueta");
         table()->setFocus();
+        replay()->seek(page()->shownGrade()->turn + sim::seconds(2));
         press(Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(stage_.canvas()->isVisible(), waitMs);
         QVERIFY(std::abs((stage_.picture().now - replay()->now()).seconds()) < 0.01);

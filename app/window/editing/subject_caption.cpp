@@ -57,6 +57,7 @@ bool hasWorkloads(const views::Frame& frame) {
 
 void tellOfSubject(cluster::Subject subject, const Moment& moment, const Part& selected,
                    Display& display) {
+    if (moment.lesson.isLeft) return; // The class watches an experiment.
     const application::Graph* graph = moment.frame.application.get();
     if (subject == cluster::Subject::Traffic) return tellOfTraffic(display);
     if (subject != cluster::Subject::Application || !graph) return;

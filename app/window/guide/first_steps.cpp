@@ -82,7 +82,8 @@ void FirstSteps::setMoment(const Moment& moment) {
     outline(card_->isVisible() && ownCluster && !unchanged && !moment.frame.step ? card_->next()
                                                                                  : Step::StepCount,
             !now.snapshots.empty());
-    if (card_->isHidden()) return;
+    // What a lesson's script does is not the person's.
+    if (card_->isHidden() || !moment.lesson.id.isEmpty() || moment.lesson.isLeft) return;
     const auto* leader = now.machine(leader_);
     if (leader && !leader->on && moment.changed) tick(Step::Failover);
     if (now.etcdLeader >= 0)

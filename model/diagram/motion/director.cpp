@@ -97,6 +97,16 @@ void Director::watch(const cluster::Beat& beat, double shown) {
     if (cue && news == story::Teller::News::Step) told_.back().step = teller_.story()->steps.back();
 }
 
+void Director::endScript(cluster::RecordSeq at) {
+    scriptEnd_ = at;
+    for (auto& [seq, teller] : tellers_) {
+        auto silent = std::make_shared<story::Teller>(*teller);
+        silent->endStories();
+        teller = std::move(silent);
+    }
+    teller_.endStories();
+}
+
 void Director::tell(const cluster::Beat& beat, const Cue* cue) {
     told_.push_back({.movie = film_.movieOf(beat.seq).value_or(film_.end()),
                      .beat = beat,

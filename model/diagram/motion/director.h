@@ -40,7 +40,8 @@ public:
         int characters = 0;         // of its sentence
     };
     void setScript(std::vector<Cue> cues); // by seq
-    void endScript(cluster::RecordSeq at) { scriptEnd_ = at; }
+    // Nothing more is told of what the script has done.
+    void endScript(cluster::RecordSeq at);
 
     const MovieMap& film() const { return film_; }
     const Waits& waits() const { return waits_; }

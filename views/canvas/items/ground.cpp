@@ -360,7 +360,8 @@ void RailItem::draw(Drawing& d) {
                 CanvasText::tr("two crowns · term %1 leads").arg(picture.etcdTerm),
                 CanvasText::tr("two crowns")};
     if (canvas().frame().asks)
-        ways = {members == 1 ? CanvasText::tr("1 copy") : CanvasText::tr("%1 copies").arg(members)};
+        ways = {members == 1 ? CanvasText::tr("1 member")
+                             : CanvasText::tr("%1 members").arg(members)};
     constexpr double apart = 18;
     const double x = b.x() + 20, textX = x + apart * static_cast<double>(lamps.size()) - 2;
     const Words words{.px = 12, .weight = medium, .ink = look(Tone::Ink)};

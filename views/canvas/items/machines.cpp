@@ -171,7 +171,9 @@ QString MachineItem::badge(Tone& tone, bool brief) const {
         canvas().picture().restoring || (told && told->goal == story::Goal::Restore &&
                                          canvas().picture().now - told->action->at < apiLate);
     if (unanswered && (restored || silence < apiLate)) return {};
-    if (!silence || brief || *silence < newsLate)
+    const bool mayBeRestored = std::ranges::any_of(
+        canvas().picture().snapshots, [&](const auto& one) { return m.lastRenewal <= one.taken; });
+    if (!silence || brief || mayBeRestored || *silence < newsLate)
         return unanswered ? CanvasText::tr("no API") : CanvasText::tr("silent");
     return (unanswered ? CanvasText::tr("no API for %1 s") : CanvasText::tr("silent for %1 s"))
         .arg(silence->wholeSeconds());

@@ -231,7 +231,9 @@ void ResultsConnections::openOnBoard() {
     const lessons::Grade* grade = page_->shownGrade();
     if (!grade) return;
     document::Document run = *grade->replay;
-    run.cursor = replay_->now();
+    // At the end there would be nothing left to replay.
+    run.cursor = replay_->now() < grade->end ? replay_->now() : grade->turn;
+    const sim::Time turn = grade->turn;
     const QString says = tr("This is a copy of the run of %1. Lessons › Class results leads back.")
                              .arg(page_->shownName());
     const cluster::Subject subject = subjectAtTurn(*page_->results().lesson());
@@ -244,7 +246,7 @@ void ResultsConnections::openOnBoard() {
                 notify(says);
             },
             Qt::SingleShotConnection);
-        session().openRun(run);
+        session().openRun(run, turn);
     });
 }
 
