@@ -712,7 +712,7 @@
     </message>
     <message>
         <source>lets {member} vote: a change now needs {quorum} of {voters} {voters|vote|votes}</source>
-        <translation>da voto a {member}: un cambio necesita ahora {quorum} de {voters} {voters|voto|votos}</translation>
+        <translation>concede el voto a {member}: un cambio necesita ahora {quorum} de {voters} {voters|voto|votos}</translation>
     </message>
     <message>
         <source>removes {member}: a change now needs {quorum} of {voters} {voters|vote|votes}</source>
@@ -15248,7 +15248,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>[etcd]&apos;s leader gives {member} a vote.</source>
-        <translation>El líder de [etcd] da voto a {member}.</translation>
+        <translation>El líder de [etcd] concede el voto a {member}.</translation>
     </message>
     <message>
         <source>A change now needs {quorum} of {voters} {voters|vote|votes}.</source>
@@ -21196,10 +21196,6 @@ GPL-3.0-or-later</translation>
         <translation>Resultados de la clase…</translation>
     </message>
     <message>
-        <source>This is a copy of the run of %1. Lessons › Class results leads back.</source>
-        <translation>Esta es una copia de la ejecución de %1. Lecciones › Resultados de la clase lleva de vuelta.</translation>
-    </message>
-    <message>
         <source>Looking for the exercise of these submissions.</source>
         <translation>Se está buscando el ejercicio de estas entregas.</translation>
     </message>
@@ -21238,6 +21234,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>%1 has a grade from 0 to 100 for each student whose submission was checked.</source>
         <translation>%1 tiene una nota de 0 a 100 para cada alumno cuya entrega se ha comprobado.</translation>
+    </message>
+    <message>
+        <source>In this copy, “You” is %1. Esc, then Lessons › Class results, leads back.</source>
+        <translation>En esta copia, “Tú” es %1. Esc y Lecciones › Resultados de la clase llevan de vuelta.</translation>
     </message>
 </context>
 <context>

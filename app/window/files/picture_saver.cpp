@@ -196,7 +196,6 @@ void PictureSaver::tellOutcome(const views::ExportOutcome& outcome, const QStrin
         return notify(tr("Nothing was written."));
     if (!outcome.why.isEmpty()) return refuse(outcome.why);
     notify(written);
-    Q_EMIT exported();
 }
 
 void PictureSaver::write(const views::ExportSource& source, const ExportDialog& wish) {
@@ -231,6 +230,8 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
                 withheld
                     ? tr("Written to %1, without the values of Secrets").arg(views::shownPath(path))
                     : tr("Written to %1").arg(views::shownPath(path)));
+    if (outcome.kind == views::ExportOutcome::Kind::Done && outcome.why.isEmpty())
+        Q_EMIT exported();
 }
 
 void PictureSaver::exportLesson(const LessonToExport& lesson) {

@@ -154,9 +154,10 @@ void ResultsTable::fitColumns() {
     width(run) = scaled(runColumn);
     for (const int column : {grade, hints, minutes})
         width(column) = letters.horizontalAdvance(results_->titleOf(column)) + scaled(18);
-    // Remarks matter more than hints and minutes, and take at most the room of those.
-    width(0) = std::clamp(scaled(16 + 6 * int(longestRemarks)), width(0),
-                          width(0) + std::max(0, spare() + width(hints) + width(minutes)));
+    // Remarks matter more than hints, minutes and the run, and take at most the room of those.
+    width(0) =
+        std::clamp(scaled(16 + 6 * int(longestRemarks)), width(0),
+                   width(0) + std::max(0, spare() + width(hints) + width(minutes) + width(run)));
     for (const int column : {minutes, hints})
         if (spare() < 0) width(column) = 0;
     const auto narrow = [&](int units) {

@@ -234,8 +234,9 @@ void ResultsConnections::openOnBoard() {
     // At the end there would be nothing left to replay.
     run.cursor = replay_->now() < grade->end ? replay_->now() : grade->turn;
     const sim::Time turn = grade->turn;
-    const QString says = tr("This is a copy of the run of %1. Lessons › Class results leads back.")
-                             .arg(page_->shownName());
+    const QString says =
+        tr("In this copy, “You” is %1. Esc, then Lessons › Class results, leads back.")
+            .arg(page_->shownName());
     const cluster::Subject subject = subjectAtTurn(*page_->results().lesson());
     workspace_.files->leave([=, this] {
         // The window clears the caption's notice when a run opens, so this one comes after that.
