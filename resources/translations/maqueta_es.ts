@@ -21164,14 +21164,6 @@ GPL-3.0-or-later</translation>
         <translation>%1 en la carpeta %2</translation>
     </message>
     <message>
-        <source>Each was run again from %1</source>
-        <translation>Cada uno se ejecutó de nuevo a partir de %1</translation>
-    </message>
-    <message>
-        <source>Each was run again from the built-in exercise</source>
-        <translation>Cada uno se ejecutó de nuevo a partir del ejercicio incluido</translation>
-    </message>
-    <message>
         <source>Your own file of the exercise</source>
         <translation>Tu propio archivo del ejercicio</translation>
     </message>
@@ -21236,8 +21228,16 @@ GPL-3.0-or-later</translation>
         <translation>%1 tiene una nota de 0 a 100 para cada alumno cuya entrega se ha comprobado.</translation>
     </message>
     <message>
-        <source>In this copy, “You” is %1. Esc, then Lessons › Class results, leads back.</source>
-        <translation>En esta copia, “Tú” es %1. Esc y Lecciones › Resultados de la clase llevan de vuelta.</translation>
+        <source>Graded by replaying from %1</source>
+        <translation>Se califica repitiendo desde %1</translation>
+    </message>
+    <message>
+        <source>Graded by replaying from the built-in exercise</source>
+        <translation>Se califica repitiendo desde el ejercicio incluido</translation>
+    </message>
+    <message>
+        <source>In this copy, “You” is %1. The menu Lessons › Class results leads back.</source>
+        <translation>En esta copia, “Tú” es %1. El menú Lecciones › Resultados de la clase lleva de vuelta.</translation>
     </message>
 </context>
 <context>

@@ -201,10 +201,12 @@ private Q_SLOTS:
     void enterOpensACopyOnTheBoardAndTheMenuLeadsBack() {
         const QByteArray before = bytesOf(folder_ + "/3.maqueta");
         table()->setFocus();
-        replay()->seek(page()->shownGrade()->turn + sim::seconds(2));
+        const sim::Time shown = page()->shownGrade()->turn + sim::seconds(2);
+        replay()->seek(shown);
         press(Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(stage_.canvas()->isVisible(), waitMs);
-        QVERIFY(std::abs((stage_.picture().now - replay()->now()).seconds()) < 0.01);
+        QVERIFY2(std::abs((stage_.picture().now - shown).seconds()) < 0.01,
+                 qPrintable(QString::number((stage_.picture().now - shown).seconds())));
         QVERIFY(child<app::DocumentFiles>()->path().isEmpty());
         stage_.window().registry().action("results")->trigger();
         QCOMPARE(page()->shownName(), QString("<b>x</b>"));

@@ -156,10 +156,10 @@ void ResultsConnections::showState() {
     page_->setSources(
         files, !exercise.lesson ? QString()
                : file.isAbsolute()
-                   ? tr("Each was run again from %1")
+                   ? tr("Graded by replaying from %1")
                          .arg(hidden ? file.fileName()
                                      : file.dir().dirName() + QDir::separator() + file.fileName())
-                   : tr("Each was run again from the built-in exercise"));
+                   : tr("Graded by replaying from the built-in exercise"));
 }
 
 void ResultsConnections::answerNotice() {
@@ -235,7 +235,7 @@ void ResultsConnections::openOnBoard() {
     run.cursor = replay_->now() < grade->end ? replay_->now() : grade->turn;
     const sim::Time turn = grade->turn;
     const QString says =
-        tr("In this copy, “You” is %1. Esc, then Lessons › Class results, leads back.")
+        tr("In this copy, “You” is %1. The menu Lessons › Class results leads back.")
             .arg(page_->shownName());
     const cluster::Subject subject = subjectAtTurn(*page_->results().lesson());
     workspace_.files->leave([=, this] {
