@@ -54,6 +54,7 @@ public:
         QEventLoop loop;
         QObject::connect(&box_, &QProgressDialog::canceled, &loop, &QEventLoop::quit);
         QObject::connect(&box_, &QDialog::rejected, &loop, &QEventLoop::quit);
+        // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): Qt owns what start() makes.
         const auto job = jobs_.start([work](Job& running) { return work(running.cancelled()); },
                                      [&](auto found) {
                                          result.emplace(std::move(found));
