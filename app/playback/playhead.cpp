@@ -247,7 +247,8 @@ bool Playhead::stepAtQuestion() {
 }
 
 void Playhead::stepForward() {
-    if (inLesson() && stepAtQuestion()) return;
+    // A press while a step is still playing would skip its sentence.
+    if (inLesson() && ((pauseAt_ && *pauseAt_ > movie_) || stepAtQuestion())) return;
     pause();
     explored_ = true;
     lookahead_.runAhead(history_, movie_ + filmAheadMs);
