@@ -2,6 +2,8 @@
 // see on a real machine: a full disk, a rotated log, a fork that fails.
 #pragma once
 
+#include "sim/time.h"
+
 #include <cstddef>
 #include <cstdint>
 
@@ -38,5 +40,8 @@ inline constexpr std::int64_t savedSteps = 100'000;
 inline constexpr std::int64_t stepsPerSecond = 400;
 inline constexpr std::int64_t bytesPerStep = 256;
 inline constexpr std::int64_t stepsPerConnection = 20;
+// So a busy loop sends about 8 requests a second, where a real one sends hundreds. Each stands for
+// many: a real nginx 1.22 used a tenth of the processor time of a loop around wget.
+inline constexpr sim::Duration costOfBusyRequest = sim::milliseconds(13);
 
 } // namespace maqueta::shell::limits

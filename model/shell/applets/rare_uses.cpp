@@ -24,6 +24,7 @@ bool isRareUse(const System& system, Words options, const Words& operands) {
         {"awk", R"(-v=(\w*( |$)|(RS|OFMT|CONVFMT|IGNORECASE)=))"},
         {"awk", "", R"(\n\w+=[^}]*$|length +\$)"},
         {"base64 date uniq", "", "^[^+].*\n|\n\\+"}, // A second operand.
+        {"cat cp du find grep head ls stat tail tar", "", R"(/proc/\d+/(root|cwd)\b)"},
         {"cut", "-[bc]=.*-[bcdfs]=|-f=.*-f=|-d=\n"},
         {"date", "-I=[^dhmsn ]|-rfc-3339=n"},
         // Conversions, flags and widths that formatDate() lacks.

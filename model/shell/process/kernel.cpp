@@ -212,6 +212,8 @@ void Kernel::account(std::size_t container, bool exhausted) {
         cpu += process.cpuMilli;
         memory += process.memoryBytes;
     }
+    // A loop that waits for an answer is still busy, until the pod has steps to spare again.
+    group.busy = busy || (group.busy && state.steps < 2 * limits::stepsPerSecond);
     if (busy) cpu = std::max<std::int64_t>(cpu, oneCore);
     if (cpu == group.toldCpuMilli && memory == group.toldMemoryBytes) return;
     const ContainerConfig& config = *state.containers[container].config;

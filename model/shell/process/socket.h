@@ -34,6 +34,7 @@ struct Dial {
     bool tls = false;
     sim::Duration patience = sim::seconds(127); // connect timeout
     std::string nameServer = {};                // for a LookUp, instead of the pod's
+    bool ofBusyClient = false;                  // see limits::costOfBusyRequest
 };
 
 struct DialResult {
@@ -58,6 +59,7 @@ struct Incoming {
     std::string from; // the client's address
     std::uint16_t port = 0;
     std::string bytes = {};
+    bool ofBusyClient = false;
 };
 
 } // namespace maqueta::shell

@@ -144,6 +144,7 @@ struct ControlGroup {
     sim::Time measuredFrom = {};
     sim::Duration computed = {};
     std::int32_t computeMilli = 0;
+    bool busy = false; // Its programs have used up the steps of the pod.
     std::int32_t toldCpuMilli = 0;
     std::int64_t toldMemoryBytes = 0;
     std::int64_t countedMemory = 0; // its part of Budget::memory

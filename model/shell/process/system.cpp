@@ -243,6 +243,7 @@ Ticket System::dial(Dial dial) {
     SandboxState& state = kernel_.state;
     state.marks.sawOutside = true;
     charge(limits::stepsPerConnection + std::ssize(dial.bytes) / limits::bytesPerStep);
+    dial.ofBusyClient = state.groups[self_.container].busy;
     auto& dialed = self_.sockets.write().dialed;
     if (dialed.size() >= mostDials) dialed.erase(dialed.begin());
     dialed[++state.lastTicket];
@@ -283,6 +284,9 @@ std::optional<Incoming> System::accept() {
     Incoming first = std::move(sockets.backlog.front());
     sockets.backlog.erase(sockets.backlog.begin());
     sockets.accepted.push_back(first.ticket);
+    // A program that names the cost of a request accounts for it by itself.
+    if (first.ofBusyClient && kernel_.state.containers[self_.container].costOfVisit.ns == 0)
+        compute(limits::costOfBusyRequest);
     return first;
 }
 

@@ -60,8 +60,10 @@ bool Exchanges::deliver(shell::Ticket ticket, network::MachineId machine,
         return false;
     exchange.server = {{machine, record.inside}, record.uid};
     const SandboxPlace place = exchange.server.place();
-    if (sandboxes().edit(place).deliver(
-            {ticket, exchange.from, port, std::move(exchange.dial.bytes)}, fromLoopback))
+    if (sandboxes().edit(place).deliver({ticket, exchange.from, port,
+                                         std::move(exchange.dial.bytes),
+                                         exchange.dial.ofBusyClient},
+                                        fromLoopback))
         sandboxes().wake(place);
     else // Too many wait for it already.
         replied(place, {ticket, std::nullopt});

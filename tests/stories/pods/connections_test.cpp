@@ -176,6 +176,18 @@ private Q_SLOTS:
         story.run(sim::seconds(30));
         QCOMPARE(story.stepsTold(), 4 + 3 * 4);
     }
+
+    void aServerSharesTheLoadOfABusyClientOnly() {
+        for (const std::string pause : {"", "sleep 1;"}) {
+            tests::Street story(street);
+            story.start("while true; do wget -qO /dev/null site; " + pause + " done");
+            story.run(sim::minutes(1));
+            const int used =
+                cluster::findPod(story.world(), "default", "site").record->containers[0].cpuMilli;
+            QVERIFY2(pause.empty() ? used > 50 && used < 300 : used < 10,
+                     std::to_string(used).c_str());
+        }
+    }
 };
 
 MAQUETA_TEST(ConnectionsStory)
