@@ -10,9 +10,11 @@
 #include "base/bytes/archive.h"
 #include "base/strings.h"
 #include "manifest/folder.h"
+#include "manifest/manifest.h"
 #include "manifest/read_file.h"
 #include "yaml/yaml.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <set>
@@ -20,7 +22,9 @@
 namespace maqueta::app {
 namespace {
 
-std::string chartYamlOf(std::filesystem::path path) {
+namespace fs = std::filesystem;
+
+std::string chartYamlOf(fs::path path) {
     if (manifest::folderKind(path) == manifest::FolderKind::HelmChart) path /= "Chart.yaml";
     const bool packed = manifest::endsIn(path, {".tgz", ".gz"});
     if (!packed && path.filename() != "Chart.yaml") return {};
@@ -35,23 +39,42 @@ std::string chartYamlOf(std::filesystem::path path) {
     return {};
 }
 
-// A chart asks for "policy/v1" or for "policy/v1/PodDisruptionBudget".
-std::vector<std::string> templateForModel() {
-    std::set<std::string> versions{"autoscaling/v1", "events.k8s.io/v1"}, served;
-    for (const api::KindInfo& kind : api::allKinds()) versions.insert(kind.apiVersion());
-    for (const std::string& version : versions)
-        for (const api::KindInfo& kind : api::allKinds())
-            if (api::servedKind(version, kind.name) != api::Kind::Other)
-                served.insert({version, version + "/" + std::string(kind.name)});
-    return {"helm", "template", "--kube-version=1.32.13",
-            "--api-versions=" + base::joined(served, ",")};
+// Helm believes in every version that Kubernetes ever had, and no flag takes one away.
+std::string withoutRemovedVersions(std::string text) {
+    for (const std::string_view version : api::removedApiVersions())
+        for (const char quote : {'"', '`'}) {
+            const std::string question = std::string(".Has ") + quote;
+            text = base::replaced(text, std::string(question).append(version) + quote,
+                                  question + "not-served" + quote);
+        }
+    return text;
+}
+
+// A packed chart becomes a folder beside it, which helm reads alike.
+bool copyChartFile(const std::string& bytes, const fs::path& to, std::uint64_t& room) {
+    if (bytes.size() > room) return false;
+    room -= bytes.size();
+    std::error_code failed;
+    fs::create_directories(to.parent_path(), failed);
+    if (to.extension() != ".tgz" || to.parent_path().filename() != "charts")
+        return platform::replaceFile(to.string(), withoutRemovedVersions(bytes), {.sync = false})
+            .ok();
+    base::ArchiveReader archive(bytes, [](std::uint64_t size) { return size < largestChart; });
+    while (const auto file = archive.nextFile()) {
+        const fs::path inner = fs::path(base::cut(file->path, '/').second).lexically_normal();
+        if (inner.empty() || inner.has_root_path() || *inner.begin() == ".." ||
+            !copyChartFile(archive.readUpTo(largestChart), to.parent_path() / to.stem() / inner,
+                           room))
+            return false;
+    }
+    return archive.isArchive() && archive.flaw() == base::ArchiveReader::Flaw::None;
 }
 
 // kustomize checks only the files that it reads itself.
-base::Status checkKustomizedChart(const std::filesystem::path& chart) {
+base::Status checkKustomizedChart(const fs::path& chart) {
     std::error_code unknown;
-    if (!std::filesystem::exists(chart / "Chart.yaml", unknown)) return {};
-    std::filesystem::path above = chart.parent_path();
+    if (!fs::exists(chart / "Chart.yaml", unknown)) return {};
+    fs::path above = chart.parent_path();
     while (above.has_relative_path() &&
            manifest::folderKind(above) != manifest::FolderKind::Kustomization)
         above = above.parent_path();
@@ -61,15 +84,24 @@ base::Status checkKustomizedChart(const std::filesystem::path& chart) {
 
 } // namespace
 
-std::string chartName(const std::filesystem::path& path) {
+std::string chartName(const fs::path& path) {
     base::Warnings unheard;
     const auto read = manifest::parseYaml(chartYamlOf(path), {}, manifest::YamlRoot::Map, &unheard);
     return read && !read->empty() ? api::Located{read->front().json}.text("name") : "";
 }
 
 std::vector<std::string> helmTemplate(const InputOptions& options) {
-    std::vector<std::string> words = templateForModel();
-    words.insert(words.end(), {"--include-crds", "--skip-tests"});
+    // A chart asks for "policy/v1" or for "policy/v1/PodDisruptionBudget".
+    std::set<std::string> served;
+    for (const api::KindInfo& kind : api::allKinds())
+        for (const std::string& version : api::servedVersions(kind.kind))
+            served.insert({version, version + "/" + std::string(kind.name)});
+    std::vector<std::string> words{"helm",
+                                   "template",
+                                   "--kube-version=1.32.13",
+                                   "--api-versions=" + base::joined(served, ","),
+                                   "--include-crds",
+                                   "--skip-tests"};
     // Without the flag, helm takes the namespace from the person's kubeconfig or environment.
     words.push_back("--namespace=" +
                     (options.targetNamespace.empty() ? "default" : options.targetNamespace));
@@ -83,6 +115,50 @@ std::vector<std::string> helmTemplate(const InputOptions& options) {
     return words;
 }
 
+std::vector<std::string> apiVersionsOfCrds(std::string_view rendered) {
+    constexpr std::string_view mark = "---\n# Source: ";
+    std::vector<std::string> versions;
+    for (std::size_t at = rendered.find(mark); at != std::string_view::npos;) {
+        const std::size_t end = rendered.find(mark, at + 1);
+        const std::string_view part = rendered.substr(at, end - at);
+        const std::string_view source = base::cut(part.substr(mark.size()), '\n').first;
+        at = end;
+        if (!base::contains(source, "crds/") || base::contains(source, "templates/")) continue;
+        const auto objects = manifest::readManifestText(part, {});
+        if (!objects) continue;
+        for (const manifest::ManifestObject& object : *objects)
+            if (const auto custom = api::definedBy(object.json))
+                for (const std::string& version : custom->versions) {
+                    versions.push_back(custom->group + "/" + version);
+                    versions.push_back(versions.back() + "/" + custom->kind);
+                }
+    }
+    return versions;
+}
+
+bool hasRemovedVersion(std::string_view rendered) {
+    return std::ranges::any_of(api::removedApiVersions(), [&](std::string_view version) {
+        return base::contains(rendered, version);
+    });
+}
+
+std::optional<fs::path> copyAsServed(const fs::path& chart, const fs::path& into) {
+    const fs::path copy = into / "charts" / "chart";
+    std::uint64_t room = largestChart;
+    const auto copyFile = [&](const fs::path& from, const fs::path& to) {
+        const auto bytes = platform::readPlainFile(from.string(), largestChart);
+        return bytes && copyChartFile(*bytes, to, room);
+    };
+    std::error_code failed;
+    if (!fs::is_directory(chart, failed))
+        return copyFile(chart, copy.string() + ".tgz") ? std::optional(copy) : std::nullopt;
+    for (const fs::path& file : filesOfChart(chart, failed))
+        if (fs::is_regular_file(file, failed) &&
+            !copyFile(file, copy / file.lexically_relative(chart)))
+            return std::nullopt;
+    return failed ? std::nullopt : std::optional(copy);
+}
+
 bool isCalledAsHelm(const std::vector<std::string>& words) {
     const char* home = std::getenv("HELM_DATA_HOME"); // kustomize sets it so.
     return home && std::string_view(home).ends_with("/.data") && !words.empty() &&
@@ -91,9 +167,8 @@ bool isCalledAsHelm(const std::vector<std::string>& words) {
 
 int answerAsHelm(const std::vector<std::string>& words) {
     if (words[0] == "version") return std::puts("v3.0.0"), success;
-    std::vector<std::string> call{"helm", "pull"};
-    if (words[0] == "template") call = templateForModel();
-    call.insert(call.end(), words.begin() + 1, words.end());
+    std::vector<std::string> call{"helm"};
+    call.insert(call.end(), words.begin(), words.end());
     for (const std::string& word : words)
         if (const base::Status links = checkKustomizedChart(word); !links)
             return complain(links.error(), workFailed);

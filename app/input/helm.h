@@ -4,6 +4,8 @@
 #include "app/input/input_options.h"
 
 #include <filesystem>
+#include <optional>
+#include <string_view>
 
 namespace maqueta::app {
 
@@ -15,7 +17,15 @@ std::string chartName(const std::filesystem::path& path);
 // Renders as `helm install` would for the model's cluster. The chart has to follow.
 std::vector<std::string> helmTemplate(const InputOptions& options);
 
-// The kustomize in kubectl 1.32 refuses Helm 4, which renders its charts just as well. So it gets
+// `helm install` applies a chart's folder crds/ first, so its templates see those versions.
+std::vector<std::string> apiVersionsOfCrds(std::string_view rendered);
+bool hasRemovedVersion(std::string_view rendered);
+// Copies a chart into the folder, so that its questions for a removed API version get the answer
+// no. Returns the copy's path, or nothing when that fails.
+std::optional<std::filesystem::path> copyAsServed(const std::filesystem::path& chart,
+                                                  const std::filesystem::path& into);
+
+// The kustomize of older kubectls refuses Helm 4, which renders its charts just as well. So it gets
 // this program as its helm, which answers for the version and passes on the rest.
 bool isCalledAsHelm(const std::vector<std::string>& words);
 int answerAsHelm(const std::vector<std::string>& words);

@@ -55,6 +55,33 @@ base::Error linkRefusal(const fs::path& link) {
         link.string());
 }
 
+std::vector<fs::path> filesOfChart(const fs::path& chart, std::error_code& failed) {
+    const auto rules = platform::readPlainFile((chart / ".helmignore").string(), largestChart);
+    // Only plain names count, and none beside a negation: helm must not read what is left out here.
+    std::vector<std::string_view> ignored;
+    if (rules && !base::contains(*rules, '!'))
+        for (const std::string_view line : base::wordsOf(*rules, "\r\n"))
+            if (line.find_first_of("#*?[\\") == std::string_view::npos)
+                ignored.push_back(base::trimmed(line));
+    std::vector<fs::path> files;
+    constexpr std::size_t mostFiles = 100'000; // Links may lead in a circle.
+    for (fs::recursive_directory_iterator
+             at(chart, fs::directory_options::follow_directory_symlink, failed),
+         end;
+         !failed && at != end; at.increment(failed)) {
+        const std::string name = at->path().filename().string();
+        std::error_code unknown;
+        const bool skips = base::isAmong(name, ignored) ||
+                           (at->is_directory(unknown) && base::isAmong(name + '/', ignored));
+        if (!skips) files.push_back(at->path());
+        if (skips || leavesFolder(at->path(), chart)) at.disable_recursion_pending();
+        if (files.size() < mostFiles) continue;
+        failed = std::make_error_code(std::errc::too_many_symbolic_link_levels);
+        break;
+    }
+    return files;
+}
+
 base::Status checkChartLinks(const fs::path& chart) {
     std::uint64_t unpacked = 0;
     const auto checkPacked = [&](const fs::path& file) {
@@ -63,12 +90,10 @@ base::Status checkChartLinks(const fs::path& chart) {
     };
     std::error_code failed;
     if (!fs::is_directory(chart, failed)) return checkPacked(chart);
-    // A linked folder that stays inside is visited under its own name.
-    for (fs::recursive_directory_iterator at(chart, failed), end; !failed && at != end;
-         at.increment(failed)) {
-        if (leavesFolder(at->path(), chart)) return linkRefusal(at->path());
-        if (at->path().extension() != ".tgz") continue;
-        if (base::Status packed = checkPacked(at->path()); !packed) return packed;
+    for (const fs::path& file : filesOfChart(chart, failed)) {
+        if (leavesFolder(file, chart)) return linkRefusal(file);
+        if (file.extension() != ".tgz") continue;
+        if (base::Status packed = checkPacked(file); !packed) return packed;
     }
     if (!failed) return {};
     return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot read the folder")}, failed.value(),

@@ -7,6 +7,7 @@
 #include "app/input/built_in_files.h"
 #include "app/input/helm.h"
 #include "app/input/links.h"
+#include "app/platform/folders.h"
 #include "app/platform/paths.h"
 #include "app/platform/process.h"
 #include "base/strings.h"
@@ -80,6 +81,28 @@ base::Result<std::string> build(const fs::path& folder, Builder builder, std::st
     return std::move(child->out);
 }
 
+// `helm template` knows less of the cluster than `helm install`. Where that shows, it runs again.
+base::Result<std::string> renderChart(const fs::path& chart, InputOptions options,
+                                      const std::stop_token& stop, const platform::HearErrors& hear,
+                                      ManifestInput& input) {
+    base::Result<std::string> text =
+        build(chart, builderFor(FolderKind::HelmChart, options), stop, hear, input);
+    if (!text) return text;
+    const std::vector<std::string> defined = apiVersionsOfCrds(*text);
+    const bool removed = hasRemovedVersion(*text);
+    if (defined.empty() && !removed) return text;
+    if (!defined.empty()) options.apiVersions.push_back(base::joined(defined, ","));
+    const platform::TemporaryFolder folder;
+    const auto copy =
+        removed && folder.isValid() ? copyAsServed(chart, folder.filePath("copy")) : std::nullopt;
+    text =
+        build(copy.value_or(chart), builderFor(FolderKind::HelmChart, options), stop, hear, input);
+    if (text) return text;
+    base::Error error = text.error();
+    error.file = chart.string();
+    return error;
+}
+
 // The folder that a path means, when another program has to build it: the folder itself, or the
 // file that it begins with. A packed chart stands for its folder.
 std::pair<fs::path, FolderKind> toBuild(const fs::path& path) {
@@ -145,7 +168,9 @@ base::Result<Objects> readPath(const fs::path& path, const InputOptions& options
                 !links)
                 return links.error();
         const Builder builder = builderFor(kind, options);
-        const base::Result<std::string> text = build(folder, builder, stop, hear, input);
+        const base::Result<std::string> text = kind == FolderKind::HelmChart
+                                                   ? renderChart(folder, options, stop, hear, input)
+                                                   : build(folder, builder, stop, hear, input);
         if (!text) return text.error();
         // Line numbers refer to the program's output, which the user can reproduce.
         const std::string name =

@@ -110,6 +110,19 @@ Kind servedKind(std::string_view apiVersion, std::string_view kind) {
     return Kind::Other;
 }
 
+std::vector<std::string> servedVersions(Kind kind) {
+    std::vector<std::string> all{info(kind).apiVersion()};
+    for (const auto& [version, also] : alsoServed)
+        if (also == kind) all.emplace_back(version);
+    return all;
+}
+
+std::vector<std::string_view> removedApiVersions() {
+    std::vector<std::string_view> all;
+    for (const Removed& one : removedVersions) all.push_back(one.apiVersion);
+    return all;
+}
+
 bool CustomKind::serves(std::string_view apiVersion, std::string_view name) const {
     return name == kind && std::any_of(versions.begin(), versions.end(), [&](const auto& version) {
                return apiVersion == group + "/" + version;

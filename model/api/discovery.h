@@ -16,6 +16,10 @@ namespace maqueta::api {
 
 // The built-in kind that the API serves in this very version, or Kind::Other.
 Kind servedKind(std::string_view apiVersion, std::string_view kind);
+// The apiVersions in which a built-in kind is served.
+std::vector<std::string> servedVersions(Kind kind);
+// Those that Kubernetes served once. Some stand in the list more than once.
+std::vector<std::string_view> removedApiVersions();
 
 // A kind that a CustomResourceDefinition brings.
 struct CustomKind {

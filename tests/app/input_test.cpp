@@ -178,7 +178,7 @@ private Q_SLOTS:
                                       "--target-namespace lab --api-versions x.io/v1");
         QVERIFY2(yaml.contains("ce-lab-true-true"), qPrintable(yaml));
         QVERIFY(deployed("--apply k").contains("allow it to run helm"));
-        QVERIFY(deployed("--apply k --enable-helm").contains("ab-default-true-false"));
+        QVERIFY(deployed("--apply k --enable-helm").contains("ab-default-false-false"));
         start({"export", "--apply", "k/charts/c", "--subject", "application", "--to", "c.svg"});
         QVERIFY(read("c.svg").contains(">Till<"));
         QVERIFY(QFile::link("../../../my,own.yaml", folder_.filePath("k/charts/c/x")));
@@ -196,6 +196,32 @@ private Q_SLOTS:
         const QString yaml = deployed("--apply own");
         qunsetenv("HELM_NAMESPACE");
         QVERIFY2(yaml.contains("name: in-default"), qPrintable(yaml));
+    }
+
+    void aChartSeesWhatHelmInstallWouldShowIt() {
+        qputenv("PATH", path_);
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("needs helm and kubectl");
+        for (const char* folder : {"sees/templates", "sees/crds", "sees/.venv"}) makeFolder(folder);
+        write("sees/Chart.yaml", "apiVersion: v2\nname: sees\nversion: 1.0.0\n");
+        write("sees/.helmignore", "# Python\n.venv/\n");
+        QVERIFY(QFile::link(folder_.path(), folder_.filePath("sees/.venv/python")));
+        write("sees/crds/dog.yaml",
+              "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: "
+              "{name: dogs.pets.io}, spec: {group: pets.io, scope: Namespaced, names: {plural: "
+              "dogs, kind: Dog}, versions: [{name: v2, served: true, storage: true, schema: "
+              "{openAPIV3Schema: {type: object}}}]}}");
+        write("sees/templates/pod.yaml",
+              pod("dog-{{.Capabilities.APIVersions.Has `pets.io/v2/Dog`}}") +
+                  "{{if .Capabilities.APIVersions.Has `batch/v1beta1`}}\n---\n"
+                  "{apiVersion: batch/v1beta1, kind: CronJob, metadata: {name: old}}\n{{end}}\n");
+        QProcess::execute("helm", {"package", folder_.filePath("sees"), "-d", folder_.path()});
+        for (const QString chart : {"sees", "sees-1.0.0.tgz"}) {
+            const QString yaml = deployed("--apply " + chart);
+            QVERIFY2(yaml.contains("name: dog-true") && !yaml.contains("CronJob"),
+                     qPrintable(yaml));
+        }
+        QVERIFY(QFile::link(".venv", folder_.filePath("sees/tools")));
+        QVERIFY(deployed("--apply sees").contains("tools/python: this link leaves"));
     }
 
     void warningsAreToldAndTheRunGoesOn() {

@@ -1,4 +1,5 @@
 // A packed dump gives its objects, or a flaw that says why not.
+#include "base/bytes/archive.h"
 #include "dump/read/dump_reader.h"
 #include "test_program.h"
 
@@ -34,6 +35,11 @@ class ArchivesTest : public QObject {
             archive_entry_set_pathname(entry, name.c_str());
             archive_entry_set_filetype(entry, AE_IFREG);
             archive_entry_set_size(entry, std::ssize(content));
+            if (content.starts_with("->")) {
+                archive_entry_set_filetype(entry, AE_IFLNK);
+                archive_entry_set_symlink(entry, content.c_str() + 2);
+            }
+            if (content.starts_with("=>")) archive_entry_set_hardlink(entry, content.c_str() + 2);
             archive_write_header(out, entry);
             archive_write_data(out, content.data(), content.size());
             archive_entry_free(entry);
@@ -113,6 +119,29 @@ private Q_SLOTS:
             int calls = 0;
             QVERIFY(outcome(bytes, [&](double) { return ++calls < 10; }).contains("cancelled"));
         }
+    }
+
+    void aLinkIsMissedOnlyWhenItsTargetIs() {
+        const std::string bytes = packed({{"x/a.yaml", node("a")},
+                                          {"x/y/hard.yaml", "=>x/a.yaml"},
+                                          {"x/soft.yaml", "->a.yaml"},
+                                          {"x/far.yaml", "->../../b.yaml"}},
+                                         "ustar");
+        base::ArchiveReader archive(bytes, [](std::uint64_t) { return true; });
+        while (archive.nextFile()) QVERIFY(archive.links().empty());
+        QCOMPARE(archive.links().at("x/y/hard.yaml"), std::string("../../x/a.yaml"));
+        dump::DumpReader reader({});
+        QVERIFY(reader.add("dump", bytes).ok());
+        const std::string gap = std::move(reader).finish().dump.gap.text();
+        QVERIFY2(base::contains(gap, "may be missing: far.yaml."), gap.c_str());
+    }
+
+    void otherPackingsAreNamedAndTheSimulatorsExportIsRead() {
+        for (const std::string bytes : {"BZh1 packed", "\x28\xb5\x2f\xfd\x04\xa8 long window"})
+            QVERIFY2(outcome(bytes).contains("compression is not read"),
+                     qPrintable(outcome(bytes)));
+        QCOMPARE(outcome(R"({"pods": [], "nodes": [{"metadata": {"name": "n"}}], "pvs": null})"),
+                 "n");
     }
 };
 

@@ -25,6 +25,18 @@ std::uint64_t positionIn(archive* stream) {
     return static_cast<std::uint64_t>(archive_filter_bytes(stream, -1));
 }
 
+// Empty for what is no link. A hard link names its target from the archive's root.
+std::string targetOfLink(archive_entry* entry) {
+    const char* path = archive_entry_pathname(entry);
+    const char* hard = archive_entry_hardlink(entry);
+    const char* soft = archive_entry_symlink(entry);
+    if (!path || !hard) return path && soft ? soft : "";
+    std::string upwards;
+    for (const std::string_view part : wordsOf(path, "/"))
+        if (part != ".") upwards += "../";
+    return upwards.substr(std::min<std::size_t>(upwards.size(), 3)) + hard;
+}
+
 // libarchive drops a name in a zip that the locale cannot spell. `passed` ends with its header.
 std::string_view nameInZipHeader(std::string_view passed) {
     constexpr std::size_t lengthAt = 26, nameAt = 30;
@@ -159,9 +171,8 @@ std::optional<ArchiveReader::File> ArchiveReader::nextFile() {
             flaw_ = Flaw::Damaged;
         } else if (archive_entry_is_encrypted(entry)) {
             flaw_ = Flaw::Encrypted;
-        } else if (const char* target = archive_entry_symlink(entry); target && *target) {
-            const char* path = archive_entry_pathname(entry);
-            if (path && links_.size() < 1000) links_.emplace(path, target);
+        } else if (const std::string target = targetOfLink(entry); !target.empty()) {
+            if (links_.size() < 1000) links_.emplace(archive_entry_pathname(entry), target);
         } else if (archive_entry_filetype(entry) == AE_IFREG) {
             const char* path = archive_entry_pathname(entry);
             if (!path) path = archive_entry_pathname_utf8(entry);

@@ -70,7 +70,8 @@ public:
     std::string readUpTo(std::size_t most);
     // In a zip, leaves the current file without unpacking its rest, and forgets its flaw.
     void skipFile();
-    // The symbolic links that were passed so far, with their targets. At most 1,000.
+    // The links that were passed so far, with their targets as seen from the link's folder. At most
+    // 1,000.
     const std::map<std::string, std::string>& links() const { return links_; }
     Flaw flaw() const { return flaw_; }
     double done() const; // From 0 to 1.

@@ -96,6 +96,10 @@ void Collector::passOver(std::string_view name) {
     ++passedOver_[base::validUtf8(lastNameIn(name))];
 }
 
+void Collector::missLink(std::string_view name) {
+    links_[base::validUtf8(lastNameIn(name))] = 1;
+}
+
 void Collector::noteList(const Json& head, bool isEmpty) {
     const std::string kind(textAt(head, "kind"));
     ++coverage_.lists[kind];
@@ -171,6 +175,11 @@ void Collector::take(Json value, base::TextPlace place, const ItemType& type) {
         isUseful_.back() = true;
         noteList(value, value["items"].empty());
         take(std::move(value["items"]), place, own.kind.empty() ? type : own);
+    } else if (api::codec::at(value, "nodes").is_array() &&
+               api::codec::at(value, "pods").is_array()) {
+        // kube-scheduler-simulator exports one list for each kind, under its plural.
+        for (const auto& [plural, list] : value.items())
+            if (list.is_array()) take(std::move(list), place, typeOfFile(plural));
     } else if (textAt(value, "kind") == "Status" && textAt(value, "status") == "Failure") {
         takeErrorLine(textAt(value, "message"));
     } else if (value.contains("spec") && builtInKind(textAt(value, "apiVersion"),
@@ -284,6 +293,9 @@ void Collector::addGaps(bool hasSnapshot) {
              "Import",
              "Several objects share each of these names, so all but one are missing: {list}."),
          namesakes_);
+    list(MAQUETA_TEXT("Import",
+                      "These links lead out of the archive, so objects may be missing: {list}."),
+         links_);
     coverage_.hasKnownGap = !gaps_.empty();
     if (!hasSnapshot)
         for (base::Sentence& gap : gapsIn(out_.dump.objects, coverage_))

@@ -39,6 +39,7 @@ public:
     // Returns false unless the file is one in which a support bundle reports its errors.
     bool takeErrorFile(std::string_view text);
     void passOver(std::string_view name);
+    void missLink(std::string_view name);
     // A snapshot has the whole cluster, so an object that it lacks does not exist.
     Reading finish(bool hasSnapshot) &&;
 
@@ -52,7 +53,7 @@ private:
     std::map<std::string, std::size_t> indexes_; // By object identity.
     std::vector<bool> isUseful_;                 // One for each file.
     Tally damaged_, leftOut_, converted_, unknownFields_, passedOver_;
-    Tally denied_, otherErrors_, namesakes_;
+    Tally denied_, otherErrors_, namesakes_, links_;
     std::set<std::pair<std::string, std::string>> continued_; // Lists, by kind and version.
     Coverage coverage_;
     std::vector<base::Sentence> gaps_;

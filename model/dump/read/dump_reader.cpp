@@ -14,6 +14,8 @@
 
 #include <algorithm>
 #include <deque>
+#include <filesystem>
+#include <set>
 
 namespace maqueta::dump::reading {
 namespace {
@@ -40,6 +42,18 @@ base::Error unknownPacking(const std::string& file) {
     return base::refusal(
         {MAQUETA_TEXT("Import", "this kind of compression is not read; unpack this file first")},
         file);
+}
+
+std::string normalPath(std::string_view path) {
+    return std::filesystem::path(base::validUtf8(path)).lexically_normal().generic_string();
+}
+
+// `zstd --long` may ask for a larger window than libarchive allows (RFC 8878, 3.1.1.1).
+bool hasLongWindow(std::string_view bytes) {
+    constexpr int singleSegment = 0x20, largestExponent = 17;
+    return bytes.starts_with("\x28\xb5\x2f\xfd") && bytes.size() > 5 &&
+           (std::uint8_t(bytes[4]) & singleSegment) == 0 &&
+           std::uint8_t(bytes[5]) >> 3 > largestExponent;
 }
 
 base::Error brokenOff(const std::string& file, base::TextPlace place = {}) {
@@ -166,6 +180,10 @@ private:
 
     void readFile(const std::string& name, std::string_view bytes) {
         const base::Compression compression = base::compressionOf(bytes);
+        if (hasLongWindow(bytes)) {
+            collector_.beginFile(name);
+            return collector_.takeFlaw(unknownPacking(name));
+        }
         base::Decompressor content(bytes, compression);
         std::string unpacked;
         if (compression != base::Compression::None) {
@@ -216,7 +234,9 @@ private:
             archive_ = &reader;
         else
             bytes_ += bytes.size();
+        std::set<std::string> inside;
         while (const auto file = reader.nextFile()) {
+            if (isNamedAsText(file->path)) inside.insert(normalPath(file->path));
             const std::string path = name + "/" + base::validUtf8(file->path);
             std::string content = reader.readUpTo(formSampleBytes);
             if (!mayHoldObjects(file->path, content)) {
@@ -233,6 +253,9 @@ private:
                     readFile(path, content);
             }
         }
+        for (const auto& [link, target] : reader.links())
+            if (isNamedAsText(link) && !inside.contains(normalPath(link + "/../" + target)))
+                collector_.missLink(link);
         if (--depth_ == 0) archive_ = nullptr;
         if (reader.flaw() == Flaw::None) return true;
         collector_.beginFile(name);

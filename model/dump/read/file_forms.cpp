@@ -53,7 +53,7 @@ bool isArchive(std::string_view bytes) {
 }
 
 bool isOtherArchive(std::string_view bytes) {
-    return startsWithAny(bytes, {"BZh9", "7z\xbc\xaf", "Rar!", "PK\3\4"});
+    return startsWithAny(bytes, {"BZh", "7z\xbc\xaf", "Rar!", "PK\3\4"});
 }
 
 bool isErrorOfKubectl(std::string_view line) {
