@@ -125,7 +125,7 @@ Json etcdOf(const cluster::Picture& picture) {
 // after that has ended.
 std::string workingOn(const cluster::Picture& picture, cluster::ProcessKind kind) {
     for (const cluster::ProcessPicture& p : picture.processes)
-        if (p.kind == kind && p.leads && p.running) return picture.machines[p.machine].spec.name;
+        if (p.kind == kind && p.leads) return picture.machines[p.machine].spec.name;
     return {};
 }
 

@@ -76,6 +76,12 @@ public:
     bool scrape(const base::Text& node, api::MetricsScrape question) override {
         return step_.carrier().sendToKubelet(self_, node, question);
     }
+    bool reaches(const base::Text& node) const override {
+        const Machines& w = step_.machines();
+        const network::MachineId machine = w.findMachine(node);
+        return !machine.valid() ||
+               (w.machine(machine).on && w.linked(w.process(self_).machine, machine));
+    }
     void sendToStore(api::ToStore message) override {
         std::visit([&](auto& m) { step_.carrier().sendAsClient(self_, Body(std::move(m)), {}); },
                    message);

@@ -39,7 +39,7 @@ struct ProcessPicture {
     bool running = false;      // the process lives
     bool paused = false;       // it stands still
     bool healthy = false; // it can do its work: an API server is ready, a member knows a leader
-    // etcd: Raft leader of the newest term; scheduler, controller manager: holder of the Lease.
+    // It believes that it leads, and is right: its term is the newest, or the Lease names it.
     bool leads = false;
     bool believes = false; // it acts as the leader, whatever the others or the Lease say by now
     bool mistaken() const { return believes && !leads; }

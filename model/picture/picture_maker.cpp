@@ -132,13 +132,12 @@ private:
             // One that is cut off from the majority believes in itself until check-quorum.
             if (p.kind == ProcessKind::Etcd)
                 p.leads = p.believes && static_cast<std::int32_t>(i) == picture_.etcdLeader;
-            if (p.kind == ProcessKind::Scheduler) {
-                p.leads = machine == picture_.schedulerHolder;
-                p.believes = p.running && w_.schedulerOf(process).leading();
-            } else if (p.kind == ProcessKind::ControllerManager) {
-                p.leads = machine == picture_.controllerManagerHolder;
-                p.believes = p.running && w_.controllerManagerOf(process).leading();
-            }
+            if (p.kind != ProcessKind::Scheduler && p.kind != ProcessKind::ControllerManager)
+                continue;
+            p.believes = p.running && w_.leading(process);
+            p.leads = p.believes && machine == (p.kind == ProcessKind::Scheduler
+                                                    ? picture_.schedulerHolder
+                                                    : picture_.controllerManagerHolder);
         }
     }
 

@@ -62,7 +62,7 @@ Obstacle vacancyOf(const Picture& now, ProcessKind kind, sim::Time since) {
         if (p.kind != kind) continue;
         const MachinePicture& machine = now.machines[p.machine];
         const ProcessPicture* server = now.processOn(&machine, ProcessKind::ApiServer);
-        if (p.leads && p.believes && hasMajority(now, p) && server && isAlive(*server)) return {};
+        if (p.leads && hasMajority(now, p) && server && isAlive(*server)) return {};
         standby = standby ||
                   (machine.on && !base::findBy(now.faults, &cluster::FaultPicture::process, p.id));
     }

@@ -28,8 +28,7 @@ std::ptrdiff_t importanceOf(const Step& step, Goal goal) {
 
 std::string leaderOf(const cluster::Picture& now, cluster::ProcessKind kind) {
     for (const cluster::ProcessPicture& process : now.processes)
-        if (process.kind == kind && process.running && process.leads)
-            return now.machines[process.machine].spec.name;
+        if (process.kind == kind && process.leads) return now.machines[process.machine].spec.name;
     return {};
 }
 

@@ -1,13 +1,21 @@
+#include "api/admission/webhooks.h"
+#include "api/kinds/lease.h"
+#include "api/names.h"
 #include "cluster/world.h"
+#include "expectations/objects.h"
 #include "whatif/findings.h"
 
 namespace maqueta::whatif {
 
 base::Sentence whyControlPlaneStops(const cluster::World& world) {
     using enum cluster::ProcessKind;
-    std::map<cluster::ProcessKind, std::size_t> running;
-    for (std::uint32_t i = 0; i < world.processCount(); ++i)
-        running[world.process({i}).kind] += world.process({i}).running;
+    std::map<cluster::ProcessKind, std::size_t> running, leading;
+    for (std::uint32_t i = 0; i < world.processCount(); ++i) {
+        const cluster::Process& process = world.process({i});
+        running[process.kind] += process.running;
+        if (process.kind == Scheduler || process.kind == ControllerManager)
+            leading[process.kind] += process.running && world.leading(process);
+    }
     if (const cluster::Quorum quorum = world.quorum(world.electorate()); !quorum.holds())
         return {MAQUETA_TEXT("WhatIf", "etcd has no quorum: {n} of {all} {all|member|members} "
                                        "{n|runs|run}, and it needs {needed}."),
@@ -19,6 +27,21 @@ base::Sentence whyControlPlaneStops(const cluster::World& world) {
                                      {ControllerManager, "kube-controller-manager"}})
         if (running[kind] == 0)
             return {MAQUETA_TEXT("WhatIf", "No {name} is left."), {{"name", name}}};
+    const api::ClusterView view(world.storeRoot());
+    for (const auto& [kind, name] :
+         {std::pair(ControllerManager, api::names::controllerManagerLease),
+          {Scheduler, api::names::schedulerLease}}) {
+        const auto* lease = view.get<api::Lease>(api::names::systemNamespace, name);
+        if (!lease || leading[kind] > 0) continue;
+        const auto hooks = api::admission::webhooksFor(view, {*lease, "UPDATE", {}, lease});
+        const auto isOn = [&](const api::Text& node) {
+            return expectations::isOn(world, node.str());
+        };
+        if (const api::Text silent = api::admission::answersOf(hooks, isOn).silent; !silent.empty())
+            return {MAQUETA_TEXT("WhatIf", "No {name} leads: the webhook {webhook} does not "
+                                           "answer, so none gets the Lease."),
+                    {{"name", std::string(name)}, {"webhook", silent.str()}}};
+    }
     return {};
 }
 

@@ -2,8 +2,10 @@
 #include "api/admission/webhooks.h"
 #include "api/codec/parts.h"
 #include "api/import_marks.h"
+#include "api/kinds/lease.h"
 #include "api/kinds/network/service.h"
 #include "api/kinds/volumes.h"
+#include "api/names.h"
 #include "api/view/not_modelled.h"
 #include "cluster/world.h"
 #include "expectations/objects.h"
@@ -80,6 +82,7 @@ public:
     void ofChanges(const Answer& answer) {
         ofEtcd(answer);
         if (answer.controlPlaneStops) return;
+        ofLeaseWebhooks();
         std::set<Workload> disturbed(run_.plan.edited.begin(), run_.plan.edited.end());
         for (const auto& [workload, track] : run_.tracker.tracks()) {
             if (track.slots.empty()) continue;
@@ -92,8 +95,7 @@ public:
                 ofRebuilt(view_.get(workload));
             if (!slot.first || !run_.drains.contains(pod.nodeName.str())) continue;
             ofAbsent(api::Kind::PodDisruptionBudget, workload.ns);
-            for (const auto& hook :
-                 api::admission::webhooksFor(view_, {pod, "CREATE", api::Subresource::Eviction}))
+            for (const auto& hook : api::admission::webhooksFor(view_, {pod, "CREATE", "eviction"}))
                 add(MAQUETA_TEXT("WhatIf", "{names} may refuse evictions."), hook.name);
         }
         for (const Workload& one : run_.plan.edited) ofAbsent(api::Kind::ResourceQuota, one.ns);
@@ -168,9 +170,27 @@ private:
             add(MAQUETA_TEXT("WhatIf", "The dump lacks the zones of the external etcd."));
     }
 
+    // The model's calls go to a pod that answers. A real API server may keep calling a lost one.
+    void ofLeaseWebhooks() {
+        api::Lease lease;
+        lease.meta.ns = api::names::systemNamespace;
+        lease.meta.name = api::names::controllerManagerLease;
+        for (const auto& hook : api::admission::webhooksFor(view_, {lease, "UPDATE", {}, &lease}))
+            for (const api::Text& node : hook.nodes)
+                if (run_.plan.lost.contains(node.str()))
+                    add(MAQUETA_TEXT("WhatIf", "Calls of the webhook {names} may time out, and "
+                                               "cost the control plane its Leases."),
+                        hook.name);
+    }
+
     void ofPlacing(const Workload& workload, const api::Pod& pod, bool getsNode) {
-        if (const api::Text* scheduler = pod.meta.annotations.find(api::schedulerMark))
-            add(MAQUETA_TEXT("WhatIf", "The default scheduler stands in for {names}."), *scheduler);
+        // A new pod has no mark, but its workload or its siblings may.
+        std::vector<const api::Object*> related{&pod, view_.get(workload)};
+        for (const api::Pod* sibling : view_.podsOf(workload)) related.push_back(sibling);
+        for (const api::Object* one : related)
+            if (const api::Text* name =
+                    one ? one->meta.annotations.find(api::schedulerMark) : nullptr)
+                add(MAQUETA_TEXT("WhatIf", "The default scheduler stands in for {names}."), *name);
         if (!api::codec::at(api::codec::valueOf(pod.spec->rest), "resourceClaims").empty())
             add(MAQUETA_TEXT("WhatIf", "Devices of {names} are not modelled."), workload.name);
         for (const api::Text& name : api::claimsOf(pod)) {

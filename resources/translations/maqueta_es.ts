@@ -6799,6 +6799,14 @@
         <source>These objects only record the past, and were left out: {list}.</source>
         <translation>Estos objetos solo hablan del pasado y se omitieron: {list}.</translation>
     </message>
+    <message>
+        <source>The node selector of the namespace {names} is not applied to new pods.</source>
+        <translation>El selector de nodos del namespace {names} no se aplica a los pods nuevos.</translation>
+    </message>
+    <message>
+        <source>These links lead out of the archive, so objects may be missing: {list}.</source>
+        <translation>Estos enlaces salen del archivo comprimido, así que pueden faltar objetos: {list}.</translation>
+    </message>
 </context>
 <context>
     <name>Inspection</name>
@@ -18575,6 +18583,14 @@
     <message>
         <source>The spread of {names} depends on the order of evictions.</source>
         <translation>El reparto de {names} depende del orden de los desalojos.</translation>
+    </message>
+    <message>
+        <source>No {name} leads: the webhook {webhook} does not answer, so none gets the Lease.</source>
+        <translation>Ningún {name} lidera: el webhook {webhook} no responde, así que ninguno obtiene el Lease.</translation>
+    </message>
+    <message>
+        <source>Calls of the webhook {names} may time out, and cost the control plane its Leases.</source>
+        <translation>Las llamadas al webhook {names} pueden agotar su tiempo, y costarle sus Leases al control plane.</translation>
     </message>
 </context>
 <context>

@@ -231,6 +231,7 @@ private Q_SLOTS:
     void whichRequestsMatch() {
         api::Pod pod;
         pod.meta.ns = "shop";
+        pod.meta.name = "web-0";
         pod.meta.labels = {{"app", "web"}};
         const auto rule = [](const std::string& rest) {
             return "{rules: [{apiGroups: ['*'], apiVersions: ['*'], " + rest + "}]}";
@@ -252,12 +253,32 @@ private Q_SLOTS:
              Truth::Yes},
             {cel("authorizer.path('/').check('get').allowed() && 'x' in object.metadata.labels"),
              Truth::No},
+            {cel("request.name.endsWith('-0') && 'system:nodes' in request.userInfo.groups"),
+             Truth::Yes},
+            {cel("has(object.metadata.labels.skip)"), Truth::No},
+            {cel("object.metadata.labels['skip'] == 'yes'"), Truth::Yes}, // An error.
             {cel("object.spec.containers.exists(c, c.name == 'a')"), Truth::Unknown},
             {cel(std::string(5000, '!') + "('"), Truth::Unknown}};
         for (const auto& [more, wanted] : cases)
-            QVERIFY2(api::admission::matchesCriteria(api::ClusterView(),
-                                                     webhook(more)["webhooks"][0], {pod}) == wanted,
+            QVERIFY2(api::admission::matchesCriteria(
+                         api::ClusterView(), webhook(more)["webhooks"][0],
+                         {.object = pod, .groups = {"system:nodes"}}) == wanted,
                      more.c_str());
+    }
+
+    void aRuleHoldsForTheServedVersionsOrForTheOneAskedFor() {
+        const api::Kept scaler(Kind::HorizontalPodAutoscaler);
+        const auto matches = [&](const std::string& policy, const std::string& version) {
+            const Json hook = yaml("{matchPolicy: " + policy +
+                                   ", rules: [{apiGroups: [autoscaling], "
+                                   "operations: ['*'], resources: ['*'], apiVersions: [" +
+                                   version + "]}]}");
+            return api::admission::matchesCriteria(
+                       api::ClusterView(), hook,
+                       {.object = scaler, .apiVersion = "autoscaling/v1"}) == Truth::Yes;
+        };
+        QVERIFY(matches("Equivalent", "v2") && !matches("Equivalent", "v2beta2"));
+        QVERIFY(matches("Exact", "v1") && !matches("Exact", "v2"));
     }
 
     void aDamagedAnnotationDoesNoHarm() {

@@ -1,4 +1,6 @@
 // What an administrator meets: kubeadm's objects, health checks, warnings and certificates.
+#include "api/authentication/tokens.h"
+#include "app/server/transport/account_key.h"
 #include "base/bytes/base64.h"
 #include "base/strings.h"
 #include "server/handler_stage.h"
@@ -93,6 +95,49 @@ private Q_SLOTS:
         QVERIFY(!warns(proxy, "/metadata/labels/team"));
         QVERIFY(warns(proxy, "/spec/template/spec/containers/0/command/1"));
         QVERIFY(warns("/api/v1/namespaces/kube-system/configmaps/coredns", "/data/Corefile"));
+    }
+
+    void theTokenOfASecretWorksButAPlantedOneIsNotSigned() {
+        HandlerStage stage;
+        const std::string secrets = "/api/v1/namespaces/default/secrets";
+        Json secret = Json::parse(R"({"type": "kubernetes.io/service-account-token", "metadata":
+            {"name": "a", "annotations": {"kubernetes.io/service-account.name": "default"}}})");
+        QCOMPARE(stage.ask("POST", secrets, secret).status, 201);
+        stage.run(sim::seconds(2));
+        const auto tokenOf = [](const Json& one) {
+            return *base::decodeBase64(one["data"]["token"].get<std::string>());
+        };
+        const std::string token = tokenOf(stage.json(secrets + "/a"));
+        QVERIFY(app::isSigned(stage.accountKey, token));
+        secret["metadata"]["name"] = "b";
+        secret["stringData"]["token"] = api::authentication::withoutSignature(token);
+        QCOMPARE(stage.ask("POST", secrets, secret).status, 201);
+        const Json both = stage.json(secrets)["items"];
+        QCOMPARE(tokenOf(both[0]), token);
+        QVERIFY(!app::isSigned(stage.accountKey, tokenOf(both[1])));
+        stage.accountToken = token;
+        QCOMPARE(stage.ask("GET", secrets).status, 403);
+    }
+
+    void aDeadWebhookAlsoRefusesWhatIsNotStored() {
+        HandlerStage stage;
+        const Json hook = Json::parse(R"({"metadata": {"name": "gate"}, "webhooks": [{
+            "name": "gate.example.com", "sideEffects": "None", "admissionReviewVersions": ["v1"],
+            "clientConfig": {"service": {"namespace": "default", "name": "gate"}},
+            "rules": [{"apiGroups": ["*"], "apiVersions": ["*"], "operations": ["*"], "resources":
+                       ["serviceaccounts/token", "selfsubjectaccessreviews", "services/proxy"]}]}]})");
+        QCOMPARE(stage
+                     .ask("POST",
+                          "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
+                          hook)
+                     .status,
+                 201);
+        for (const char* path : {"/api/v1/namespaces/default/serviceaccounts/default/token",
+                                 "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews",
+                                 "/api/v1/namespaces/default/services/kubernetes/proxy/"})
+            QVERIFY2(base::contains(stage.ask("POST", path, Json::object()).body,
+                                    "failed calling webhook"),
+                     path);
     }
 };
 

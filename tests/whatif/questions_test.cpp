@@ -269,9 +269,10 @@ std::vector<AskedRow> rowsOfCauses() {
         pod + "  volumes: [{name: d, ephemeral: {volumeClaimTemplate: {spec: {storageClassName: s, "
               "accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}}]");
     added.changes = {whatif::AddNodes{{"node", "a1"}}};
-    const auto guarded = [&](const std::string& operation) {
+    const auto guarded = [&](const std::string& operation, const std::string& resource = "pods",
+                             const std::vector<std::string>& nodes = {"b1"}) {
         return C()
-            .web({"b1"})
+            .web(nodes)
             .has("v1", "Service", "web", service)
             .with(R"(
 apiVersion: admissionregistration.k8s.io/v1
@@ -280,8 +281,8 @@ metadata: {name: guard}
 webhooks:
 - name: guard.example.com
   clientConfig: {service: {namespace: default, name: web, port: 80}}
-  rules: [{apiGroups: [""], apiVersions: [v1], operations: [)" +
-                  operation + "], resources: [pods]}]");
+  rules: [{apiGroups: ["*"], apiVersions: [v1], operations: [)" +
+                  operation + "], resources: [" + resource + "]}]");
     };
     const C limited =
         C().web({"a1", "a2", "b1"}, "1500m")
@@ -346,6 +347,23 @@ webhooks:
          guarded("DELETE"),
          {{losingB1}},
          {"cannot be evicted", "failed calling webhook"}},
+        {"a webhook refuses the Leases",
+         guarded("UPDATE", "leases"),
+         {{losingB1}},
+         {"No kube-controller-manager leads: the webhook guard.example.com"}},
+        {"it may do so with one of two pods",
+         guarded("UPDATE", "leases", {"a1", "b1"}),
+         {{losingB1}},
+         {"^Uncertain:", "may time out"}},
+        {"more pods for another scheduler",
+         C().web({"a1"}, "100m", R"({"schedulerName": "gang"})"),
+         {{whatif::Scale{theWeb, 3}}},
+         {"^Uncertain:", "in for gang"}},
+        {"a namespace that chooses nodes",
+         C().ofChosenKinds().with("{apiVersion: v1, kind: Namespace, metadata: {name: default, "
+                                  "annotations: {openshift.io/node-selector: disk=ssd}}}"),
+         fitOfFile(pod),
+         {"^Uncertain:", "node selector of the namespace default"}},
         {"a misspelt field", C(), fitOfFile(pod + "  nodeSelecter: {}"), {"unknown field"}},
         {"a named node", C(), fitOfFile(pod + "  nodeName: a1"), {"^Uncertain:", "names a1"}},
         {"a named scheduler", C(), fitOfFile(pod + "  schedulerName: gang"), {"in for gang"}},

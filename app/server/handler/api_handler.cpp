@@ -13,6 +13,7 @@
 #include "app/server/handler/request_info.h"
 #include "app/server/handler/resource_version_epoch.h"
 #include "app/server/handler/signer.h"
+#include "app/server/handler/token_secrets.h"
 #include "app/server/handler/watches.h"
 #include "app/server/handler/world_backend.h"
 #include "app/server/kubelet/logs.h"
@@ -90,7 +91,10 @@ public:
         if (asked.what == What::Write && asked.body) takeDryRunBody(asked, http);
         const Watches::Moment moment = momentOf(*server, backend);
         if (asked.what == What::Watch) return watches_.begin(number, std::move(asked), moment);
-        const api::ResponseRef answer = askNow(*server, backend, asked.request);
+        api::ResponseRef answer = askNow(*server, backend, asked.request);
+        if (asked.what == What::Read && asked.request->kind == api::Kind::Secret)
+            answer =
+                withSignedTokens(*answer, *asked.request, server->picture().table, http.accountKey);
         writer_.respond(number, answerTo(asked, *answer, moment.shown, &lists_));
     }
 
@@ -284,7 +288,7 @@ private:
         if (request.sub == api::Subresource::Approval && write.credentials)
             approved_.emplace_back(object, write.credentials);
         if (request.sub != api::Subresource::None || request.verb == api::Verb::Delete) return;
-        if (std::string text = modelWarning(*object); !text.empty())
+        if (std::string text = modelWarning(*object, world().storeRoot().table); !text.empty())
             write.asked.warnings.push_back(std::move(text));
     }
 

@@ -1,12 +1,18 @@
 #include "app/server/handler/model_warning.h"
 
 #include "api/admission/webhooks.h"
+#include "api/authentication/tokens.h"
+#include "api/authorization/rbac.h"
 #include "api/codec/codec.h"
 #include "api/names.h"
+#include "api/registry/refusals.h"
 #include "api/system_objects.h"
 #include "api/treatment.h"
+#include "api/view/cluster_view.h"
 #include "api/view/manifests.h"
 #include "base/strings.h"
+
+#include <set>
 
 namespace maqueta::app {
 namespace {
@@ -19,13 +25,38 @@ std::string commandsOf(const base::Json& manifest) {
     return all;
 }
 
+// A pod that may watch the resource is taken for its operator. Without one, the client may be it.
+std::string ofCustomObject(const api::Object& stored, const store::Table& objects) {
+    namespace rbac = api::authorization;
+    const base::Json manifest = api::encode(stored, 0);
+    const api::KindTreatment& treatment =
+        api::treatmentOf(api::apiVersionOf(stored), api::kindNameOf(stored));
+    if (treatment.treatment != api::Treatment::Stored)
+        return base::joined(api::remarksOn(manifest), "; ", [](const api::Remark& remark) {
+            return remark.field + ": " + remark.says.text();
+        });
+    const auto [plural, group] = api::registering::resourceOf(stored);
+    std::set<std::string> asked;
+    const api::ClusterView view(objects);
+    for (const api::Pod* pod : view.all<api::Pod>()) {
+        const std::string user = std::string(rbac::accountPrefix) + pod->meta.ns + ":" +
+                                 api::authentication::accountNameOf(*pod);
+        if (asked.insert(user).second &&
+            rbac::authorize(objects, rbac::UserInfo::named(user, {}),
+                            {"watch", group, plural, {}, stored.meta.ns.str(), {}, {}}))
+            return "the program of the pod " + pod->meta.name +
+                   " does not run in this model, so no operator acts on this";
+    }
+    return {};
+}
+
 } // namespace
 
-std::string modelWarning(const api::Object& stored) {
+std::string modelWarning(const api::Object& stored, const store::Table& objects) {
     using api::Kind;
     const Kind kind = stored.kind;
-    // A client may be the operator of a custom resource, and no cluster acts on a PodTemplate.
-    if (kind == Kind::Other || kind == Kind::PodTemplate) return {};
+    if (kind == Kind::Other) return ofCustomObject(stored, objects);
+    if (kind == Kind::PodTemplate) return {}; // No cluster acts on it.
     if (api::treatmentOf(kind).treatment == api::Treatment::Stored ||
         base::isAmong(kind, api::admission::webhookKinds))
         return api::remarkOnKind(kind).text();

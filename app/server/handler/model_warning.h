@@ -2,10 +2,11 @@
 #pragma once
 
 #include "api/object.h"
+#include "store/value.h"
 
 namespace maqueta::app {
 
 // Empty when there is nothing to say. In English, like the API server's own warnings.
-std::string modelWarning(const api::Object& stored);
+std::string modelWarning(const api::Object& stored, const store::Table& objects);
 
 } // namespace maqueta::app

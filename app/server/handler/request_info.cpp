@@ -1,14 +1,17 @@
 #include "app/server/handler/request_info.h"
 
+#include "api/admission/webhooks.h"
 #include "api/authentication/tokens.h"
 #include "api/codec/parts.h"
 #include "api/custom/values.h"
 #include "api/http/access.h"
 #include "api/http/discovery_pages.h"
 #include "api/http/reviews.h"
+#include "api/kinds/kept.h"
 #include "api/managed_fields/typed_tree.h"
 #include "api/schema/schema.h"
 #include "api/serving/failures.h"
+#include "api/view/cluster_view.h"
 #include "app/server/discovery/open_api.h"
 #include "app/server/handler/body.h"
 #include "app/server/handler/list_writer.h"
@@ -223,6 +226,28 @@ bool leadsIntoContainers(const api::http::Route& route) {
                                    way == "portforward" || way == "proxy");
 }
 
+// Webhooks also see the requests that store nothing: connections, tokens and reviews.
+std::optional<api::Failure> refusalOfWebhook(const api::http::Route& route, bool connects,
+                                             const api::authorization::UserInfo& user,
+                                             const store::Table& objects) {
+    const api::ClusterView view(objects);
+    api::Kept review(api::Kind::Other);
+    review.apiVersion = route.apiVersion();
+    review.plural = route.plural;
+    review.meta.ns = route.ns;
+    const api::Object* object =
+        route.name.empty() ? &review
+                           : view.get(api::findKindByWord(route.plural), route.ns, route.name);
+    if (!object) return std::nullopt;
+    const auto hook = api::admission::refusingWebhook(view, {*object,
+                                                             connects ? "CONNECT" : "CREATE",
+                                                             base::cut(route.sub, '/').first,
+                                                             nullptr,
+                                                             {},
+                                                             user.groups});
+    return hook ? std::optional(hook->failure) : std::nullopt;
+}
+
 RequestInfo forKubelet(RequestInfo asked, const store::Table& objects) {
     const api::http::Route& route = asked.route;
     asked.page =
@@ -284,6 +309,10 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects, s
     if (!servesGroup(*route, objects))
         return page(isBuiltIn(route->group) ? failureResponse(withDetails(api::noSuchResource()))
                                             : noSuchPage());
+    if (const bool connects = leadsIntoContainers(*route) && route->sub != "log";
+        connects || !reviewKind(*route).empty())
+        if (const auto failure = refusalOfWebhook(*route, connects, user, objects))
+            return page(failureResponse(*failure));
     if (!reviewKind(*route).empty())
         return page(reviewPage(http, *route, {user, unixNow, objects}));
     asked.route = *route;

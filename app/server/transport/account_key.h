@@ -1,5 +1,5 @@
-// A server signs the tokens of `kubectl create token` with a key that it keeps in memory alone. So
-// it accepts no token that a pod, a Secret or an earlier server has made.
+// A server signs the tokens that it hands out with a key that it keeps in memory alone. So it
+// accepts no token from a pod, a simulation file or an earlier server.
 #pragma once
 
 #include <string>

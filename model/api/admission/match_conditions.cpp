@@ -1,5 +1,6 @@
-// The part of CEL that usual matchConditions need: || && ! == != in, has(), startsWith(), literals,
-// and fields of the request and of the object's metadata. Null stands for an unknown value.
+// The part of CEL that usual matchConditions need: || && ! == != in, has(), startsWith(),
+// endsWith(), literals, and fields of the request and of the object's metadata. Null stands for an
+// unknown value, and a binary value for the error "no such key".
 #include "api/admission/webhooks.h"
 #include "api/codec/typed.h"
 #include "api/registry/refusals.h"
@@ -23,15 +24,26 @@ std::size_t findOutermost(std::string_view code, std::string_view token) {
 base::Json applyOperator(std::string_view op, const base::Json& a, const base::Json& b) {
     if (op == "||" || op == "&&") {
         if (const bool decides = op == "||"; a == decides || b == decides) return decides;
-        return a == b ? a : base::Json();
+        if (a.is_boolean() && b.is_boolean()) return a;
     }
     if (a.is_null() || b.is_null()) return {};
+    if (a.is_binary() || b.is_binary()) return base::Json::binary({});
     if (op == "==" || op == "!=") return (a == b) == (op == "==");
     if (op == " in " && b.is_array()) return base::isAmong(a, b);
     if (op == " in " && a.is_string()) return b.contains(a.get<std::string>());
     if (op == ".startsWith" && a.is_string() && b.is_string())
         return a.get<std::string>().starts_with(b.get<std::string>());
+    if (op == ".endsWith" && a.is_string() && b.is_string())
+        return a.get<std::string>().ends_with(b.get<std::string>());
     return {};
+}
+
+// All labels and annotations are known, so one that is not there is absent.
+base::Json memberOf(std::string_view owner, const base::Json& value, std::string_view key) {
+    if (value.is_binary()) return value;
+    const base::Json& found = codec::at(value, key);
+    const bool whole = owner.ends_with(".labels") || owner.ends_with(".annotations");
+    return found.is_null() && whole && value.is_object() ? base::Json::binary({}) : found;
 }
 
 base::Json evaluateCel(std::string_view code, const base::Json& variables, int depthLeft = 40) {
@@ -41,7 +53,8 @@ base::Json evaluateCel(std::string_view code, const base::Json& variables, int d
         return evaluateCel(code.substr(from, to - from), variables, depthLeft - 1);
     };
     const std::size_t end = code.size();
-    for (const std::string_view op : {"?", "||", "&&", "==", "!=", " in ", ".startsWith"})
+    for (const std::string_view op :
+         {"?", "||", "&&", "==", "!=", " in ", ".startsWith", ".endsWith"})
         if (const std::size_t at = findOutermost(code, op);
             at != code.npos && (op[0] != '.' || code[0] != '!'))
             return applyOperator(op, part(0, at), part(at + op.size(), end));
@@ -49,14 +62,18 @@ base::Json evaluateCel(std::string_view code, const base::Json& variables, int d
     if (findOutermost(code, "(") == 0 && code.ends_with(')')) return part(1, end - 1);
     if (code.starts_with("has(") && code.ends_with(')')) {
         const base::Json field = part(4, end - 1);
-        return field.is_null() ? field : base::Json(!field.empty());
+        return field.is_null() ? field : base::Json(!field.is_binary() && !field.empty());
     }
     if (const auto literal = base::parseJson(code, {})) return *literal;
     if (const std::size_t at = findOutermost(code, "["); at != code.npos && code.ends_with(']')) {
         const base::Json key = part(at + 1, end - 1);
-        return key.is_string() ? codec::at(part(0, at), key.get<std::string>()) : base::Json();
+        return key.is_string() ? memberOf(code.substr(0, at), part(0, at), key.get<std::string>())
+                               : base::Json();
     }
-    return codec::follow(variables, code);
+    const std::size_t dot = findOutermost(code, ".");
+    if (dot == code.npos) return codec::at(variables, code);
+    if (base::contains(code.substr(dot), '(')) return {};
+    return memberOf(code.substr(0, dot), part(0, dot), code.substr(dot + 1));
 }
 
 } // namespace
@@ -70,6 +87,9 @@ Truth matchesConditions(const base::Json& conditions, const WebhookRequest& requ
         {"operation", request.operation},
         {"namespace", meta.ns.view()},
         {"resource", {{"group", resource.group}, {"resource", resource.plural}}}};
+    if (meta.generateName.empty() || request.operation != "CREATE")
+        variables["request"]["name"] = meta.name.view();
+    if (!request.groups.empty()) variables["request"]["userInfo"]["groups"] = request.groups;
     if (!request.hasOwnBody()) {
         base::Json& known =
             variables[request.operation == "DELETE" ? "oldObject" : "object"]["metadata"];
@@ -78,8 +98,9 @@ Truth matchesConditions(const base::Json& conditions, const WebhookRequest& requ
                  {"annotations", codec::treeOf(meta.annotations)}};
         if (meta.generateName.empty()) known["name"] = meta.name.view();
         // A controller creates what it owns, with an account of its own.
-        if (const OwnerReference* owner = meta.controller();
-            owner && info(owner->kind).workload && request.operation == "CREATE")
+        if (const OwnerReference* owner = meta.controller(); owner && info(owner->kind).workload &&
+                                                             request.operation == "CREATE" &&
+                                                             request.groups.empty())
             variables["request"]["userInfo"]["groups"] = {"system:serviceaccounts",
                                                           "system:serviceaccounts:kube-system",
                                                           "system:authenticated"};
@@ -88,7 +109,9 @@ Truth matchesConditions(const base::Json& conditions, const WebhookRequest& requ
     for (const base::Json& condition : conditions) {
         const base::Json value = evaluateCel(
             base::replaced(codec::textAt(condition, "expression"), "'", "\""), variables);
-        all = std::min(all, value.is_boolean() ? truthOf(value == true) : Truth::Unknown);
+        // An error counts as a call that fails.
+        if (!value.is_binary())
+            all = std::min(all, value.is_boolean() ? truthOf(value == true) : Truth::Unknown);
     }
     return all;
 }

@@ -19,14 +19,13 @@ inline constexpr Kind webhookKinds[] = {Kind::MutatingWebhookConfiguration,
 struct WebhookRequest {
     const Object& object;
     std::string_view operation = "CREATE";
-    Subresource subresource = Subresource::None;
+    std::string_view subresource = {};
     const Object* oldObject = nullptr;
+    std::string_view apiVersion = {};     // Of the URL. Empty stands for the object's own.
+    std::vector<std::string> groups = {}; // Of the user. Empty when they are unknown.
 
-    // The webhook would see a Binding, an Eviction or a Scale, which have no labels.
-    bool hasOwnBody() const {
-        using enum Subresource;
-        return subresource == Binding || subresource == Eviction || subresource == Scale;
-    }
+    // The webhook would see another object, such as an Eviction, which has no labels.
+    bool hasOwnBody() const;
 };
 
 struct MatchedWebhook {
@@ -36,7 +35,9 @@ struct MatchedWebhook {
     bool failsClosed = true;
     Truth matches = Truth::Yes;
     Truth down = Truth::No;
-    Failure failure = {}; // Set when it is down.
+    Failure failure = {}; // When it is down, or else when a call times out.
+    sim::Duration timeout = {};
+    std::vector<Text> nodes = {}; // Of its ready endpoints.
 
     bool mutates() const { return configuration->kind == Kind::MutatingWebhookConfiguration; }
     Truth refuses() const { return failsClosed ? std::min(matches, down) : Truth::No; }
@@ -47,9 +48,21 @@ std::vector<MatchedWebhook> webhooksFor(const ObjectSource& source, const Webhoo
 // The first webhook that would refuse the request now.
 std::optional<MatchedWebhook> refusingWebhook(const ObjectSource& source,
                                               const WebhookRequest& request);
-// The API server's check of a write. `object` is the new one, or else the one that is to go.
-std::optional<Failure> checkWebhooks(const ObjectSource& source, const Request& request,
-                                     const Object& object, const Object* oldObject, sim::Time now);
+// The webhooks that the API server calls for a write. `object` is the new one, or else the one that
+// is to go.
+std::vector<MatchedWebhook> webhooksOfWrite(const ObjectSource& source, const Request& request,
+                                            const Object& object, const Object* oldObject,
+                                            sim::Time now);
+
+// What comes of the calls. An endpoint stays ready for a while after its node was lost, and a call
+// then waits for its whole timeout, whatever the failurePolicy.
+struct WebhookAnswers {
+    std::optional<Failure> failure;
+    sim::Duration wait;
+    Text silent; // The last webhook that does not answer.
+};
+WebhookAnswers answersOf(const std::vector<MatchedWebhook>& called,
+                         const std::function<bool(const Text& node)>& reaches);
 
 // `criteria` is a webhook, or the matchConstraints of an admission policy.
 Truth matchesCriteria(const ObjectSource& source, const base::Json& criteria,

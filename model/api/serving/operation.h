@@ -1,6 +1,7 @@
 // A request that an API server works on while etcd is asked.
 #pragma once
 
+#include "api/admission/webhooks.h"
 #include "api/protocol.h"
 #include "network/address.h"
 #include "sim/cow.h"
@@ -21,8 +22,9 @@ struct Operation {
         CheckNamespace, // of a create: the cache does not know it
         Fetch,          // the current state, which the cache may not have
         Commit,
-        SpendBudget, // of an eviction
-        FetchBudget, // that somebody else wrote meanwhile
+        SpendBudget,  // of an eviction
+        FetchBudget,  // that somebody else wrote meanwhile
+        CallWebhooks, // It waits for no answer of etcd, but for `retryAt`.
         GrantLease,
         EnsurePresence,
         EnsureRoles,
@@ -57,6 +59,9 @@ struct Operation {
     sim::Cow<std::vector<Text>> paid; // creation: the quotas that have paid
     sim::Time retryAt;
 
+    bool waitedForWebhooks = false;
+    sim::Cow<Failure> webhookFailure; // Its code is 0 when the write goes on after the wait.
+
     // DeleteCollection: what remains to be deleted, and what was.
     sim::Cow<std::vector<Text>> collection;
     std::size_t next = 0;
@@ -71,6 +76,7 @@ struct WritePlan {
     bool removeNext = false;
     Versioned budget = {}; // Spend: what is written before the object itself
     std::vector<std::string> warnings = {};
+    std::vector<admission::MatchedWebhook> webhooks = {}; // They are called first.
 
     static WritePlan refuse(Failure failure) { return {Act::Refuse, std::move(failure), {}}; }
     static WritePlan nothing() { return {Act::Nothing, {}, {}}; }

@@ -159,7 +159,7 @@ void ApiServer::onClientLost(ProcessId client, ServerOutbox&) {
     for (const std::uint32_t call : orphaned) operations_.write(call).client = {};
     for (Operation& op : waitForLease_.write())
         if (op.client == client) op.client = {};
-    for (Operation& op : waitForBudget_.write())
+    for (Operation& op : paused_.write())
         if (op.client == client) op.client = {};
     for (Operation& op : scrape_.write().waiting)
         if (op.client == client) op.client = {};
@@ -195,7 +195,7 @@ void ApiServer::onTimer(std::uint64_t token, ServerOutbox& out) {
         sendBookmarks(out);
         return out.setTimer(out.now() + options_.bookmarkInterval, server::bookmarkTimer);
     case server::reconnectTimer: return reconnect(out);
-    case server::budgetTimer: return retryEvictions(out);
+    case server::pauseTimer: return resumePaused(out);
     default: return;
     }
 }
@@ -238,7 +238,7 @@ std::vector<network::ProcessId> ApiServer::peers() const {
     std::vector<network::ProcessId> found = watchers_->clients();
     for (const auto& [call, op] : operations_) found.push_back(op.client);
     for (const Waiting& w : *waiting_) found.push_back(w.client);
-    for (const Operation& op : *waitForBudget_) found.push_back(op.client);
+    for (const Operation& op : *paused_) found.push_back(op.client);
     for (const Operation& op : *waitForLease_) found.push_back(op.client);
     for (const Operation& op : scrape_->waiting) found.push_back(op.client);
     for (const auto& [ns, line] : quotaLines_)

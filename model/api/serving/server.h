@@ -37,6 +37,8 @@ public:
     virtual void sendToStore(ToStore message) = 0;
     // To the kubelet of a node; false when there is no such machine.
     virtual bool scrape(const Text& node, MetricsScrape question) = 0;
+    // Whether a pod on that node would get a call now.
+    virtual bool reaches(const Text& /*node*/) const { return true; }
     virtual void setTimer(sim::Time at, std::uint64_t token) = 0;
     virtual void record(Note note) = 0;
 };
@@ -161,6 +163,8 @@ private:
     void write(Operation op, ServerOutbox& out);
     void takeNamespace(Operation op, const store::Response& response, ServerOutbox& out);
     void advance(Operation op, bool verified, ServerOutbox& out);
+    bool callWebhooks(Operation& op, WritePlan& made, ServerOutbox& out);
+    void takeWebhooks(Operation op, ServerOutbox& out);
     void commit(Operation op, ServerOutbox& out);
     void fetch(Operation op, ServerOutbox& out);
     void takeCommit(Operation op, const store::Response& response, ServerOutbox& out);
@@ -168,6 +172,7 @@ private:
     void answerWrite(Operation op, std::int64_t revision, ServerOutbox& out);
     void conclude(Operation op, base::Ref<Response> response, ServerOutbox& out);
     WritePlan plan(const Operation& op, sim::Time now);
+    WritePlan planRemoval(const Operation& op, sim::Time now);
     WritePlan planChange(const Operation& op, sim::Time now);
     WritePlan planBody(const Operation& op, const RequestContext& about) const;
     RequestContext context(const Operation& op, sim::Time now);
@@ -176,7 +181,7 @@ private:
     WritePlan planEviction(const Operation& op, sim::Time now);
     void spend(Operation op, WritePlan made, ServerOutbox& out);
     void takeSpent(Operation op, const store::Response& response, ServerOutbox& out);
-    void retryEvictions(ServerOutbox& out);
+    void resumePaused(ServerOutbox& out);
     void fetchBudget(Operation op, ServerOutbox& out);
     void charge(Operation op, WritePlan made, ServerOutbox& out);
     void releaseQuotaLine(const Text& ns, const Versioned& latest, ServerOutbox& out);
@@ -234,7 +239,7 @@ private:
     EventLease eventLease_;
     bool grantUnderWay_ = false;
     sim::Cow<std::vector<Operation>> waitForLease_;
-    sim::Cow<std::vector<Operation>> waitForBudget_; // evictions
+    sim::Cow<std::vector<Operation>> paused_; // until their `retryAt`: for a budget or a webhook
     // Creations that wait until a quota of their namespace has paid for another.
     sim::PersistentMap<Text, sim::Cow<std::vector<Operation>>> quotaLines_;
     std::int64_t compactKeyRevision_ = 0; // of the last write to compact_rev_key

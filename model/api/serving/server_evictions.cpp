@@ -83,20 +83,22 @@ void ApiServer::takeSpent(Operation op, const store::Response& response, ServerO
     op.retryAt =
         out.now() + evictionWait +
         sim::nanoseconds(static_cast<std::int64_t>(rng_.below(static_cast<std::uint64_t>(jitter))));
-    out.setTimer(op.retryAt, server::budgetTimer);
-    waitForBudget_.write().push_back(std::move(op));
+    out.setTimer(op.retryAt, server::pauseTimer);
+    paused_.write().push_back(std::move(op));
 }
 
-// Looks again at budgets that somebody else wrote meanwhile.
-void ApiServer::retryEvictions(ServerOutbox& out) {
+// Looks again at budgets that somebody else wrote meanwhile, and ends the waits for webhooks.
+void ApiServer::resumePaused(ServerOutbox& out) {
     std::vector<Operation> waiting;
-    std::swap(waiting, waitForBudget_.write());
+    std::swap(waiting, paused_.write());
     for (Operation& op : waiting) {
         if (op.retryAt > out.now()) {
-            waitForBudget_.write().push_back(std::move(op));
-            continue;
+            paused_.write().push_back(std::move(op));
+        } else if (op.stage == Operation::Stage::CallWebhooks) {
+            takeWebhooks(std::move(op), out);
+        } else {
+            fetchBudget(std::move(op), out);
         }
-        fetchBudget(std::move(op), out);
     }
 }
 

@@ -90,6 +90,7 @@ void ApiServer::onAnswer(const store::AnswerMessage& message, ServerOutbox& out)
         return advance(std::move(op), true, out);
     case Stage::Commit: return takeCommit(std::move(op), *response, out);
     case Stage::SpendBudget: return takeSpent(std::move(op), *response, out);
+    case Stage::CallWebhooks: return; // It has asked etcd nothing.
     case Stage::FetchBudget: return takeBudget(std::move(op), *response, out);
     case Stage::GrantLease: return takeLease(true, out);
     case Stage::EnsureRoles: rolesEnsured_ = response->succeeded; return;

@@ -18,6 +18,7 @@
 #include "api/registry/node_ports.h"
 #include "api/serving/deletion.h"
 #include "api/serving/failures.h"
+#include "api/serving/timers.h"
 #include "api/walk.h"
 #include "base/recover.h"
 #include "base/strings.h"
@@ -175,6 +176,7 @@ void ApiServer::advance(Operation op, bool verified, ServerOutbox& out) {
     if (const auto thrown = base::recoverInCluster([&] { made = plan(op, out.now()); }))
         made = WritePlan::refuse(internalError(*thrown));
     if (!made.warnings.empty()) op.warnings.write() = std::move(made.warnings);
+    if (!made.webhooks.empty() && !callWebhooks(op, made, out)) return;
     using Act = WritePlan::Act;
     if (made.act == Act::Spend && op.request->sub != Subresource::Eviction)
         return charge(std::move(op), std::move(made), out);
@@ -198,6 +200,28 @@ void ApiServer::advance(Operation op, bool verified, ServerOutbox& out) {
         return conclude(op, refusal(alreadyExists(*op.request, op.after->meta.name)), out);
     op.removing = op.removing || op.removeNext;
     answerWrite(std::move(op), before, out);
+}
+
+// Returns false when the operation has been put aside, until its calls time out.
+bool ApiServer::callWebhooks(Operation& op, WritePlan& made, ServerOutbox& out) {
+    const admission::WebhookAnswers answers =
+        admission::answersOf(made.webhooks, [&](const Text& node) { return out.reaches(node); });
+    if (answers.wait == sim::Duration{} || std::exchange(op.waitedForWebhooks, true)) {
+        if (answers.failure) made = WritePlan::refuse(*answers.failure);
+        return true;
+    }
+    op.stage = Operation::Stage::CallWebhooks;
+    op.retryAt = out.now() + answers.wait;
+    if (answers.failure) op.webhookFailure.write() = *answers.failure;
+    out.setTimer(op.retryAt, server::pauseTimer);
+    paused_.write().push_back(std::move(op));
+    return false;
+}
+
+void ApiServer::takeWebhooks(Operation op, ServerOutbox& out) {
+    if (op.webhookFailure->code != 0) return conclude(op, refusal(*op.webhookFailure), out);
+    if (isCreate(*op.request)) return advance(std::move(op), true, out);
+    fetch(std::move(op), out);
 }
 
 void ApiServer::fetch(Operation op, ServerOutbox& out) {
@@ -272,7 +296,8 @@ void ApiServer::answerWrite(Operation op, std::int64_t revision, ServerOutbox& o
 
 // The end of an operation, or of one object of a collection.
 void ApiServer::conclude(Operation op, base::Ref<Response> response, ServerOutbox& out) {
-    if (op.collected) {
+    constexpr int internal = 500; // A webhook could not be called.
+    if (op.collected && response->code != internal) {
         if (response->ok()) op.collected->items.push_back(response->object);
         return nextOfCollection(std::move(op), out);
     }
@@ -313,17 +338,24 @@ WritePlan ApiServer::plan(const Operation& op, sim::Time now) {
     switch (op.phase) {
     case Operation::Phase::Remove: return WritePlan::remove(op.before.object);
     case Operation::Phase::Delete:
+        if (op.collected) return planRemoval(op, now);
         return planDeletion(*op.before.object, op.before.resourceVersion, request.remove, now);
     case Operation::Phase::First: break;
     }
-    if (seenWebhooks_ && (request.verb == Verb::Delete || request.sub == Subresource::Eviction))
-        if (auto failure = admission::checkWebhooks(ClusterView(picture_), request,
-                                                    *op.before.object, nullptr, now))
-            return WritePlan::refuse(*failure);
-    if (request.verb == Verb::Delete)
-        return planDeletion(*op.before.object, op.before.resourceVersion, request.remove, now);
-    if (request.sub == Subresource::Eviction) return planEviction(op, now);
-    return planChange(op, now);
+    const bool removes = request.verb == Verb::Delete || request.sub == Subresource::Eviction;
+    return removes ? planRemoval(op, now) : planChange(op, now);
+}
+
+WritePlan ApiServer::planRemoval(const Operation& op, sim::Time now) {
+    const Request& request = *op.request;
+    const Object& object = *op.before.object;
+    WritePlan made = request.sub == Subresource::Eviction
+                         ? planEviction(op, now)
+                         : planDeletion(object, op.before.resourceVersion, request.remove, now);
+    if (seenWebhooks_)
+        made.webhooks =
+            admission::webhooksOfWrite(ClusterView(picture_), request, object, nullptr, now);
+    return made;
 }
 
 // Create, update, patch and binding: what the registry makes of the request's body.
@@ -353,18 +385,21 @@ WritePlan ApiServer::planChange(const Operation& op, sim::Time now) {
 
 WritePlan ApiServer::planBody(const Operation& op, const RequestContext& about) const {
     const Request& request = *op.request;
-    const auto planned = [&](const Outcome& outcome) {
-        if (!outcome) return WritePlan::refuse(outcome.failure());
-        if (seenWebhooks_)
-            if (auto failure = admission::checkWebhooks(*about.source, request, *outcome.object(),
-                                                        op.before.object.get(), about.now))
-                return WritePlan::refuse(*failure);
-        if (op.before && goesWithUpdate(*op.before.object, *outcome.object()))
-            return WritePlan::remove(outcome.object());
-        const ObjectRef object = withManagers(op, outcome.object(), about);
+    const auto stored = [&](const ObjectRef& accepted) {
+        if (op.before && goesWithUpdate(*op.before.object, *accepted))
+            return WritePlan::remove(accepted);
+        const ObjectRef object = withManagers(op, accepted, about);
         const bool measured = request.json && request.sub != Subresource::Binding;
         if (auto failure = checkLimits(*object, measured)) return WritePlan::refuse(*failure);
         return admission::charge(op, object, picture_.table);
+    };
+    const auto planned = [&](const Outcome& outcome) {
+        if (!outcome) return WritePlan::refuse(outcome.failure());
+        WritePlan made = stored(outcome.object());
+        if (seenWebhooks_)
+            made.webhooks = admission::webhooksOfWrite(*about.source, request, *outcome.object(),
+                                                       op.before.object.get(), about.now);
+        return made;
     };
     if (request.verb == Verb::Create && request.sub == Subresource::Binding) {
         Text node = request.node;

@@ -18,6 +18,8 @@ constexpr const char* notModelledSentences[] = {
     MAQUETA_TEXT("Import", "These webhooks may be down and refuse new pods: {names}."),
     MAQUETA_TEXT("Import", "These admission checks do not run, and may refuse new pods: {names}."),
     MAQUETA_TEXT("Import",
+                 "The node selector of the namespace {names} is not applied to new pods."),
+    MAQUETA_TEXT("Import",
                  "The controller that opens the readiness gates of {names} does not run."),
     MAQUETA_TEXT("Import", "The operator that would replace the pods of {names} does not run."),
     MAQUETA_TEXT("Import", "An autoscaler may change the number of pods of {names}."),
@@ -32,6 +34,11 @@ void noteAdmissionOf(const ClusterView& view, const Pod& pod, const Object* work
     const std::string name = pod.meta.ns + "/" + (workload ? workload->meta : pod.meta).name;
     const base::Json given = workload ? admission::injectionOf(workload->meta) : base::Json();
     if (codec::flagAt(given, "differ")) found[PodsDiffer].insert(name);
+    if (const Object* space = view.get(Kind::Namespace, {}, pod.meta.ns); space && given.is_null())
+        for (const char* key :
+             {"openshift.io/node-selector", "scheduler.alpha.kubernetes.io/node-selector"})
+            if (!space->meta.annotations.value(key).empty())
+                found[NamespaceSelector].insert(pod.meta.ns.str());
     if (!readRest(*pod.spec).readinessGates.empty()) found[ReadinessGate].insert(name);
     for (const admission::MatchedWebhook& hook : admission::webhooksFor(view, {pod})) {
         if (hook.refuses() == Truth::Unknown) found[UnknownWebhook].insert(hook.name.str());

@@ -128,20 +128,20 @@ void handToDefaultScheduler(std::vector<Json>& dumped, document::Origin& origin)
     for (Json& object : dumped)
         if (const api::Text name = textAt(object, "spec", "schedulerName");
             !name.empty() && name != "default-scheduler" && at(object, "kind") == "Pod" &&
-            !textAt(object, "spec", "nodeName").empty()) {
+            !textAt(object, "spec", "nodeName").empty())
             others.insert(name.str());
-            if (Json& marks = object["metadata"]["annotations"];
-                marks.is_null() || marks.is_object())
-                marks[std::string(api::schedulerMark)] = name.view();
-        }
     if (others.empty()) return;
     for (Json& object : dumped)
         for (const std::string& path : {api::info(textAt(object, "kind")).podPath("spec"),
                                         std::string("data.spec.template.spec")})
             if (Json* spec = partOf(object, path);
                 spec && others.contains(textAt(*spec, "schedulerName").str()) &&
-                (at(object, "kind") != "Pod" || !textAt(*spec, "nodeName").empty()))
-                (*spec)["schedulerName"] = "default-scheduler";
+                (at(object, "kind") != "Pod" || !textAt(*spec, "nodeName").empty())) {
+                const Json name = std::exchange((*spec)["schedulerName"], "default-scheduler");
+                if (Json& marks = object["metadata"]["annotations"];
+                    marks.is_null() || marks.is_object())
+                    marks[std::string(api::schedulerMark)] = name;
+            }
     tellOf(origin.assumed,
            MAQUETA_TEXT("Import", "The default scheduler stands in for these: {names}."), others);
 }

@@ -320,7 +320,7 @@ void ChipItem::draw(Drawing& d) {
     const ProcessKind kind = part().process;
     const cluster::ProcessPicture* process =
         process_ < 0 ? nullptr : &canvas().picture().processes[static_cast<std::size_t>(process_)];
-    const bool leads = process && process->leads && process->believes;
+    const bool leads = process && process->leads;
     const QVector<Part>& focus = canvas().frame().focus;
     const bool named = focus.contains(part()) ||
                        focus.contains(Part{.kind = Part::Kind::Process, .process = kind});
