@@ -143,6 +143,8 @@ maqueta_library(simulation PRECOMPILED ${standard_headers}
     LINKS maqueta_options maqueta_number nlohmann_json::nlohmann_json PkgConfig::RE2 PkgConfig::YAML ZLIB::ZLIB EXPAT::EXPAT
           Boost::headers OpenSSL::Crypto LibArchive::LibArchive)
 maqueta_library(model ABOVE simulation PRECOMPILED ${standard_headers})
+maqueta_embed(maqueta_simulation_api_rare maqueta::api::schema fieldFiles
+    model/api/schema/fields.txt model/api/schema/other_fields.txt)
 maqueta_embed(maqueta_simulation_api_rare maqueta::api addOnFiles model/api/add_ons.json)
 maqueta_embed(maqueta_simulation_api_rare maqueta::api timeZoneFiles model/api/time_zones/zones.txt)
 maqueta_embed(maqueta_simulation_api_rare maqueta::api bootstrapPolicyFiles model/api/authorization/bootstrap_policy.txt)

@@ -1,7 +1,7 @@
 #!/bin/sh
-# sh packaging/fetch_kubectl.sh FOLDER: puts Debian 13's kubectl into FOLDER, and into FOLDER/licenses its licence and
-# those of the Go libraries that are compiled into it. Debian 12's own kubectl is too old.
-# It needs no root.
+# sh packaging/fetch_kubectl.sh FOLDER [SUITE]: puts the kubectl of a suite of Debian into FOLDER, and into
+# FOLDER/licenses its licence and those of the Go libraries that are compiled into it. The default is sid, which has the
+# newest. It needs no root.
 set -eu
 
 # shellcheck source=packaging/setup.sh
@@ -11,7 +11,8 @@ out=$(cd "$1" && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
-own_apt deb trixie
+suite=${2:-sid}
+own_apt deb "$suite"
 apt-get -c apt.conf -qq download kubectl
 
 # Every package of a source carries that source's copyright file, so the smallest one is enough.
@@ -24,10 +25,11 @@ packages=$(apt-cache -c apt.conf dumpavail | awk -v sources=" $sources" '
     }
     END { for (source in smallest) print smallest[source] }')
 [ "$(echo "$packages" | wc -w)" -eq "$(echo "$sources" | tr ' ' '\n' | sort -u | wc -w)" ] ||
-    { echo "error: Debian 13 lacks some of the libraries that its kubectl was built with" >&2 && exit 1; }
+    { echo "error: $suite lacks some of the libraries that its kubectl was built with" >&2 && exit 1; }
 # shellcheck disable=SC2086 # one argument for each package
 apt-get -c apt.conf -qq download $packages
 
+rm -f "$out"/licenses/*
 for deb in ./*.deb; do
     package=$(dpkg-deb --field "$deb" Package)
     dpkg-deb --extract "$deb" files
@@ -36,4 +38,6 @@ done
 # shellcheck disable=SC2016 # dpkg-deb fills it in
 dpkg-deb --show --showformat='${source:Package} ${source:Version}\n' kubectl_*.deb >"$out/sources.txt"
 dpkg-deb --field kubectl_*.deb Static-Built-Using | tr ',' '\n' | tr -d '()=' | awk '{ print $1, $2 }' >>"$out/sources.txt"
+# It may need a newer C library than this system has.
+files/usr/bin/kubectl version --client >/dev/null
 cp files/usr/bin/kubectl "$out/kubectl"

@@ -82,8 +82,12 @@ install_kubectl() {
     fi
 }
 
-# Puts Debian 13's kubectl and its licences into build/kubectl, unless it is there.
-fetch_kubectl() { [ -x build/kubectl/kubectl ] || sh packaging/fetch_kubectl.sh build/kubectl; }
+# Puts Debian's newest kubectl and its licences into build/kubectl, unless one is there. sid changes from day to day, so
+# Debian 13 stands in when that fails.
+fetch_kubectl() {
+    [ -x build/kubectl/kubectl ] || sh packaging/fetch_kubectl.sh build/kubectl ||
+        sh packaging/fetch_kubectl.sh build/kubectl trixie
+}
 
 # soon COMMAND...: repeats it until it succeeds, for a minute or a little more.
 soon() {

@@ -2,9 +2,9 @@
 #include "app/bench/bench.h"
 #include "app/bench/made_cluster.h"
 #include "app/platform/process.h"
-#include "cluster/defaults.h"
 #include "document/replay.h"
 #include "dump/import.h"
+#include "machines/options.h"
 #include "whatif/weak_spots/search.h"
 
 #include <algorithm>
@@ -14,8 +14,7 @@ namespace maqueta::app {
 std::optional<Figure> weakSpots120(Lab&) {
     auto document = dump::importDump({.objects = madeCluster(120, 2'500)}, {});
     if (!document) return {};
-    const auto opened =
-        document::replay(*document, *cluster::configured(document->settings.values));
+    const auto opened = document::replay(*document, *document->settings.configuration());
     if (!opened) return {};
     const double began = platform::processSeconds();
     whatif::WeakSpotSearch search(opened->history.world());

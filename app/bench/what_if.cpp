@@ -2,9 +2,9 @@
 #include "app/bench/bench.h"
 #include "app/bench/made_cluster.h"
 #include "app/platform/process.h"
-#include "cluster/defaults.h"
 #include "document/replay.h"
 #include "dump/import.h"
+#include "machines/options.h"
 #include "whatif/run.h"
 
 namespace maqueta::app {
@@ -12,8 +12,7 @@ namespace maqueta::app {
 std::optional<Figure> whatIf500(Lab& lab) {
     auto document = dump::importDump({madeCluster(500, 10'000)}, {});
     if (!document) return lab.error = document.error().message, std::nullopt;
-    const auto opened =
-        document::replay(*document, *cluster::configured(document->settings.values));
+    const auto opened = document::replay(*document, *document->settings.configuration());
     const cluster::World& world = opened->history.world();
     auto run = whatif::Run::start(world, {{whatif::Lose{{"zone", "b"}}}});
     if (!run) return lab.error = run.error().message, std::nullopt;

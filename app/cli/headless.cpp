@@ -9,10 +9,10 @@
 #include "app/storage/document_file.h"
 #include "application/graph_maker.h"
 #include "base/strings.h"
-#include "cluster/defaults.h"
 #include "document/picture_file.h"
 #include "document/preview.h"
 #include "document/replay.h"
+#include "machines/options.h"
 #include "manifest/image_remarks.h"
 #include "manifest/read_file.h"
 #include "picture/picture.h"
@@ -73,15 +73,64 @@ void addTargetNamespace(HeadlessPlan& plan, const store::Root& cluster) {
     plan.objects.insert(plan.objects.begin(), json);
 }
 
+// May give the plan a later version of Kubernetes, if the input allows that.
+base::Status planManifests(HeadlessPlan& plan, const HeadlessInput& input) {
+    const std::vector<std::filesystem::path> paths(input.manifests.begin(), input.manifests.end());
+    const bool chooses = input.anyVersion && input.file.empty() && !input.options.version;
+    api::Version& version = plan.document.settings.version;
+    InputOptions options = input.options;
+    options.version = version;
+    std::string said; // What helm says of a version that is not taken is no news.
+    const auto keep = [&](const std::string& piece) { said += piece; };
+    ManifestInput read =
+        readInput(paths, options, {}, chooses ? platform::HearErrors(keep) : printChildErrors);
+    if (chooses && read.needsVersion) {
+        options.version = version = *read.needsVersion;
+        read = readInput(paths, options);
+    } else if (!said.empty()) {
+        printChildErrors(said);
+    }
+    if (!read.objects) return read.objects.error();
+    // A part of a whole gets stand-ins for all the namespaces that it lacks.
+    if (!input.partOfWhole) plan.targetNamespace = input.options.targetNamespace;
+    // What the API server would refuse is refused before anything runs, with its place. What the
+    // document did before may have defined more kinds.
+    const auto definitions = plan.document.journal.path().empty() && !input.partOfWhole
+                                 ? manifest::Definitions::AllKnown
+                                 : manifest::Definitions::OthersMayExist;
+    plan.review = manifest::review(*read.objects, nullptr, definitions, version);
+    if (chooses && plan.review.needed > version) {
+        // A later version may be stricter with another object.
+        manifest::Review later =
+            manifest::review(*read.objects, nullptr, definitions, plan.review.needed);
+        if (later.refused.empty() || !plan.review.refused.empty()) plan.review = std::move(later);
+        version = plan.review.version;
+    }
+    plan.review.warnings = std::move(read.warnings);
+    if (!plan.review.refused.empty()) {
+        printWarnings(plan.review.warnings); // one of them may be the cause
+        // All are told, so that they can be mended at once; the caller tells the last.
+        std::vector<Error>& refused = plan.review.refused;
+        for (std::size_t i = 0; i + 1 < refused.size(); ++i) complain(refused[i], workFailed);
+        return refused.back();
+    }
+    plan.objects = plan.review.objects();
+    plan.title = paths.size() == 1 ? inputName(paths.front())
+                                   : std::to_string(plan.objects.size()) + " objects";
+    return {};
+}
+
 } // namespace
 
 base::Result<HeadlessInput> headlessInput(const Arguments& arguments) {
     const auto& files = arguments.positional();
+    const auto options = inputOptions(arguments);
+    if (!options) return options.error();
     HeadlessInput input{.file = files.empty() ? "" : files[0],
                         .manifests = arguments.values("--apply"),
                         .script = arguments.value("--script").value_or(""),
                         .seed = {},
-                        .options = inputOptions(arguments)};
+                        .options = *options};
     if (const auto seed = arguments.value("--seed")) {
         auto number = parseCount(*seed);
         if (!number) return base::Error{"--seed: " + number.error().message};
@@ -110,38 +159,23 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
             journal.keepEnd(i, {}, nullptr);
         }
     }
-    auto configuration = cluster::configured(plan.document.settings.values);
+    document::Settings& settings = plan.document.settings;
+    const api::Version version = input.options.version.value_or(settings.version);
+    if (version != settings.version &&
+        (plan.document.origin || !plan.document.journal.path().empty()))
+        return Error{.message = "its cluster has Kubernetes " + settings.version.text() +
+                                ", and --kubernetes-version is for a new one",
+                     .file = input.file};
+    settings.version = version;
+    if (!input.manifests.empty())
+        if (base::Status read = planManifests(plan, input); !read) return read.error();
+    auto configuration = plan.document.settings.configuration();
     if (!configuration) {
         Error error = configuration.error();
         error.file = input.file;
         return error;
     }
     plan.configuration = *std::move(configuration);
-    if (!input.manifests.empty()) {
-        const std::vector<std::filesystem::path> paths(input.manifests.begin(),
-                                                       input.manifests.end());
-        ManifestInput read = readInput(paths, input.options);
-        if (!read.objects) return read.objects.error();
-        // A part of a whole gets stand-ins for all the namespaces that it lacks.
-        if (!input.partOfWhole) plan.targetNamespace = input.options.targetNamespace;
-        // What the API server would refuse is refused before anything runs, with its place. What
-        // the document did before may have defined more kinds.
-        plan.review = manifest::review(*std::move(read.objects), nullptr,
-                                       plan.document.journal.path().empty() && !input.partOfWhole
-                                           ? manifest::Definitions::AllKnown
-                                           : manifest::Definitions::OthersMayExist);
-        plan.review.warnings = std::move(read.warnings);
-        if (!plan.review.refused.empty()) {
-            printWarnings(plan.review.warnings); // one of them may be the cause
-            // All are told, so that they can be mended at once; the caller tells the last.
-            std::vector<Error>& refused = plan.review.refused;
-            for (std::size_t i = 0; i + 1 < refused.size(); ++i) complain(refused[i], workFailed);
-            return refused.back();
-        }
-        plan.objects = plan.review.objects();
-        plan.title = paths.size() == 1 ? inputName(paths.front())
-                                       : std::to_string(plan.objects.size()) + " objects";
-    }
     if (!input.script.empty()) {
         auto script = readScript(input.script);
         if (!script) return script.error();

@@ -22,7 +22,8 @@ struct HeadlessInput {
     std::optional<std::uint64_t> seed;
     bool partOfWhole = false; // Other files may define the kinds that these manifests use.
     InputOptions options = {};
-    bool course = false; // Without a file, the course cluster instead of the default one.
+    bool course = false;     // Without a file, the course cluster instead of the default one.
+    bool anyVersion = false; // Without a file or a version, take the one that the manifests need.
 };
 // From the first positional argument, --apply, --script, --seed and `inputFlags`.
 base::Result<HeadlessInput> headlessInput(const Arguments& arguments);

@@ -110,11 +110,13 @@ int serveCommand(const std::vector<std::string>& words) {
         if (base::Status may = mayReplaceKubeconfig(*kubeconfigPath); !may)
             return complain(may.error(), workFailed);
 
+    const auto options = inputOptions(*arguments);
+    if (!options) return complainUsage("serve", options.error().message);
     auto plan = planHeadless({.file = files.empty() ? "" : files.front(),
                               .manifests = arguments->values("--apply"),
                               .script = {},
                               .seed = {},
-                              .options = inputOptions(*arguments),
+                              .options = *options,
                               .course = arguments->has("--course")});
     if (!plan) return complain(plan.error(), workFailed);
     const auto credentials = makeCredentials();

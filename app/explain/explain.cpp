@@ -21,7 +21,7 @@ constexpr const char* explainHelp =
        maqueta explain --cluster DUMP... --pod POD.yaml [--scoring STRATEGY]
                        [--format text|json]
 
-Explains a decision of kube-scheduler 1.32: which nodes can take a pod, how each plugin scores
+Explains a decision of kube-scheduler: which nodes can take a pod, how each plugin scores
 them, why the other nodes are ruled out, and which pods preemption would delete to make room.
 
   CASES           test cases, one JSON object per line: {"id", "input": {"nodes", "pods", "pod",
@@ -62,11 +62,11 @@ void printDifferences(const std::string& id, const std::vector<std::string>& wro
 }
 
 // One line of a file of cases; whether it went well.
-bool runCase(const Json& one, bool check, Families& families) {
+bool runCase(const Json& one, bool check, api::Version version, Families& families) {
     const std::string id = textOf(one, "id", "?");
     const auto input = one.find("input");
     const auto verdict = input == one.end() ? base::Result<Json>(base::Error{"a case has no input"})
-                                            : scheduler::decideCase(*input);
+                                            : scheduler::decideCase(*input, version);
     Count& count = families[textOf(one, "family", "without a family")];
     if (!verdict) {
         ++count.differ;
@@ -85,7 +85,8 @@ bool runCase(const Json& one, bool check, Families& families) {
 }
 
 // Whether every case of the file went well.
-base::Result<bool> runFile(const std::string& path, bool check, Families& families) {
+base::Result<bool> runFile(const std::string& path, bool check, api::Version version,
+                           Families& families) {
     const auto text = manifest::readFile(path);
     if (!text) return text.error();
     bool well = true;
@@ -101,16 +102,16 @@ base::Result<bool> runFile(const std::string& path, bool check, Families& famili
             return error;
         }
         if (!one->is_object()) return base::Error{"a case must be a JSON object", path, number, 1};
-        well = runCase(*one, check, families) && well;
+        well = runCase(*one, check, version, families) && well;
     }
     return well;
 }
 
-int runCases(const std::vector<std::string>& files, bool check) {
+int runCases(const std::vector<std::string>& files, bool check, api::Version version) {
     Families families;
     bool well = true;
     for (const std::string& file : files) {
-        const auto done = runFile(file, check, families);
+        const auto done = runFile(file, check, version, families);
         if (!done) return complain(done.error(), workFailed);
         well = well && *done;
     }
@@ -155,9 +156,10 @@ int explainCommand(const std::vector<std::string>& words) {
     const std::string name = arguments->value("--scoring").value_or("LeastAllocated");
     const auto scoring = scheduler::scoringNamed(name);
     if (!scoring) return complainUsage("explain", "there is no scoring strategy \"" + name + "\"");
-    if (cluster)
-        return explainPod({files, *pod, *scoring, format == "json", inputOptions(*arguments)});
-    return runCases(files, arguments->has("--check"));
+    const auto options = inputOptions(*arguments);
+    if (!options) return complainUsage("explain", options.error().message);
+    if (cluster) return explainPod({files, *pod, *scoring, format == "json", *options});
+    return runCases(files, arguments->has("--check"), options->version.value_or(api::Version()));
 }
 
 } // namespace maqueta::app

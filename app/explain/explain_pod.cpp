@@ -19,13 +19,15 @@ using scheduler::NodeVerdict;
 using PodRef = base::Ref<const api::Pod>;
 
 // One missing pod may change the answer, so a dump with a flaw is refused.
-base::Result<scheduler::ClusterInput> clusterInDump(const std::vector<std::string>& files) {
+base::Result<scheduler::ClusterInput> clusterInDump(const std::vector<std::string>& files,
+                                                    std::optional<api::Version> chosen) {
     const auto reading = readDumpFiles(files);
     if (!reading) return reading.error();
     printWarnings(reading->warnings);
     if (!reading->flaws.empty()) return reading->flaws.front();
     if (!reading->dump.gap.empty()) printWarnings({base::refusal(reading->dump.gap)});
-    scheduler::ClusterInput cluster;
+    const api::Version dumped = api::versionIn(reading->dump.version).value_or(api::Version());
+    scheduler::ClusterInput cluster(chosen.value_or(api::nearestVersion(dumped)));
     for (std::size_t i = 0; i < reading->sources.size(); ++i) {
         const auto& [file, place] = reading->sources[i];
         if (const base::Status status = cluster.add(reading->dump.objects[i]); !status)
@@ -108,7 +110,7 @@ void printAnswerAsJson(const Explanation& verdict, const api::Pod& pod,
 } // namespace
 
 base::Result<PodAnswer> answerAbout(const PodQuestion& question) {
-    auto cluster = clusterInDump(question.dump);
+    auto cluster = clusterInDump(question.dump, question.options.version);
     if (!cluster) return cluster.error();
     const auto asked = readPod(question, *cluster);
     if (!asked) return asked.error();

@@ -25,7 +25,7 @@ constexpr const char* kubectlIsMissing =
 AskedKinds askedKinds() {
     using enum api::Kind;
     AskedKinds kinds{"nodes"}; // First, so that a server that is no cluster fails at once.
-    for (const api::KindInfo& kind : api::allKinds())
+    for (const api::KindInfo& kind : api::kindsServedBy({}))
         if (!base::isAmong(kind.kind,
                            std::array{Other, Node, Event, Secret, CertificateSigningRequest}) &&
             (api::treatmentOf(kind.kind).treatment != api::Treatment::Stored ||

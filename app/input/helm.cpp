@@ -92,13 +92,14 @@ std::string chartName(const fs::path& path) {
 
 std::vector<std::string> helmTemplate(const InputOptions& options) {
     // A chart asks for "policy/v1" or for "policy/v1/PodDisruptionBudget".
+    const api::Version cluster = options.version.value_or(api::Version());
     std::set<std::string> served;
-    for (const api::KindInfo& kind : api::allKinds())
+    for (const api::KindInfo& kind : api::kindsServedBy(cluster))
         for (const std::string& version : api::servedVersions(kind.kind))
             served.insert({version, version + "/" + std::string(kind.name)});
     std::vector<std::string> words{"helm",
                                    "template",
-                                   "--kube-version=1.32.13",
+                                   "--kube-version=" + std::string(cluster.release().kubernetes),
                                    "--api-versions=" + base::joined(served, ","),
                                    "--include-crds",
                                    "--skip-tests"};

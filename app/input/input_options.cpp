@@ -4,12 +4,18 @@
 
 namespace maqueta::app {
 
-InputOptions inputOptions(const Arguments& arguments) {
-    return {.targetNamespace = arguments.value("--target-namespace").value_or(""),
-            .values = arguments.values("--values"),
-            .set = arguments.values("--set"),
-            .apiVersions = arguments.values("--api-versions"),
-            .enableHelm = arguments.has("--enable-helm")};
+base::Result<InputOptions> inputOptions(const Arguments& arguments) {
+    InputOptions options{.targetNamespace = arguments.value("--target-namespace").value_or(""),
+                         .values = arguments.values("--values"),
+                         .set = arguments.values("--set"),
+                         .apiVersions = arguments.values("--api-versions"),
+                         .enableHelm = arguments.has("--enable-helm")};
+    if (const auto named = arguments.value("--kubernetes-version")) {
+        const auto version = api::chosenVersion(*named);
+        if (!version) return base::Error{"--kubernetes-version: " + version.error().message};
+        options.version = *version;
+    }
+    return options;
 }
 
 int printHelpWithInput(const char* help) {
@@ -22,8 +28,11 @@ window, - is standard input.
   --set KEY=VALUE          a value for a chart, which overrides the files; can be repeated
   --api-versions VERSION   a further API version that a chart sees; can be repeated
   --enable-helm            let a kustomization run helm, which may download charts
+  --kubernetes-version V   of a new cluster, %s to %s. By default the oldest, and in the window
+                           the newest
 )";
-    std::printf("%s%s", help, ofInput);
+    std::fputs(help, stdout);
+    std::printf(ofInput, api::Version().text().c_str(), api::newestVersion().text().c_str());
     return success;
 }
 

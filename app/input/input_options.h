@@ -1,7 +1,10 @@
 // How manifests are read. Every command that reads them takes the same options, as does the window.
 #pragma once
 
+#include "api/version.h"
 #include "app/console/arguments.h"
+
+#include <optional>
 
 namespace maqueta::app {
 
@@ -11,13 +14,15 @@ struct InputOptions {
     std::vector<std::string> set = {};         // as helm's --set
     std::vector<std::string> apiVersions = {}; // beside those that the model serves
     bool enableHelm = false;
-    bool skipTests = false; // Also in YAML that helm rendered earlier.
+    bool skipTests = false;                   // Also in YAML that helm rendered earlier.
+    std::optional<api::Version> version = {}; // of Kubernetes
 };
 
 inline constexpr Option inputFlags[] = {
-    {"--target-namespace"}, {"--values"}, {"--set"}, {"--api-versions"}, {"--enable-helm", false}};
+    {"--target-namespace"},  {"--values"}, {"--set"}, {"--api-versions"}, {"--enable-helm", false},
+    {"--kubernetes-version"}};
 
-InputOptions inputOptions(const Arguments& arguments);
+base::Result<InputOptions> inputOptions(const Arguments& arguments);
 // Prints a command's help, and then that of `inputFlags`. Returns the exit status.
 int printHelpWithInput(const char* help);
 

@@ -235,7 +235,28 @@ base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputO
 ManifestInput readInput(const std::vector<fs::path>& paths, const InputOptions& options,
                         const std::stop_token& stop, const platform::HearErrors& hear) {
     ManifestInput input;
-    input.objects = readPaths(paths, options, stop, hear, input);
+    std::string said;
+    const auto listen = [&](const std::string& piece) {
+        said = said.substr(said.size() - std::min<std::size_t>(said.size(), 1000)) + piece;
+        hear(piece);
+    };
+    input.objects = readPaths(paths, options, stop, listen, input);
+    if (input.objects ||
+        !base::contains(said + input.objects.error().message, "requires kubeVersion"))
+        return input;
+    input.needsVersion =
+        api::laterVersionThat(options.version.value_or(api::Version()), [&](api::Version version) {
+            InputOptions later = options;
+            later.version = version;
+            ManifestInput trial;
+            return readPaths(
+                       paths, later, stop, [](const std::string&) {}, trial)
+                .ok();
+        });
+    if (input.needsVersion)
+        input.objects = base::refusal(
+            api::withAdviceToChoose(*input.needsVersion, base::sentenceOf(input.objects.error())),
+            input.objects.error().file);
     return input;
 }
 

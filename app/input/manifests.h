@@ -24,6 +24,7 @@ struct ManifestInput {
     bool hasChart = false;
     bool lacksNamespace = false;
     bool needsEnableHelm = false;
+    std::optional<api::Version> needsVersion = {}; // A chart refuses that of the options.
 };
 
 // manifest::readManifests(), and a folder with a kustomization is built by `kubectl kustomize`, one

@@ -119,10 +119,10 @@ base::Result<Design> Design::of(HeadlessPlan& plan, const store::Root& cluster) 
     design.takeOutUndefined(objects, cluster);
     design.addStandIns(objects, cluster);
     std::ranges::stable_sort(objects, {}, designOrderOf);
-    manifest::Review review =
-        manifest::review(std::move(objects), nullptr,
-                         plan.file.empty() ? manifest::Definitions::AllKnown
-                                           : manifest::Definitions::OthersMayExist);
+    manifest::Review review = manifest::review(
+        std::move(objects), nullptr,
+        plan.file.empty() ? manifest::Definitions::AllKnown : manifest::Definitions::OthersMayExist,
+        plan.document.settings.version);
     if (!review.refused.empty()) return review.refused.front();
     review.warnings = std::move(plan.review.warnings);
     plan.review = std::move(review);

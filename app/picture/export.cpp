@@ -367,14 +367,16 @@ int exportCommand(const std::vector<std::string>& words) {
         if (!parsed) return complainUsage("export", "--at: " + parsed.error().message);
         length = *parsed;
     }
-    InputOptions input = inputOptions(*arguments);
-    input.skipTests = true;
+    auto input = inputOptions(*arguments);
+    if (!input) return complainUsage("export", input.error().message);
+    input->skipTests = true;
     auto plan = planHeadless({.file = file,
                               .manifests = arguments->values("--apply"),
                               .script = arguments->value("--script").value_or(""),
                               .seed = {},
                               .partOfWhole = wish->options.isPaperBoard(),
-                              .options = input});
+                              .options = *input,
+                              .anyVersion = true});
     if (!plan) return complain(plan.error(), workFailed);
     if (base::Status fits =
             plan->script.fitsInto(lengthToRun(*plan, *wish, length.value_or(usualRun)), "--at");

@@ -2,7 +2,7 @@
 
 #include "app/platform/files.h"
 #include "app/playback/open_player.h"
-#include "cluster/defaults.h"
+#include "machines/options.h"
 #include "story/storyboard.h"
 #include "views/export/film_writer.h"
 #include "views/style/texts.h"
@@ -61,7 +61,7 @@ std::shared_ptr<const story::Storyboard> storyboardOf(const history::History& hi
 
 base::Result<std::unique_ptr<Player>>
 filmPlayer(document::Document document, const FilmOptions& film, const std::atomic<bool>* stop) {
-    auto configuration = cluster::configured(document.settings.values);
+    auto configuration = document.settings.configuration();
     if (!configuration) return configuration.error();
     const auto wanted = [stop](sim::Duration, sim::Duration) { return !stop || !*stop; };
     auto player = openPlayer(std::move(document), *configuration, wanted);

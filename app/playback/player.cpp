@@ -46,9 +46,9 @@ Player::Player(document::Document document, cluster::Configuration configuration
     lookahead_.show(movie_);
 }
 
-Player::Player(document::Document document, std::vector<base::Json> objects, std::string title,
-               sim::Time calm)
-    : Player(std::move(document), {}) {
+Player::Player(const document::Document& document, std::vector<base::Json> objects,
+               std::string title, sim::Time calm)
+    : Player(document, *document.settings.configuration()) {
     const sim::Time latest = history_.now() + longestBoot;
     while (history_.now() < latest && !everyNodeReady(cluster::pictureOf(history_.world())))
         history_.advance(history_.now() + sim::milliseconds(500));

@@ -19,7 +19,7 @@ public:
            sim::Time begin = {});
     // Boots the cluster, applies the objects, if any, and goes on to a calm moment. The story
     // begins there, so nothing of it can be undone.
-    Player(document::Document document, std::vector<base::Json> objects, std::string title,
+    Player(const document::Document& document, std::vector<base::Json> objects, std::string title,
            sim::Time calm);
     Q_DISABLE_COPY_MOVE(Player) // Its parts point at each other.
 

@@ -13,12 +13,13 @@ namespace {
 // People open single parts of a whole, so the namespaces that these lack come with them. Such a
 // namespace stands in no file.
 manifest::Review reviewWithNamespaces(std::vector<manifest::ManifestObject> manifests,
-                                      const store::Root& cluster) {
+                                      const store::Root& cluster, api::Version version) {
     const auto namespaceOf = [](const manifest::ManifestObject& object) {
         const base::Json given = object.json["metadata"].value("namespace", base::Json());
         return given.is_string() ? given.get<std::string>() : std::string();
     };
-    manifest::Review review = manifest::review(manifests, &cluster);
+    manifest::Review review =
+        manifest::review(manifests, &cluster, manifest::Definitions::AllKnown, version);
     std::set<std::string> refusals, missing;
     for (const base::Error& error : review.refused) refusals.insert(error.message);
     for (const manifest::ManifestObject& object : manifests)
@@ -31,7 +32,8 @@ manifest::Review reviewWithNamespaces(std::vector<manifest::ManifestObject> mani
         json["kind"] = "Namespace";
         json["metadata"]["name"] = name;
     }
-    review = manifest::review(std::move(manifests), &cluster);
+    review =
+        manifest::review(std::move(manifests), &cluster, manifest::Definitions::AllKnown, version);
     // No namespace is made for objects that are refused all the same.
     for (const manifest::ReviewedObject& object : review.accepted)
         missing.erase(namespaceOf(object.manifest));
@@ -49,7 +51,8 @@ manifest::Review reviewOf(const base::Result<std::vector<manifest::ManifestObjec
     const store::Root cluster = player.history().world().storeRoot();
     manifest::Review review;
     if (manifests)
-        review = reviewWithNamespaces(*manifests, cluster);
+        review = reviewWithNamespaces(*manifests, cluster,
+                                      player.history().world().configuration().version());
     else
         review.refused.push_back(manifests.error());
     review.warnings = warnings;

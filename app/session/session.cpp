@@ -7,10 +7,10 @@
 #include "app/playback/open_player.h"
 #include "app/storage/document_file.h"
 #include "app/storage/recovery_copy.h"
-#include "cluster/defaults.h"
 #include "document/manifests.h"
 #include "document/picture_file.h"
 #include "document/saved_states.h"
+#include "machines/options.h"
 #include "manifest/manifest.h"
 #include "views/canvas/words.h"
 #include "views/lessons/lesson_words.h"
@@ -92,8 +92,9 @@ void Session::openPrepared(std::vector<base::Json> objects, const QString& title
                            cluster::Topology topology) {
     document::Document document;
     document.topology = std::move(topology);
-    auto player = std::make_unique<Player>(std::move(document), std::move(objects),
-                                           title.toStdString(), calmMoment);
+    document.settings.version = newVersion_;
+    auto player =
+        std::make_unique<Player>(document, std::move(objects), title.toStdString(), calmMoment);
     player->play();
     show(std::move(player));
 }
@@ -102,7 +103,8 @@ void Session::openNew(cluster::Topology topology) {
     thread_.post([this, topology = std::move(topology)]() mutable {
         document::Document document;
         document.topology = std::move(topology);
-        auto player = std::make_unique<Player>(std::move(document), cluster::Configuration{});
+        document.settings.version = newVersion_;
+        auto player = std::make_unique<Player>(document, *document.settings.configuration());
         player->play();
         show(std::move(player));
     });
@@ -133,7 +135,7 @@ void Session::showLesson(const lessons::Lesson& lesson) {
 void Session::openRun(document::Document document, sim::Time begin) {
     skipStartOfImport(document);
     thread_.post([this, begin, document = std::move(document)] {
-        const auto configuration = cluster::configured(document.settings.values);
+        const auto configuration = document.settings.configuration();
         if (!configuration) return thread_.refuse(configuration.error());
         const Opening how = openingOf(tr("the run"), {});
         auto player =
@@ -163,7 +165,7 @@ Resumed Session::read(const QString& path) {
         Q_EMIT openFailed(path, views::errorText(document.error()));
         return {};
     }
-    auto configuration = cluster::configured(document->settings.values);
+    auto configuration = document->settings.configuration();
     if (!configuration) {
         Q_EMIT openFailed(path, views::errorText(configuration.error()));
         return {};
@@ -237,7 +239,7 @@ void Session::setReadsCommands(bool reads) {
         auto document =
             document::withSetting(player.documentToKeep(), "kubelet.readsCommands", reads ? 1 : 0);
         if (!document) return thread_.refuse(document.error());
-        const auto configuration = cluster::configured(document->settings.values);
+        const auto configuration = document->settings.configuration();
         if (!configuration) return thread_.refuse(configuration.error());
         SeenFile file = std::move(files_.seen);
         take(openPlayer(*std::move(document), *configuration,

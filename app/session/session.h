@@ -5,10 +5,12 @@
 // session.
 #pragma once
 
+#include "api/version.h"
 #include "app/session/cluster_thread.h"
 #include "app/session/seen_file.h"
 
 #include <QPointer>
+#include <atomic>
 
 namespace maqueta::app {
 
@@ -84,6 +86,9 @@ public:
     void openCourse(); // See cluster::courseTopology().
     // The cluster begins at power-on, and nothing is deployed.
     void openNew(cluster::Topology topology);
+    // The clusters that the functions above make have this version of Kubernetes.
+    api::Version newVersion() const { return newVersion_; }
+    void setNewVersion(api::Version version) { newVersion_ = version; }
     // Performs a built-in lesson or a file, and shows it from its beginning. It is answered as
     // open() is, with the title for a path and without a length.
     void openLesson(const QString& name);
@@ -191,6 +196,7 @@ private:
     // is about to move the film on.
     std::optional<Displayed> displayed() const;
 
+    std::atomic<api::Version> newVersion_ = api::newestVersion();
     std::atomic<bool> openingCancelled_ = false;
     std::atomic<bool> closing_ = false;
     std::atomic<int> editsToShow_ = 0;

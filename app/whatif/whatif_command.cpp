@@ -10,8 +10,8 @@
 #include "app/platform/files.h"
 #include "app/whatif/answer_text.h"
 #include "app/whatif/weak_spots_text.h"
-#include "cluster/defaults.h"
 #include "document/origin.h"
+#include "machines/options.h"
 #include "machines/saved_state.h"
 #include "manifest/read_file.h"
 #include "scheduler/framework/scoring.h"
@@ -197,7 +197,7 @@ base::Result<HeadlessPlan> documentOrDump(const std::string& file) {
             HeadlessPlan plan;
             plan.file = file;
             plan.document = *std::move(document);
-            auto configuration = cluster::configured(plan.document.settings.values);
+            auto configuration = plan.document.settings.configuration();
             if (!configuration) return configuration.error();
             plan.configuration = *std::move(configuration);
             return plan;

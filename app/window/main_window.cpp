@@ -25,7 +25,8 @@ constexpr int tallScreen = 1100; // leaves room for a title bar around 1600 x 10
 
 } // namespace
 
-MainWindow::MainWindow(Preferences& preferences, const QString& file) {
+MainWindow::MainWindow(Preferences& preferences, const QString& file, api::Version version) {
+    session_.setNewVersion(version);
     qRegisterMetaType<Part>();
     qRegisterMetaType<views::Facts>();
     workspace_.window = this;

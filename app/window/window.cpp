@@ -52,7 +52,9 @@ void dress(QApplication& application) {
 int windowCommand(const std::vector<std::string>& words) {
     const auto given = Arguments::parse(words, {}, inputFlags);
     if (!given) return complainUsage("", given.error().message);
-    if (!words.empty() && given->positional().empty())
+    const auto options = inputOptions(*given);
+    if (!options) return complainUsage("", options.error().message);
+    if (!words.empty() && given->positional().empty() && !options->version)
         return complainUsage("", "name the manifests to open");
     QStringList paths;
     for (const std::string& word : given->positional()) paths << QString::fromStdString(word);
@@ -78,8 +80,9 @@ int windowCommand(const std::vector<std::string>& words) {
     dress(application);
     Preferences preferences;
     preferences.applyLanguage();
-    MainWindow window(preferences, several ? QString() : paths.value(0));
-    window.findChild<FileCommands*>()->setStartOptions(inputOptions(*given));
+    MainWindow window(preferences, several ? QString() : paths.value(0),
+                      options->version.value_or(api::newestVersion()));
+    window.findChild<FileCommands*>()->setStartOptions(*options);
     if (several) window.openAfterStart(paths);
     application.captions = window.captionStrip();
     window.show();

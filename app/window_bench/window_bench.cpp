@@ -5,9 +5,9 @@
 #include "app/storage/document_file.h"
 #include "app/window_bench/full_window.h"
 #include "app/window_bench/stage.h"
-#include "cluster/defaults.h"
 #include "diagram/visits/visit_dots.h"
 #include "document/document.h"
+#include "machines/options.h"
 #include "views/canvas/canvas_scene.h"
 
 #include <QMouseEvent>
@@ -84,7 +84,7 @@ std::optional<Figure> frameLarge(Lab&) {
 // How many pictures a second the session's thread could hand to the window, the cluster's life
 // between them included.
 std::optional<Figure> picturesOf(document::Document document, const cluster::Intervention& act) {
-    auto configuration = cluster::configured(document.settings.values);
+    auto configuration = document.settings.configuration();
     if (!configuration) return {};
     Player player(std::move(document), *configuration);
     player.play();

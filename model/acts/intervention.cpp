@@ -114,20 +114,14 @@ bool followsTypedLine(const Intervention& act) {
            sessionOf(act).starts_with(std::string(terminalSession) + '/');
 }
 
-bool isRequest(const Intervention& act) {
-    return std::visit(
-        base::Overloaded{
-            [](const ApplyObjects&) { return true; }, [](const ScaleObject&) { return true; },
-            [](const SetImage&) { return true; }, [](const UndoRollout&) { return true; },
-            [](const DeleteObject&) { return true; }, [](const Cordon&) { return true; },
-            [](const Drain&) { return true; }, [](const ClientRequest&) { return true; },
-            [](const EditObjects&) { return true; }, [](const auto&) { return false; }},
-        act);
-}
-
 template <class... Acts>
 static bool isAnyOf(const Intervention& act) {
     return (std::holds_alternative<Acts>(act) || ...);
+}
+
+bool isRequest(const Intervention& act) {
+    return isAnyOf<ApplyObjects, ScaleObject, SetImage, ResizePod, UndoRollout, DeleteObject,
+                   Cordon, Drain, ClientRequest, EditObjects>(act);
 }
 
 ActEffect effectOf(const Intervention& act) {
@@ -144,6 +138,9 @@ ActEffect effectOf(const Intervention& act) {
                                                       : ActEffect::ProgramChanges;
     if (isAnyOf<StartProcess, HealEverything, DisarmAlarms>(act)) return ActEffect::Repairs;
     const auto* request = std::get_if<ClientRequest>(&act);
+    if (isAnyOf<ResizePod>(act) || (request && request->method != "GET" &&
+                                    base::cut(request->path, '?').first.ends_with("/resize")))
+        return ActEffect::Resizes;
     if (request && request->method != "POST" && request->method != "DELETE")
         return ActEffect::ClientUpdates;
     return ActEffect::Other;
@@ -330,6 +327,10 @@ base::Sentence sentenceOf(const Intervention& act) {
                 return onObject(
                     MAQUETA_TEXT("Interventions", "set the image of {object} to {image}"), a,
                     {{"image", a.image}});
+            },
+            [](const ResizePod& a) {
+                return Sentence{MAQUETA_TEXT("Interventions", "resize {object}"),
+                                {{"object", objectText("Pod", a.ns, a.name)}}};
             },
             [](const UndoRollout& a) {
                 return Sentence{a.toRevision == 0

@@ -225,6 +225,15 @@ struct SetImage {
     std::string image;
     friend bool operator==(const SetImage&, const SetImage&) = default;
 };
+// `kubectl patch pod --subresource resize`. An amount that is empty stays as it is.
+struct ResizePod {
+    std::string ns = "default";
+    std::string name;
+    std::string container; // empty = the first
+    std::string cpu = {}, memory = {};
+    std::string cpuLimit = {}, memoryLimit = {};
+    friend bool operator==(const ResizePod&, const ResizePod&) = default;
+};
 // `kubectl rollout undo`: a Deployment gets the template of an older ReplicaSet back.
 struct UndoRollout {
     std::string ns = "default";
@@ -280,7 +289,7 @@ using Intervention =
                  LoadSnapshot, MoveLeader, RestoreSnapshot, ApplyObjects, ScaleObject, SetImage,
                  UndoRollout, DeleteObject, Cordon, Drain, ClientRequest, EditObjects,
                  ChangeMachine, ExecInContainer, WriteToContainer, ConnectToPod, PublishImage,
-                 DisarmAlarms, CommandOutput>;
+                 DisarmAlarms, CommandOutput, ResizePod>;
 
 // "kubectl", "helm": the first word of its User-Agent.
 std::string clientName(const ClientRequest& act);
@@ -295,7 +304,8 @@ enum class ActEffect : std::uint8_t {
     ProgramHangs,
     ClientUpdates,
     ProgramChanges, // It crashes, slows down or recovers.
-    Repairs         // It has no beat of its own.
+    Repairs,        // It has no beat of its own.
+    Resizes
 };
 ActEffect effectOf(const Intervention& act);
 

@@ -191,6 +191,8 @@ std::string noMatches(std::string_view apiVersion, std::string_view kind) {
             .append(": use ")
             .append(old->instead)
             .append(")");
+    if (const auto gate = info(servedKind(apiVersion, kind)).gate)
+        return text + " (" + adviceToChoose(firstWith(*gate)).text() + ")";
     if (const KindInfo* meant = namesake(kind))
         text += " (there is kind \"" + std::string(meant->name) + "\" in version \"" +
                 meant->apiVersion() + "\")";

@@ -1,7 +1,8 @@
 // Which kinds and versions the API serves, and what people are told of any other.
 //
-// The built-in ones are those of Kubernetes 1.32 with its defaults (kind.cpp); beside the version
-// that a kind is stored in, a few older ones are still served.
+// The built-in ones are those of Kubernetes with its defaults (kind.cpp); beside the version that a
+// kind is stored in, a few older ones are still served. KindInfo::isServedBy() says by which
+// release.
 #pragma once
 
 #include "api/protocol.h"

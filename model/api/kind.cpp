@@ -2,6 +2,7 @@
 
 #include "base/strings.h"
 
+#include <algorithm>
 #include <array>
 
 namespace maqueta::api {
@@ -19,7 +20,16 @@ constexpr Trait generationsTrait = Trait::Generations;
 constexpr Trait versionedTrait = Trait::Versioned;
 constexpr Trait uncollectedTrait = Trait::Uncollected;
 
-// Order of the enum; the test checks it.
+constexpr std::string_view resourceGroup = "resource.k8s.io";
+
+// Nothing of the model owns objects of these kinds.
+constexpr KindInfo gatedKind(Feature gate, KindInfo kind) {
+    kind.gate = gate;
+    kind.traits = kind.traits | uncollectedTrait;
+    return kind;
+}
+
+// Order of the enum, and so of the versions that brought them; the test checks it.
 constexpr std::array<KindInfo, static_cast<std::size_t>(Kind::Count)> kindInfos{{
     {Kind::Other, "", "", "", "", "", true, generationsTrait | versionedTrait},
     {Kind::Namespace, "", "v1", "Namespace", "namespaces", "ns", false, statusTrait},
@@ -113,6 +123,33 @@ constexpr std::array<KindInfo, static_cast<std::size_t>(Kind::Count)> kindInfos{
     {Kind::ValidatingAdmissionPolicyBinding, admissionGroup, "v1",
      "ValidatingAdmissionPolicyBinding", "validatingadmissionpolicybindings", "", false,
      generationsTrait | versionedTrait | uncollectedTrait},
+    gatedKind(Feature::MultiCIDRServiceAllocator,
+              {Kind::ServiceCIDR, networkingGroup, "v1", "ServiceCIDR", "servicecidrs", "", false,
+               statusTrait}),
+    gatedKind(Feature::MultiCIDRServiceAllocator,
+              {Kind::IPAddress, networkingGroup, "v1", "IPAddress", "ipaddresses", "ip", false}),
+    gatedKind(Feature::VolumeAttributesClass,
+              {Kind::VolumeAttributesClass, storageGroup, "v1", "VolumeAttributesClass",
+               "volumeattributesclasses", "vac", false}),
+    gatedKind(Feature::DynamicResourceAllocation,
+              {Kind::DeviceClass, resourceGroup, "v1", "DeviceClass", "deviceclasses", "", false,
+               generationsTrait}),
+    gatedKind(Feature::DynamicResourceAllocation,
+              {Kind::ResourceClaim, resourceGroup, "v1", "ResourceClaim", "resourceclaims", "",
+               true, statusTrait}),
+    gatedKind(Feature::DynamicResourceAllocation,
+              {Kind::ResourceClaimTemplate, resourceGroup, "v1", "ResourceClaimTemplate",
+               "resourceclaimtemplates", "", true}),
+    gatedKind(Feature::DynamicResourceAllocation,
+              {Kind::ResourceSlice, resourceGroup, "v1", "ResourceSlice", "resourceslices", "",
+               false, generationsTrait}),
+    gatedKind(Feature::MutatingAdmissionPolicy,
+              {Kind::MutatingAdmissionPolicy, admissionGroup, "v1", "MutatingAdmissionPolicy",
+               "mutatingadmissionpolicies", "", false, generationsTrait | versionedTrait}),
+    gatedKind(Feature::MutatingAdmissionPolicy,
+              {Kind::MutatingAdmissionPolicyBinding, admissionGroup, "v1",
+               "MutatingAdmissionPolicyBinding", "mutatingadmissionpolicybindings", "", false,
+               generationsTrait | versionedTrait}),
 }};
 
 std::string_view groupOf(std::string_view apiVersion) {
@@ -160,6 +197,12 @@ std::vector<Kind> workloadKinds() {
 
 std::span<const KindInfo> allKinds() {
     return std::span(kindInfos).subspan(1);
+}
+
+std::span<const KindInfo> kindsServedBy(Version version) {
+    const auto all = allKinds();
+    return {all.begin(), std::ranges::partition_point(
+                             all, [&](const KindInfo& kind) { return kind.isServedBy(version); })};
 }
 
 Kind findKind(std::string_view apiVersion, std::string_view kind) {

@@ -1,13 +1,15 @@
-// The kinds of objects that the API knows: one line each in one table (kind.cpp). Those that
-// Kubernetes 1.32 keeps in etcd are all there.
+// The kinds of objects that the API knows: one line each in one table (kind.cpp). All that
+// Kubernetes keeps in etcd by default are there.
 //
 // A kind that the table lacks (a custom resource) is Kind::Other, with its group, version and kind
 // in the object itself.
 #pragma once
 
+#include "api/version.h"
 #include "base/text.h"
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -67,6 +69,15 @@ enum class Kind : std::uint16_t {
     PriorityLevelConfiguration,
     ValidatingAdmissionPolicy,
     ValidatingAdmissionPolicyBinding,
+    ServiceCIDR,
+    IPAddress,
+    VolumeAttributesClass,
+    DeviceClass,
+    ResourceClaim,
+    ResourceClaimTemplate,
+    ResourceSlice,
+    MutatingAdmissionPolicy,
+    MutatingAdmissionPolicyBinding,
     Count
 };
 
@@ -145,7 +156,9 @@ struct KindInfo {
     bool namespaced = true;
     Trait traits = Trait::None;
     WorkloadInfo workload = {.podTemplate = ""};
+    std::optional<Feature> gate = {};
 
+    bool isServedBy(Version cluster) const { return !gate || cluster.has(*gate); }
     bool hasPods() const { return workload || kind == Kind::Pod; }
     // The path of a field of its pods: "spec.template.spec.volumes" for "spec.volumes".
     std::string podPath(std::string_view field) const;
@@ -168,6 +181,7 @@ const KindInfo& info(Kind kind);
 // By the name in a manifest; the row of Kind::Other for any other name.
 const KindInfo& info(std::string_view name);
 std::span<const KindInfo> allKinds();
+std::span<const KindInfo> kindsServedBy(Version version);
 std::vector<Kind> workloadKinds();
 // Kind::Other when the table has none. Any version of a known group is taken for the one of the
 // table; whether the API serves it is servedKind()'s business (discovery.h).

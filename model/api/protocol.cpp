@@ -58,6 +58,7 @@ std::string_view text(Subresource sub) {
     case Subresource::Scale: return "scale";
     case Subresource::Eviction: return "eviction";
     case Subresource::Finalize: return "finalize";
+    case Subresource::Resize: return "resize";
     case Subresource::EphemeralContainers: return "ephemeralcontainers";
     }
     return "";

@@ -32,7 +32,8 @@ enum class Subresource : std::uint8_t {
     Eviction,
     Finalize,
     EphemeralContainers,
-    Approval
+    Approval,
+    Resize
 };
 std::string_view text(Subresource sub);
 // Apply: server-side apply, whose patch is what its manager wants of the object.

@@ -3,6 +3,7 @@
 #include "api/kinds/pod.h"
 #include "api/kinds/workloads/pod_annotations.h"
 #include "api/names.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <array>
@@ -16,20 +17,24 @@ const std::map<std::string_view, std::string_view>& addOnFiles();
 // The objects follow dns/manifests.go and proxy/manifests.go of cmd/kubeadm/app/phases/addons, and
 // pkg/controlplane/controller/kubernetesservice. The address of kube-dns is the tenth of the
 // Services' range, which every kubelet writes into its pods.
-std::vector<Json> addOns() {
-    return base::parseJson(addOnFiles().at("add_ons.json"), "add_ons.json").value();
+std::vector<Json> addOns(Version version) {
+    std::string text = base::replaced(addOnFiles().at("add_ons.json"), "{kubernetes}",
+                                      version.release().kubernetes);
+    text = base::replaced(text, "{coredns}", version.release().coreDns);
+    return base::parseJson(text, "add_ons.json").value();
 }
 
 // kubernetes/autoscaler, cluster-autoscaler/cloudprovider: the Deployment of its examples. It may
 // run on control planes, because it is needed when all workers are full.
-Json clusterAutoscaler(int most) {
+Json clusterAutoscaler(int most, Version version) {
     const Json labels = {{"app", clusterAutoscalerName}};
-    const Json container = {{"name", clusterAutoscalerName},
-                            {"image", "registry.k8s.io/autoscaling/cluster-autoscaler:v1.32.0"},
-                            {"command",
-                             {"./cluster-autoscaler", "--cloud-provider=externalgrpc",
-                              "--nodes=0:" + std::to_string(most) + ":extra"}},
-                            {"resources", {{"requests", {{"cpu", "100m"}, {"memory", "300Mi"}}}}}};
+    const Json container = {
+        {"name", clusterAutoscalerName},
+        {"image", "registry.k8s.io/autoscaling/cluster-autoscaler:v" + version.text() + ".0"},
+        {"command",
+         {"./cluster-autoscaler", "--cloud-provider=externalgrpc",
+          "--nodes=0:" + std::to_string(most) + ":extra"}},
+        {"resources", {{"requests", {{"cpu", "100m"}, {"memory", "300Mi"}}}}}};
     const Json spec = {{"priorityClassName", "system-cluster-critical"},
                        {"tolerations", Json::array({{{"key", names::taintControlPlane},
                                                      {"effect", "NoSchedule"}}})},
@@ -46,9 +51,10 @@ Json clusterAutoscaler(int most) {
 }
 
 // The names are those of add_ons.json.
-std::vector<SystemImage> systemImages() {
-    return {{"registry.k8s.io/coredns/coredns:v1.11.3", 18'600'000},
-            {"registry.k8s.io/kube-proxy:v1.32.13", 30'900'000}};
+std::vector<SystemImage> systemImages(Version version) {
+    const Release& release = version.release();
+    return {{"registry.k8s.io/coredns/coredns:" + std::string(release.coreDns), 18'600'000},
+            {"registry.k8s.io/kube-proxy:" + std::string(release.kubernetes), 30'900'000}};
 }
 
 bool isAddOn(std::string_view kind, std::string_view ns, std::string_view name) {
@@ -56,7 +62,7 @@ bool isAddOn(std::string_view kind, std::string_view ns, std::string_view name) 
     static const std::vector<Id> all = [] {
         std::vector<Id> ids{{"Deployment", std::string(names::systemNamespace),
                              std::string(clusterAutoscalerName)}};
-        for (const Json& object : addOns())
+        for (const Json& object : addOns({}))
             ids.push_back({object["kind"].get<std::string>(),
                            object["metadata"]["namespace"].get<std::string>(),
                            object["metadata"]["name"].get<std::string>()});

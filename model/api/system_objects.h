@@ -4,6 +4,7 @@
 #pragma once
 
 #include "api/object.h"
+#include "api/version.h"
 #include "base/json.h"
 
 #include <array>
@@ -29,19 +30,19 @@ inline constexpr std::array<SystemPriority, 2> systemPriorities = {
       "node if necessary."}}};
 
 // In the order in which they are created. The last one says that all of them have been.
-std::vector<base::Json> addOns();
+std::vector<base::Json> addOns(Version version);
 inline constexpr std::string_view addOnsDone = "kubeadm-config";
 
 // The Deployment that lets a cluster order up to so many workers by itself: extra-1, extra-2, ...
 inline constexpr std::string_view clusterAutoscalerName = "cluster-autoscaler";
-base::Json clusterAutoscaler(int most);
+base::Json clusterAutoscaler(int most, Version version = {});
 
 // Images that are on every node from the beginning, as `kubeadm config images pull` leaves them.
 struct SystemImage {
-    std::string_view name;
+    std::string name;
     std::int64_t bytes;
 };
-std::vector<SystemImage> systemImages();
+std::vector<SystemImage> systemImages(Version version);
 
 // Whether the cluster creates exactly this object when it is set up.
 bool isAddOn(std::string_view kind, std::string_view ns, std::string_view name);

@@ -8,6 +8,7 @@
 #include "api/kinds/network/gateway.h"
 #include "api/kinds/network/networking.h"
 #include "api/kinds/volumes.h"
+#include "api/schema/later_fields.h"
 #include "api/schema/schema.h"
 #include "api/view/references.h"
 #include "base/strings.h"
@@ -28,6 +29,11 @@ constexpr char endlessStorage[] =
     MAQUETA_TEXT("Treatment", "storage drivers never run out of room");
 constexpr char noLimits[] = MAQUETA_TEXT("Treatment", "the API server takes all requests alike");
 constexpr char noPolicy[] = MAQUETA_TEXT("Treatment", "no request is judged by it");
+
+constexpr char noDevices[] = MAQUETA_TEXT("Treatment", "no device is allocated");
+constexpr char oneServiceRange[] =
+    MAQUETA_TEXT("Treatment", "Services get their addresses from the cluster's one range");
+constexpr char noMutation[] = MAQUETA_TEXT("Treatment", "no object is changed by it");
 
 // Workloads and the Gateway API.
 constexpr KindTreatment simulated{Kind::Other, Treatment::Runs};
@@ -81,10 +87,23 @@ constexpr KindTreatment kindTable[] = {
     {Kind::PriorityLevelConfiguration, Treatment::Stored, noLimits},
     {Kind::ValidatingAdmissionPolicy, Treatment::Stored, noPolicy},
     {Kind::ValidatingAdmissionPolicyBinding, Treatment::Stored, noPolicy},
+    {Kind::ServiceCIDR, Treatment::Stored, oneServiceRange},
+    {Kind::IPAddress, Treatment::Stored, oneServiceRange},
+    {Kind::VolumeAttributesClass, Treatment::Stored,
+     MAQUETA_TEXT("Treatment", "all volumes are equally fast")},
+    {Kind::DeviceClass, Treatment::Stored, noDevices},
+    {Kind::ResourceClaim, Treatment::Stored, noDevices},
+    {Kind::ResourceClaimTemplate, Treatment::Stored, noDevices},
+    {Kind::ResourceSlice, Treatment::Stored, noDevices},
+    {Kind::MutatingAdmissionPolicy, Treatment::Stored, noMutation},
+    {Kind::MutatingAdmissionPolicyBinding, Treatment::Stored, noMutation},
 };
 
 bool isWindows(const Json& value) {
     return value == "windows";
+}
+bool restartsAll(const Json& value) {
+    return value == "RestartAllContainers";
 }
 bool needsDriver(const Json& value) {
     return value.is_string() && value != names::noProvisioner &&
@@ -163,10 +182,13 @@ constexpr FieldTreatment fieldTable[] = {
      limitsFiles},
     {"PodSpec", "resourceClaims",
      MAQUETA_TEXT("Treatment", "the pod starts without these devices")},
+    {"ContainerRestartRule", "action",
+     MAQUETA_TEXT("Treatment", "only the container that has ended is restarted"), Kind::Other,
+     restartsAll},
     {"PodOS", "name",
      MAQUETA_TEXT("Treatment", "every node runs Linux: a real kubelet refuses this pod"),
      Kind::Other, isWindows},
-    {"Volume", "csi nfs iscsi", noServer, Kind::Other, isVolume},
+    {"Volume", "csi nfs iscsi image", noServer, Kind::Other, isVolume},
     {"StorageClass", "provisioner",
      MAQUETA_TEXT("Treatment", "unless there is a CSIDriver for it, no provisioner of this name "
                                "runs: a claim of this class waits until "
@@ -214,22 +236,13 @@ constexpr FieldTreatment fieldTable[] = {
     // Another row, or the kind that is named, has the remark.
     {"MetricTarget", "value"},
     {"LifecycleHandler", "tcpSocket"},
-    {"ResourceRequirements", "claims"},
     {"PodSpec", "os"},
-    // Kubernetes 1.32 has these behind feature gates that are off.
-    {"RollingUpdateStatefulSetStrategy", "maxUnavailable"},
-    {"PodSpec", "resources"}, // An imported pod keeps it: podLevelResources().
-    {"Container", "resizePolicy"},
-    {"LeaseSpec", "strategy preferredHolder"},
-    {"PersistentVolumeSpec", "volumeAttributesClassName"},
-    {"PersistentVolumeClaimSpec", "volumeAttributesClassName"},
     // A container has a user and files, and no other part of Linux. No registry asks for a
     // password.
-    {"PodSpec", "hostPID hostIPC hostUsers imagePullSecrets"},
+    {"PodSpec", "hostPID hostIPC imagePullSecrets"},
     {"PodSecurityContext",
-     "seLinuxOptions seLinuxChangePolicy windowsOptions sysctls seccompProfile "
-     "appArmorProfile fsGroupChangePolicy supplementalGroupsPolicy"},
-    {"SecurityContext", "capabilities privileged seLinuxOptions windowsOptions procMount "
+     "seLinuxOptions windowsOptions sysctls seccompProfile appArmorProfile fsGroupChangePolicy"},
+    {"SecurityContext", "capabilities privileged seLinuxOptions windowsOptions "
                         "allowPrivilegeEscalation seccompProfile appArmorProfile"},
     {"Container", "volumeDevices"},
     {"VolumeMount", "recursiveReadOnly mountPropagation"},
@@ -237,16 +250,15 @@ constexpr FieldTreatment fieldTable[] = {
     {"ServiceAccountTokenProjection", "expirationSeconds"},
     {"GRPCAction", "service"},
     // Validation refuses all but the first of these.
-    {"EphemeralContainer", "volumeDevices ports resources resizePolicy restartPolicy livenessProbe "
+    {"EphemeralContainer", "volumeDevices ports resources restartPolicy livenessProbe "
                            "readinessProbe startupProbe"},
     // No driver talks to a storage system, so such a volume begins as an empty folder.
-    {"Volume", "image gitRepo glusterfs flexVolume cephfs flocker fc azureFile vsphereVolume "
+    {"Volume", "gitRepo glusterfs flexVolume cephfs flocker fc azureFile vsphereVolume "
                "quobyte photonPersistentDisk scaleIO storageos"},
     {"PersistentVolumeSpec",
      "mountOptions nfs iscsi rbd glusterfs flexVolume cephfs flocker fc "
      "azureFile vsphereVolume quobyte photonPersistentDisk scaleIO storageos"},
     {"LocalVolumeSource", "fsType"},
-    {"VolumeProjection", "clusterTrustBundle"},
     {"VolumeResourceRequirements", "limits"},
     {"CSIPersistentVolumeSource",
      "readOnly fsType volumeAttributes controllerPublishSecretRef controllerExpandSecretRef "
@@ -272,6 +284,24 @@ constexpr FieldTreatment fieldTable[] = {
     // The strategy beside it has the remark.
     {"CustomResourceConversion", "webhook"},
 };
+
+// Of the fields that came after the oldest version, the model acts on these.
+constexpr std::string_view simulatedLaterFields =
+    "PodSpec.resources Container.resizePolicy Container.restartPolicyRules EndpointHints.forNodes";
+
+// A default value is what a cluster without the field does, too. The status is the cluster's own.
+std::vector<schema::LaterField> fieldsThatMatterAfter(Version version, const Json& object) {
+    const schema::Struct* type = schema::structOf(
+        findKind(codec::textAt(object, "apiVersion"), codec::textAt(object, "kind")));
+    if (!type) return {};
+    std::vector<schema::LaterField> fields = schema::fieldsAfter(version, object, *type);
+    std::erase_if(fields, [&](const schema::LaterField& later) {
+        const Json& value = object[later.owner / later.field->name];
+        return later.path.starts_with("status.") || value.empty() ||
+               (later.field->gate == Feature::UserNamespacesSupport && value == true);
+    });
+    return fields;
+}
 
 class RemarkFinder {
 public:
@@ -406,7 +436,29 @@ bool namesMissingObject(const base::Sentence& remark) {
     return remark.pattern == std::data(noVolume) || remark.pattern == std::data(noVariable);
 }
 
-std::vector<Remark> remarksOn(const Json& object, const OtherObjects* others) {
+std::vector<Remark> remarksOnLaterFields(const Json& object, std::optional<Version> sentTo) {
+    std::vector<Remark> remarks;
+    for (const schema::LaterField& later : fieldsThatMatterAfter(Version(), object)) {
+        const Version first = later.field->keptFrom();
+        Remark remark{later.path, {}};
+        if (sentTo && first > *sentTo) {
+            remark.says = {
+                MAQUETA_TEXT("Treatment", "Kubernetes {version} drops this field by default"),
+                {{"version", sentTo->text()}}};
+            if (first <= newestVersion())
+                remark = {later.path, withAdviceToChoose(first, remark.says), first};
+        } else if (!base::isListed(std::string(later.record) + '.' + later.field->name,
+                                   simulatedLaterFields)) {
+            remark.says = {MAQUETA_TEXT(
+                "Treatment", "this field is stored, and nothing acts on it in this model")};
+        }
+        if (!remark.says.empty()) remarks.push_back(std::move(remark));
+    }
+    return remarks;
+}
+
+std::vector<Remark> remarksOn(const Json& object, const OtherObjects* others,
+                              std::optional<Version> sentTo) {
     if (!object.is_object()) return {};
     const Text version = codec::textAt(object, "apiVersion"), name = codec::textAt(object, "kind");
     const Kind kind = findKind(version, name);
@@ -424,6 +476,14 @@ std::vector<Remark> remarksOn(const Json& object, const OtherObjects* others) {
     RemarkFinder reader(object, others);
     reader.remarks = std::move(remarks);
     reader.read(object, info(kind).name, schema::structOf(kind), {});
+    // A row of the table says more than that a field is only stored, unless the field is dropped.
+    for (Remark& later : remarksOnLaterFields(object, sentTo)) {
+        const auto known = std::ranges::find(reader.remarks, later.field, &Remark::field);
+        if (known == reader.remarks.end())
+            reader.remarks.push_back(std::move(later));
+        else if (later.keptBy)
+            *known = std::move(later);
+    }
     return std::move(reader.remarks);
 }
 

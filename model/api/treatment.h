@@ -6,7 +6,8 @@
 //
 // Every kind but a workload has one entry, and entries name only kinds and fields that exist;
 // tests/api/treatment_test.cpp and spec_fields_test.cpp check that. The latter also fails for a
-// field of a spec that is neither read nor listed here.
+// field of a spec that is neither read nor listed here. A field that the oldest version drops or
+// lacks has a remark unless it is listed as simulated.
 #pragma once
 
 #include "api/kind.h"
@@ -62,6 +63,7 @@ std::span<const FieldTreatment> ignoredFields();
 struct Remark {
     std::string field; // "spec.template.spec.containers[0].lifecycle.preStop"; empty = the object
     base::Sentence says;
+    std::optional<Version> keptBy = {}; // The cluster drops the field, and this version would not.
 };
 // Whether a remark says that an object is not there. The model simulates what follows from that, so
 // such a remark does not stand among those on what it leaves out.
@@ -92,7 +94,11 @@ private:
 };
 
 // The remarks on an object as people write it, in the order of its fields. Without `others` nothing
-// is said about objects that may be missing.
-std::vector<Remark> remarksOn(const base::Json& object, const OtherObjects* others = nullptr);
+// is said about objects that may be missing. `sentTo` is the version of the cluster that is yet to
+// store the object, and may drop some of its fields.
+std::vector<Remark> remarksOn(const base::Json& object, const OtherObjects* others = nullptr,
+                              std::optional<Version> sentTo = {});
+// Those of them on fields that came after the oldest version.
+std::vector<Remark> remarksOnLaterFields(const base::Json& object, std::optional<Version> sentTo);
 
 } // namespace maqueta::api

@@ -161,8 +161,11 @@ std::span<const Setting> settings() {
     return settingTable;
 }
 
-base::Result<Configuration> configured(const std::map<std::string, double>& values) {
+base::Result<Configuration> configured(const std::map<std::string, double>& values,
+                                       api::Version version) {
     Configuration configuration;
+    configuration.apiServer.version = configuration.scheduler.version = version;
+    configuration.controllers.version = configuration.kubelet.version = version;
     for (const auto& [name, value] : values) {
         const Setting* found = nullptr;
         for (const Setting& s : settingTable)

@@ -23,6 +23,7 @@ struct Setting {
 
 std::span<const Setting> settings();
 // The configuration with these values; the reason when one is unknown or out of range.
-base::Result<Configuration> configured(const std::map<std::string, double>& values);
+base::Result<Configuration> configured(const std::map<std::string, double>& values,
+                                       api::Version version = {});
 
 } // namespace maqueta::cluster

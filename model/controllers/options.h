@@ -3,6 +3,7 @@
 #pragma once
 
 #include "api/meta.h"
+#include "api/version.h"
 #include "sim/time.h"
 
 #include <optional>
@@ -33,6 +34,8 @@ struct HorizontalOptions {
 };
 
 struct Options {
+    api::Version version;
+
     api::Text identity; // of the leader election: "control-plane-1_<uid>"
     // It was the leader of a saved state, which goes on at this moment. Its timers then count from
     // the times in the objects, while those of a new leader begin anew.

@@ -5,6 +5,7 @@
 #include "base/fields.h"
 #include "base/saved_json.h"
 #include "base/strings.h"
+#include "cluster/defaults.h"
 #include "cluster/model_number.h"
 #include "document/notes_json.h"
 #include "document/origin.h"
@@ -199,6 +200,10 @@ std::optional<Error> readJournal(const Json* json, bool ofThisModel, history::Jo
 
 } // namespace
 
+base::Result<cluster::Configuration> Settings::configuration() const {
+    return cluster::configured(values, version);
+}
+
 Json toJson(const Document& d) {
     Json machines = Json::array();
     for (const cluster::MachineSpec& m : d.topology.machines) machines.push_back(machineToJson(m));
@@ -222,6 +227,7 @@ Json toJson(const Document& d) {
               {"notes", notesToJson(d.notes)},
               {"groupBy", d.groupBy}};
     // A reader that lacks these fields would refuse the file, so they are written only when set.
+    if (d.settings.version != api::Version()) json["kubernetesVersion"] = d.settings.version.text();
     if (!d.fleet.columns.empty()) json["nodeColumns"] = d.fleet.columns;
     if (!d.fleet.rows.empty()) json["nodeRows"] = d.fleet.rows;
     if (!d.handIn.is_null()) json["handIn"] = d.handIn;
@@ -277,6 +283,12 @@ base::Result<Document> fromJson(const Json& json, const std::string& file) {
                 else
                     d.settings.values[name] = value.get<double>();
             }
+    }
+    if (const Json* named = f.find("kubernetesVersion")) {
+        const auto chosen =
+            api::chosenVersion(named->is_string() ? named->get<std::string>() : named->dump());
+        if (!chosen) return refuse(chosen.error());
+        d.settings.version = *chosen;
     }
     if (const Json* layout = f.find("layout")) {
         if (!layout->is_object())

@@ -7,6 +7,7 @@
 #pragma once
 
 #include "acts/topology.h"
+#include "api/version.h"
 #include "base/fields.h"
 #include "base/json.h"
 #include "base/result.h"
@@ -19,6 +20,9 @@
 #include <optional>
 #include <string>
 
+namespace maqueta::cluster {
+struct Configuration;
+}
 namespace maqueta::history {
 class History;
 }
@@ -36,6 +40,10 @@ struct Settings {
     // What of the configuration a document may set, by name ("kubelet.leaseRenewSeconds"); others
     // are the defaults.
     std::map<std::string, double> values;
+    api::Version version = {}; // of Kubernetes
+
+    // The reason when a value is unknown or out of range.
+    base::Result<cluster::Configuration> configuration() const;
     friend bool operator==(const Settings&, const Settings&) = default;
 };
 

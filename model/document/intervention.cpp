@@ -334,6 +334,18 @@ constexpr auto tableOfActs = std::tuple(
             io.text({"container", "the name of the container; by default, the first"}, a.container);
             io.need({"image", "the new image"}, a.image);
         }),
+    row<ResizePod>(
+        "resize", "gives a container other requests or limits in place, from Kubernetes 1.33 on",
+        R"({"act": "resize", "name": "web", "cpu": "500m", "memoryLimit": "256Mi"})",
+        [](auto& io, auto& a) {
+            io.text({"namespace", ofObject}, a.ns, "default");
+            io.need({"name", "the name of the pod"}, a.name);
+            io.text({"container", "the name of the container; by default, the first"}, a.container);
+            io.text({"cpu", "its request for CPU; by default, as it is"}, a.cpu);
+            io.text({"memory", "its request for memory; by default, as it is"}, a.memory);
+            io.text({"cpuLimit", "its limit of CPU; by default, as it is"}, a.cpuLimit);
+            io.text({"memoryLimit", "its limit of memory; by default, as it is"}, a.memoryLimit);
+        }),
     row<UndoRollout>("undo-rollout", "rolls a Deployment back, as kubectl rollout undo does",
                      R"({"act": "undo-rollout", "name": "web"})",
                      [](auto& io, auto& a) {

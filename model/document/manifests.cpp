@@ -9,7 +9,7 @@ namespace maqueta::document {
 
 manifest::Originals originalsOf(const history::History& history,
                                 const std::set<std::uint64_t>& ignoredActs) {
-    manifest::Originals originals;
+    manifest::Originals originals(history.world().configuration().version());
     if (const history::SavePoint* begin = history.journal().begin(); begin && begin->state.imported)
         originals.expectOthers();
     const std::vector<const history::Act*> path = history.journal().path();

@@ -1,10 +1,13 @@
 #include "dump/import.h"
 
+#include "api/version.h"
 #include "cluster/world.h"
 #include "dump/machines/machines.h"
 #include "dump/objects/steps.h"
 #include "history/save_point.h"
 #include "machines/saved_state.h"
+
+#include <algorithm>
 
 namespace maqueta::dump {
 namespace {
@@ -78,6 +81,14 @@ base::Result<document::Document> importDump(Dump dump, const ImportOptions& opti
     history::SavePoint begin;
     begin.reason = history::BeginReason::Imported;
     document.settings.values = placeServices(objects, origin);
+    if (const auto dumped = api::versionIn(origin.version)) {
+        document.settings.version = api::nearestVersion(*dumped);
+        if (document.settings.version != *dumped)
+            origin.assumed.push_back(
+                {MAQUETA_TEXT("Import", "The cluster has Kubernetes {own}. It is simulated as "
+                                        "{version}, the nearest that Maqueta has."),
+                 {{"own", dumped->text()}, {"version", document.settings.version.text()}}});
+    }
     addStandIns(objects, origin);
     makeMachines(objects, dump.etcdMembers, begin.state, origin);
     if (!goesOn(decodingShare)) return cancelled;

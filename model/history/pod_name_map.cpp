@@ -59,6 +59,8 @@ cluster::Intervention PodNameMap::fitted(const cluster::Intervention& act,
         usage->pod = standInFor(usage->ns, usage->pod, world);
     if (auto* wrong = std::get_if<cluster::Misbehave>(&out); wrong && !wrong->pod.empty())
         wrong->pod = standInFor(wrong->ns, wrong->pod, world);
+    if (auto* resize = std::get_if<cluster::ResizePod>(&out))
+        resize->name = standInFor(resize->ns, resize->name, world);
     auto* removal = std::get_if<cluster::DeleteObject>(&out);
     if (removal && api::findKindByWord(removal->kind) == api::Kind::Pod)
         removal->name = standInFor(removal->ns, removal->name, world);

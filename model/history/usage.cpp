@@ -2,6 +2,7 @@
 
 #include "api/kinds/network/service.h"
 #include "api/kinds/pod.h"
+#include "api/kinds/pod_resize.h"
 #include "api/names.h"
 #include "api/view/cluster_view.h"
 #include "api/walk.h"
@@ -113,7 +114,7 @@ private:
     };
 
     void add(const api::Pod& pod) {
-        const api::ResourceList requests = api::podRequests(*pod.spec);
+        const api::ResourceList requests = api::podRequests(pod);
         Amounts its{requests.milliCpu(), 0, requests.value(api::names::memory), 0};
         if (!pod.nodeName.empty()) {
             Host& host = nodes_[pod.nodeName];

@@ -30,7 +30,8 @@ std::string fieldOf(const api::Failure& failure) {
 
 } // namespace
 
-DryRun::DryRun(const store::Root* cluster) : runs_(cluster != nullptr) {
+DryRun::DryRun(const store::Root* cluster, api::Version version)
+    : runs_(cluster != nullptr), version_(version) {
     if (cluster) table_ = cluster->table;
 }
 
@@ -46,6 +47,20 @@ Versioned DryRun::find(Kind kind, std::string_view ns, std::string_view name) co
 }
 
 std::optional<Refusal> DryRun::apply(const KubectlRequest& request) {
+    std::optional<Refusal> refusal = applyOnce(request);
+    if (!refusal) return refusal;
+    refusal->acceptedBy = api::laterVersionThat(version_, [&](api::Version version) {
+        DryRun trial = *this;
+        trial.version_ = version;
+        return !trial.applyOnce(request);
+    });
+    return refusal;
+}
+
+std::optional<Refusal> DryRun::applyOnce(const KubectlRequest& request) {
+    if (!api::info(request.kind).isServedBy(version_))
+        return Refusal{"kind", "no matches for kind \"" + request.kindName + "\" in version \"" +
+                                   request.apiVersion + '"'};
     const Json& body = request.json->value;
     std::optional<api::CustomKind> custom;
     if (request.kind == Kind::Other) {
@@ -71,6 +86,7 @@ std::optional<Refusal> DryRun::apply(const KubectlRequest& request) {
     api::RequestContext context;
     context.rng = &rng;
     context.ns = ns;
+    context.version = version_;
     context.fieldValidation = request.validation;
     if (custom) context.plural = custom->plural;
     if (custom) api::custom::describeKind(context, table_, request.apiVersion, request.kindName);

@@ -17,14 +17,15 @@ namespace maqueta::cluster {
 struct Refusal {
     std::string field;   // "spec.containers[0].requests"; empty when it is about the whole object
     std::string message; // the API server's own words, or kubectl's
-    bool unknownKind = false; // nothing so far defines it
+    bool unknownKind = false;                    // nothing so far defines it
+    std::optional<api::Version> acceptedBy = {}; // a later one
 };
 
 // Objects are tried one after the other; each that is accepted is there for the next.
 class DryRun final : public api::ObjectSource {
 public:
     // Without a cluster, all that an object refers to counts as found, but for definitions.
-    explicit DryRun(const store::Root* cluster);
+    explicit DryRun(const store::Root* cluster, api::Version version = {});
 
     // `request` applies an object. Nothing when the object is accepted.
     std::optional<Refusal> apply(const KubectlRequest& request);
@@ -32,9 +33,11 @@ public:
     api::Versioned find(api::Kind kind, std::string_view ns, std::string_view name) const override;
 
 private:
+    std::optional<Refusal> applyOnce(const KubectlRequest& request);
     void keep(const api::ObjectRef& object);
 
     bool runs_;
+    api::Version version_;
     store::Table table_; // the cluster as it will be
 };
 

@@ -41,6 +41,23 @@ KubectlRequest patchRequest(std::uint64_t act, std::string_view kindWord, std::s
     return e;
 }
 
+KubectlRequest resizeRequest(const ResizePod& resize, std::uint64_t act) {
+    Json resources = Json::object();
+    const auto set = [&](const char* list, const char* name, const std::string& amount) {
+        if (!amount.empty()) resources[list][name] = amount;
+    };
+    set("requests", "cpu", resize.cpu);
+    set("requests", "memory", resize.memory);
+    set("limits", "cpu", resize.cpuLimit);
+    set("limits", "memory", resize.memoryLimit);
+    KubectlRequest e = requestFor(act, "Pod", resize.ns, resize.name);
+    e.type = KubectlRequest::Type::ChangeContainer;
+    e.sub = api::Subresource::Resize;
+    e.container = resize.container;
+    e.json = base::shareJson({{"resources", std::move(resources)}});
+    return e;
+}
+
 base::Result<KubectlRequest> applyRequest(std::uint64_t act, const Json& manifest, bool strict) {
     using api::codec::textAt;
     const std::string apiVersion = textAt(manifest, "apiVersion").str();
@@ -235,10 +252,12 @@ base::Result<std::vector<KubectlRequest>> requestsOf(const Intervention& act,
         requests.push_back(std::move(e));
     } else if (const auto* image = std::get_if<SetImage>(&act)) {
         KubectlRequest e = requestFor(number, image->kind, image->ns, image->name);
-        e.type = KubectlRequest::Type::SetImage;
+        e.type = KubectlRequest::Type::ChangeContainer;
         e.container = image->container;
-        e.image = image->image;
+        e.json = base::shareJson({{"image", image->image}});
         requests.push_back(std::move(e));
+    } else if (const auto* resize = std::get_if<ResizePod>(&act)) {
+        requests.push_back(resizeRequest(*resize, number));
     } else if (const auto* undo = std::get_if<UndoRollout>(&act)) {
         KubectlRequest e = requestFor(number, "Deployment", undo->ns, undo->name);
         e.type = KubectlRequest::Type::UndoRollout;

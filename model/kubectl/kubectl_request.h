@@ -16,7 +16,7 @@ struct KubectlRequest {
     enum class Type : std::uint8_t {
         Apply,
         Patch,
-        SetImage,
+        ChangeContainer, // `json` has its new fields.
         UndoRollout,
         Delete,
         Drain,
@@ -31,9 +31,8 @@ struct KubectlRequest {
     base::Text name{};
     api::Subresource sub = api::Subresource::None;
     api::PatchType patchType = api::PatchType::Merge;
-    base::JsonRef json{};   // the manifest, or the patch
-    base::Text container{}; // whose image is set; empty = the first
-    base::Text image{};
+    base::JsonRef json{};        // the manifest, or the patch
+    base::Text container{};      // ChangeContainer; empty = the first
     std::int64_t toRevision = 0; // UndoRollout; 0 = the one before
     std::optional<std::int64_t> graceSeconds{};
     base::Text title{};                           // "deployment.apps/web"

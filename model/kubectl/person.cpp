@@ -99,6 +99,7 @@ void Person::send(base::Ref<api::Request> request, PersonOutbox& out) {
 void Person::sendPatch(api::PatchType type, base::JsonRef patch, PersonOutbox& out) {
     auto request = base::makeRef<api::Request>();
     request->verb = api::Verb::Patch;
+    request->sub = front().sub;
     request->patchType = type;
     request->json = std::move(patch);
     stage_ = Stage::Writing;
@@ -120,7 +121,7 @@ void Person::begin(PersonOutbox& out) {
         break;
     case KubectlRequest::Type::Apply:
     case KubectlRequest::Type::Edit:
-    case KubectlRequest::Type::SetImage:
+    case KubectlRequest::Type::ChangeContainer:
     case KubectlRequest::Type::UndoRollout:
         // kubectl apply reads first, and then creates or patches; kubectl set image looks for the
         // container; kubectl rollout undo for the ReplicaSets.
@@ -172,7 +173,8 @@ void Person::onReply(const api::Response& response, PersonOutbox& out) {
         stage_ = Stage::Listing;
         return send(std::move(request), out);
     }
-    if (read && e.type == KubectlRequest::Type::SetImage) return setImage(response, out);
+    if (read && e.type == KubectlRequest::Type::ChangeContainer)
+        return changeContainer(response, out);
     if (read) {
         const Json live = api::encode(response.object);
         const Json patch = e.ofEdit ? editPatch(e, live) : patchFor(e, live);
@@ -186,12 +188,13 @@ void Person::onReply(const api::Response& response, PersonOutbox& out) {
         stage_ = Stage::Writing;
         return send(std::move(request), out);
     }
-    const std::string_view verb = e.type == KubectlRequest::Type::Delete        ? "deleted"
-                                  : e.type == KubectlRequest::Type::Patch       ? "patched"
-                                  : e.type == KubectlRequest::Type::SetImage    ? "image updated"
-                                  : e.type == KubectlRequest::Type::UndoRollout ? "rolled back"
-                                  : response.code == 201                        ? "created"
-                                                                                : "configured";
+    const std::string_view verb =
+        e.type == KubectlRequest::Type::Delete                                       ? "deleted"
+        : e.type == KubectlRequest::Type::Patch || e.sub == api::Subresource::Resize ? "patched"
+        : e.type == KubectlRequest::Type::ChangeContainer ? "image updated"
+        : e.type == KubectlRequest::Type::UndoRollout     ? "rolled back"
+        : response.code == 201                            ? "created"
+                                                          : "configured";
     finish(response, verb, out);
 }
 
@@ -221,23 +224,22 @@ void Person::refuse(int code, std::string_view reason, const std::string& messag
 }
 
 // kubectl/pkg/cmd/set/set_image.go: the container must be there.
-void Person::setImage(const api::Response& read, PersonOutbox& out) {
+void Person::changeContainer(const api::Response& read, PersonOutbox& out) {
     const KubectlRequest& e = front();
     const Json object = api::encode(read.object);
-    const Json::json_pointer path(api::info(e.kind).templatePointer() + "/spec/containers");
-    const Json none = Json::array();
-    const Json& containers = object.contains(path) ? object[path] : none;
-    std::string name = e.container.str();
-    bool found = false;
-    for (const Json& container : containers) {
-        if (name.empty()) name = container.value("name", "");
-        found = found || container.value("name", "") == name;
+    Json container = e.json->value, patch;
+    for (const char* list : {"/spec/containers", "/spec/initContainers"}) {
+        const Json::json_pointer path(api::info(e.kind).templatePointer() + list);
+        for (const Json& each : object.value(path, Json::array()))
+            if (patch.is_null() &&
+                (e.container.empty() || each.value("name", "") == e.container.view())) {
+                container["name"] = each.value("name", "");
+                patch[path] = Json::array({container});
+            }
     }
-    if (!found) {
-        return refuse(404, "NotFound", "unable to find container named \"" + name + "\"", out);
-    }
-    Json patch;
-    patch[path] = Json::array({{{"name", name}, {"image", e.image.str()}}});
+    if (patch.is_null())
+        return refuse(404, "NotFound", "unable to find container named \"" + e.container + "\"",
+                      out);
     sendPatch(api::PatchType::StrategicMerge, base::shareJson(std::move(patch)), out);
 }
 

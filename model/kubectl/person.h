@@ -81,7 +81,7 @@ private:
     const KubectlRequest& front() const { return queue_.begin().value(); }
     void begin(PersonOutbox& out);
     void onReply(const api::Response& response, PersonOutbox& out);
-    void setImage(const api::Response& read, PersonOutbox& out);
+    void changeContainer(const api::Response& read, PersonOutbox& out);
     void undoRollout(const api::Response& listed, PersonOutbox& out);
     void pause(sim::Duration length, PersonOutbox& out);
     void refuse(int code, std::string_view reason, const std::string& message, PersonOutbox& out);

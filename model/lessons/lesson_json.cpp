@@ -82,8 +82,8 @@ void clusterFields(FieldIo& io, document::Document& setup) {
     }
     Json json = document::toJson(setup);
     io.field("seed", json["seed"]);
-    for (const char* name :
-         {"topology", "settings", "layout", "notes", "groupBy", "nodeColumns", "nodeRows"})
+    for (const char* name : {"kubernetesVersion", "topology", "settings", "layout", "notes",
+                             "groupBy", "nodeColumns", "nodeRows"})
         if (io.has(name, true)) io.field(brief(name), json[name]);
     if (io.reads()) io.take(document::fromJson(json, {}), setup);
 }

@@ -1,7 +1,7 @@
 #include "lessons/performance.h"
 
-#include "cluster/defaults.h"
 #include "lessons/exercise/start.h"
+#include "machines/options.h"
 #include "picture/picture.h"
 
 #include <algorithm>
@@ -315,7 +315,7 @@ private:
 } // namespace
 
 base::Result<Start> startOf(const Lesson& lesson, Stop stop) {
-    auto configuration = cluster::configured(lesson.stage.cluster.settings.values);
+    auto configuration = lesson.stage.cluster.settings.configuration();
     if (!configuration) return configuration.error();
     return Performer(lesson, *std::move(configuration), stop).run();
 }

@@ -52,6 +52,9 @@ struct Configuration {
     scheduler::SchedulerOptions scheduler;
     controllers::Options controllers;
     node::KubeletOptions kubelet;
+
+    // cluster::configured() gives all parts the same.
+    api::Version version() const { return apiServer.version; }
 };
 
 } // namespace maqueta::cluster

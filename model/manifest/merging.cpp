@@ -113,7 +113,7 @@ void countValues(const std::string& path, const Json& json, int sign,
 
 } // namespace
 
-Json storedForm(const Json& written, const store::Root& cluster) {
+Json storedForm(const Json& written, const store::Root& cluster, api::Version version) {
     Json asked = cluster::withLastApplied(cluster::withoutServersFields(written));
     const cluster::EditedObject key = cluster::objectOf(written);
     const api::Kind kind = api::kindOf(written);
@@ -122,6 +122,7 @@ Json storedForm(const Json& written, const store::Root& cluster) {
     api::RequestContext context;
     context.rng = &rng;
     context.ns = key.ns;
+    context.version = version;
     context.fieldValidation = api::FieldValidation::AsBefore; // It has been accepted already.
     if (kind == api::Kind::Other)
         api::custom::describeKind(context, cluster.table, api::codec::textAt(written, "apiVersion"),

@@ -4,6 +4,7 @@
 // object, only its stored form is. What the two do not differ in stays as it was written.
 #pragma once
 
+#include "api/version.h"
 #include "base/json.h"
 #include "store/value.h"
 
@@ -11,7 +12,7 @@ namespace maqueta::manifest {
 
 // Returns what asManifest() would give right after `written` was applied, or null if it is no
 // object. The cluster only supplies the definitions of custom kinds.
-base::Json storedForm(const base::Json& written, const store::Root& cluster);
+base::Json storedForm(const base::Json& written, const store::Root& cluster, api::Version version);
 
 // Returns `written` with the changes that lead from `before` to `after`.
 base::Json withChanges(const base::Json& written, base::Json before, base::Json after);

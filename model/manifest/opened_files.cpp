@@ -216,7 +216,8 @@ private:
             change.edits.push_back(edit.number);
         }
         const Json now = live.original->asAsked(*live.object);
-        const Json before = storedForm(entry.known, cluster_), meant = storedForm(edited, cluster_);
+        const Json before = storedForm(entry.known, cluster_, originals_.version()),
+                   meant = storedForm(edited, cluster_, originals_.version());
         if (before.is_null()) return out_.unwritten.push_back(change.object);
         const Json inEffect = meant.is_null() ? before : changesInEffect(before, meant, now);
         // Where all of it took effect, the file gets the person's own spelling.

@@ -68,12 +68,12 @@ Json Original::asAsked(Json manifest) const {
 
 Json Original::changedTo(const Json& manifest, const store::Root& cluster) const {
     if (edits.empty() && !requested) return *object;
-    const Json before = storedForm(*object, cluster);
+    const Json before = storedForm(*object, cluster, version);
     return before.is_null() ? manifest : withChanges(*object, before, asAsked(manifest));
 }
 
 std::string Original::textOf(const Json& manifest, const store::Root& cluster) const {
-    if (withChanges(*object, storedForm(*object, cluster), manifest) != *object) return {};
+    if (withChanges(*object, storedForm(*object, cluster, version), manifest) != *object) return {};
     // The line break may change a last block of text, and a document may have been tampered with.
     std::string whole(text);
     if (!whole.ends_with('\n')) whole += '\n';
@@ -84,7 +84,8 @@ std::string Original::textOf(const Json& manifest, const store::Root& cluster) c
 
 Original& Originals::entryOf(const cluster::EditedObject& object) {
     const cluster::EditedObject key = keyOfOriginal(object);
-    return originals_.try_emplace(key, Original{.place = originals_.size(), .first = key})
+    return originals_
+        .try_emplace(key, Original{.place = originals_.size(), .first = key, .version = version_})
         .first->second;
 }
 
@@ -92,7 +93,7 @@ Original& Originals::entryOf(const cluster::EditedObject& object) {
 Original& Originals::noteCreation(const Json& manifest) {
     Original& original = entryOf(cluster::objectOf(manifest));
     if (original.renamed) {
-        original = {.place = originals_.size(), .first = original.first};
+        original = {.place = originals_.size(), .first = original.first, .version = version_};
         original.first.name += '\'';
     }
     original.created = true;
@@ -216,6 +217,8 @@ void Originals::add(const cluster::Intervention& act, std::uint64_t number) {
         noteDeletion(one->kind, one->ns, one->name);
     if (const auto* one = std::get_if<cluster::UndoRollout>(&act))
         entryOf({"Deployment", one->ns, one->name}).requested = true;
+    if (const auto* one = std::get_if<cluster::ResizePod>(&act))
+        for (Original* original : named("pods", one->ns, one->name)) original->requested = true;
     if (const auto* one = std::get_if<cluster::SetImage>(&act))
         for (Original* original : named(one->kind, one->ns, one->name))
             original->edits.push_back(edit);

@@ -9,6 +9,7 @@
 
 #include "acts/edit_summary.h"
 #include "acts/intervention.h"
+#include "api/version.h"
 #include "store/value.h"
 
 #include <map>
@@ -41,6 +42,7 @@ struct Original {
     bool requested = false; // A client's request or a restore may have changed it.
     bool deleted = false;   // A person asked for that, under this name.
     bool renamed = false;
+    api::Version version = {}; // of the cluster, which may have dropped fields of `object`
 
     // Returns the manifest without a number of replicas that nobody asked for.
     base::Json asAsked(base::Json manifest) const;
@@ -53,6 +55,10 @@ struct Original {
 
 class Originals {
 public:
+    Originals() = default;
+    explicit Originals(api::Version version) : version_(version) {}
+    api::Version version() const { return version_; }
+
     // Actions are added in their order, and have to outlive this.
     void add(const cluster::Intervention& act, std::uint64_t number);
     // The cluster has objects that no action names, such as those of an import.
@@ -79,6 +85,7 @@ private:
     void addRequest(const cluster::ClientRequest& request);
 
     std::map<cluster::EditedObject, Original> originals_;
+    api::Version version_;
     bool omitNamespace_ = false;
     bool complete_ = true;
 };

@@ -117,13 +117,17 @@ std::vector<ToldRemark> Review::remarks() const {
 
 void Review::remarkFor(const store::Root& cluster) {
     const Present others(cluster, accepted);
-    for (ReviewedObject& object : accepted)
-        object.remarks = api::remarksOn(object.manifest.json, &others);
+    for (ReviewedObject& object : accepted) {
+        object.remarks = api::remarksOn(object.manifest.json, &others, version);
+        for (const api::Remark& remark : object.remarks)
+            needed = std::max(needed, remark.keptBy.value_or(version));
+    }
 }
 
 Review review(std::vector<ManifestObject> manifests, const store::Root* cluster,
-              Definitions definitions) {
+              Definitions definitions, api::Version version) {
     Review out;
+    out.version = out.needed = version;
     // The sentence does not say this field. The window puts it above the refusal.
     const auto refuse = [&](const ManifestObject& object, std::string_view pointer,
                             base::Sentence why) {
@@ -142,11 +146,15 @@ Review review(std::vector<ManifestObject> manifests, const store::Root* cluster,
     }
     std::stable_partition(asked.begin(), asked.end(),
                           [](const auto& pair) { return cluster::comesFirst(pair.second); });
-    cluster::DryRun run(cluster);
+    cluster::DryRun run(cluster, version);
     for (auto& [manifest, request] : asked) {
         const auto refusal = run.apply(request);
         if (refusal && !(refusal->unknownKind && definitions == Definitions::OthersMayExist)) {
-            refuse(manifest, pointerOfField(refusal->field), base::verbatim(refusal->message));
+            base::Sentence why = base::verbatim(refusal->message);
+            if (refusal->acceptedBy)
+                why = api::withAdviceToChoose(*refusal->acceptedBy, std::move(why));
+            out.needed = std::max(out.needed, refusal->acceptedBy.value_or(version));
+            refuse(manifest, pointerOfField(refusal->field), std::move(why));
             continue;
         }
 

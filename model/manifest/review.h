@@ -46,6 +46,9 @@ struct Review {
     std::vector<ReviewedObject> accepted; // in the order in which they are applied
     std::vector<base::Error> refused;     // each with its place
     std::vector<base::Error> warnings;    // of the readers of files
+    api::Version version;                 // of the cluster
+    api::Version
+        needed; // The oldest one, from `version` on, that refuses and drops as little as any.
 
     // Nothing stands in the way, and there is nothing that a person should know first. Most files
     // have an image that the model does not know, so that alone is no reason to ask.
@@ -64,6 +67,6 @@ enum class Definitions : std::uint8_t { AllKnown, OthersMayExist };
 // `cluster` is what stands in the store at that moment: objects that are there are changed, not
 // created. Without it the cluster does not run yet, and nothing is said about what it may lack.
 Review review(std::vector<ManifestObject> manifests, const store::Root* cluster,
-              Definitions definitions = Definitions::AllKnown);
+              Definitions definitions = Definitions::AllKnown, api::Version version = {});
 
 } // namespace maqueta::manifest

@@ -172,13 +172,14 @@ void Kubelet::onPod(const api::Versioned& before, const api::Versioned& now, Wor
     const bool ending = !heard && !p.object().meta.terminating() && now->meta.terminating();
     const bool sooner = !heard && p.stage == PodStage::Terminating &&
                         p.object().meta.deletionGraceSeconds != now->meta.deletionGraceSeconds;
-    const bool spec = !heard && !p.object().spec.shares(now.as<api::Pod>().spec);
+    const bool spec = !heard && !now.as<api::Pod>().spec.shares(
+                                    p.resize.identity() ? p.resize->wanted : p.object().spec);
     const bool marks = !heard && p.stage == PodStage::Syncing &&
                        (p.pod->meta.labels != now->meta.labels ||
                         p.pod->meta.annotations != now->meta.annotations);
     const bool gates = !heard && p.stage == PodStage::Syncing && p.reported &&
                        closedGates(p.object()) != closedGates(now.as<api::Pod>());
-    p.pod = now;
+    takePod(p, now);
     if (heard) {
         // Pods that a dump or a saved state shows at work are no news.
         if ((!config_->like && !resumed_) || (!s.runtime.find(p.uid) && !p.object().finished()))
@@ -197,7 +198,8 @@ void Kubelet::onPod(const api::Versioned& before, const api::Versioned& now, Wor
     if (sooner) stopContainers(p, s);
     if (spec && p.stage == PodStage::Syncing) {
         p.containers.resize(std::max(p.containers.size(), countWithEphemeral(*p.object().spec)));
-        p.retryAt = s.now;
+        // A resize takes the runtime about as long as a start.
+        p.retryAt = p.resize.identity() ? s.now + options_->containerStart : s.now;
     }
     if (marks) InsideWorker(*this, p, s).planRefresh(s.now);
     if (ending || sooner || spec || p.insideDueAt() <= s.now || p.reportAt < sim::Time::never() ||

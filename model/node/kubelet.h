@@ -5,7 +5,7 @@
 // ends. Containers, images and addresses are in the machine's Runtime, which outlives it. Work that
 // would have no observable effect (probes that succeed, a status that did not change, relists that
 // find nothing) is not done: its result is computed when it matters, so a quiet node costs one
-// timer and one call per Lease renewal. (pkg/kubelet of Kubernetes 1.32.)
+// timer and one call per Lease renewal. (pkg/kubelet)
 #pragma once
 
 #include "api/metrics/node_metrics.h"
@@ -158,6 +158,11 @@ private:
     std::optional<Rejection> rejectionFor(std::uint32_t number, const PodState& p) const;
 
     void watchProbes(PodState& p, const PodRecord* record, sim::Time passBefore, Work& s);
+
+    // pod/resize.cpp: resizing in place
+    static void takePod(PodState& p, const api::Versioned& now);
+    api::Condition obstacleToResize(const PodState& p, const Work& s) const;
+    void tryResize(PodState& p, Work& s);
 
     // pod/mounts.cpp: what a pod needs from the API before it can start
     bool hasMounts(std::uint32_t number, PodState& p, Work& s);

@@ -18,7 +18,7 @@ base::Ref<api::Request> nodeRequest(api::Verb verb, const Text& name) {
 } // namespace
 
 NodeFacts Kubelet::facts(const Work& s) const {
-    return {s.runtime.networkReady(), memoryPressure_, s.runtime.boots(), s.now};
+    return {s.runtime.networkReady(), memoryPressure_, s.runtime.boots(), s.now, options_->version};
 }
 
 void Kubelet::registerNode(Work& s) {

@@ -26,8 +26,8 @@ std::string uuid(std::string_view of, std::uint64_t number) {
     return buffer;
 }
 
-base::JsonRef info(const api::Node& node, const NodeConfig& config, std::uint32_t boots) {
-    const Text boot = bootId(config, boots);
+base::JsonRef info(const api::Node& node, const NodeConfig& config, const NodeFacts& facts) {
+    const Text boot = bootId(config, facts.boots);
     if (reportedBootId(node) == boot) return node.statusRest;
     base::Json rest = node.statusRest ? node.statusRest->value : base::Json::object();
     if (config.like) {
@@ -40,8 +40,8 @@ base::JsonRef info(const api::Node& node, const NodeConfig& config, std::uint32_
                         {"kernelVersion", config.kernelVersion.str()},
                         {"osImage", config.osImage.str()},
                         {"containerRuntimeVersion", config.runtimeVersion.str()},
-                        {"kubeletVersion", config.kubeletVersion.str()},
-                        {"kubeProxyVersion", config.kubeletVersion.str()},
+                        {"kubeletVersion", facts.version.release().kubernetes},
+                        {"kubeProxyVersion", facts.version.release().kubernetes},
                         {"operatingSystem", "linux"},
                         {"architecture", "amd64"}};
     std::erase(machine, '-');
@@ -225,7 +225,7 @@ void setStatus(api::Node& node, const NodeConfig& config, const KubeletOptions& 
         setResourcesAsInDump(node, config);
     else
         setResources(node, config, options);
-    node.statusRest = info(node, config, facts.boots);
+    node.statusRest = info(node, config, facts);
     if (isOriginal(config)) return setConditionsAsInDump(node, *config.like, facts);
     const std::vector<api::NodeAddress> addresses{{"InternalIP", config.ip.text()},
                                                   {"Hostname", config.name}};

@@ -14,6 +14,7 @@ struct NodeFacts {
     bool memoryPressure = false;
     std::uint32_t boots = 0;
     sim::Time now;
+    api::Version version = {};
 };
 
 // The node as it is registered the first time.

@@ -92,6 +92,13 @@ struct ProbeFailed {
     Text container;
     Text probe;
 };
+// What has become of a resize. The reason is empty when the containers run on with their new size,
+// and otherwise RestartContainer, Deferred, Infeasible or Error.
+struct PodResized {
+    PodName pod;
+    Text reason;
+    Text message;
+};
 struct PodReady {
     PodName pod;
 };
@@ -120,6 +127,6 @@ struct MemoryPressureChanged {
 using Note = std::variant<NodeRegistered, PodSeen, PodAdmitted, PodRejected, SandboxStarted,
                           ImagePulling, ImagePulled, ImagePullFailed, ContainerStarted,
                           ContainerEnded, BackOffStarted, ProbeFailed, PodReady, PodStopping,
-                          PodStopped, OrphanEnded, PodEvicted, MemoryPressureChanged>;
+                          PodStopped, OrphanEnded, PodEvicted, MemoryPressureChanged, PodResized>;
 
 } // namespace maqueta::node

@@ -4,6 +4,7 @@
 
 #include "api/kinds/node.h"
 #include "api/meta.h"
+#include "api/version.h"
 #include "network/address.h"
 #include "node/images.h"
 #include "sim/time.h"
@@ -18,6 +19,8 @@ using api::Text;
 struct Imported; // imported.h
 
 struct KubeletOptions {
+    api::Version version;
+
     // Node status: computed this often, posted when it changed or when reportPeriod has passed
     // (pkg/kubelet/apis/config/v1beta1/defaults.go; jitter: kubelet.go, Run).
     sim::Duration nodeStatusUpdatePeriod = sim::seconds(10);
@@ -124,7 +127,6 @@ struct NodeConfig {
     std::int64_t memoryBytes = 16LL << 30;
     std::int64_t storageBytes = 100LL << 30;
     std::int32_t maxPods = 110;
-    Text kubeletVersion = "v1.32.13";
     Text osImage = "Debian GNU/Linux 12 (bookworm)";
     Text kernelVersion = "6.1.0-28-amd64";
     Text runtimeVersion = "containerd://1.7.24";

@@ -1,6 +1,7 @@
 #include "node/runtime.h"
 
 #include "api/kinds/workloads/pod_annotations.h"
+#include "api/names.h"
 #include "base/check.h"
 #include "base/strings.h"
 #include "network/ip_range.h"
@@ -252,6 +253,16 @@ bool Runtime::setUsage(std::string_view uid, std::string_view container, std::in
     if (record->memoryLimitBytes > 0 && memoryBytes > record->memoryLimitBytes)
         crash(uid, container, killedExitCode, ExitReason::OomKilled, now);
     return true;
+}
+
+void Runtime::setLimits(std::string_view uid, std::string_view container,
+                        const api::ResourceList& limits, sim::Time now) {
+    ContainerRecord* record = editRunning(uid, container, now);
+    if (!record) return;
+    record->memoryLimitBytes = limits.value(api::names::memory);
+    if (const std::int32_t inside = find(uid)->inside; inside >= 0)
+        editInside(inside).sandbox.setLimits(container, boundedCpu(limits.milliCpu()),
+                                             record->memoryLimitBytes);
 }
 
 void Runtime::setVisitsUse(std::string_view uid, std::string_view container,

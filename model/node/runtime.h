@@ -6,6 +6,7 @@
 // Owned by the cluster's machine, copied with the world.
 #pragma once
 
+#include "api/condition.h"
 #include "api/meta.h"
 #include "api/metrics/pod_metrics.h"
 #include "network/address.h"
@@ -209,6 +210,8 @@ public:
                ExitReason reason, sim::Time now);
     bool setUsage(std::string_view uid, std::string_view container, std::int32_t cpuMilli,
                   std::int64_t memoryBytes, sim::Time now);
+    void setLimits(std::string_view uid, std::string_view container,
+                   const api::ResourceList& limits, sim::Time now);
     void setVisitsUse(std::string_view uid, std::string_view container, std::int32_t cpuMilli);
     bool setAnswering(std::string_view uid, std::string_view container, Answers answers,
                       sim::Time now);

@@ -8,6 +8,7 @@
 
 #include "acts/intervention.h"
 #include "acts/topology.h"
+#include "api/version.h"
 #include "machines/etcd/quorum.h"
 #include "machines/reporter/drains.h"
 #include "machines/timeouts.h"
@@ -127,6 +128,7 @@ struct Picture {
     ~Picture();
 
     sim::Time now;
+    api::Version version; // of Kubernetes
     PictureScope scope;
     std::vector<std::string> namespaces; // all that there are
     std::vector<MachinePicture>

@@ -31,6 +31,7 @@ public:
     Picture paint(PodPictures& pods, const base::Ref<const traffic::Known>& known,
                   const Signs& signs, const PictureScope& scope) {
         picture_.now = w_.now();
+        picture_.version = w_.configuration().version();
         picture_.scope = scope;
         picture_.restoring = w_.restoring();
         picture_.timeouts = w_.timeouts();

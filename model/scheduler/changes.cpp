@@ -1,6 +1,7 @@
 // What the informers tell the scheduler, and which pods are tried again for it
 // (pkg/scheduler/eventhandlers.go).
 #include "api/kinds/node.h"
+#include "api/kinds/pod_resize.h"
 #include "scheduler/scheduler.h"
 
 #include <array>
@@ -116,6 +117,9 @@ void Scheduler::onPlacedPod(const api::Versioned& before, const api::Versioned& 
     cache_.updatePod(was, is);
     if (was->meta.labels != is->meta.labels || was->meta.terminating() != is->meta.terminating())
         retryAfter(AssignedPodUpdate, nullptr, out);
+    // A pod that is made smaller frees room, as one that goes does.
+    if (is->meta.generation > 1 && api::podRequests(*was) != api::podRequests(*is))
+        retryAfter(AssignedPodDelete, nullptr, out);
 }
 
 void Scheduler::onWaitingPod(const api::Versioned& now, Outbox& out) {

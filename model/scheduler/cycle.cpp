@@ -187,8 +187,7 @@ void Scheduler::fail(QueuedPod queued, const Framework& framework, const Search&
                      Outbox& out) {
     const PodRef ref = refOf(queued.object());
     const Preemption preemption = postFilter(framework, found, out.now());
-    std::string message = found.message();
-    if (const std::string more = preemption.message(); !more.empty()) message += " " + more;
+    const std::string message = found.message(preemption.message());
     const std::uint32_t plugins = rejectors(framework, found);
     const DecisionRef decision = summary(found, {});
     const Text node =

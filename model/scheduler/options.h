@@ -3,11 +3,14 @@
 #pragma once
 
 #include "api/meta.h"
+#include "api/version.h"
 #include "sim/time.h"
 
 namespace maqueta::scheduler {
 
 struct SchedulerOptions {
+    api::Version version;
+
     api::Text identity; // of the leader election: "control-plane-1_<uid>"
     // component-base/config/v1alpha1/defaults.go
     bool leaderElect = true; // false: it leads from the start, as a test's scheduler does

@@ -160,6 +160,7 @@ Cache Scheduler::readCache() const {
 
 Listers Scheduler::listers() const {
     Listers all;
+    all.version = options_.version;
     for (const api::Kind kind : Listers::kinds) {
         store::Table table = client_.informer(kind)->table;
         if (!promised_.empty()) overlayPromises(kind, table);

@@ -202,6 +202,16 @@ void Sandbox::killAt(std::string_view container, sim::Time at) {
         edit().groups[*index].killAt = std::min(read().groups[*index].killAt, at);
 }
 
+void Sandbox::setLimits(std::string_view container, std::int32_t cpuMilli,
+                        std::int64_t memoryBytes) {
+    const auto index = read().indexOf(container);
+    if (!index) return;
+    ContainerConfig& config = edit().containers[*index].config.write();
+    config.cpuLimitMilli = cpuMilli;
+    config.memoryLimitBytes = memoryBytes;
+    edit().groups[*index].toldCpuMilli = -1; // Its use is told anew.
+}
+
 void Sandbox::killAll() {
     SandboxState& state = edit();
     for (std::size_t i = 0; i < state.containers.size(); ++i)

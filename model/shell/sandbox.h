@@ -123,6 +123,7 @@ struct Host {
     Volumes& volumes;
     Budget* budget = nullptr; // Without one, only the limits of a single pod hold.
     SharedContents* contents = nullptr;
+    std::string_view etcdVersion = {}; // of the cluster, whose tools it has
 };
 
 // A container's state, which outlasts its run.
@@ -165,6 +166,7 @@ public:
     // Ends all its processes at that moment, with no Exited. An earlier moment replaces a later
     // one.
     void killAt(std::string_view container, sim::Time at);
+    void setLimits(std::string_view container, std::int32_t cpuMilli, std::int64_t memoryBytes);
     void killAll(); // for a power loss: immediate, and reports no effects
     const std::vector<ContainerState>& containers() const;
     const ContainerState* container(std::string_view name) const;

@@ -1,5 +1,6 @@
 #include "story/conclusion.h"
 
+#include "base/quantity.h"
 #include "base/strings.h"
 #include "story/machine_conclusions.h"
 #include "story/obstacles.h"
@@ -66,6 +67,40 @@ Conclusion afterFollowing(const Story& story) {
             {MAQUETA_TEXT("Story", "Every request goes through these steps.")}};
 }
 
+// The pod may have no node yet, or its kubelet may not hear.
+Conclusion afterResizeIsStored(const Beat& answer) {
+    if (answer.get(field::unchanged))
+        return {Outcome::Met, {MAQUETA_TEXT("Story", "The pod has that size already.")}};
+    return {Outcome::Partly,
+            {MAQUETA_TEXT("Story", "The pod's record has the new size.")},
+            {MAQUETA_TEXT("Story", "No kubelet has changed a container for it.")}};
+}
+
+Conclusion afterResize(const Story& story, const Picture& now) {
+    const Step* resized = stepAt(story, Milestone::Resized);
+    const Step* last = resized ? resized : stepAt(story, Milestone::ResizeWaits);
+    const cluster::PodPicture* pod =
+        last ? now.pod(story.followed.ns, story.followed.name) : nullptr;
+    if (!pod) return story.answer && !last ? afterResizeIsStored(*story.answer) : stateOf(now);
+    if (!resized)
+        return {last->beat->get(field::reason) == "Infeasible" ? Outcome::Failed : Outcome::Partly,
+                {MAQUETA_TEXT("Story", "The pod runs on with its old size.")},
+                {MAQUETA_TEXT("Story",
+                              "Its record says what you ask for. Its status says what it has.")}};
+    return {
+        Outcome::Met,
+        {MAQUETA_TEXT("Story", "The same pod now requests {cpu} CPU and {memory} of memory."),
+         {{"cpu", base::Quantity::fromMilli(pod->cpuMilli).text()},
+          {"memory", base::Quantity::fromBytes(pod->memory).text()}}},
+        pod->workloadKind == "Pod"
+            ? Sentence{}
+            : Sentence{
+                  MAQUETA_TEXT(
+                      "Story",
+                      "The template of {name} has not changed, so a new pod gets the old size."),
+                  {{"name", pod->workload}}}};
+}
+
 Conclusion ofGoal(const Story& story, const Picture& now) {
     switch (story.goal) {
     case Goal::Request: return story.answer ? afterRequest(story, now) : Conclusion{};
@@ -83,6 +118,7 @@ Conclusion ofGoal(const Story& story, const Picture& now) {
     case Goal::Restore: return afterRestore(story, now);
     case Goal::Load: return afterLoad(story, now);
     case Goal::Follow: return afterFollowing(story);
+    case Goal::Resize: return afterResize(story, now);
     case Goal::Other: break;
     }
     return stateOf(now);

@@ -93,6 +93,7 @@ void noteAnswer(Story& story, const Beat& beat) {
 Goal firstGoalOf(const Beat& action) {
     using enum cluster::ActEffect;
     if (action.kind != BeatKind::Acted) return Goal::Other;
+    if (effectOf(action) == Resizes) return Goal::Resize;
     if (action.get(field::isRequest)) return Goal::Request;
     switch (effectOf(action)) {
     case VisitorsCome:

@@ -21,7 +21,7 @@ inline constexpr Goals programs(Goal::Deploy, Goal::Update, Goal::Program, Goal:
 inline constexpr Goals placing(machines, Goal::Request, Goal::Deploy, Goal::Update, Goal::Replace,
                                Goal::Drain, Goal::Load);
 inline constexpr Goals all(requests, machines, Goal::Other, Goal::Snapshot, Goal::Restore,
-                           Goal::Load, Goal::Program, Goal::Follow);
+                           Goal::Load, Goal::Program, Goal::Follow, Goal::Resize);
 
 template <ActEffect effect>
 bool isAct(const Beat& b) {

@@ -260,6 +260,36 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT("Story", "The [kubelet] of {node} gets no good answer from {workload}."),
      MAQUETA_TEXT("Story",
                   "Its probe ({probe}) has failed too often, so the kubelet ends the container.")},
+    // A pod that is resized.
+    {BeatKind::PodResized, When(field::reason, "Deferred"), Goals(Resize), Milestone::ResizeWaits,
+     Move::Hears, MAQUETA_TEXT("Story", "The resize has to wait"),
+     MAQUETA_TEXT("Story", "The [kubelet] of {node} has no room for the new size now."),
+     MAQUETA_TEXT(
+         "Story",
+         "Other pods have asked for that room. It tries again when they need less (Deferred).")},
+    {BeatKind::PodResized, When(field::reason, "Infeasible"), Goals(Resize), Milestone::ResizeWaits,
+     Move::Hears, MAQUETA_TEXT("Story", "The new size never fits"),
+     MAQUETA_TEXT("Story", "The [kubelet] of {node} refuses the new size."),
+     MAQUETA_TEXT("Story",
+                  "It is more than the whole node has (Infeasible), and a pod never moves.")},
+    {BeatKind::PodResized, When(field::reason, "Error"), Goals(Resize), Milestone::ResizeWaits,
+     Move::Hears, MAQUETA_TEXT("Story", "The limit is below the use"),
+     MAQUETA_TEXT("Story", "The [kubelet] of {node} does not lower the memory limit."),
+     MAQUETA_TEXT(
+         "Story",
+         "The container uses more than that, and would be killed. The kubelet tries again.")},
+    {BeatKind::PodResized, When(field::reason, "RestartContainer"), Goals(Resize),
+     Milestone::Resized, Move::Hears, MAQUETA_TEXT("Story", "A container restarts"),
+     MAQUETA_TEXT("Story", "The [kubelet] of {node} restarts a container with the new size."),
+     MAQUETA_TEXT(
+         "Story",
+         "Its resizePolicy asks for that, because some programs read their limits only once.")},
+    {BeatKind::PodResized, When(field::reason, ""), Goals(Resize), Milestone::Resized, Move::Hears,
+     MAQUETA_TEXT("Story", "The kubelet resizes it"),
+     MAQUETA_TEXT("Story", "The [kubelet] of {node} gives the running pod its new size."),
+     MAQUETA_TEXT(
+         "Story",
+         "The node has room for it. No container restarts, and the pod keeps its address.")},
     // A request that is followed. Its answer is the conclusion.
     {BeatKind::RequestStep, isInnerFailure, all, Milestone::InnerFailure, Move::Routes,
      MAQUETA_TEXT("Story", "A call behind it fails"),

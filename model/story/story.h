@@ -38,7 +38,8 @@ enum class Goal : std::uint8_t {
     Restore,
     Load,
     Program, // The program in a pod crashes, hangs or recovers.
-    Follow   // One request through the network.
+    Follow,  // One request through the network.
+    Resize   // A pod gets other requests or limits, in place.
 };
 
 // A story tells each of these once at most.
@@ -70,6 +71,8 @@ enum class Milestone : std::uint8_t {
     Scheduled,
     Started,
     Failed,
+    ResizeWaits,
+    Resized,
     // These concern a request that is followed.
     Endpoint,
     Policy,

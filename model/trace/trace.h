@@ -163,6 +163,7 @@ struct Transit {
                             it ends), how (the last two as words) */                               \
     X(BackOff)           /* node, container, image, reason, until, seconds */                      \
     X(ProbeFailed)       /* node, container, probe (Readiness, Liveness, Startup) */               \
+    X(PodResized)        /* node, reason (of node::PodResized), message */                         \
     X(PodReady)          /* node, image, ip */                                                     \
     X(PodNotReady)       /* node, image */                                                         \
     X(PodStopping)       /* node, seconds (of grace) */                                            \

@@ -13,14 +13,18 @@ namespace {
 // (pkg/proxy/topology.go).
 class UsableBackends {
 public:
-    // When a node is given, only its endpoints count. A zone counts while an endpoint is for it.
+    // When a node is given, only its endpoints count. The client's node, or else its zone,
+    // counts while an endpoint has a hint for it.
     UsableBackends(const Service& service, const ServicePort& port, const Text* node,
-                   const Text* zone = nullptr)
-        : service_(service), node_(node), zone_(zone) {
+                   const Text* zone = nullptr, const Text* client = nullptr)
+        : service_(service), node_(node), client_(client) {
         const auto any = [&] {
             for (const Backend& backend : port.backends) count_ += contains(backend);
             return count_ > 0;
         };
+        if (client_ && any()) return;
+        client_ = nullptr;
+        zone_ = zone;
         if (zone_ && any()) return;
         zone_ = nullptr;
         if (any()) return;
@@ -31,6 +35,7 @@ public:
     bool contains(const Backend& backend) const {
         const Endpoint& endpoint = service_.endpoints[backend.endpoint];
         if (node_ && !(endpoint.node == *node_)) return false;
+        if (client_ && !base::isAmong(*client_, endpoint.forNodes)) return false;
         if (zone_ && !base::isAmong(*zone_, endpoint.forZones)) return false;
         return ending_ ? endpoint.serving && endpoint.terminating : endpoint.ready;
     }
@@ -38,7 +43,8 @@ public:
 private:
     const Service& service_;
     const Text* node_;
-    const Text* zone_;
+    const Text* client_;
+    const Text* zone_ = nullptr;
     bool ending_ = false;
     std::size_t count_ = 0;
 };
@@ -81,7 +87,8 @@ private:
     Route toBackends(const Service& service, const ServicePort& port, bool local,
                      const Text& node) {
         const UsableBackends usable(service, port, local ? &node : nullptr,
-                                    service.hinted && !local ? zoneOf(node) : nullptr);
+                                    service.hinted && !local ? zoneOf(node) : nullptr,
+                                    service.hintedByNode && !local ? &node : nullptr);
         if (usable.count() == 0)
             return fail(local && UsableBackends(service, port, nullptr).count() > 0
                             ? Fate::NoLocalEndpoints

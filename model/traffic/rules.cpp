@@ -52,6 +52,8 @@ void addSlice(const api::EndpointSlice& slice, Service& service,
                  given.hostname, given.ready, given.serving, given.terminating});
             for (const api::ForZone& zone : given.forZones)
                 service.endpoints.back().forZones.push_back(zone.name);
+            for (const api::ForZone& node : given.forNodes)
+                service.endpoints.back().forNodes.push_back(node.name);
         }
         for (const api::EndpointPort& port : slice.ports)
             for (ServicePort& each : service.ports)
@@ -121,6 +123,8 @@ void Rules::readAnew(const Name& name, const store::Table& objects) {
         addSlice(api::readEndpointSlice(*slice.value()), service, indexes);
     service.hinted = std::ranges::none_of(
         service.endpoints, [](const Endpoint& one) { return one.ready && one.forZones.empty(); });
+    service.hintedByNode = std::ranges::none_of(
+        service.endpoints, [](const Endpoint& one) { return one.ready && one.forNodes.empty(); });
     setListed(name, sim::Cow<Service>(std::move(service)), true);
 }
 

@@ -25,7 +25,7 @@ struct Endpoint {
     bool ready = true;
     bool serving = true;
     bool terminating = false;
-    std::vector<Text> forZones = {}; // Topology hints.
+    std::vector<Text> forZones = {}, forNodes = {}; // Topology hints.
 };
 
 struct Backend {
@@ -53,6 +53,7 @@ struct Service {
     bool localOutside = false; // externalTrafficPolicy: Local
     bool sticky = false;       // a client stays with its pod
     bool hinted = false;       // every ready endpoint has hints for zones
+    bool hintedByNode = false; // and for nodes
     std::vector<ServicePort> ports;
     std::vector<Endpoint> endpoints;
 

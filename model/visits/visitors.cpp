@@ -66,6 +66,8 @@ ServingPod::ServingPod(const api::Pod& pod, network::MachineId on)
     , address(network::readIp(pod.status.podIp))
     , usualResolver(traffic::hasUsualResolver(pod)) {
     for (const api::Container& c : pod.spec->containers) cpuLimit += c.limits.milliCpu();
+    if (const std::int64_t own = api::podLevelResources(*pod.spec).limits.milliCpu(); own > 0)
+        cpuLimit = cpuLimit > 0 ? std::min<std::int64_t>(cpuLimit, own) : own;
     if (const base::Text* note = pod.meta.annotations.find(callsNote))
         for (const std::string_view call : splitCalls(*note)) calls.push_back(readCall(call));
 }

@@ -1,3 +1,4 @@
+#include "api/kinds/pod_resize.h"
 #include "api/kinds/workloads/apps.h"
 #include "api/names.h"
 #include "api/selectors/node_place.h"
@@ -23,7 +24,7 @@ void sumRequests(const api::ClusterView& view, std::vector<NodeLoad>& nodes, Loa
         if (!node || (when == &NodeLoad::after && node->state == NodeLoad::State::Lost)) continue;
         // No sum of absurd requests may overflow.
         constexpr std::int64_t most = INT64_MAX / 2;
-        const Load asked = loadOf(api::podRequests(*pod->spec));
+        const Load asked = loadOf(api::podRequests(*pod));
         Load& sum = node->*when;
         sum.cpuMilli = std::min(most, sum.cpuMilli + std::min(most, asked.cpuMilli));
         sum.memoryBytes = std::min(most, sum.memoryBytes + std::min(most, asked.memoryBytes));

@@ -23,7 +23,7 @@ constexpr std::int64_t mostFitted = 150'000;
 Fitting::Fitting(const cluster::World& world, const Workload& workload,
                  const std::vector<base::Json>& manifests)
     : table_(world.storeRoot().table)
-    , admission_(world.configuration().apiServer.admissionOptions)
+    , server_(world.configuration().apiServer)
     , placer_(world)
     , owner_(objectOf(table_, workload)) {
     const base::Ref<api::Pod> pod =
@@ -103,7 +103,8 @@ api::ObjectRef Fitting::admit(const api::ObjectRef& pod, const base::Json& manif
     sim::Rng rng(1);
     api::RequestContext context;
     context.rng = &rng;
-    context.admissionOptions = admission_;
+    context.admissionOptions = server_.admissionOptions;
+    context.version = server_.version;
     context.source = &source;
     context.fieldValidation = api::FieldValidation::Strict; // as with kubectl
     context.ns = pod ? pod->meta.ns : api::Text(api::idOf(manifest).ns);

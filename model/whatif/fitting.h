@@ -4,7 +4,7 @@
 // 40,000 pods take half an hour of simulated time.
 #pragma once
 
-#include "api/admission/options.h"
+#include "api/serving/options.h"
 #include "whatif/placer.h"
 
 namespace maqueta::whatif {
@@ -31,7 +31,7 @@ private:
     void stop(std::string limit, std::string message, const std::string& pool = {});
 
     store::Table table_;
-    api::admission::Options admission_;
+    api::ServerOptions server_;
     Placer placer_;
     api::ObjectRef owner_;
     api::ObjectRef model_; // A pod that has passed admission.

@@ -80,6 +80,7 @@ std::string commonestPool(const std::vector<const api::Node*>& nodes) {
 Placer::Placer(const cluster::World& world)
     : scoring_(static_cast<scheduler::Scoring>(world.configuration().scheduler.scoring)) {
     const api::ClusterView view = world.storeRoot();
+    listers_.version = world.configuration().version();
     for (const api::Kind kind : scheduler::Listers::kinds) listers_.set(kind, view.table());
     for (const api::Node* node : view.all<api::Node>()) {
         base::Ref<const api::Node> kept(node);

@@ -814,6 +814,14 @@
         <source>cannot start: {reason}</source>
         <translation>no puede arrancar: {reason}</translation>
     </message>
+    <message>
+        <source>has its new size</source>
+        <translation>tiene su nuevo tamaño</translation>
+    </message>
+    <message>
+        <source>keeps its size: {message}</source>
+        <translation>conserva su tamaño: {message}</translation>
+    </message>
 </context>
 <context>
     <name>Board</name>
@@ -6672,14 +6680,6 @@
         <translation>El volcado oculta las direcciones de {count} {count|objeto|objetos}.</translation>
     </message>
     <message>
-        <source>Kubernetes 1.32 does not have these fields, so they were dropped: {list}.</source>
-        <translation>Kubernetes 1.32 no tiene estos campos, así que se descartaron: {list}.</translation>
-    </message>
-    <message>
-        <source>These versions were converted to those of Kubernetes 1.32: {list}.</source>
-        <translation>Estas versiones se convirtieron a las de Kubernetes 1.32: {list}.</translation>
-    </message>
-    <message>
         <source>Namespaces are missing from the dump: {names}.</source>
         <translation>Faltan namespaces en el volcado: {names}.</translation>
     </message>
@@ -6776,8 +6776,8 @@
         <translation>{count} {count|objeto está cifrado|objetos están cifrados} en etcd y no se {count|puede|pueden} leer.</translation>
     </message>
     <message>
-        <source>{count} {count|object|objects} in etcd {count|has|have} a binary form that Kubernetes 1.32 does not know.</source>
-        <translation>{count} {count|objeto|objetos} de etcd {count|tiene|tienen} un formato binario que Kubernetes 1.32 no conoce.</translation>
+        <source>{count} {count|object|objects} in etcd {count|has|have} a binary form that Maqueta does not know.</source>
+        <translation>{count} {count|objeto|objetos} de etcd {count|tiene|tienen} un formato binario que Maqueta no conoce.</translation>
     </message>
     <message>
         <source>The dump breaks off inside a log. The namespaces after it are missing.</source>
@@ -6806,6 +6806,18 @@
     <message>
         <source>These links lead out of the archive, so objects may be missing: {list}.</source>
         <translation>Estos enlaces salen del archivo comprimido, así que pueden faltar objetos: {list}.</translation>
+    </message>
+    <message>
+        <source>The cluster has Kubernetes {own}. It is simulated as {version}, the nearest that Maqueta has.</source>
+        <translation>El clúster tiene Kubernetes {own}. Se simula como {version}, la versión más cercana que tiene Maqueta.</translation>
+    </message>
+    <message>
+        <source>Maqueta does not know these fields, so they were dropped: {list}.</source>
+        <translation>Maqueta no conoce estos campos, así que se descartaron: {list}.</translation>
+    </message>
+    <message>
+        <source>These versions were converted to those that are served today: {list}.</source>
+        <translation>Estas versiones se convirtieron a las que se sirven hoy: {list}.</translation>
     </message>
 </context>
 <context>
@@ -8169,6 +8181,10 @@
         <source>copy a file</source>
         <translation>copiar un archivo</translation>
     </message>
+    <message>
+        <source>resize {object}</source>
+        <translation>redimensionar {object}</translation>
+    </message>
 </context>
 <context>
     <name>KubectlRun</name>
@@ -8580,6 +8596,10 @@
     <message>
         <source>Move the diagram (or middle drag)</source>
         <translation>Mover el diagrama (o botón central)</translation>
+    </message>
+    <message>
+        <source>Kubernetes version</source>
+        <translation>Versión de Kubernetes</translation>
     </message>
 </context>
 <context>
@@ -12226,6 +12246,14 @@
     <message>
         <source>{name} cannot stand inside another expectation</source>
         <translation>{name} no puede estar dentro de otra expectativa</translation>
+    </message>
+    <message>
+        <source>Maqueta simulates Kubernetes {oldest} to {newest}, not {version}</source>
+        <translation>Maqueta simula de Kubernetes {oldest} a {newest}, no {version}</translation>
+    </message>
+    <message>
+        <source>Kubernetes {version} accepts it: use --kubernetes-version {version}, or choose that version in File &gt; New</source>
+        <translation>Kubernetes {version} lo acepta: usa --kubernetes-version {version}, o elige esa versión en Archivo &gt; Nuevo</translation>
     </message>
 </context>
 <context>
@@ -16782,6 +16810,110 @@
         <source>The Scheduler on {scheduler} and the Controller Manager on {manager} have taken over.</source>
         <translation>El Scheduler de {scheduler} y el Controller Manager de {manager} han tomado el relevo.</translation>
     </message>
+    <message>
+        <source>You resize a pod</source>
+        <translation>Redimensionas un pod</translation>
+    </message>
+    <message>
+        <source>[You] write new requests and limits into a pod&apos;s record.</source>
+        <translation>[Tú] escribes nuevos requests y límites en el registro de un pod.</translation>
+    </message>
+    <message>
+        <source>The pod stays on its node, so its kubelet decides, and not the Scheduler.</source>
+        <translation>El pod sigue en su nodo, así que decide su kubelet, y no el Scheduler.</translation>
+    </message>
+    <message>
+        <source>new size</source>
+        <translation>nuevo tamaño</translation>
+    </message>
+    <message>
+        <source>The pod has that size already.</source>
+        <translation>El pod ya tiene ese tamaño.</translation>
+    </message>
+    <message>
+        <source>The pod&apos;s record has the new size.</source>
+        <translation>El registro del pod tiene el nuevo tamaño.</translation>
+    </message>
+    <message>
+        <source>No kubelet has changed a container for it.</source>
+        <translation>Ningún kubelet ha cambiado un contenedor por ello.</translation>
+    </message>
+    <message>
+        <source>The pod runs on with its old size.</source>
+        <translation>El pod sigue en marcha con su tamaño anterior.</translation>
+    </message>
+    <message>
+        <source>Its record says what you ask for. Its status says what it has.</source>
+        <translation>Su registro dice lo que pides. Su estado dice lo que tiene.</translation>
+    </message>
+    <message>
+        <source>The same pod now requests {cpu} CPU and {memory} of memory.</source>
+        <translation>El mismo pod pide ahora {cpu} de CPU y {memory} de memoria.</translation>
+    </message>
+    <message>
+        <source>The template of {name} has not changed, so a new pod gets the old size.</source>
+        <translation>La plantilla de {name} no ha cambiado, así que un pod nuevo recibe el tamaño anterior.</translation>
+    </message>
+    <message>
+        <source>The resize has to wait</source>
+        <translation>El cambio de tamaño espera</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} has no room for the new size now.</source>
+        <translation>El [kubelet] de {node} no tiene ahora sitio para el nuevo tamaño.</translation>
+    </message>
+    <message>
+        <source>Other pods have asked for that room. It tries again when they need less (Deferred).</source>
+        <translation>Otros pods han pedido ese sitio. Lo intenta de nuevo cuando necesiten menos (Deferred).</translation>
+    </message>
+    <message>
+        <source>The new size never fits</source>
+        <translation>El nuevo tamaño nunca cabe</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} refuses the new size.</source>
+        <translation>El [kubelet] de {node} rechaza el nuevo tamaño.</translation>
+    </message>
+    <message>
+        <source>It is more than the whole node has (Infeasible), and a pod never moves.</source>
+        <translation>Es más de lo que tiene todo el nodo (Infeasible), y un pod nunca se mueve.</translation>
+    </message>
+    <message>
+        <source>The limit is below the use</source>
+        <translation>El límite es menor que el uso</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} does not lower the memory limit.</source>
+        <translation>El [kubelet] de {node} no baja el límite de memoria.</translation>
+    </message>
+    <message>
+        <source>The container uses more than that, and would be killed. The kubelet tries again.</source>
+        <translation>El contenedor usa más que eso, y se le mataría. El kubelet lo intenta de nuevo.</translation>
+    </message>
+    <message>
+        <source>A container restarts</source>
+        <translation>Un contenedor se reinicia</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} restarts a container with the new size.</source>
+        <translation>El [kubelet] de {node} reinicia un contenedor con el nuevo tamaño.</translation>
+    </message>
+    <message>
+        <source>Its resizePolicy asks for that, because some programs read their limits only once.</source>
+        <translation>Su resizePolicy lo pide, porque algunos programas leen sus límites una sola vez.</translation>
+    </message>
+    <message>
+        <source>The kubelet resizes it</source>
+        <translation>El kubelet lo redimensiona</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} gives the running pod its new size.</source>
+        <translation>El [kubelet] de {node} da su nuevo tamaño al pod en marcha.</translation>
+    </message>
+    <message>
+        <source>The node has room for it. No container restarts, and the pod keeps its address.</source>
+        <translation>El nodo tiene sitio. Ningún contenedor se reinicia, y el pod conserva su dirección.</translation>
+    </message>
 </context>
 <context>
     <name>SubjectText</name>
@@ -17022,6 +17154,34 @@
     <message>
         <source>the Gateway passes over this</source>
         <translation>el Gateway pasa esto por alto</translation>
+    </message>
+    <message>
+        <source>no device is allocated</source>
+        <translation>no se asigna ningún dispositivo</translation>
+    </message>
+    <message>
+        <source>Services get their addresses from the cluster&apos;s one range</source>
+        <translation>los Services reciben sus direcciones del único rango del clúster</translation>
+    </message>
+    <message>
+        <source>no object is changed by it</source>
+        <translation>no cambia ningún objeto</translation>
+    </message>
+    <message>
+        <source>all volumes are equally fast</source>
+        <translation>todos los volúmenes son igual de rápidos</translation>
+    </message>
+    <message>
+        <source>only the container that has ended is restarted</source>
+        <translation>solo se reinicia el contenedor que ha terminado</translation>
+    </message>
+    <message>
+        <source>Kubernetes {version} drops this field by default</source>
+        <translation>Kubernetes {version} descarta este campo por defecto</translation>
+    </message>
+    <message>
+        <source>this field is stored, and nothing acts on it in this model</source>
+        <translation>este campo se guarda, y nada actúa sobre él en este modelo</translation>
     </message>
 </context>
 <context>
@@ -20232,6 +20392,14 @@
         <source>Course cluster</source>
         <translation>Clúster para cursos</translation>
     </message>
+    <message>
+        <source>%1 (the open cluster)</source>
+        <translation>%1 (el clúster abierto)</translation>
+    </message>
+    <message>
+        <source>The next cluster from File &gt; New gets %1.</source>
+        <translation>El próximo clúster de Archivo &gt; Nuevo tendrá %1.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::FindAction</name>
@@ -22443,6 +22611,46 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Delete its %1</source>
         <translation>Borrar su %1</translation>
+    </message>
+    <message>
+        <source>Resize…</source>
+        <translation>Redimensionar…</translation>
+    </message>
+    <message>
+        <source>The API has no record of this pod.</source>
+        <translation>La API no tiene registro de este pod.</translation>
+    </message>
+    <message>
+        <source>Resize %1</source>
+        <translation>Redimensionar %1</translation>
+    </message>
+    <message>
+        <source>Resize</source>
+        <translation>Redimensionar</translation>
+    </message>
+    <message>
+        <source>Container</source>
+        <translation>Contenedor</translation>
+    </message>
+    <message>
+        <source>CPU request</source>
+        <translation>Request de CPU</translation>
+    </message>
+    <message>
+        <source>CPU limit</source>
+        <translation>Límite de CPU</translation>
+    </message>
+    <message>
+        <source>Memory request</source>
+        <translation>Request de memoria</translation>
+    </message>
+    <message>
+        <source>Memory limit</source>
+        <translation>Límite de memoria</translation>
+    </message>
+    <message>
+        <source>Write an amount such as 250m or 2 for CPU, and 256Mi for memory.</source>
+        <translation>Escribe una cantidad como 250m o 2 para la CPU, y 256Mi para la memoria.</translation>
     </message>
 </context>
 <context>

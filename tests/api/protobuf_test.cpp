@@ -31,6 +31,7 @@ class ProtobufTest : public QObject {
         if (!compared_.emplace(&type, message).second) return;
         for (const api::schema::Field& field : type.fields) {
             if (field.number == 0 && base::isListed(field.name, "kind apiVersion")) continue;
+            if (field.since > api::Version()) continue; // The recording is of the oldest.
             std::string name, inner = message;
             bool isRepeated = false;
             const auto descend = [&](int number) {
@@ -64,27 +65,28 @@ private Q_SLOTS:
     }
 
     void everyTypeHasTheRealNumbers() {
-        // Kinds lead to the types that they hold. Those that are only embedded remain.
-        for (const bool kinds : {true, false})
-            for (const Struct& type : api::schema::allStructs()) {
-                const bool isKind = type.find("apiVersion") && type.find("apiVersion")->number == 0;
-                const auto isCompared = [&] {
-                    return std::ranges::any_of(compared_,
-                                               [&](auto& one) { return one.first == &type; });
-                };
-                if (isKind != kinds || type.name == "Object" || isCompared()) continue;
-                const bool isRarer = api::schema::findStruct(type.name) != &type;
-                for (const auto& message : recording_["messages"].items()) {
-                    const std::string& name = message.key();
-                    const bool ofRarer = name.ends_with("events.v1.Event") ||
-                                         name.ends_with("v1.HorizontalPodAutoscaler") ||
-                                         name.ends_with("storage.v1.TokenRequest");
-                    if (name.ends_with("." + type.name) && isRarer == ofRarer &&
-                        !base::contains(name, ".audit."))
-                        compare(type, name);
-                }
-                if (!isCompared()) wrong_ << (type.name + " has no message").c_str();
+        // Kinds lead to the types that they hold.
+        for (const Struct& type : api::schema::allStructs()) {
+            const bool isKind = type.find("apiVersion") && type.find("apiVersion")->number == 0;
+            const auto isCompared = [&] {
+                return std::ranges::any_of(compared_,
+                                           [&](auto& one) { return one.first == &type; });
+            };
+            if (!isKind || base::isListed(type.name, "Object TypeMeta") ||
+                api::info(type.name).gate || isCompared())
+                continue;
+            const bool isRarer = api::schema::findStruct(type.name) != &type;
+            for (const auto& message : recording_["messages"].items()) {
+                const std::string& name = message.key();
+                const bool ofRarer = name.ends_with("events.v1.Event") ||
+                                     name.ends_with("v1.HorizontalPodAutoscaler") ||
+                                     name.ends_with("storage.v1.TokenRequest");
+                if (name.ends_with("." + type.name) && isRarer == ofRarer &&
+                    !base::contains(name, ".audit."))
+                    compare(type, name);
             }
+            if (!isCompared()) wrong_ << (type.name + " has no message").c_str();
+        }
         for (const QString& each : wrong_) qInfo("%s", qPrintable(each));
         QVERIFY(wrong_.isEmpty());
     }

@@ -43,7 +43,7 @@ private Q_SLOTS:
     }
 
     void namesakesOfOtherGroupsAreToldApart() {
-        const schema::Struct& ofRoles = schema::structNamed("rbac/Subject");
+        const schema::Struct& ofRoles = schema::structNamed("Subject");
         const schema::Struct& ofFlows = schema::structNamed("flowcontrol/Subject");
         QCOMPARE(ofRoles.name, ofFlows.name);
         QVERIFY(ofRoles.find("namespace") && !ofFlows.find("namespace"));

@@ -1,5 +1,6 @@
-// No field of a spec is ignored in silence: a reader reads it, or api/treatment.cpp lists it. The
-// test walks the readers' lists of fields and the schema side by side.
+// No field of a spec is ignored in silence: a reader reads it, or api/treatment.cpp lists it, or
+// it is of a later version and gets a remark by itself. The test walks the readers' lists of fields
+// and the schema side by side.
 #include "api/kinds/attachments.h"
 #include "api/kinds/limit_range.h"
 #include "api/kinds/network/networking.h"
@@ -197,7 +198,7 @@ private:
             const QString id = idOf(record.name, field.name);
             if (field.name == "spec" || read_.contains(id)) {
                 if (field.record) check(*field.record);
-            } else if (!listed_.contains(id)) {
+            } else if (!listed_.contains(id) && field.keptFrom() == Version()) {
                 faults << id + " is neither read nor listed as ignored";
             }
         }

@@ -21,7 +21,8 @@ inline SmallClusterOptions recordedOptions() {
 class RealScheduler final : public scheduler::Outbox {
 public:
     RealScheduler(SmallCluster& cluster, std::uint64_t seed)
-        : cluster_(cluster), scheduler_(optionsOf(), sim::Rng::stream(seed, "scheduler")) {
+        : cluster_(cluster)
+        , scheduler_(optionsOf(cluster.version()), sim::Rng::stream(seed, "scheduler")) {
         cluster_.addPart(
             id, [this](const api::ToClient& message) { scheduler_.onMessage(message, *this); });
         scheduler_.start(*this);
@@ -40,8 +41,9 @@ public:
 
 private:
     static constexpr SmallCluster::ProcessId id{SmallCluster::firstOther};
-    static scheduler::SchedulerOptions optionsOf() {
+    static scheduler::SchedulerOptions optionsOf(api::Version version) {
         scheduler::SchedulerOptions options;
+        options.version = version;
         options.identity = "test_scheduler";
         options.leaderElect = false;
         return options;

@@ -83,7 +83,8 @@ public:
         member_ = store::Member(member, {}, sim::Rng(rng.next()));
         server_ = api::ApiServer({.metricsServer = options_.metricsServer,
                                   .defaultStorageClass = false,
-                                  .addOns = false},
+                                  .addOns = false,
+                                  .version = options_.controllers.version},
                                  sim::Rng(rng.next()));
         if (options_.controllers.identity.empty()) options_.controllers.identity = "test_1";
         manager_ = controllers::ControllerManager(options_.controllers, sim::Rng(rng.next()));
@@ -106,6 +107,7 @@ public:
     sim::Time now() const { return loop_.now(); }
     EventLoop& loop() { return loop_; }
     const controllers::ControllerManager& controllerManager() const { return manager_; }
+    api::Version version() const { return options_.controllers.version; }
     const api::ApiServer& server() const { return server_; }
     const store::Member& member() const { return member_; }
     // What the controllers send waits until they are let go on: somebody is faster than they are.

@@ -60,6 +60,26 @@ private Q_SLOTS:
         }
         QCOMPARE(agree, 672);
     }
+
+    // These have only what the real scheduler logs (real/record_decisions.py).
+    void thoseOfALaterVersionAgree() {
+        std::istringstream lines(
+            *manifest::readFile(recorded().replace_filename("later.jsonl.gz")));
+        int cases = 0, agree = 0;
+        for (std::string line; std::getline(lines, line); ++cases) {
+            const Json one = Json::parse(line);
+            const auto found = scheduler::decideCase(
+                one["input"], *api::versionIn(one.value("kubernetesVersion", "")));
+            QVERIFY2(found.ok(), found.ok() ? "" : found.error().message.c_str());
+            const auto logged = one["expected"].begin();
+            const auto wrong = scheduler::differences(found->value(logged.key(), Json()), *logged);
+            agree += wrong.empty();
+            if (!wrong.empty())
+                qWarning("%s: %s", one.value("id", "").c_str(), wrong.front().c_str());
+        }
+        QVERIFY(cases > 100);
+        QCOMPARE(agree, cases);
+    }
 };
 
 MAQUETA_TEST(VerdictsTest)

@@ -221,3 +221,31 @@ items:
   kind: PriorityLevelConfiguration
   metadata: {name: sample}
   spec: {type: Limited, limited: {limitResponse: {type: Reject}}}
+- {apiVersion: networking.k8s.io/v1, kind: ServiceCIDR, metadata: {name: sample}, spec: {cidrs: [10.200.0.0/24]}}
+- apiVersion: networking.k8s.io/v1
+  kind: IPAddress
+  metadata: {name: 10.200.0.9}
+  spec: {parentRef: {resource: services, name: sample}}
+- apiVersion: storage.k8s.io/v1
+  kind: VolumeAttributesClass
+  metadata: {name: sample}
+  driverName: disks.example
+  parameters: {speed: high}
+- {apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: {name: sample}}
+- {apiVersion: resource.k8s.io/v1, kind: ResourceClaim, metadata: {name: sample}}
+- {apiVersion: resource.k8s.io/v1, kind: ResourceClaimTemplate, metadata: {name: sample}}
+- apiVersion: resource.k8s.io/v1
+  kind: ResourceSlice
+  metadata: {name: sample}
+  spec: {driver: toys.example, pool: {name: sample, resourceSliceCount: 1}, allNodes: true}
+- apiVersion: admissionregistration.k8s.io/v1
+  kind: MutatingAdmissionPolicy
+  metadata: {name: sample}
+  spec:
+    matchConstraints:
+      resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+    mutations: [{patchType: JSONPatch, jsonPatch: {expression: "[]"}}]
+- apiVersion: admissionregistration.k8s.io/v1
+  kind: MutatingAdmissionPolicyBinding
+  metadata: {name: sample}
+  spec: {policyName: sample}

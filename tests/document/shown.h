@@ -2,8 +2,8 @@
 // has it.
 #pragma once
 
-#include "cluster/defaults.h"
 #include "document/replay.h"
+#include "machines/options.h"
 #include "manifest/cluster_objects.h"
 #include "picture/picture.h"
 #include "test_program.h"
@@ -25,7 +25,7 @@ inline base::Json expectedOf(const std::string& name) {
 }
 
 inline cluster::Configuration configurationOf(const document::Document& document) {
-    return *cluster::configured(document.settings.values);
+    return *document.settings.configuration();
 }
 
 inline history::History opened(document::Document document,

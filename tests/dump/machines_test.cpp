@@ -2,10 +2,10 @@
 #include "api/codec/codec.h"
 #include "api/kinds/pod.h"
 #include "api/walk.h"
-#include "cluster/defaults.h"
 #include "document/origin.h"
 #include "document/replay.h"
 #include "dump/import.h"
+#include "machines/options.h"
 #include "test_program.h"
 
 #include <QTest>
@@ -112,8 +112,7 @@ class OpenedDump {
 public:
     explicit OpenedDump(const MadeDump& made)
         : document_(made.imported())
-        , history_(document::replay(document_, *cluster::configured(document_.settings.values))
-                       ->history) {}
+        , history_(document::replay(document_, *document_.settings.configuration())->history) {}
 
     const cluster::World& world() const { return history_.world(); }
     void run(sim::Duration length) { history_.advance(history_.now() + length); }

@@ -157,7 +157,7 @@ private Q_SLOTS:
         for (Json written : tests::everyKind()) {
             for (const tests::FieldPlace& place : placesOf(written))
                 put(written, place.pointer, valueFor(place));
-            const Json before = manifest::storedForm(written, {});
+            const Json before = manifest::storedForm(written, {}, {});
             QVERIFY2(!before.is_null(), written["kind"].dump().c_str());
             Json after = before, wanted = written;
             for (Json* each : {&after, &wanted}) (*each)["metadata"]["labels"]["edited"] = "yes";

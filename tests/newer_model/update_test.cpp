@@ -2,6 +2,7 @@
 // build with a higher number, whose clusters behave otherwise.
 #include "app/storage/document_file.h"
 #include "app/storage/snapshot_file.h"
+#include "cluster/defaults.h"
 #include "document/shown.h"
 #include "picture/picture.h"
 

@@ -2,7 +2,7 @@
 // questions, and waits while the person tries something.
 #include "app/course/course.h"
 #include "app/playback/player.h"
-#include "cluster/defaults.h"
+#include "machines/options.h"
 #include "picture/picture.h"
 #include "test_program.h"
 
@@ -27,9 +27,8 @@ class LessonPlayed : public QObject {
         const auto lesson = lessons::readLesson(file.readAll().toStdString(), id.toStdString());
         const auto performance = lessons::perform(*lesson);
         Played out{*lesson, *performance, nullptr};
-        out.player =
-            std::make_unique<Player>(lessons::documentOf(*lesson, *performance),
-                                     *cluster::configured(lesson->stage.cluster.settings.values));
+        out.player = std::make_unique<Player>(lessons::documentOf(*lesson, *performance),
+                                              *lesson->stage.cluster.settings.configuration());
         out.player->lesson().start(*lesson, *performance);
         [&] { QVERIFY(!out.player->playing()); }();
         out.player->play();

@@ -1,6 +1,6 @@
 // A student types into the Terminal as courses write it. Its kubectl is the real program, which
 // sees only the simulation, and whose output is part of the run.
-#include "cluster/defaults.h"
+#include "machines/options.h"
 #include "session/terminal_stage.h"
 #include "test_program.h"
 
@@ -29,7 +29,7 @@ class TerminalTest : public QObject {
     }
     static std::unique_ptr<app::Player> playerOfFile(const std::string& text) {
         document::Document document = *document::fromText(text, "file");
-        const auto configuration = cluster::configured(document.settings.values);
+        const auto configuration = document.settings.configuration();
         return std::make_unique<app::Player>(std::move(document), *configuration);
     }
 

@@ -1,9 +1,9 @@
 // A small dump that a test builds up.
 #pragma once
 
-#include "cluster/defaults.h"
 #include "document/replay.h"
 #include "dump/import.h"
+#include "machines/options.h"
 #include "manifest/manifest.h"
 
 namespace maqueta::tests {
@@ -138,7 +138,7 @@ public:
         if (!chosenKinds_) whole.with("apiVersion: v1\nkind: Namespace\nmetadata: {name: default}");
         document::Document document =
             *document::fromText(document::fileText(*dump::importDump(whole.dump_, {})), "test");
-        return document::replay(document, *cluster::configured(document.settings.values))->history;
+        return document::replay(document, *document.settings.configuration())->history;
     }
 
 private:

@@ -1,7 +1,7 @@
 // An engineer looks for the weak spots of small imported clusters, and tries their remedies.
-#include "cluster/defaults.h"
 #include "document/replay.h"
 #include "dump/import.h"
+#include "machines/options.h"
 #include "seeded.h"
 #include "test_program.h"
 #include "whatif/run.h"
@@ -105,7 +105,7 @@ public:
 
     history::History opened() const {
         document::Document document = *dump::importDump(dump_, {});
-        return document::replay(document, *cluster::configured(document.settings.values))->history;
+        return document::replay(document, *document.settings.configuration())->history;
     }
 
     static constexpr const char* zoneKey = "topology.kubernetes.io/zone";

@@ -2,9 +2,9 @@
 
 #include "app/platform/process.h"
 #include "app/playback/open_player.h"
-#include "cluster/defaults.h"
 #include "lessons/exercise/grade.h"
 #include "lessons/exercise/start.h"
+#include "machines/options.h"
 
 #include <algorithm>
 #include <future>
@@ -52,7 +52,7 @@ base::Result<std::unique_ptr<Player>> lessonPlayer(const lessons::Lesson& lesson
 
 base::Result<std::unique_ptr<Player>>
 lessonPlayer(const lessons::Lesson& lesson, lessons::Performance performance, const Opening& how) {
-    const auto configuration = cluster::configured(lesson.stage.cluster.settings.values);
+    const auto configuration = lesson.stage.cluster.settings.configuration();
     if (!configuration) return configuration.error();
     // The stage of an exercise may plant a fault up to its last moment.
     const sim::Time begin =
@@ -86,7 +86,7 @@ Resumed resumedPlayer(document::Document document, const cluster::Configuration&
         if (how.stop && *how.stop) return {};
         if (grade.error) return plain(grade.error);
         const document::Document& replay = *grade.replay;
-        const auto ofReplay = cluster::configured(replay.settings.values);
+        const auto ofReplay = replay.settings.configuration();
         if (!ofReplay) return plain(ofReplay.error());
         document.topology = replay.topology;
         document.settings = replay.settings;

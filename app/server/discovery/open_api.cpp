@@ -24,7 +24,7 @@ using api::schema::Shape;
 using api::schema::Struct;
 using base::Json;
 
-constexpr const char *jsonType = "application/json", *title = "Kubernetes", *release = "v1.32.13";
+constexpr const char *jsonType = "application/json", *title = "Kubernetes";
 
 void addSentence(Json& schema, const std::string& subject) {
     const char* says = api::descriptionOf(subject);
@@ -47,7 +47,7 @@ std::string subjectOf(const std::string& type, const std::string& field) {
 // One document: the schemas that its kinds need, each once.
 class Schemas {
 public:
-    explicit Schemas(const std::string& apiVersion) {
+    Schemas(const std::string& apiVersion, api::Version release) : release_(release) {
         prefix_ = "io.k8s.api." + apiVersion;
         std::replace(prefix_.begin(), prefix_.end(), '/', '.');
     }
@@ -62,6 +62,7 @@ public:
         if (!seen_.insert(name).second) return;
         Json properties = Json::object(), required = Json::array();
         for (const Field& field : type.fields) {
+            if (field.since > release_) continue;
             properties[field.name] = property(field);
             addSentence(properties[field.name], subjectOf(type.name, field.name));
             if (!field.omitEmpty) required.push_back(field.name);
@@ -131,6 +132,7 @@ private:
         return list;
     }
 
+    api::Version release_;
     std::string prefix_;
     std::set<std::string> seen_;
     Json all_ = Json::object();
@@ -194,11 +196,11 @@ Json customSchema(const Json* spec, const std::string& apiVersion, const std::st
 }
 
 HttpResponse documentOf(const ServedGroup& group, const ServedVersion& version,
-                        const store::Table& definitions) {
+                        const store::Table& definitions, api::Version cluster) {
     const std::string apiVersion =
         group.name.empty() ? version.version : group.name + "/" + version.version;
     const std::string root = (group.name.empty() ? "/api/" : "/apis/") + apiVersion;
-    Schemas schemas(apiVersion);
+    Schemas schemas(apiVersion, cluster);
     Json paths = Json::object();
     for (const ServedResource& resource : version.resources) {
         if (resource.name.find('/') != std::string::npos) continue;
@@ -219,10 +221,11 @@ HttpResponse documentOf(const ServedGroup& group, const ServedVersion& version,
         addPaths(paths, root, resource, kind, schemas.reference(type ? type->name : resource.kind),
                  !type);
     }
-    return jsonResponse(200, {{"openapi", "3.0.0"},
-                              {"info", {{"title", title}, {"version", release}}},
-                              {"paths", std::move(paths)},
-                              {"components", {{"schemas", schemas.take()}}}});
+    return jsonResponse(200,
+                        {{"openapi", "3.0.0"},
+                         {"info", {{"title", title}, {"version", cluster.release().kubernetes}}},
+                         {"paths", std::move(paths)},
+                         {"components", {{"schemas", schemas.take()}}}});
 }
 
 // One field of a protobuf message whose value is text or a message of less than 128 bytes.
@@ -230,35 +233,38 @@ std::string protobufField(int number, const std::string& value) {
     return std::string{static_cast<char>(number << 3 | 2), static_cast<char>(value.size())} + value;
 }
 
-HttpResponse oldDocument(std::string_view accept) {
+HttpResponse oldDocument(std::string_view accept, api::Version cluster) {
     if (accept.find("openapi.spec.v2@v1.0+protobuf") == std::string_view::npos)
-        return jsonResponse(200, {{"swagger", "2.0"},
-                                  {"info", {{"title", title}, {"version", release}}},
-                                  {"paths", Json::object()}});
+        return jsonResponse(
+            200, {{"swagger", "2.0"},
+                  {"info", {{"title", title}, {"version", cluster.release().kubernetes}}},
+                  {"paths", Json::object()}});
     HttpResponse response;
     // Clients ask for "v2@v1.0", which is no valid media type; the answer's name is one.
     response.contentType = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
-    response.body = protobufField(1, "2.0") +
-                    protobufField(2, protobufField(1, title) + protobufField(2, release));
+    response.body =
+        protobufField(1, "2.0") +
+        protobufField(2, protobufField(1, title) +
+                             protobufField(2, std::string(cluster.release().kubernetes)));
     return response;
 }
 
 } // namespace
 
 std::optional<HttpResponse> openApiPage(const api::http::Url& url, std::string_view accept,
-                                        const store::Table& definitions) {
+                                        const store::Table& definitions, api::Version release) {
     const std::vector<std::string>& path = url.path;
-    if (path == std::vector<std::string>{"openapi", "v2"}) return oldDocument(accept);
+    if (path == std::vector<std::string>{"openapi", "v2"}) return oldDocument(accept, release);
     if (path.size() < 2 || path[0] != "openapi" || path[1] != "v3") return std::nullopt;
     std::string wanted;
     for (std::size_t i = 2; i < path.size(); ++i) wanted += (i > 2 ? "/" : "") + path[i];
     Json list = Json::object();
-    for (const ServedGroup& group : api::http::servedGroups(definitions))
+    for (const ServedGroup& group : api::http::servedGroups(definitions, release))
         for (const ServedVersion& version : group.versions) {
             const std::string name = group.name.empty()
                                          ? "api/" + version.version
                                          : "apis/" + group.name + "/" + version.version;
-            if (name == wanted) return documentOf(group, version, definitions);
+            if (name == wanted) return documentOf(group, version, definitions, release);
             list[name] = {{"serverRelativeURL", "/openapi/v3/" + name}};
         }
     if (!wanted.empty()) return std::nullopt;

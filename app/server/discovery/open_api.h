@@ -4,6 +4,7 @@
 #pragma once
 
 #include "api/http/url.h"
+#include "api/version.h"
 #include "app/server/transport/http.h"
 #include "store/value.h"
 
@@ -15,6 +16,6 @@ namespace maqueta::app {
 // "/openapi/v3" with the pages below it, and "/openapi/v2"; nothing for any other URL. The latter
 // names no type: clients that find none there leave all checking to the server.
 std::optional<HttpResponse> openApiPage(const api::http::Url& url, std::string_view accept,
-                                        const store::Table& definitions);
+                                        const store::Table& definitions, api::Version release);
 
 } // namespace maqueta::app

@@ -74,7 +74,8 @@ public:
         if (!server && cluster_.servesTerminal())
             return writer_.respond(number, failureResponse({503, "ServiceUnavailable", why, {}}));
         if (!server) return writer_.respond(number, failureResponse(unavailable(why)));
-        RequestInfo asked = parseRequest(http, server->picture().table, cluster_.clientsNow(),
+        RequestInfo asked = parseRequest(http, server->picture().table,
+                                         world().configuration().version(), cluster_.clientsNow(),
                                          !health || (server->ready() && backend.hasQuorum()));
         using What = RequestInfo::What;
         if (asked.what == What::Page) return writer_.respond(number, std::move(asked.page));
@@ -289,6 +290,10 @@ private:
             approved_.emplace_back(object, write.credentials);
         if (request.sub != api::Subresource::None || request.verb == api::Verb::Delete) return;
         if (std::string text = modelWarning(*object, world().storeRoot().table); !text.empty())
+            write.asked.warnings.push_back(std::move(text));
+        if (!request.json) return;
+        for (std::string& text :
+             fieldWarnings(request.json->value, world().configuration().version()))
             write.asked.warnings.push_back(std::move(text));
     }
 

@@ -52,6 +52,13 @@ std::string ofCustomObject(const api::Object& stored, const store::Table& object
 
 } // namespace
 
+std::vector<std::string> fieldWarnings(const base::Json& sent, api::Version version) {
+    std::vector<std::string> warnings;
+    for (const api::Remark& remark : api::remarksOnLaterFields(sent, version))
+        warnings.push_back(remark.field + ": " + remark.says.text());
+    return warnings;
+}
+
 std::string modelWarning(const api::Object& stored, const store::Table& objects) {
     using api::Kind;
     const Kind kind = stored.kind;
@@ -71,7 +78,7 @@ std::string modelWarning(const api::Object& stored, const store::Table& objects)
         if (base::contains(container.text("image"), "kube-scheduler") && !stored.meta.controller())
             return "a second scheduler places no pods in this model";
     if (!ofSystem) return {};
-    for (const base::Json& usual : api::addOns())
+    for (const base::Json& usual : api::addOns({}))
         if (api::idOf(usual) == api::idOf(manifest) && commandsOf(usual) != commandsOf(manifest))
             return "the flags of " + name + " are not read in this model: a change has no effect";
     return {};

@@ -126,17 +126,18 @@ api::Failure withDetails(api::Failure failure) {
     return failure;
 }
 
-bool servesGroup(const api::http::Route& route, const store::Table& definitions) {
+bool servesGroup(const api::http::Route& route, const store::Table& definitions,
+                 api::Version version) {
     api::http::Url url;
     url.path = route.group.empty() ? std::vector<std::string>{"api", route.version}
                                    : std::vector<std::string>{"apis", route.group, route.version};
-    return discoveryPage(url, {}, definitions).has_value();
+    return discoveryPage(url, {}, definitions, version).has_value();
 }
 
 bool isBuiltIn(const std::string& group) {
     api::http::Url url;
     url.path = {"apis", group};
-    return group.empty() || discoveryPage(url, {}, store::Table()).has_value();
+    return group.empty() || discoveryPage(url, {}, store::Table(), {}).has_value();
 }
 
 api::Failure strictFailure(const api::http::Resource& resource, const std::string& why) {
@@ -284,8 +285,8 @@ bool skipsRulesInCel(const RequestInfo& asked, const api::Response& response) {
 
 } // namespace
 
-RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects, std::int64_t unixNow,
-                         bool etcdAnswers) {
+RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects, api::Version version,
+                         std::int64_t unixNow, bool etcdAnswers) {
     RequestInfo asked;
     asked.url = api::http::parseUrl(http.target);
     const auto accepted = api::http::acceptedBy(headerText(http, "Accept"));
@@ -300,13 +301,13 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects, s
     asked.user = user.name;
     if (http.method == "GET" || http.method == "HEAD") {
         if (auto found = discoveryPage(asked.url, accepted.value_or(api::http::Accepted{}), objects,
-                                       etcdAnswers))
+                                       version, etcdAnswers))
             return page(responseOf(*found));
-        if (auto found = openApiPage(asked.url, headerText(http, "Accept"), objects))
+        if (auto found = openApiPage(asked.url, headerText(http, "Accept"), objects, version))
             return page(*std::move(found));
     }
     if (!route) return page(noSuchPage());
-    if (!servesGroup(*route, objects))
+    if (!servesGroup(*route, objects, version))
         return page(isBuiltIn(route->group) ? failureResponse(withDetails(api::noSuchResource()))
                                             : noSuchPage());
     if (const bool connects = leadsIntoContainers(*route) && route->sub != "log";

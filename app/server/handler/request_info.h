@@ -35,7 +35,7 @@ struct RequestInfo {
 
 // `objects`: the server's picture, for definitions of custom resources and for roles. `unixNow`: by
 // the client's clock.
-RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
+RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects, api::Version version,
                          std::int64_t unixNow = 0, bool etcdAnswers = true);
 
 class ListWriter;

@@ -214,8 +214,9 @@ void MachineActs::askAutoscaler(QPoint at) {
     form->onAccept([=, this] {
         const std::string name(api::clusterAutoscalerName);
         if (most->value() > 0)
-            act(cluster::ApplyObjects{.objects = {api::clusterAutoscaler(most->value())},
-                                      .title = name});
+            act(cluster::ApplyObjects{
+                .objects = {api::clusterAutoscaler(most->value(), picture()->version)},
+                .title = name});
         else
             act(cluster::DeleteObject{
                 "Deployment", std::string(api::names::systemNamespace), name, {}});

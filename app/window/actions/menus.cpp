@@ -24,7 +24,8 @@ std::vector<Action> MenuTable::rows() {
         menu("file", tr("&File"),
              "new open openFolder recent openCluster - save saveAs export saveBack saveManifests - "
              "preferences quit"),
-        menu("new", tr("New"), "newShop newBlog newEmpty newCourse - powerOn"),
+        menu("new", tr("New"), "newShop newBlog newEmpty newCourse - powerOn - version"),
+        menu("version", tr("Kubernetes version"), "versions"),
         menu("powerOn", tr("From power-on"), "newUsual newSmall newLarge newWide newExternalEtcd"),
         menu("recent", tr("Open recent"), "recentFiles"),
         menu("edit", tr("&Edit"),

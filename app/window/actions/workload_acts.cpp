@@ -1,5 +1,8 @@
 #include "app/window/actions/workload_acts.h"
 
+#include "api/names.h"
+#include "api/view/cluster_view.h"
+#include "app/playback/player.h"
 #include "app/window/actions/acts.h"
 #include "app/window/dialogs/popover.h"
 #include "picture/pod_table.h"
@@ -8,6 +11,7 @@
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
 
+#include <QComboBox>
 #include <QLineEdit>
 #include <set>
 
@@ -31,6 +35,25 @@ Present presentOf(const cluster::Picture* now, const Part& part) {
     const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
     const cluster::WorkloadPicture* w = now->workload({part.object.kind.toStdString(), ns, name});
     return w ? Present{w->wanted, QString::fromStdString(w->image)} : Present{};
+}
+
+// For each container of the pod that keeps running, the action that would leave it as it is.
+std::vector<cluster::ResizePod> sizesOf(const api::ClusterView& cluster, const std::string& ns,
+                                        const std::string& name) {
+    const auto* pod = api::objectCast<api::Pod>(cluster.get(api::Kind::Pod, ns, name));
+    if (!pod) return {};
+    const auto amount = [](const api::ResourceList& list, std::string_view resource) {
+        return list.find(resource) ? list.find(resource)->text() : std::string();
+    };
+    std::vector<cluster::ResizePod> sizes;
+    for (const auto* list : {&pod->spec->containers, &pod->spec->initContainers})
+        for (const api::Container& c : *list)
+            if (list == &pod->spec->containers || api::isSidecar(c))
+                sizes.push_back({ns, name, c.name.str(), amount(c.requests, api::names::cpu),
+                                 amount(c.requests, api::names::memory),
+                                 amount(c.limits, api::names::cpu),
+                                 amount(c.limits, api::names::memory)});
+    return sizes;
 }
 
 } // namespace
@@ -64,11 +87,13 @@ void WorkloadActs::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
 
 void WorkloadActs::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
     const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
+    const auto now = picture();
+    if (now && now->version.has(api::Feature::InPlacePodVerticalScaling))
+        menu.addAction(kubectl(tr("Resize…")), this, [=, this] { askSize(part, at); });
     QMenu* deletions = menu.addMenu(kubectl(tr("Delete")));
     addAct(*deletions, kubectl(tr("Delete the pod")), cluster::DeleteObject{"Pod", ns, name, {}});
     addAct(*deletions, kubectl(tr("Delete without grace period")),
            cluster::DeleteObject{"Pod", ns, name, 0});
-    const auto now = picture();
     const cluster::PodPicture* pod = now ? now->pod(ns, name) : nullptr;
     if (!pod || pod->workloadKind == "Pod") return;
     const Part owner = views::objectPart(pod->workloadKind, pod->ns, pod->workload);
@@ -179,6 +204,53 @@ void WorkloadActs::askImage(const Part& part, QPoint at) {
         return {};
     });
     form->openAt(at);
+}
+
+void WorkloadActs::askSize(const Part& part, QPoint at) {
+    session().ask(
+        [ns = part.object.ns.toStdString(),
+         name = part.object.name.toStdString()](const Player& player) {
+            return sizesOf(player.history().world().storeRoot(), ns, name);
+        },
+        this,
+        [=, this](const std::vector<cluster::ResizePod>& sizes) { showSizeForm(part, sizes, at); });
+}
+
+void WorkloadActs::showSizeForm(const Part& part, const std::vector<cluster::ResizePod>& sizes,
+                                QPoint at) {
+    using cluster::ResizePod;
+    if (sizes.empty()) return refuse(tr("The API has no record of this pod."));
+    auto* form =
+        new Popover(tr("Resize %1").arg(part.object.name), tr("Resize"), workspace_.window);
+    auto* containers = new QComboBox(form);
+    form->form()->addRow(tr("Container"), containers);
+    std::vector<std::pair<QLineEdit*, std::string ResizePod::*>> fields;
+    for (const auto& [label, amount] : {std::pair(tr("CPU request"), &ResizePod::cpu),
+                                        {tr("CPU limit"), &ResizePod::cpuLimit},
+                                        {tr("Memory request"), &ResizePod::memory},
+                                        {tr("Memory limit"), &ResizePod::memoryLimit}}) {
+        fields.emplace_back(new QLineEdit(form), amount);
+        form->form()->addRow(label, fields.back().first);
+    }
+    connect(containers, &QComboBox::currentIndexChanged, form, [=](int index) {
+        for (const auto& [field, amount] : fields)
+            field->setText(views::toQString(sizes[static_cast<std::size_t>(index)].*amount));
+    });
+    for (const ResizePod& size : sizes) containers->addItem(views::toQString(size.container));
+    form->onDone([=, this]() -> QString {
+        ResizePod resize = sizes[static_cast<std::size_t>(containers->currentIndex())];
+        for (const auto& [field, amount] : fields) {
+            const std::string typed = field->text().trimmed().toStdString();
+            if (typed != resize.*amount && !base::Quantity::parse(typed))
+                return tr("Write an amount such as 250m or 2 for CPU, and 256Mi for memory.");
+            resize.*amount = typed;
+        }
+        act(std::move(resize));
+        return {};
+    });
+    form->openAt(at);
+    fields.front().first->setFocus();
+    fields.front().first->selectAll();
 }
 
 void WorkloadActs::askUsage(const Part& part, QPoint at) {

@@ -47,10 +47,11 @@ QStringList addedNamespaces(const manifest::Review& review) {
 }
 
 // As Session::openEmpty() will make it.
-std::unique_ptr<const Player> emptyCluster() {
+std::unique_ptr<const Player> emptyCluster(api::Version version) {
     document::Document document;
     document.topology = cluster::defaultTopology();
-    return std::make_unique<Player>(std::move(document), std::vector<base::Json>(), "",
+    document.settings.version = version;
+    return std::make_unique<Player>(document, std::vector<base::Json>(), "",
                                     sim::Time{sim::minutes(1).ns});
 }
 
@@ -108,8 +109,12 @@ void ImportReview::read() {
     for (const QString& file : std::as_const(files_)) paths.emplace_back(file.toStdString());
     using Named = std::pair<ManifestInput, std::string>;
     jobs_.cancel();
+    InputOptions options = form_->options();
+    const auto moment = session_.latest();
+    options.version = moment && !form_->wantsNewCluster() ? moment->frame.picture->version
+                                                          : session_.newVersion();
     jobs_.start(
-        [this, paths, options = form_->options()](Job& job) -> base::Result<Named> {
+        [this, paths, options](Job& job) -> base::Result<Named> {
             QString said;
             const auto hear = [&](const std::string& piece) {
                 said = lastMessages(said, piece);
@@ -137,9 +142,10 @@ void ImportReview::judge(ManifestInput input) {
     form_->showRowsFor(input);
     asks_ |= input.hasChart && occasion_ != ImportOccasion::Start;
     session_.ask(
-        [read = std::move(input), isNew = form_->wantsNewCluster()](const Player& player) {
+        [read = std::move(input), isNew = form_->wantsNewCluster(),
+         version = session_.newVersion()](const Player& player) {
             return std::make_shared<const manifest::Review>(
-                reviewOf(read.objects, read.warnings, isNew ? *emptyCluster() : player));
+                reviewOf(read.objects, read.warnings, isNew ? *emptyCluster(version) : player));
         },
         this,
         [this, edits = edits_](std::shared_ptr<const manifest::Review> review) {

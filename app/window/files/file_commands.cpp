@@ -91,7 +91,23 @@ std::vector<Action> FileCommands::newActions() {
         {"newLarge", tr("5 control planes, 10 workers"), {}, powerOn(5, 10)},
         {"newWide", tr("3 control planes, 30 workers"), {}, powerOn(3, 30)},
         {"newExternalEtcd", tr("etcd on its own machines"), {}, powerOn(3, 4, 3)},
+        Action::provider("versions", [this](QMenu& menu) { fillVersions(menu); }),
     };
+}
+
+void FileCommands::fillVersions(QMenu& menu) {
+    const auto moment = session().latest();
+    for (const api::Version version : api::allVersions()) {
+        const QString name = "Kubernetes " + views::toQString(version.text());
+        const bool isOpen = moment && moment->frame.picture->version == version;
+        QAction* action =
+            menu.addAction(isOpen ? tr("%1 (the open cluster)").arg(name) : name, this, [=, this] {
+                session().setNewVersion(version);
+                Q_EMIT session().told(tr("The next cluster from File > New gets %1.").arg(name));
+            });
+        action->setCheckable(true);
+        action->setChecked(version == session().newVersion());
+    }
 }
 
 std::vector<Action> FileCommands::actions() {

@@ -31,6 +31,7 @@ private:
     std::vector<Action> newActions();
     void fillRecentFiles(QMenu& menu);
     void showOpened();
+    void fillVersions(QMenu& menu);
     void openEmpty();
     void openOthers(const QStringList& paths, bool ask);
     void openManifests(const QStringList& paths, bool ask);

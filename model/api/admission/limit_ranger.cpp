@@ -133,7 +133,8 @@ std::optional<Failure> validateLimits(const Attributes& attributes) {
     // A claim is judged again when it changes, unless it is on its way out.
     const bool claims = object.kind == Kind::PersistentVolumeClaim && !object.meta.terminating() &&
                         attributes.subresource == Subresource::None;
-    if (!source || !(claims || attributes.creates(Kind::Pod))) return std::nullopt;
+    const bool resizes = attributes.subresource == Subresource::Resize;
+    if (!source || !(claims || resizes || attributes.creates(Kind::Pod))) return std::nullopt;
     std::string why;
     source->forEach(Kind::LimitRange, object.meta.ns, [&](const Versioned& range) {
         if (why.empty()) why = violationsOf(readLimitRange(*range.object), object);

@@ -27,7 +27,7 @@ Mutate injectAsImported, setDefaultLimits, setServiceAccount, taintNewNode, setP
     addDefaultTolerations, setDefaultStorageClass, addProtectionFinalizer, applyRuntimeClass,
     setDefaultIngressClass;
 Validate validatePodSecurity, validateOverhead, validateLimits, validateDefaultPriority,
-    validateClaimResize, validateCertificateApproval, validateCertificateSigning,
+    validateClaimResize, validatePodResize, validateCertificateApproval, validateCertificateSigning,
     validateCertificateSubject;
 Charge chargeQuotas;
 
@@ -49,6 +49,7 @@ inline constexpr std::array plugins{
     Plugin{.name = "CertificateSigning", .validate = validateCertificateSigning},
     Plugin{.name = "CertificateSubjectRestriction", .validate = validateCertificateSubject},
     Plugin{.name = "DefaultIngressClass", .mutate = setDefaultIngressClass},
+    Plugin{.name = "PodResizeValidator", .validate = validatePodResize},
     Plugin{.name = "ResourceQuota", .charge = chargeQuotas},
 };
 

@@ -3,6 +3,7 @@
 #include "api/defaulting/defaults.h"
 #include "api/kinds/kept.h"
 #include "api/kinds/network/service.h"
+#include "api/kinds/pod_resize.h"
 #include "api/kinds/volumes.h"
 #include "api/names.h"
 #include "base/strings.h"
@@ -52,7 +53,7 @@ void addPod(ResourceList& use, const Pod& pod) {
     const auto add = [&use](const std::string& name, Quantity amount) {
         if (countsPods(name)) use.set(name, amount);
     };
-    for (const auto& [name, amount] : podRequests(*pod.spec)) {
+    for (const auto& [name, amount] : podRequests(pod)) {
         add("requests." + name.str(), amount);
         add(name.str(), amount);
     }

@@ -93,7 +93,7 @@ bool isCharged(const Operation& op, const Object& object) {
     if (!op.before) return whole;
     if (object.kind == Kind::PersistentVolumeClaim)
         return whole || readClaim(object).allocated != readClaim(*op.before.object).allocated;
-    return whole && object.kind == Kind::Service;
+    return op.request->sub == Subresource::Resize || (whole && object.kind == Kind::Service);
 }
 
 } // namespace

@@ -1,6 +1,8 @@
 #include "api/defaulting/pod_spec.h"
 
 #include "api/codec/parts.h"
+#include "api/codec/typed.h"
+#include "api/kinds/pod.h"
 #include "api/validation/name_rules.h"
 #include "base/quantity.h"
 #include "base/strings.h"
@@ -49,6 +51,10 @@ bool isLatest(std::string_view image) {
     return std::all_of(parts.begin() + hasRegistry, parts.end(), isImagePathPart);
 }
 
+const char* pullPolicyOf(std::string_view image) {
+    return isLatest(image) ? "Always" : "IfNotPresent";
+}
+
 } // namespace
 
 void setDefault(Json& tree, const char* field, Json value) {
@@ -63,11 +69,14 @@ std::span<Json> itemsAt(Json& tree, std::string_view list) {
 
 void defaultPodSpec(Json& spec) {
     for (Json& volume : itemsAt(spec, "volumes"))
-        if (volume.size() == volume.count("name")) volume["emptyDir"] = Json::object();
+        if (volume.size() == volume.count("name"))
+            volume["emptyDir"] = Json::object();
+        else if (volume.contains("image"))
+            setDefault(volume["image"], "pullPolicy",
+                       pullPolicyOf(textAt(volume, "image", "reference")));
     for (const char* list : {"initContainers", "containers", "ephemeralContainers"})
         for (Json& container : itemsAt(spec, list))
-            setDefault(container, "imagePullPolicy",
-                       isLatest(textAt(container, "image")) ? "Always" : "IfNotPresent");
+            setDefault(container, "imagePullPolicy", pullPolicyOf(textAt(container, "image")));
     // serviceAccount is the old name of the field; both are kept equal.
     const Json account = at(spec, "serviceAccountName").is_null() ? at(spec, "serviceAccount")
                                                                   : at(spec, "serviceAccountName");
@@ -87,6 +96,11 @@ void defaultPod(Json& spec) {
                 for (Json& port : itemsAt(container, "ports"))
                     setDefault(port, "hostPort", at(port, "containerPort"));
         }
+    if (at(spec, "resources").contains("limits")) {
+        PodSpec typed;
+        codec::readInto(spec, typed);
+        spec["resources"]["requests"] = codec::treeOf(defaultPodLevelRequests(std::move(typed)));
+    }
     // A negative grace period is read as the shortest.
     if (codec::numberAt(spec, "terminationGracePeriodSeconds") < 0)
         spec["terminationGracePeriodSeconds"] = 1;

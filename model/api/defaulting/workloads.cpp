@@ -1,5 +1,6 @@
 // Defaults of pods and of the kinds that hold a pod template.
 #include "api/codec/parts.h"
+#include "api/codec/typed.h"
 #include "api/defaulting/defaults.h"
 #include "api/defaulting/pod_spec.h"
 #include "api/names.h"
@@ -113,6 +114,11 @@ bool completePodSpec(PodSpec& spec) {
                     if (port.hostPort == 0) port.hostPort = port.containerPort;
         }
     if (spec.terminationGracePeriodSeconds.value_or(0) < 0) spec.terminationGracePeriodSeconds = 1;
+    if (!podLevelResources(spec).limits.empty()) {
+        Json resources = registering::partOf(spec.rest, "resources");
+        resources["requests"] = codec::treeOf(defaultPodLevelRequests(spec));
+        registering::setPart(spec.rest, "resources", resources);
+    }
     if (!spec.rest.contains("enableServiceLinks"))
         registering::setPart(spec.rest, "enableServiceLinks", true);
     return true;
@@ -123,6 +129,7 @@ std::string_view qosClassOf(const PodSpec& spec) {
         Container whole;
         whole.requests = own.requests;
         whole.limits = own.limits;
+        if (asksForNothing({whole})) return "BestEffort";
         return isGuaranteed({whole}) ? "Guaranteed" : "Burstable";
     }
     if (asksForNothing(spec.containers) && asksForNothing(spec.initContainers)) return "BestEffort";

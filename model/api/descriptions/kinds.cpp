@@ -116,6 +116,18 @@ constexpr Description kindSentencesTable[] = {
     {"ValidatingAdmissionPolicy",
      "A ValidatingAdmissionPolicy holds rules in CEL that writes must obey once a binding puts "
      "it to use."},
+    {"ServiceCIDR", "A ServiceCIDR is a range from which Services get their cluster IPs."},
+    {"IPAddress", "An IPAddress records that an object, usually a Service, holds one address."},
+    {"VolumeAttributesClass",
+     "A VolumeAttributesClass has settings of a volume that can change, such as its speed."},
+    {"DeviceClass", "A DeviceClass names a sort of device, such as a GPU, that claims ask for."},
+    {"ResourceClaim", "A ResourceClaim asks for devices, which the pods that name it share."},
+    {"ResourceClaimTemplate", "A ResourceClaimTemplate gives each pod its own ResourceClaim."},
+    {"ResourceSlice", "A ResourceSlice lists devices that a driver offers."},
+    {"MutatingAdmissionPolicy",
+     "A MutatingAdmissionPolicy changes objects by rules in CEL before they are stored."},
+    {"MutatingAdmissionPolicyBinding",
+     "A MutatingAdmissionPolicyBinding says to which objects such a policy applies."},
     {"ValidatingAdmissionPolicyBinding",
      "A ValidatingAdmissionPolicyBinding says where a policy holds, and what happens to a write "
      "that breaks it."},

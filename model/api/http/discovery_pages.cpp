@@ -20,12 +20,16 @@ std::string apiVersionIn(const ServedGroup& group, const ServedVersion& version)
     return group.name.empty() ? version.version : group.name + "/" + version.version;
 }
 
-// The model behaves as this release does.
-Json versionPage() {
-    return {
-        {"major", "1"},           {"minor", "32"},           {"gitVersion", "v1.32.13"},
-        {"gitCommit", "maqueta"}, {"gitTreeState", "clean"}, {"buildDate", "1970-01-01T00:00:00Z"},
-        {"goVersion", ""},        {"compiler", ""},          {"platform", "linux/amd64"}};
+Json versionPage(Version version) {
+    return {{"major", "1"},
+            {"minor", std::to_string(version.minor)},
+            {"gitVersion", version.release().kubernetes},
+            {"gitCommit", "maqueta"},
+            {"gitTreeState", "clean"},
+            {"buildDate", "1970-01-01T00:00:00Z"},
+            {"goVersion", ""},
+            {"compiler", ""},
+            {"platform", "linux/amd64"}};
 }
 
 Json groupPage(const ServedGroup& group, bool alone) {
@@ -188,17 +192,18 @@ bool asksForHealth(const Url& url) {
 }
 
 std::optional<Page> discoveryPage(const Url& url, const Accepted& accepted,
-                                  const store::Table& definitions, bool etcdAnswers) {
+                                  const store::Table& definitions, Version release,
+                                  bool etcdAnswers) {
     const std::vector<std::string>& path = url.path;
     if (path.empty()) return Page{Json{{"paths", {"/api", "/apis", "/version"}}}};
     const std::string& first = path[0];
-    if (first == "version") return Page{versionPage()};
+    if (first == "version") return Page{versionPage(release)};
     if (asksForHealth(url)) return healthPage(url, etcdAnswers);
     const bool core = first == "api";
     if (!core && first != "apis") return std::nullopt;
     const std::size_t depth = core ? path.size() + 1 : path.size();
     if (depth > 3) return std::nullopt;
-    const std::vector<ServedGroup> groups = servedGroups(definitions);
+    const std::vector<ServedGroup> groups = servedGroups(definitions, release);
     if (path.size() == 1) {
         if (accepted.form == Accepted::Form::Discovery) return discoveryList(groups, core);
         return Page{core ? coreVersions() : groupsPage(groups)};

@@ -4,6 +4,7 @@
 
 #include "api/http/accept.h"
 #include "api/http/url.h"
+#include "api/version.h"
 #include "base/json.h"
 #include "store/value.h"
 
@@ -23,6 +24,7 @@ bool asksForHealth(const Url& url);
 // The answer to a GET that is about no object; nothing when the URL is no such page.
 // `definitions`: of custom resources.
 std::optional<Page> discoveryPage(const Url& url, const Accepted& accepted,
-                                  const store::Table& definitions, bool etcdAnswers = true);
+                                  const store::Table& definitions, Version release,
+                                  bool etcdAnswers = true);
 
 } // namespace maqueta::api::http

@@ -311,6 +311,8 @@ bool readSubresource(const std::string& sub, Request& request) {
         request.sub = Subresource::Eviction;
     else if (sub == "ephemeralcontainers" && kind == Kind::Pod)
         request.sub = Subresource::EphemeralContainers;
+    else if (sub == "resize" && kind == Kind::Pod)
+        request.sub = Subresource::Resize;
     else if (sub == "finalize" && kind == Kind::Namespace)
         request.sub = Subresource::Finalize;
     else

@@ -38,6 +38,7 @@ constexpr std::string_view groupOrder[] = {"",
                                            "coordination.k8s.io",
                                            "node.k8s.io",
                                            "discovery.k8s.io",
+                                           "resource.k8s.io",
                                            "flowcontrol.apiserver.k8s.io",
                                            "metrics.k8s.io"};
 
@@ -68,6 +69,7 @@ constexpr Extra extras[] = {
     {"", "v1", "pods/log", "Pod", true, "get"},
     {"", "v1", "pods/portforward", "PodPortForwardOptions", true, "create get"},
     {"", "v1", "pods/proxy", "PodProxyOptions", true, proxyVerbs},
+    {"", "v1", "pods/resize", "Pod", true, changeVerbs},
     {"", "v1", "serviceaccounts/token", "TokenRequest", true, "create", "authentication.k8s.io",
      "v1"},
     {"", "v1", "services/proxy", "ServiceProxyOptions", true, proxyVerbs},
@@ -111,6 +113,8 @@ Names categoriesOf(const KindInfo& kind) {
     case Kind::CustomResourceDefinition:
     case Kind::MutatingWebhookConfiguration:
     case Kind::ValidatingWebhookConfiguration:
+    case Kind::MutatingAdmissionPolicy:
+    case Kind::MutatingAdmissionPolicyBinding:
     case Kind::ValidatingAdmissionPolicy:
     case Kind::ValidatingAdmissionPolicyBinding: return {"api-extensions"};
     default: return {};
@@ -232,16 +236,18 @@ private:
 
 } // namespace
 
-std::vector<ServedGroup> servedGroups(const store::Table& definitions) {
+std::vector<ServedGroup> servedGroups(const store::Table& definitions, Version release) {
     Collector all;
     for (const std::string_view group : groupOrder) all.groupNamed(group);
-    for (const KindInfo& kind : allKinds()) {
+    for (const KindInfo& kind : kindsServedBy(release)) {
         if (kind.kind == Kind::Other) continue;
         all.addKind(kind, kind.group, kind.version);
         if (kind.kind == Kind::Event) all.addKind(kind, "events.k8s.io", "v1");
         if (kind.kind == Kind::HorizontalPodAutoscaler) all.addKind(kind, kind.group, "v1");
     }
     for (const Extra& extra : extras) {
+        if (extra.name == "pods/resize" && !release.has(Feature::InPlacePodVerticalScaling))
+            continue;
         ServedResource resource;
         resource.name = extra.name;
         const bool whole = !base::contains(extra.name, '/');

@@ -2,6 +2,7 @@
 // questions and answers alone, and custom resources.
 #pragma once
 
+#include "api/version.h"
 #include "store/value.h"
 
 #include <string>
@@ -33,6 +34,6 @@ struct ServedGroup {
 };
 
 // Core first, then in Kubernetes' order, custom ones last.
-std::vector<ServedGroup> servedGroups(const store::Table& definitions);
+std::vector<ServedGroup> servedGroups(const store::Table& definitions, Version release);
 
 } // namespace maqueta::api::http

@@ -72,6 +72,23 @@ ResourceList podRequests(const PodSpec& spec, const ResourceList& leastOfContain
     return running;
 }
 
+ResourceList defaultPodLevelRequests(PodSpec spec) {
+    spec.overhead = {};
+    const PodResources& own = podLevelResources(spec);
+    ResourceList requests = own.requests;
+    for (const auto& [name, amount] : podRequests(spec))
+        if (name == names::cpu || name == names::memory || own.limits.find(name))
+            requests.set(name, amount);
+    return requests;
+}
+
+ResourceList limitsOf(const PodSpec& spec, const Container& container) {
+    ResourceList limits = container.limits;
+    for (const auto& [name, amount] : podLevelResources(spec).limits)
+        if (!limits.find(name)) limits.set(name, amount);
+    return limits;
+}
+
 std::string_view text(PodPhase phase) {
     switch (phase) {
     case PodPhase::Pending: return "Pending";

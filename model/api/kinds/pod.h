@@ -35,7 +35,7 @@ struct Container {
 
 // An init container that keeps running beside the others.
 inline bool isSidecar(const Container& container) {
-    return container.restartPolicy == "Always"; // only init containers have a policy of their own
+    return container.restartPolicy == "Always";
 }
 
 struct Toleration {
@@ -96,13 +96,16 @@ bool isSidecar(const PodSpec& spec, std::string_view initContainer);
 // overhead (component-helpers/resource/helpers.go, PodRequests; sidecars count with the
 // containers). A container that does not name a resource counts with `leastOfContainer`.
 ResourceList podRequests(const PodSpec& spec, const ResourceList& leastOfContainer = {});
-// spec.resources, which prevails over the containers' amounts. The served API drops the field, so
-// only imported pods and their successors have it.
+// spec.resources, which prevails over the containers' amounts.
 struct PodResources {
     ResourceList requests, limits;
     bool empty() const { return requests.empty() && limits.empty(); }
 };
 const PodResources& podLevelResources(const PodSpec& spec);
+// What a pod with limits at its own level asks for there: its containers' sum, or else the limit.
+ResourceList defaultPodLevelRequests(PodSpec spec);
+// A container without a limit has that of its pod.
+ResourceList limitsOf(const PodSpec& spec, const Container& container);
 
 enum class PodPhase : std::uint8_t { Pending, Running, Succeeded, Failed, Unknown };
 std::string_view text(PodPhase phase);

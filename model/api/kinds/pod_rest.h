@@ -120,6 +120,13 @@ struct RunAs {
 };
 MAQUETA_FIELDS(RunAs, ("runAsUser", user), ("runAsGroup", group), ("runAsNonRoot", nonRoot))
 
+// Its action restarts the container when the exit code is, or is not, among the values.
+struct RestartRule {
+    Text op;
+    std::vector<std::int32_t> values;
+};
+MAQUETA_FIELDS(RestartRule, ("exitCodes.operator", op), ("exitCodes.values", values))
+
 struct ContainerRest {
     std::vector<Text> command, args;
     Text workingDir;
@@ -131,12 +138,13 @@ struct ContainerRest {
     bool readOnlyRootFilesystem = false;
     bool opensStdin = false, stdinOnce = false, tty = false;
     Text terminationMessagePath, terminationMessagePolicy;
+    std::vector<RestartRule> restartPolicyRules;
 };
 MAQUETA_FIELDS(ContainerRest, command, args, envFrom, env, ("lifecycle.postStart", postStart),
                ("lifecycle.preStop", preStop), workingDir, volumeMounts, ("securityContext", runAs),
                ("securityContext.readOnlyRootFilesystem", readOnlyRootFilesystem),
                ("stdin", opensStdin), stdinOnce, tty, terminationMessagePath,
-               terminationMessagePolicy)
+               terminationMessagePolicy, restartPolicyRules)
 const ContainerRest& readRest(const Container& container);
 
 struct EphemeralContainer : Container {

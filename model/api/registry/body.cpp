@@ -5,6 +5,7 @@
 #include "api/discovery.h"
 #include "api/registry/limits.h"
 #include "api/registry/refusals.h"
+#include "api/schema/later_fields.h"
 #include "base/strings.h"
 
 namespace maqueta::api::registering {
@@ -40,6 +41,12 @@ RequestBody readRequestBody(const RequestContext& context, Kind kind, const base
     if (whole.is_object() && kind != Kind::Other && !context.apiVersion.empty() &&
         codec::at(whole, "apiVersion").is_null())
         whole["apiVersion"] = context.apiVersion.view();
+    if (const schema::Struct* type = lenient ? nullptr : schema::structOf(kind))
+        for (const schema::LaterField& later : schema::fieldsAfter(context.version, whole, *type))
+            if (later.field->since > context.version) {
+                whole[later.owner].erase(later.field->name);
+                unknown.push_back(later.path);
+            }
     auto body =
         codec::readBody(whole, {.expected = kind, .lenient = lenient, .unknownFields = &unknown});
     if (!body) return badRequest(body.error().message);

@@ -20,8 +20,6 @@ void dropFields(Json& tree, const char* part, std::initializer_list<const char*>
 }
 
 void prepareClaim(Json& tree, const Json* old) {
-    dropFields(tree, "spec", {"volumeAttributesClassName"});
-    dropFields(tree, "status", {"currentVolumeAttributesClassName", "modifyVolumeStatus"});
     Json& spec = tree["spec"];
     if (!textAt(spec, "dataSourceRef", "namespace").empty()) spec.erase("dataSourceRef");
     // The older field has always lost, without a word, what is neither a claim nor a snapshot.
@@ -125,11 +123,10 @@ void prepareContent(const RequestContext& context, Kind kind, Json& tree, const 
     case Kind::PersistentVolumeClaim: return prepareClaim(tree, old);
     case Kind::PersistentVolume:
         if (sub == Subresource::Status) stampPhase(tree["status"], at(*old, "status"), context.now);
-        return dropFields(tree, "spec", {"volumeAttributesClassName"});
-    case Kind::Lease: return dropFields(tree, "spec", {"strategy", "preferredHolder"});
+        return;
     case Kind::Node:
         dropFields(tree, "spec", {"configSource"});
-        return dropFields(tree, "status", {"config", "features"});
+        return dropFields(tree, "status", {"config"});
     case Kind::ServiceAccount:
         if (tree.contains("secrets"))
             for (Json& secret : tree["secrets"])

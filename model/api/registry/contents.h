@@ -1,5 +1,5 @@
 // The strategies of some kinds drop, complete or keep back parts of a body before it is judged
-// (pkg/registry/*/strategy.go). A field of a feature gate that is off in 1.32 is dropped.
+// (pkg/registry/*/strategy.go).
 #pragma once
 
 #include "api/registry/registry.h"

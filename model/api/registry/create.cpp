@@ -59,16 +59,18 @@ Outcome create(const RequestContext& context, base::Ref<Object> object, base::Js
     meta.creationTime = context.now;
     meta.uid = uidFor(*object, context);
     prepareNew(*object);
-    if (object->kind == Kind::Pod) completeNewPod(static_cast<Pod&>(*object), tree);
+    if (object->kind == Kind::Pod)
+        completeNewPod(static_cast<Pod&>(*object), tree, context.version);
     custom::prepare(context, *object, nullptr, Subresource::None);
     if (object->kind == Kind::Service)
         if (auto failure = giveAddress(*object, nullptr, context)) return *failure;
     const auto ofCustom = custom::validate(context, *object, nullptr, Subresource::None);
     if (const FieldErrors errors =
-            ofCustom ? *ofCustom : validateCreate(*object, tree, context.apiVersion);
+            ofCustom ? *ofCustom
+                     : validateCreate(*object, tree, context.apiVersion, context.version);
         !errors.empty())
         return refuseInvalid(*object, errors);
-    if (tree) addWarnings(context, warningsOf(*object, nullptr, *tree));
+    if (tree) addWarnings(context, warningsOf(*object, nullptr, *tree, context.version));
     if (auto failure =
             admission::validate({.operation = Verb::Create, .object = *object, .context = context}))
         return *failure;
@@ -89,7 +91,7 @@ Outcome prepareCreate(const RequestContext& context, Kind kind, const base::Json
     // The Jobs of an imported CronJob keep the fields of its newer Kubernetes.
     if (kind != Kind::Job || !context.manager.empty() ||
         codec::at(tree, "metadata", "ownerReferences").empty())
-        dropGatedPodFields(body.kind(), tree, nullptr);
+        dropDisabledFields(context.version, body.kind(), tree, nullptr);
     prepareContent(context, body.kind(), tree, nullptr, Subresource::None);
     const base::Ref<Object> object = codec::fromTree(body.kind(), tree)->copy();
     if (object->kind == Kind::Other) static_cast<Kept&>(*object).plural = context.plural;

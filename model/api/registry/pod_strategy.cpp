@@ -5,6 +5,7 @@
 #include "api/kinds/pod_rest.h"
 #include "api/kinds/workloads/pod_annotations.h"
 #include "api/registry/strategy.h"
+#include "api/schema/later_fields.h"
 #include "base/strings.h"
 
 #include <algorithm>
@@ -28,111 +29,64 @@ std::vector<Json*> containerTreesOf(Json& spec) {
     return entriesOf(&spec, {"initContainers", "containers", "ephemeralContainers"});
 }
 
-// This and the functions after it return whether they took anything out.
-bool dropField(Json* owner, const char* name) {
-    return owner && owner->is_object() && owner->erase(name) > 0;
-}
-
 template <class F>
-bool dropEntries(Json& owner, const char* name, F&& goes) {
+void dropEntries(Json& owner, const char* name, const F& goes) {
     Json* list = descend(owner, {name});
-    if (!list || std::erase_if(list->get_ref<Json::array_t&>(), goes) == 0) return false;
-    if (list->empty()) owner.erase(name);
-    return true;
+    if (list && std::erase_if(list->get_ref<Json::array_t&>(), goes) > 0 && list->empty())
+        owner.erase(name);
 }
 
-bool dropResizePolicies(Json& spec) {
-    bool any = false;
-    for (Json* container : containerTreesOf(spec)) any |= dropField(container, "resizePolicy");
-    return any;
+// An image volume goes whole, and so do its mounts.
+void dropVolumes(Json& spec, const std::vector<Text>& gone) {
+    const auto isGone = [&](const Json& entry) {
+        return base::isAmong(codec::textAt(entry, "name"), gone);
+    };
+    dropEntries(spec, "volumes", isGone);
+    for (Json* container : containerTreesOf(spec)) dropEntries(*container, "volumeMounts", isGone);
 }
 
-bool dropResourceClaims(Json& spec) {
-    bool any = dropField(&spec, "resourceClaims");
-    for (Json* container : containerTreesOf(spec)) {
-        if (!dropField(descend(*container, {"resources"}), "claims")) continue;
-        any = true;
-        if ((*container)["resources"].empty()) container->erase("resources");
-    }
-    return any;
+// Without restart rules, only a sidecar has a policy of its own.
+void dropRestartPolicies(Json& spec) {
+    for (Json* container : entriesOf(&spec, {"containers"})) container->erase("restartPolicy");
+    for (Json* container : entriesOf(&spec, {"initContainers"}))
+        if (codec::at(*container, "restartPolicy") != "Always") container->erase("restartPolicy");
 }
-
-bool dropProcMounts(Json& spec) {
-    bool any = false;
-    for (Json* container : containerTreesOf(spec))
-        if (Json* type = descend(*container, {"securityContext", "procMount"}))
-            any |= std::exchange(*type, "Default") != "Default";
-    return any;
-}
-
-bool dropTrustBundles(Json& spec) {
-    bool any = false;
-    for (Json* volume : entriesOf(&spec, {"volumes"}))
-        for (Json* source : entriesOf(descend(*volume, {"projected"}), {"sources"}))
-            any |= dropField(source, "clusterTrustBundle");
-    return any;
-}
-
-bool dropImageVolumes(Json& spec) {
-    std::vector<Text> gone;
-    const bool any = dropEntries(spec, "volumes", [&](const Json& volume) {
-        if (volume.contains("image")) gone.push_back(codec::textAt(volume, "name"));
-        return volume.contains("image");
-    });
-    if (!any) return false;
-    for (Json* container : containerTreesOf(spec))
-        dropEntries(*container, "volumeMounts", [&](const Json& mount) {
-            return base::isAmong(codec::textAt(mount, "name"), gone);
-        });
-    return true;
-}
-
-using DropGated = bool (*)(Json& spec);
-constexpr DropGated gatedPodFields[] = {
-    dropResizePolicies,
-    dropResourceClaims,
-    dropProcMounts,
-    dropTrustBundles,
-    dropImageVolumes,
-    [](Json& spec) { return dropField(&spec, "hostUsers"); },
-    [](Json& spec) { return dropField(&spec, "resources"); },
-    [](Json& spec) {
-        return dropField(descend(spec, {"securityContext"}), "supplementalGroupsPolicy");
-    },
-    [](Json& spec) {
-        return dropField(descend(spec, {"securityContext"}), "seLinuxChangePolicy");
-    }};
 
 // The selector of a term learns which values the pod's own labels have. Returns whether any did.
-bool mergeLabelKeys(Json& affinity, const StringMap& labels) {
-    bool any = false;
+bool mergeLabelKeys(Json& spec, const StringMap& labels, Version version) {
+    std::vector<Json*> terms;
+    if (version.has(Feature::MatchLabelKeysInPodTopologySpreadSelectorMerge))
+        terms = entriesOf(&spec, {"topologySpreadConstraints"});
     for (const char* sort : {"podAffinity", "podAntiAffinity"})
-        for (Json* entry : entriesOf(descend(affinity, {sort}),
+        for (Json* entry : entriesOf(descend(spec, {"affinity", sort}),
                                      {"requiredDuringSchedulingIgnoredDuringExecution",
-                                      "preferredDuringSchedulingIgnoredDuringExecution"})) {
-            Json& term = entry->contains("podAffinityTerm") ? (*entry)["podAffinityTerm"] : *entry;
-            if (!term.contains("labelSelector")) continue;
-            for (const bool same : {true, false})
-                for (const Text& key :
-                     codec::textsAt(term, same ? "matchLabelKeys" : "mismatchLabelKeys"))
-                    if (const Text* value = labels.find(key)) {
-                        term["labelSelector"]["matchExpressions"].push_back(
-                            {{"key", key.view()},
-                             {"operator", same ? "In" : "NotIn"},
-                             {"values", Json::array({value->view()})}});
-                        any = true;
-                    }
-        }
+                                      "preferredDuringSchedulingIgnoredDuringExecution"}))
+            terms.push_back(entry->contains("podAffinityTerm") ? &(*entry)["podAffinityTerm"]
+                                                               : entry);
+    bool any = false;
+    for (Json* term : terms)
+        for (const bool same : {true, false})
+            for (const Text& key :
+                 codec::textsAt(*term, same ? "matchLabelKeys" : "mismatchLabelKeys"))
+                if (const Text* value = labels.find(key);
+                    value && term->contains("labelSelector")) {
+                    (*term)["labelSelector"]["matchExpressions"].push_back(
+                        {{"key", key.view()},
+                         {"operator", same ? "In" : "NotIn"},
+                         {"values", Json::array({value->view()})}});
+                    any = true;
+                }
     return any;
 }
 
-void completeAffinity(Pod& pod, Json* tree) {
-    const Json& shared = codec::at(codec::valueOf(pod.spec->rest), "affinity");
-    if (shared.is_null()) return;
-    Json affinity = shared;
-    if (!mergeLabelKeys(affinity, pod.meta.labels)) return;
-    setPart(pod.spec.write().rest, "affinity", affinity);
-    if (tree) mergeLabelKeys((*tree)["spec"]["affinity"], pod.meta.labels);
+void completeSelectors(Pod& pod, Json* tree, Version version) {
+    Json parts = Json::object();
+    for (const char* name : {"affinity", "topologySpreadConstraints"})
+        if (const Json& part = partOf(pod.spec->rest, name); !part.is_null()) parts[name] = part;
+    if (!mergeLabelKeys(parts, pod.meta.labels, version)) return;
+    for (const auto& part : parts.items())
+        setPart(pod.spec.write().rest, part.key().c_str(), part.value());
+    if (tree) mergeLabelKeys((*tree)["spec"], pod.meta.labels, version);
 }
 
 const Json& appArmorOf(const base::JsonRef& owner) {
@@ -172,24 +126,60 @@ bool isKubeletCondition(std::string_view type) {
 
 } // namespace
 
-void dropGatedPodFields(Kind kind, Json& tree, const Json* before) {
+void dropDisabledFields(Version version, Kind kind, Json& tree, const Json* before) {
+    const schema::Struct* type = schema::structOf(kind);
+    if (!type) return;
     Json* spec = podSpecOf(kind, tree);
-    if (!spec) return;
-    const Json* stored = before ? podSpecOf(kind, *before) : nullptr;
-    if (!stored || *stored != *spec) {
-        Json old = stored ? *stored : Json::object();
-        for (const DropGated drop : gatedPodFields)
-            if (!drop(old)) drop(*spec);
+    if (spec && version.has(Feature::ContainerRestartPolicyDropped) &&
+        !version.has(Feature::ContainerRestartRules))
+        dropRestartPolicies(*spec);
+    const auto disabled = schema::fieldsAfter(version, tree, *type);
+    if (disabled.empty()) return;
+    const auto inUse = schema::fieldsAfter(version, before ? *before : Json(), *type);
+    const auto gateOf = [](const schema::LaterField& later) { return later.field->gate; };
+    std::vector<Text> imageVolumes;
+    for (const schema::LaterField& later : disabled) {
+        // No strategy looks into the template of a claim.
+        if (base::findBy(inUse, gateOf, gateOf(later)) ||
+            base::contains(later.path, "volumeClaimTemplate"))
+            continue;
+        Json& owner = tree[later.owner];
+        if (gateOf(later) == Feature::ImageVolume)
+            imageVolumes.push_back(codec::textAt(owner, "name"));
+        owner.erase(later.field->name);
+        if (gateOf(later) == Feature::ProcMountType) owner[later.field->name] = "Default";
+        if (later.record == "ResourceRequirements" && owner.empty())
+            tree[later.owner.parent_pointer()].erase(later.owner.back());
     }
-    if (kind == Kind::StatefulSet &&
-        !(before &&
-          descend(*before, {"spec", "updateStrategy", "rollingUpdate", "maxUnavailable"})))
-        dropField(descend(tree, {"spec", "updateStrategy", "rollingUpdate"}), "maxUnavailable");
+    if (spec && !imageVolumes.empty()) dropVolumes(*spec, imageVolumes);
 }
 
-void completeNewPod(Pod& pod, Json* tree) {
-    completeAffinity(pod, tree);
+void completeNewPod(Pod& pod, Json* tree, Version version) {
+    if (version.has(Feature::PodGeneration)) pod.meta.generation = 1;
+    completeSelectors(pod, tree, version);
     completeAppArmor(pod);
+}
+
+Json withResizedContainers(Json stored, const Json& body) {
+    for (const char* list : {"containers", "initContainers"}) {
+        const Json& wanted = codec::at(body, "spec", list);
+        if (wanted.size() != codec::at(stored, "spec", list).size()) return body;
+        for (std::size_t i = 0; i < wanted.size(); ++i) {
+            Json& container = stored["spec"][list][i];
+            if (codec::at(container, "name") != codec::at(wanted[i], "name")) return body;
+            container.erase("resources");
+            if (wanted[i].contains("resources")) container["resources"] = wanted[i]["resources"];
+            container.erase("resizePolicy");
+            if (wanted[i].contains("resizePolicy"))
+                container["resizePolicy"] = wanted[i]["resizePolicy"];
+        }
+    }
+    for (const char* field : {"name", "uid", "resourceVersion"}) {
+        stored["metadata"].erase(field);
+        if (const Json& value = codec::at(body, "metadata", field); !value.is_null())
+            stored["metadata"][field] = value;
+    }
+    return stored;
 }
 
 void keepGateConditions(const Pod& before, Pod& now) {

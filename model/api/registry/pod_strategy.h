@@ -6,13 +6,16 @@
 
 namespace maqueta::api::registering {
 
-// Takes out the fields whose feature gates are off in Kubernetes 1.32. An object that had such a
+// Takes out the fields whose feature gates are off in that version. An object that had such a
 // field when it was stored may keep it. `before` is null for a new object.
-void dropGatedPodFields(Kind kind, base::Json& tree, const base::Json* before);
+void dropDisabledFields(Version version, Kind kind, base::Json& tree, const base::Json* before);
 
 // Writes into a new pod what follows from its labels and annotations. Validation reads `tree`,
 // which may be null.
-void completeNewPod(Pod& pod, base::Json* tree);
+void completeNewPod(Pod& pod, base::Json* tree, Version version);
+// The subresource resize takes only the containers' resources and their policies from a body. A
+// body with other containers stays as it is, for validation to refuse.
+base::Json withResizedContainers(base::Json stored, const base::Json& body);
 
 // A real kubelet patches only its own conditions. The model's sends a whole status, which must not
 // undo what somebody has just written for a readiness gate.

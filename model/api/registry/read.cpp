@@ -13,7 +13,7 @@ base::Result<ObjectRef> readKept(const base::Json& json) {
     return codec::fromTree(body->kind, body->tree);
 }
 
-Outcome readNew(Kind kind, const base::Json& json) {
+Outcome readNew(Kind kind, const base::Json& json, Version version) {
     auto body = codec::readBody(json, {.expected = kind});
     if (!body) return badRequest(body.error().message);
     applyDefaults(kind, body->tree);
@@ -23,7 +23,7 @@ Outcome readNew(Kind kind, const base::Json& json) {
         placed->meta.ns = "default";
         object = placed;
     }
-    const FieldErrors errors = validateCreate(*object, &body->tree);
+    const FieldErrors errors = validateCreate(*object, &body->tree, {}, version);
     if (!errors.empty()) return registering::refuseInvalid(*object, errors);
     return object;
 }

@@ -49,6 +49,7 @@ struct RequestContext {
     const authorization::UserInfo* user = nullptr;
     const store::Table* objects = nullptr;
     network::IpRange serviceRange = usualServiceRange;
+    Version version = {}; // of Kubernetes
 };
 
 // The object to be stored, or the refusal.
@@ -77,10 +78,10 @@ Outcome prepareCreateByUpdate(const RequestContext& context, Kind kind, const ba
 // that were left out get their defaults, and nothing is admitted, reset or validated.
 base::Result<ObjectRef> readKept(const base::Json& json);
 // The same for an object that is not kept yet: validation, too, may refuse it.
-Outcome readNew(Kind kind, const base::Json& json);
+Outcome readNew(Kind kind, const base::Json& json, Version version = {});
 
-// `sub` is None, Status or Finalize. The result is `current.object` itself when nothing changes, so
-// that nothing needs to be written.
+// `sub` is one that takes the whole object. The result is `current.object` itself when nothing
+// changes, so that nothing needs to be written.
 Outcome prepareUpdate(const RequestContext& context, const Versioned& current,
                       const base::Json& body, Subresource sub);
 Outcome prepareUpdate(const RequestContext& context, const Versioned& current,

@@ -50,6 +50,10 @@ bool sameSpec(const Deployment& a, const Deployment& b) {
            sameTree(a.specRest, b.specRest) && a.meta.annotations == b.meta.annotations;
 }
 
+bool sameSpec(const Pod& a, const Pod& b) {
+    return a.spec.shares(b.spec) || codec::treeOf(a.spec) == codec::treeOf(b.spec);
+}
+
 // Says whether `b` has every part of `a` but its metadata and status.
 bool hasPartsOf(const base::JsonRef& a, const base::JsonRef& b) {
     if (!a) return true;
@@ -267,7 +271,8 @@ void prepareChanged(const Object& before, base::Ref<Object>& now, Subresource su
     if (now->kind == Kind::DaemonSet) countTemplateAgain(before, *now);
     // A driver counts from 0, and the labels of a slice say whose it is.
     if (now->kind == Kind::PriorityClass) return; // Stays at its first generation.
-    const bool counts = info(now->kind).has(Trait::Generations) || now->kind == Kind::CSIDriver;
+    const bool counts = info(now->kind).has(Trait::Generations) || now->kind == Kind::CSIDriver ||
+                        (now->kind == Kind::Pod && before.meta.generation > 0);
     const bool moved = now->kind == Kind::EndpointSlice && now->meta.labels != before.meta.labels;
     if (moved || (counts && !sameSpecs(before, *now))) ++now->meta.generation;
 }

@@ -82,11 +82,12 @@ Outcome settle(const RequestContext& context, const Versioned& current, base::Re
     if (now->kind == Kind::Service && sub == Subresource::None && context.rng)
         if (auto failure = giveAddress(*now, &before, context)) return *failure;
     const auto ofCustom = custom::validate(context, *now, &before, sub);
-    const FieldErrors errors =
-        ofCustom ? *ofCustom
-                 : validateUpdate(before, *now, treeBefore, tree, sub, context.apiVersion);
+    const FieldErrors errors = ofCustom ? *ofCustom
+                                        : validateUpdate(before, *now, treeBefore, tree, sub,
+                                                         context.apiVersion, context.version);
     if (!errors.empty()) return refuseInvalid(*now, errors);
-    if (tree && sub == Subresource::None) addWarnings(context, warningsOf(*now, &before, *tree));
+    if (tree && sub == Subresource::None)
+        addWarnings(context, warningsOf(*now, &before, *tree, context.version));
     if (auto failure = admission::validate({Verb::Update, sub, *now, &before, nullptr, context}))
         return *failure;
     // With a tree the comparison is that of what is printed: finer times are no change.
@@ -116,9 +117,10 @@ Outcome updateFromTree(const RequestContext& context, const Versioned& current, 
     const Json treeBefore = storedTree(current);
     if (sub == Subresource::EphemeralContainers && kind == Kind::Pod)
         tree = withEphemeralContainers(treeBefore, tree);
+    if (sub == Subresource::Resize) tree = withResizedContainers(treeBefore, tree);
     // A manager owns what it has sent, also where the strategy of the kind drops that.
     const Json sent = context.manager.empty() ? Json() : tree;
-    dropGatedPodFields(kind, tree, &treeBefore);
+    dropDisabledFields(context.version, kind, tree, &treeBefore);
     prepareContent(context, kind, tree, &treeBefore, sub);
     base::Ref<Object> now = codec::fromTree(kind, tree)->copy();
     if (now->kind == Kind::Other)

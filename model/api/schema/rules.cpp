@@ -99,6 +99,9 @@ struct RuleWord {
             // The default of an item's field stands with the item's struct.
             expect(!rule.defaultValue.is_discarded() &&
                    !base::findBy(rule.path, &Rule::Step::eachItem, true));
+        } else if (name == "gate") {
+            rule.gate = featureNamed(value);
+            expect(rule.gate && rule.path.size() == 1);
         } else if (text == "computedDefault") {
             rule.computedDefault = true;
         } else if (text == "rounded") {

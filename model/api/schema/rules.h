@@ -1,5 +1,5 @@
-// The defaults and checks that concern one field. They follow the fields of their struct in the
-// table of types.h, in the order in which Kubernetes reports errors:
+// The defaults and checks that concern one field. They stand with the name of their struct in
+// *_rules.cpp, in the order in which Kubernetes reports errors:
 //
 //     protocol: default=TCP {SCTP|TCP|UDP}
 //     name: required then dns1123Label
@@ -12,6 +12,7 @@
 //     default=V          V is a plain text for a string, and JSON for other types
 //     computedDefault    defaulting/ works the default out, and saved manifests leave it out
 //     rounded            defaulting rounds the amounts up to a thousandth
+//     gate=F             the API server drops the field unless its version has that Feature
 //     present            not absent
 //     required           not absent or empty
 //     notBlank           not absent, empty or only spaces
@@ -33,10 +34,12 @@
 // only when C++ asks for them with Field::check("Struct", "name").
 #pragma once
 
+#include "api/version.h"
 #include "base/json.h"
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -83,6 +86,7 @@ struct Rule {
     std::vector<Check> checks;
     base::Json defaultValue; // Null without a constant default.
     bool computedDefault = false, rounded = false;
+    std::optional<Feature> gate = {};
 };
 
 // The rules point into `text`. A mistake in it is a bug, and throws std::logic_error.

@@ -5,13 +5,16 @@
 #include "base/strings.h"
 
 #include <algorithm>
-#include <array>
 #include <deque>
 #include <map>
 #include <tuple>
 #include <utility>
 
 namespace maqueta::api::schema {
+
+// The build defines this function: see maqueta_embed() in CMakeLists.txt.
+const std::map<std::string_view, std::string_view>& fieldFiles();
+
 namespace {
 
 constexpr std::pair<std::string_view, Leaf> leaves[] = {
@@ -32,7 +35,7 @@ std::string goNameOf(Leaf leaf, std::string_view base) {
     }
 }
 
-// "v2.MetricSpec" is MetricSpec in package v2, "rbac/Subject" is Subject in v1.
+// "v2.MetricSpec" is MetricSpec in package v2, "events/Event" is Event in v1.
 void nameStruct(Struct& record, std::string_view key) {
     const std::size_t dot = key.find('.');
     if (dot != std::string_view::npos) record.package = key.substr(0, dot);
@@ -48,24 +51,24 @@ bool takePrefix(std::string_view& text, std::string_view prefix) {
 class Table {
 public:
     Table() {
-        const std::array lines{metaTypes(),   podTypes(),       volumeTypes(),   kindTypes(),
-                               coreTypes(),   storageTypes(),   workloadTypes(), networkTypes(),
-                               accessTypes(), extensionTypes(), questionTypes()};
-        for (const auto& group : lines)
-            for (const TypeLine& line : group) {
-                nameStruct(structs_.emplace_back(), line.name);
-                byName_[line.name] = &structs_.back();
-            }
-        for (const auto& group : lines)
-            for (const TypeLine& line : group) readFields(*byName_.at(line.name), line.fields);
+        for (const char* file : {"fields.txt", "other_fields.txt"})
+            text_ += base::replaced(fieldFiles().at(file), "\n    ", " ");
+        std::vector<std::string_view> fields;
+        for (const std::string_view line : base::wordsOf(text_, "\n")) {
+            if (line.starts_with('#')) continue;
+            const auto [name, list] = base::cut(line, ':');
+            nameStruct(structs_.emplace_back(), name);
+            byName_[name] = &structs_.back();
+            fields.push_back(list);
+        }
+        for (std::size_t i = 0; i < fields.size(); ++i) readFields(structs_[i], fields[i]);
         for (Struct& record : structs_)
             std::sort(record.fields.begin(), record.fields.end(),
                       [](const Field& a, const Field& b) { return a.name < b.name; });
-        for (const auto& group : lines)
-            for (const TypeLine& line : group) {
-                Struct& record = *byName_.at(line.name);
-                record.rules = readRules(record, line.rules, byName_);
-            }
+        for (const auto& group :
+             {metaRules(), podRules(), volumeRules(), kindRules(), coreRules(), storageRules(),
+              workloadRules(), networkRules(), accessRules(), extensionRules()})
+            for (const RulesOfStruct& row : group) addRules(*byName_.at(row.name), row.rules);
     }
     const std::deque<Struct>& all() const { return structs_; }
     const Struct* find(std::string_view name) const {
@@ -74,6 +77,14 @@ public:
     }
 
 private:
+    void addRules(Struct& record, std::string_view text) {
+        record.rules = readRules(record, text, byName_);
+        for (const Rule& rule : record.rules)
+            for (Field& field : record.fields)
+                if (rule.gate && field.name == rule.path.front().field->name)
+                    field.gate = rule.gate;
+    }
+
     // "#7" or "#2.7" behind a name.
     static void readNumber(std::string_view& name, std::string& outer, std::uint8_t& number) {
         const auto [bare, numbers] = base::cut(name, '#');
@@ -100,11 +111,10 @@ private:
                     if (embedded != 0) other.outer.insert(0, 1, static_cast<char>(embedded));
                     record.fields.push_back(std::move(other));
                 }
-                last = 1; // of "Object": its metadata
+                last = embedded;
             } else {
                 Field field = readField(one, last);
                 if (field.outer.empty()) last = field.number;
-                std::erase_if(record.fields, [&](const Field& f) { return f.name == field.name; });
                 record.fields.push_back(std::move(field));
             }
         }
@@ -118,6 +128,8 @@ private:
         field.number = static_cast<std::uint8_t>(last + 1);
         readNumber(name, field.outer, field.number);
         field.name = name;
+        field.since = versionIn(base::cut(type, '^').second).value_or(Version());
+        type = base::cut(type, '^').first;
         if (type.ends_with('=')) {
             field.replaces = true;
             type.remove_suffix(1);
@@ -164,6 +176,7 @@ private:
                                                         : "map[string]" + field.elementType;
     }
 
+    std::string text_;           // `byName_` points into it.
     std::deque<Struct> structs_; // does not move its elements
     std::map<std::string_view, Struct*> byName_;
 };

@@ -2,16 +2,19 @@
 // which are left out when empty, and how lists merge (struct tags in
 // staging/src/k8s.io/api/*/types.go).
 //
-// One table (types.h) has every built-in kind of Kubernetes 1.32. It serves the decoder's errors,
+// One table (types.h) has the built-in kinds of all versions. It serves the decoder's errors,
 // the printer's omitempty, the search for unknown fields and the strategic merge patch. Read once,
 // constant afterwards.
 #pragma once
 
 #include "api/kind.h"
 #include "api/schema/rules.h"
+#include "api/version.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -54,6 +57,11 @@ struct Field {
     // In protobuf; `outer` has a byte for the number of each embedded message around the field.
     std::string outer;
     std::uint8_t number = 0;
+    Version since; // To earlier ones it is an unknown field.
+    std::optional<Feature> gate;
+
+    // The first version whose API server stores it.
+    Version keptFrom() const { return gate ? std::max(since, firstWith(*gate)) : since; }
 };
 
 struct Struct {
@@ -67,7 +75,7 @@ struct Struct {
 const std::deque<Struct>& allStructs();
 // Of every built-in kind; nullptr for custom resources.
 const Struct* structOf(Kind kind);
-// "PodSpec", "rbac/Subject": as types.h names it; must exist.
+// "PodSpec", "flowcontrol/Subject": as types.h names it; must exist.
 const Struct& structNamed(std::string_view name);
 // The same; nullptr when there is none.
 const Struct* findStruct(std::string_view name);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "api/admission/options.h"
+#include "api/version.h"
 #include "network/ip_range.h"
 #include "sim/time.h"
 
@@ -36,6 +37,7 @@ struct ServerOptions {
     bool addOns = true;
     admission::Options admissionOptions = {};
     network::IpRange serviceRange = usualServiceRange;
+    Version version = {};
 };
 
 } // namespace maqueta::api

@@ -39,9 +39,18 @@ std::optional<Failure> discover(const store::Table& table, RequestRef& request) 
     return std::nullopt;
 }
 
-// What no server has a URL for: a subresource of a kind without it.
-std::optional<Failure> unserved(const Request& request) {
-    const bool ofPods = request.sub == Subresource::Binding ||
+// What the server has no URL for: a later kind, or a subresource of a kind without it.
+std::optional<Failure> unserved(const Request& request, Version version) {
+    if (const KindInfo& kind = info(request.kind); !kind.isServedBy(version))
+        return unknownKind(kind.apiVersion(), kind.name);
+    if (request.sub == Subresource::Resize && !version.has(Feature::InPlacePodVerticalScaling)) {
+        Failure failure = noSuchResource();
+        failure.message = withAdviceToChoose(firstWith(Feature::InPlacePodVerticalScaling),
+                                             base::verbatim(failure.message.str()))
+                              .text();
+        return failure;
+    }
+    const bool ofPods = request.sub == Subresource::Binding || request.sub == Subresource::Resize ||
                         request.sub == Subresource::Eviction ||
                         request.sub == Subresource::EphemeralContainers;
     const bool ofNamespaces = request.sub == Subresource::Finalize;
@@ -103,7 +112,7 @@ void ApiServer::onCall(ProcessId client, const CallMessage& message, ServerOutbo
     op.deadline = out.now() + options_.requestTimeout;
     if (!filled_) return refuse(op, notInitialized(), out);
     auto why = op.request->kind == Kind::Other ? discover(picture_.table, op.request)
-                                               : unserved(*op.request);
+                                               : unserved(*op.request, options_.version);
     if (why) return refuse(op, std::move(*why), out);
     if (!op.mutating && (asksForNodeMetrics(*op.request) || asksForPodMetrics(*op.request)))
         return readMetrics(std::move(op), out);
@@ -123,6 +132,10 @@ void ApiServer::finish(const Operation& op, base::Ref<Response> response, Server
     if (!op.client.valid()) return;
     if (op.request && op.request->kind == Kind::Other)
         custom::amendAnswer(*response, *op.request, picture_.table);
+    if (op.request && op.request->kind == Kind::Endpoints && !op.request->apiVersion.empty() &&
+        options_.version.has(Feature::EndpointsDeprecated))
+        response->warnings.emplace_back(
+            "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice");
     if (response->code >= 400) out.record(RequestRefused{op.request, response->failure, op.client});
     const sim::Duration think = op.mutating ? options_.writeTime : options_.readTime;
     out.sendToClient(op.client, ReplyMessage{op.call, std::move(response)}, think);

@@ -237,7 +237,7 @@ void ApiServer::ensureSystemObjects(ServerOutbox& out) {
     const auto done = keyOf(Kind::ConfigMap, names::systemNamespace, addOnsDone);
     const bool installs = options_.addOns && !cached(done); // once, too
     if (installs && !missing)
-        for (base::Json& object : addOns()) {
+        for (base::Json& object : addOns(options_.version)) {
             const Kind kind = findKind(object["apiVersion"].get<std::string>(),
                                        object["kind"].get<std::string>());
             const auto name = object["metadata"]["name"].get<std::string>();

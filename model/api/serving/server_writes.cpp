@@ -311,6 +311,7 @@ RequestContext ApiServer::context(const Operation& op, sim::Time now) {
     context.rng = &rng_;
     context.admissionOptions = options_.admissionOptions;
     context.serviceRange = options_.serviceRange;
+    context.version = options_.version;
     context.podSpecCache = &podSpecCache_;
     context.ns = op.request->ns;
     context.name = op.request->name;
@@ -379,6 +380,19 @@ WritePlan ApiServer::planChange(const Operation& op, sim::Time now) {
     WritePlan made = planBody(asAsked ? *asAsked : op, about);
     if (spec && made.object && made.object->kind == Kind::Other)
         made.object = custom::converted(made.object, *spec, custom::storageVersionOf(*spec));
+    if (request.json && !request.apiVersion.empty() && made.act == WritePlan::Act::Refuse &&
+        (made.failure.code == 400 || made.failure.code == 422)) {
+        // The trials must leave no trace in the run.
+        sim::Rng rng(1);
+        about.rng = &rng;
+        about.warnings = nullptr;
+        about.podSpecCache = nullptr;
+        const auto later = laterVersionThat(options_.version, [&](Version version) {
+            about.version = version;
+            return planBody(op, about).act != WritePlan::Act::Refuse;
+        });
+        if (later) warnings.push_back("[model] " + adviceToChoose(*later).text());
+    }
     made.warnings = std::move(warnings);
     return made;
 }

@@ -1,5 +1,8 @@
 #include "api/validation/addresses.h"
 
+#include "api/validation/field.h"
+#include "api/validation/named_checks.h"
+
 #include <algorithm>
 
 namespace maqueta::api {
@@ -82,6 +85,31 @@ std::optional<IpBlock> parseCidr(std::string_view text) {
 std::string_view familyOf(std::string_view text) {
     const auto address = parseIp(text);
     return !address ? "" : address->isV4() ? "IPv4" : "IPv6";
+}
+
+std::string_view oddityOf(std::string_view text) {
+    const std::string_view host = base::cut(text, '/').first;
+    if (base::contains(host, ':'))
+        return familyOf(host) == "IPv4" ? "must not be an IPv4-mapped IPv6 address" : "";
+    for (const std::string_view part : base::split(host, '.'))
+        if (part.size() > 1 && part[0] == '0') return "must not have leading 0s";
+    return {};
+}
+
+void validation::checkIp(const Field& ip) {
+    if (!parseIp(ip.text())) return ip.follows(ipErrors);
+    if (ip.enables(Feature::StrictIPCIDRValidation) && !oddityOf(ip.text()).empty())
+        ip.invalid(oddityOf(ip.text()));
+}
+
+void validation::checkCidr(const Field& range) {
+    const auto block = parseCidr(range.text());
+    if (!block) return range.follows(cidrErrors);
+    if (!range.enables(Feature::StrictIPCIDRValidation)) return;
+    if (!oddityOf(range.text()).empty()) return range.invalid(oddityOf(range.text()));
+    for (auto bit = static_cast<std::size_t>(block->bits); bit < 128; ++bit)
+        if ((block->address.bytes[bit / 8] & (0x80 >> bit % 8)) != 0)
+            return range.invalid("must not have bits set beyond the prefix length");
 }
 
 Complaints ipErrors(std::string_view text) {

@@ -28,6 +28,8 @@ std::optional<IpBlock> parseCidr(std::string_view text);
 // Returns "IPv4" or "IPv6", or nothing when the text is no address.
 std::string_view familyOf(std::string_view text);
 
+// Says what strict validation has against an address or a range that can be read, or nothing.
+std::string_view oddityOf(std::string_view text);
 Complaints ipErrors(std::string_view text);
 Complaints cidrErrors(std::string_view text);
 // Also refuses addresses that are valid only on one machine or link.

@@ -4,6 +4,32 @@
 
 namespace maqueta::api::validation {
 
+// Later versions print as JSON what goMap() and its like print as Go does.
+static std::string valueAsJson(std::string value) {
+    if (value == shownNull || value.ends_with("(nil)")) return "null";
+    if (value.starts_with("intstr.IntOrString{Type:0"))
+        return std::string(base::cut(value.substr(value.find("IntVal:") + 7), ',').first);
+    if (value.starts_with("intstr.IntOrString"))
+        return value.substr(value.find('"'), value.size() - value.find('"') - 1);
+    if (value.starts_with("[]string{"))
+        value = '[' + value.substr(9, value.size() - 10) + ']';
+    else if (!value.starts_with("map[string]string{") && !value.starts_with("v1.LabelSelector{"))
+        return value;
+    for (const auto& [go, json] : {std::pair("MatchLabels:map[string]string(nil), ", ""),
+                                   {", MatchExpressions:[]v1.LabelSelectorRequirement(nil)", ""},
+                                   {"v1.LabelSelector{MatchLabels:", R"({"matchLabels":)"},
+                                   {"map[string]string", ""},
+                                   {R"(", ")", R"(",")"}})
+        value = base::replaced(value, go, json);
+    return value;
+}
+
+FieldErrors Checks::take() {
+    if (has(Feature::ErrorValuesInJson))
+        for (FieldError& error : errors_) error.value = valueAsJson(std::move(error.value));
+    return std::move(errors_);
+}
+
 void Checks::required(const Path& path, std::string_view detail) {
     errors_.push_back({FieldError::Type::Required, path.text(), {}, std::string(detail)});
 }

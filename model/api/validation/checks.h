@@ -6,6 +6,7 @@
 #include "api/selectors/selector.h"
 #include "api/validation/field_error.h"
 #include "api/validation/name_rules.h"
+#include "api/version.h"
 #include "base/json.h"
 
 #include <initializer_list>
@@ -39,6 +40,9 @@ private:
 
 class Checks {
 public:
+    explicit Checks(Version version = {}) : version_(version) {}
+    bool has(Feature feature) const { return version_.has(feature); }
+
     void required(const Path& path, std::string_view detail = {});
     void invalid(const Path& path, std::string value, std::string_view detail);
     void invalidText(const Path& path, std::string_view value, std::string_view detail) {
@@ -64,9 +68,10 @@ public:
 
     bool any() const { return !errors_.empty(); }
     std::size_t count() const { return errors_.size(); }
-    FieldErrors take() { return std::move(errors_); }
+    FieldErrors take();
 
 private:
+    Version version_;
     FieldErrors errors_;
 };
 

@@ -34,6 +34,7 @@ public:
     const Json& json() const { return *json_; }
     const Path& path() const { return path_; }
     Checks& checks() const { return *checks_; }
+    bool enables(Feature feature) const { return checks_->has(feature); }
     const std::string& text() const;
     std::int64_t number() const;
     std::optional<base::Quantity> amount() const;

@@ -11,11 +11,14 @@ constexpr std::size_t annotationBytes = 256 * 1024;
 // What a name may look like differs from kind to kind (pkg/apis/*/validation, NameIs...).
 using NameRule = Complaints (*)(std::string_view);
 
-NameRule ruleOf(Kind kind) {
+NameRule ruleOf(Kind kind, const Checks& checks) {
     switch (kind) {
     case Kind::Namespace:
     case Kind::StatefulSet: return dns1123LabelErrors;
-    case Kind::Service: return dns1035LabelErrors;
+    case Kind::Service:
+        return checks.has(Feature::RelaxedServiceNameValidation) ? dns1123LabelErrors
+                                                                 : dns1035LabelErrors;
+    case Kind::IPAddress:
     case Kind::Role:
     case Kind::RoleBinding:
     case Kind::ClusterRole:
@@ -144,7 +147,7 @@ void checkAnnotations(Checks& checks, const Path& path, const StringMap& annotat
 }
 
 void checkMeta(Checks& checks, Kind kind, const ObjectMeta& meta) {
-    checkNames(checks, ruleOf(kind), meta);
+    checkNames(checks, ruleOf(kind, checks), meta);
     checkNamespace(checks, kind, meta);
     if (meta.generation < 0) checks.notNegative("metadata.generation", meta.generation);
     checkMarks(checks, meta);

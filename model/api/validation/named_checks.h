@@ -17,14 +17,16 @@ struct NamedCheck {
 const NamedCheck* findNamedCheck(std::string_view name);
 
 // One declaration for each file.
+FieldCheck checkCidr, checkIp;
 FieldCheck checkDomainPrefixedPath;
+FieldCheck checkServiceName, checkTrafficDistribution;
 FieldCheck checkWebhookClient;
 FieldCheck checkClaimSpec;
 FieldCheck checkAtMostAll, checkDaemonStrategy, checkRevisionData, checkSetStrategy, checkShare;
 FieldCheck checkEnvFrom, checkEnvSourceName, checkValueFrom;
 FieldCheck checkAnnotationMap, checkDnsConfig, checkLabelMap, checkSchedulingGates;
 FieldCheck checkProbeHandler, checkReadinessGrace;
-FieldCheck checkOverhead, checkResources;
+FieldCheck checkNotNegative, checkOverhead, checkResources;
 FieldCheck checkNodeFieldRequirement, checkNodeRequirement, checkPodTerm, checkRequirement,
     checkSpreadKeys, checkTaintValue, checkTolerations, checkTopologySpread;
 FieldCheck checkAppArmorProfile, checkEscalation, checkPodSecurity, checkSeccompProfile;

@@ -32,8 +32,8 @@ Field rootOf(Checks& checks, const Json* tree) {
 }
 
 FieldErrors errorsOfUpdate(const Object& before, const Object& now, const Json* treeBefore,
-                           const Json* tree, Subresource sub) {
-    Checks checks;
+                           const Json* tree, Subresource sub, Version version) {
+    Checks checks(version);
     if (tree) checkCommonMeta(checks, before.meta, now.meta);
     if (tree && hasObjectRules(now.kind)) {
         checkObjectUpdate(checks,
@@ -56,8 +56,9 @@ FieldErrors inWordsOf(std::string_view apiVersion, FieldErrors errors) {
 
 } // namespace
 
-FieldErrors validateCreate(const Object& object, const Json* tree, std::string_view apiVersion) {
-    Checks checks;
+FieldErrors validateCreate(const Object& object, const Json* tree, std::string_view apiVersion,
+                           Version version) {
+    Checks checks(version);
     if (tree && hasObjectRules(object.kind)) {
         checkNewObject(checks, object, judgedTree(object, *tree), apiVersion);
     } else {
@@ -68,8 +69,9 @@ FieldErrors validateCreate(const Object& object, const Json* tree, std::string_v
 }
 
 FieldErrors validateUpdate(const Object& before, const Object& now, const Json* treeBefore,
-                           const Json* tree, Subresource sub, std::string_view apiVersion) {
-    FieldErrors errors = errorsOfUpdate(before, now, treeBefore, tree, sub);
+                           const Json* tree, Subresource sub, std::string_view apiVersion,
+                           Version version) {
+    FieldErrors errors = errorsOfUpdate(before, now, treeBefore, tree, sub, version);
     if (tree && now.kind == Kind::Event && apiVersion == strictEventVersion) {
         Checks checks;
         checks.add(std::move(errors));
@@ -79,14 +81,19 @@ FieldErrors validateUpdate(const Object& before, const Object& now, const Json* 
     if (errors.empty()) return errors;
     // A document may hold an object that was stored under looser rules. What was wrong with it then
     // does not keep it from being changed.
-    for (const FieldError& old : errorsOfUpdate(before, before, treeBefore, treeBefore, sub))
+    const Subresource plain = sub == Subresource::Resize ? Subresource::None : sub;
+    for (const FieldError& old :
+         errorsOfUpdate(before, before, treeBefore, treeBefore, plain, version))
         std::erase_if(errors, [&](const FieldError& error) { return error.text() == old.text(); });
     return inWordsOf(apiVersion, std::move(errors));
 }
 
-std::vector<std::string> warningsOf(const Object& object, const Object* before, const Json& tree) {
-    return hasObjectRules(object.kind) ? objectWarnings(object.kind, tree, before == nullptr)
-                                       : workloadWarnings(object, before, tree);
+std::vector<std::string> warningsOf(const Object& object, const Object* before, const Json& tree,
+                                    Version version) {
+    Checks unused(version);
+    const Field root(unused, tree);
+    return hasObjectRules(object.kind) ? objectWarnings(object.kind, root, before == nullptr)
+                                       : workloadWarnings(object, before, root);
 }
 
 } // namespace maqueta::api

@@ -6,6 +6,7 @@
 namespace maqueta::api::validation {
 
 void warnAt(Complaints& warnings, const Field& place, const std::string& text);
+void warnOfAddress(Complaints& warnings, const Field& ip);
 void warnOfNodeLabel(Complaints& warnings, const Field& key);
 void warnOfClaimSize(Complaints& warnings, const Field& spec);
 

@@ -127,6 +127,12 @@ private:
 
     bool readRequests() {
         for (const Pod* pod : target_.pods) {
+            if (const base::Quantity* own =
+                    api::podLevelResources(*pod->spec).requests.find(resource_);
+                own && container_.empty()) {
+                requests_[pod->meta.name] = own->milliValue();
+                continue;
+            }
             std::int64_t sum = 0;
             for (const auto* list : {&pod->spec->containers, &pod->spec->initContainers})
                 for (const api::Container& container : *list) {

@@ -104,8 +104,7 @@ bool hasHints(const api::Versioned& slice) {
 } // namespace
 
 bool asksForZoneHints(const api::Object& service) {
-    return asksForAutomaticHints(service) ||
-           api::readService(service).trafficDistribution == "PreferClose";
+    return asksForAutomaticHints(service) || !api::readService(service).trafficDistribution.empty();
 }
 
 void addZoneHints(Sync& sync, const api::Object& service, const std::vector<api::Versioned>& there,
@@ -119,8 +118,14 @@ void addZoneHints(Sync& sync, const api::Object& service, const std::vector<api:
     if (const std::string why = automatic ? whyNoHints(shares, ready) : ""; !why.empty())
         return sync.event(service, "Warning", "TopologyAwareHintsDisabled",
                           why + ", addressType: IPv4");
-    for (base::Json* endpoint : ready)
+    const bool byNode =
+        !automatic && api::readService(service).trafficDistribution == "PreferSameNode";
+    for (base::Json* endpoint : ready) {
         if (endpoint->contains("zone")) hintAt(*endpoint, endpoint->value("zone", ""));
+        if (byNode && endpoint->contains("nodeName"))
+            (*endpoint)["hints"]["forNodes"] =
+                base::Json::array({{{"name", endpoint->at("nodeName")}}});
+    }
     if (!automatic) return;
     lendEndpoints(shares, ready);
     if (std::ranges::none_of(there, hasHints))

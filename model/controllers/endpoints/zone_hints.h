@@ -1,5 +1,5 @@
-// A hint tells kube-proxy which zone's clients an endpoint is for (endpointslice/trafficdist,
-// endpointslice/topologycache).
+// A hint tells kube-proxy which zone's or node's clients an endpoint is for
+// (endpointslice/trafficdist, endpointslice/topologycache).
 #pragma once
 
 #include "controllers/endpoints/slices.h"

@@ -21,7 +21,7 @@ constexpr sim::Duration deletionDelay = sim::seconds(5);
 constexpr std::int64_t finalizerEstimate = 15;
 
 // Owners come before what they own: custom objects, workloads, pods. Kubernetes has no fixed order.
-std::vector<Collection> contentOfNamespace(const Seen& seen, const Text& ns) {
+std::vector<Collection> contentOfNamespace(const Seen& seen, const Text& ns, api::Version version) {
     std::vector<Collection> content;
     seen.forEach(Kind::CustomResourceDefinition, {}, [&](const Versioned& definition) {
         const auto custom = api::definedBy(*definition.object);
@@ -29,7 +29,7 @@ std::vector<Collection> contentOfNamespace(const Seen& seen, const Text& ns) {
             content.emplace_back(*custom, ns);
     });
     for (const bool core : {false, true})
-        for (const api::KindInfo& kind : api::allKinds())
+        for (const api::KindInfo& kind : api::kindsServedBy(version))
             if (kind.namespaced && kind.group.empty() == core) content.emplace_back(kind.kind, ns);
     return content;
 }
@@ -118,7 +118,8 @@ void setConditions(Namespace& ns, const Remaining& left, sim::Time now) {
 // Deletes what there is of each kind, one after the other, and looks what is left of it
 // (deletion/namespaced_resources_deleter.go).
 Outcome empty(Sync& sync, const Namespace& ns, Remaining& left) {
-    for (const Collection& collection : contentOfNamespace(sync.seen(), ns.meta.name)) {
+    for (const Collection& collection :
+         contentOfNamespace(sync.seen(), ns.meta.name, sync.step().state().options.version)) {
         std::vector<Versioned> objects;
         std::string failure;
         if (deleteCollection(sync, collection, objects, failure) == Outcome::Waiting)

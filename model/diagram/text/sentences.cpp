@@ -193,6 +193,8 @@ constexpr SentenceRule sentenceRules[] = {
     {BeatKind::PodUnschedulable, nullptr, MAQUETA_TEXT("Beats", "fits nowhere: {message}")},
     {BeatKind::PodHeard, nullptr, MAQUETA_TEXT("Beats", "is noticed by its kubelet")},
     {BeatKind::PodRejected, nullptr, MAQUETA_TEXT("Beats", "{reason}: {message}")},
+    {BeatKind::PodResized, When(field::message, ""), MAQUETA_TEXT("Beats", "has its new size")},
+    {BeatKind::PodResized, nullptr, MAQUETA_TEXT("Beats", "keeps its size: {message}")},
     {BeatKind::SandboxStarted, nullptr, MAQUETA_TEXT("Beats", "has the address {ip}")},
     {BeatKind::ImagePulling, nullptr, MAQUETA_TEXT("Beats", "pulls {image}, {size}")},
     {BeatKind::ImagePulled, nullptr, MAQUETA_TEXT("Beats", "has pulled {image} in {seconds} s")},

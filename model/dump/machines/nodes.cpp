@@ -3,6 +3,7 @@
 #include "acts/topology.h"
 #include "api/codec/parts.h"
 #include "api/import_marks.h"
+#include "api/kinds/pod_resize.h"
 #include "api/names.h"
 #include "api/view/workloads.h"
 #include "base/strings.h"
@@ -109,7 +110,7 @@ base::Ref<api::Node> nodeAround(const std::vector<const api::Pod*>& itsPods, sim
     for (const api::Pod* pod : itsPods) {
         for (const auto& [key, value] : pod->spec->nodeSelector) made->meta.labels.set(key, value);
         if (pod->finished()) continue;
-        api::ResourceList asked = api::podRequests(*pod->spec);
+        api::ResourceList asked = api::podRequests(*pod);
         asked.set(api::names::pods, base::Quantity::fromMilli(1000));
         for (const auto& [name, amount] : asked) {
             const base::Quantity* sum = made->capacity.find(name);

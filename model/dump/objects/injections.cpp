@@ -25,6 +25,11 @@ const Json* itemNamed(const Json& list, const Text& name) {
         list, [](const Json& item) { return textAt(item, "name"); }, name);
 }
 
+// Its spec has changed since it was admitted. The pod that replaces it gets the template's size.
+bool mayBeResized(const Pod* pod) {
+    return pod->meta.generation > 1;
+}
+
 // How the specs of pods differ from their template, in what decides where and whether they run.
 class SpecComparison {
 public:
@@ -46,6 +51,7 @@ public:
         // The defaults of a LimitRange may have changed since.
         defaulted_ =
             limited_ && !hooked_ && pod.meta.annotations.contains("kubernetes.io/limit-ranger");
+        resized_ = mayBeResized(&pod) && !hooked_;
         compareContainers("initContainers");
         compareContainers("containers");
         for (const char* field :
@@ -118,7 +124,7 @@ private:
             Json container = real_[list][i];
             if (const Text name = textAt(container, "name"); itemNamed(at(plain_, list), name)) {
                 for (const char* sort : {"requests", "limits"})
-                    compareMap({list, name.str(), "resources", sort}, defaulted_);
+                    if (!resized_) compareMap({list, name.str(), "resources", sort}, defaulted_);
                 continue;
             }
             for (const Json& mount : std::exchange(container["volumeMounts"], Json())) {
@@ -133,7 +139,7 @@ private:
     }
 
     Json plain_, admitted_, real_, changes_; // `admitted_` has passed the model's own plugins.
-    bool daemon_, hooked_, limited_, defaulted_ = false;
+    bool daemon_, hooked_, limited_, defaulted_ = false, resized_ = false;
 };
 
 // Sidecars agree if they ask for the same, whatever their versions and settings.
@@ -175,7 +181,8 @@ api::PodTemplate keepOneRevision(const Objects& objects, const api::Object& owne
 
 // Null when there is nothing to note.
 Json injectionInto(const api::ClusterView& view, const api::Object& owner,
-                   const api::PodTemplate& podTemplate, const std::vector<Pod*>& pods) {
+                   const api::PodTemplate& podTemplate, std::vector<Pod*> pods) {
+    if (!std::ranges::all_of(pods, mayBeResized)) std::erase_if(pods, mayBeResized);
     const base::Ref<Pod> next = controllers::podFromTemplate(podTemplate, owner);
     bool hooked = false;
     for (const admission::MatchedWebhook& hook : admission::webhooksFor(view, {*next}))
@@ -192,6 +199,7 @@ Json injectionInto(const api::ClusterView& view, const api::Object& owner,
     const bool mayBeEdited = api::info(owner.kind).workload.pods == api::Pods::Replicas &&
                              !owner.meta.controller() && owner.meta.generation > 1;
     if (!changes.empty() && mayBeEdited && !hooked) return {{"differ", true}};
+    if (!changes.empty() && hooked && mayBeResized(pods.back())) given["differ"] = true;
     if (!changes.empty()) given["changes"] = changes;
     if (!hooked) return given;
     given["byWebhook"] = true;

@@ -330,11 +330,11 @@ void Collector::addRemarks() {
           secrets_);
     count(MAQUETA_TEXT("Import", "The dump hides the addresses of {count} {count|object|objects}."),
           hidden_);
-    list(MAQUETA_TEXT("Import", "Kubernetes 1.32 does not have these fields, so they were "
-                                "dropped: {list}."),
-         unknownFields_);
-    list(MAQUETA_TEXT("Import", "These versions were converted to those of Kubernetes 1.32: "
-                                "{list}."),
+    list(
+        MAQUETA_TEXT("Import", "Maqueta does not know these fields, so they were dropped: {list}."),
+        unknownFields_);
+    list(MAQUETA_TEXT("Import",
+                      "These versions were converted to those that are served today: {list}."),
          converted_);
     list(MAQUETA_TEXT("Import", "These objects only record the past, and were left out: {list}."),
          leftOut_);

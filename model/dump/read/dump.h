@@ -13,7 +13,7 @@ struct Dump {
     // Each object is a map with the strings apiVersion, kind and metadata.name, and occurs once, in
     // file order. They are large, so move them out instead of copying.
     //
-    // An object of a kind that Kubernetes 1.32 has is in a version that it serves, and has only
+    // An object of a kind that Kubernetes has is in a version that it serves, and has only
     // fields that it knows. Objects of other kinds are as they came. Left out are Events,
     // ComponentStatuses, metadata.managedFields and addresses that a tool has hidden. A Secret has
     // its keys in `data`, each with an empty value.

@@ -332,7 +332,7 @@ private:
         if (unknown > 0)
             collector_.remark(
                 {MAQUETA_TEXT("Import", "{count} {count|object|objects} in etcd {count|has|have} a "
-                                        "binary form that Kubernetes 1.32 does not know."),
+                                        "binary form that Maqueta does not know."),
                  {{"count", std::to_string(unknown)}}});
     }
 

@@ -2,7 +2,7 @@
 //
 // The newest valid meta page is used. Each page is visited once, and the walk stops after twice the
 // file's size. The caller counts and reports encrypted values and protobuf of unknown kinds. It
-// decodes with the field numbers of 1.32, so an Ingress stored as v1beta1 loses its backends.
+// decodes with the field numbers of today, so an Ingress stored as v1beta1 loses its backends.
 #pragma once
 
 #include <cstdint>

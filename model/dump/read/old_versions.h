@@ -1,4 +1,4 @@
-// Converts objects of old API versions to the version that Kubernetes 1.32 stores.
+// Converts objects of old API versions to the version that Kubernetes stores today.
 #pragma once
 
 #include "api/kind.h"

@@ -91,8 +91,12 @@ std::vector<Grade::Answer> answersOf(const Lesson& lesson, const Start& start,
 
 std::optional<Lesson> earlierVersionFor(const Lesson& lesson, const Lesson& copy) {
     if (!lesson.exercise || sameVersion(lesson, copy)) return std::nullopt;
+    Lesson old = forClass(lesson);
+    // A copy from before the exercise named a version of Kubernetes is judged on the one it had.
+    if (copy.stage.cluster.settings.version == api::Version())
+        old.stage.cluster.settings.version = {};
+    if (sameVersion(old, copy)) return old;
     for (const Marking& marking : lesson.exercise->earlier) {
-        Lesson old = forClass(lesson);
         old.exercise->goals = marking.goals;
         old.exercise->rules = marking.rules;
         if (sameVersion(old, copy)) return old;

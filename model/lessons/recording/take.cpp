@@ -1,8 +1,8 @@
 #include "lessons/recording/take.h"
 
 #include "api/names.h"
-#include "cluster/defaults.h"
 #include "lessons/values.h"
+#include "machines/options.h"
 #include "picture/picture.h"
 #include "story/plots.h"
 #include "trace/beat_object.h"
@@ -61,7 +61,7 @@ Follower::Follower(const document::Document& cluster, cluster::Configuration con
 base::Status Follower::follow(std::optional<Follower>& follower, const Footage& footage,
                               sim::Time to, Stop stop, bool actsThen) {
     if (!follower || !follower->leadsTo(footage, to, actsThen)) {
-        auto configuration = cluster::configured(footage.cluster.settings.values);
+        auto configuration = footage.cluster.settings.configuration();
         if (!configuration) return configuration.error();
         follower.emplace(footage.cluster, *std::move(configuration));
     }

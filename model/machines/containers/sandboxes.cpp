@@ -6,7 +6,8 @@
 namespace maqueta::cluster {
 
 shell::Host Sandboxes::hostOn(network::MachineId machine) {
-    return {now(), w_.localTime(machine), own_.volumes, &own_.budget, &own_.contents};
+    return {now(),        w_.localTime(machine), own_.volumes,
+            &own_.budget, &own_.contents,        w_.configuration().version().release().etcd};
 }
 
 node::Inside& Sandboxes::insideAt(SandboxPlace place) {

@@ -237,15 +237,19 @@ private:
         if (!member().knowsLeader()) errors.push_back(store::errorText(store::ErrorCode::NoLeader));
         for (const Json& alarm : alarms())
             errors.push_back("memberID:" + alarm["memberID"].dump() + " alarm:NOSPACE ");
-        return {{"version", images::etcd::version},
-                {"dbSize", measureFile()},
-                {"dbSizeInUse", bytesInUse()},
-                {"leader", shown(member().leader())},
-                {"raftIndex", member().commitIndex()},
-                {"raftTerm", member().term()},
-                {"raftAppliedIndex", member().appliedIndex()},
-                {"errors", errors},
-                {"isLearner", base::isAmong(member().id(), conf().learners)}};
+        const std::string_view version = w_.configuration().version().release().etcd;
+        Json status{{"version", version},
+                    {"dbSize", measureFile()},
+                    {"dbSizeInUse", bytesInUse()},
+                    {"leader", shown(member().leader())},
+                    {"raftIndex", member().commitIndex()},
+                    {"raftTerm", member().term()},
+                    {"raftAppliedIndex", member().appliedIndex()},
+                    {"errors", errors},
+                    {"isLearner", base::isAmong(member().id(), conf().learners)}};
+        // etcd's default for --quota-backend-bytes.
+        if (!images::etcd::isBefore36(version)) status["dbSizeQuota"] = std::int64_t{2} << 30;
+        return status;
     }
 
     Json health() const {

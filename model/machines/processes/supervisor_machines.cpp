@@ -58,7 +58,7 @@ network::MachineId Supervisor::install(const MachineSpec& spec) {
     carrier().fabric().addMachine(id, w_.configuration().machines.cable);
     node::Runtime& runtime = sandboxes().addRuntime();
     if (w_.configuration().apiServer.addOns && spec.isNode())
-        for (const api::SystemImage& image : api::systemImages())
+        for (const api::SystemImage& image : api::systemImages(w_.configuration().version()))
             runtime.addImage({image.name, image.bytes, {}});
     for (const ProcessKind kind : kindsOn(spec.role, spec.hostsMember(w_.etcdRole()))) {
         if (kind == ProcessKind::Kubelet && !spec.isNode()) continue;

@@ -209,7 +209,7 @@ void Reporter::note(network::ProcessId self, const node::Note& note) {
         b.fields.insert(b.fields.end(), fields.begin(), fields.end());
         using enum BeatKind;
         if (base::isAmong(kind, std::array{ContainerStarted, ContainerEnded, ProbeFailed,
-                                           PodStopping, OrphanEnded, PodEvicted})) {
+                                           PodResized, PodStopping, OrphanEnded, PodEvicted})) {
             std::string_view workload = pod.name;
             for (const auto& record : w_.runtime(b.machine).pods())
                 if (record->name == pod.name && record->ns == pod.ns) workload = record->workload;
@@ -231,6 +231,11 @@ void Reporter::note(network::ProcessId self, const node::Note& note) {
             },
             [&](const node::PodRejected& p) {
                 say(BeatKind::PodRejected, p.pod, p.reason.str() + ": " + p.message.str(),
+                    {{field::reason, p.reason.str()}, {field::message, p.message.str()}});
+            },
+            [&](const node::PodResized& p) {
+                say(BeatKind::PodResized, p.pod,
+                    p.message.empty() ? "has its new size" : p.message.str(),
                     {{field::reason, p.reason.str()}, {field::message, p.message.str()}});
             },
             [&](const node::SandboxStarted& p) {

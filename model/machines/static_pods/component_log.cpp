@@ -30,22 +30,23 @@ void ComponentLog::lastWords(const std::string& error) {
 
 void ComponentLog::started() {
     const Process& p = w_.process(self_);
+    const api::Release& release = w_.configuration().version().release();
     if (p.kind == ProcessKind::Etcd)
         return etcdLog("info", "starting etcd server",
-                       {{"etcd-version", images::etcd::version},
+                       {{"etcd-version", release.etcd},
                         {"name", w_.hostOf(self_).spec.name},
                         {"data-dir", flagOf(*staticPods().manifestOf(self_)->pod, "--data-dir")},
                         {"local-member-id", idOf(w_.hostOf(self_).raftId)},
                         {"cluster-id", images::etcd::idText(w_.member(p).clusterId())},
                         {"current-rev", w_.member(p).revision()}});
     if (p.kind == ProcessKind::ApiServer) {
-        klog('I', "server.go:143", "Version: v1.32.13");
+        klog('I', "server.go:143", "Version: " + std::string(release.kubernetes));
         return klog('I', "secure_serving.go:213", "Serving securely on [::]:6443");
     }
     const bool schedules = p.kind == ProcessKind::Scheduler;
     klog('I', schedules ? "server.go:166" : "controllermanager.go:185",
          base::jsonText(schedules ? "Starting Kubernetes Scheduler" : "Starting") +
-             " version=\"v1.32.13\"");
+             " version=" + base::jsonText(release.kubernetes));
     klog('I', "secure_serving.go:213",
          std::string("Serving securely on 127.0.0.1:") + (schedules ? "10259" : "10257"));
     klog('I', "leaderelection.go:257",

@@ -133,10 +133,13 @@ base::Json kubeadmManifest(const Machines& w, network::ProcessId id) {
             {"priorityClassName", "system-node-critical"}};
     spec["securityContext"]["seccompProfile"]["type"] = "RuntimeDefault";
 
+    const api::Release& release = w.configuration().version().release();
     base::Json& container = spec["containers"][0];
-    container = {{"name", name},
-                 {"image", "registry.k8s.io/" + name + (etcd ? ":3.5.16-0" : ":v1.32.13")},
-                 {"imagePullPolicy", "IfNotPresent"}};
+    container = {
+        {"name", name},
+        {"image", "registry.k8s.io/" + name + ':' +
+                      (etcd ? std::string(release.etcd) + "-0" : std::string(release.kubernetes))},
+        {"imagePullPolicy", "IfNotPresent"}};
     container["resources"]["requests"]["cpu"] = row.cpu;
     if (etcd) container["resources"]["requests"]["memory"] = "100Mi";
     container["command"].push_back(name);

@@ -1,4 +1,4 @@
-// The files that kubeadm 1.32 leaves on a control-plane machine (cmd/kubeadm/app/phases).
+// The files that kubeadm leaves on a control-plane machine (cmd/kubeadm/app/phases).
 #pragma once
 
 #include "machines/machines.h"

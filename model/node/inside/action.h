@@ -3,6 +3,7 @@
 #pragma once
 
 #include "api/kinds/pod_rest.h"
+#include "api/version.h"
 #include "node/runtime.h"
 
 namespace maqueta::node {
@@ -13,6 +14,7 @@ struct ActionTarget {
     shell::Host host;
     const PodRecord& pod;
     const api::Container& container;
+    api::Version version; // of the kubelet
 };
 
 struct ActionResult {

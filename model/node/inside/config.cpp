@@ -116,22 +116,23 @@ shell::ContainerConfig containerConfigOf(const api::Pod& pod, const api::Contain
                                          const Text& image, Variables& variables) {
     const api::ContainerRest& rest = api::readRest(container);
     const images::ImageConfig of = images::configOf(image);
-    shell::ContainerConfig config{.name = container.name,
-                                  .image = image.str(),
-                                  .root = of.root,
-                                  .command = commandOf(rest, of, variables),
-                                  .environment = of.environment,
-                                  .workingDir = rest.workingDir.empty()
-                                                    ? of.workingDir
-                                                    : shell::absolutePath("/", rest.workingDir),
-                                  .readOnlyRoot = rest.readOnlyRootFilesystem,
-                                  .opensStdin = rest.opensStdin,
-                                  .stdinOnce = rest.stdinOnce,
-                                  .tty = rest.tty,
-                                  .stopSignal = of.stopSignal,
-                                  .cpuLimitMilli = static_cast<std::int32_t>(std::min<std::int64_t>(
-                                      container.limits.milliCpu(), INT32_MAX)),
-                                  .memoryLimitBytes = container.limits.value(api::names::memory)};
+    const api::ResourceList limits = api::limitsOf(*pod.spec, container);
+    shell::ContainerConfig config{
+        .name = container.name,
+        .image = image.str(),
+        .root = of.root,
+        .command = commandOf(rest, of, variables),
+        .environment = of.environment,
+        .workingDir =
+            rest.workingDir.empty() ? of.workingDir : shell::absolutePath("/", rest.workingDir),
+        .readOnlyRoot = rest.readOnlyRootFilesystem,
+        .opensStdin = rest.opensStdin,
+        .stdinOnce = rest.stdinOnce,
+        .tty = rest.tty,
+        .stopSignal = of.stopSignal,
+        .cpuLimitMilli =
+            static_cast<std::int32_t>(std::min<std::int64_t>(limits.milliCpu(), INT32_MAX)),
+        .memoryLimitBytes = limits.value(api::names::memory)};
     if (std::ranges::any_of(api::readRest(*pod.spec).volumes,
                             [](const api::Volume& v) { return !v.hostPath.path.empty(); }))
         config.machine = machineRootOf(pod.nodeName);

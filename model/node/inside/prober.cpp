@@ -79,7 +79,7 @@ std::optional<ActionResult> Prober::probe(ProbeKind kind, const ActionTarget& ta
             return ActionResult{ActionResult::Kind::Failure,
                                 probeFailure(probe, target.container, target.pod.ip.text(),
                                              silence.late > sim::Duration{})};
-        its.action.begin(probe, text(kind), "kube-probe/1.32",
+        its.action.begin(probe, text(kind), "kube-probe/" + target.version.text(),
                          now + sim::seconds(std::max(probe.timeoutSeconds, 1)), target);
     }
     return its.action.finish(probe, target);

@@ -70,7 +70,8 @@ std::string Sources::valueOf(const api::DownwardSource& source, const api::Conta
     if (!own) return {};
     const std::string_view path = source.resource, name = path.substr(path.find('.') + 1);
     const bool limit = path.starts_with("limits.");
-    const base::Quantity* amount = (limit ? own->limits : own->requests).find(name);
+    const api::ResourceList amounts = limit ? api::limitsOf(*pod.spec, *own) : own->requests;
+    const base::Quantity* amount = amounts.find(name);
     if (limit && (!amount || amount->isZero())) amount = allocatable.find(name);
     if (!amount) return "0";
     const auto number = [&](base::Quantity q) {

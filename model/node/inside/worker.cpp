@@ -74,7 +74,7 @@ shell::Sandbox& Kubelet::InsideWorker::sandbox() {
 }
 
 ActionTarget Kubelet::InsideWorker::targetFor(const api::Container& container) {
-    return {sandbox(), s_.out.host(), record(), container};
+    return {sandbox(), s_.out.host(), record(), container, k_.options_->version};
 }
 
 const api::Container* Kubelet::InsideWorker::specOf(const Text& name) const {

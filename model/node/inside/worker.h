@@ -47,8 +47,7 @@ public:
     void tend(); // does all work that is due
 
 private:
-    static constexpr std::string_view hookAgent = "kube-lifecycle/1.32";
-
+    std::string hookAgent() const { return "kube-lifecycle/" + k_.options_->version.text(); }
     const PodRecord& record() const { return *s_.runtime.find(p_.uid); }
     bool hasSandbox() const;
     shell::Sandbox& sandbox(); // The sandbox runs after this step.

@@ -129,7 +129,7 @@ void Kubelet::InsideWorker::beginPostStart(const api::Container& container) {
     const api::LifecycleHandler& hook = api::readRest(container).postStart;
     if (hook.empty()) return;
     workOf(container.name)
-        .postStart.begin(hook, "postStart", hookAgent, sim::Time::never(), targetFor(container));
+        .postStart.begin(hook, "postStart", hookAgent(), sim::Time::never(), targetFor(container));
     p_.operation = PodOperation::PostStart;
     p_.operationEndsAt = sim::Time::never();
     p_.inside.write().dueAt = s_.now;

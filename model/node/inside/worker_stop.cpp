@@ -61,7 +61,7 @@ void Kubelet::InsideWorker::tendStop(RunWork& work, const api::Container* spec) 
     if (spec && !api::readRest(*spec).preStop.empty()) {
         const api::LifecycleHandler& hook = api::readRest(*spec).preStop;
         if (!stopping.hook.pending())
-            stopping.hook.begin(hook, "preStop", hookAgent, sim::Time::never(), targetFor(*spec));
+            stopping.hook.begin(hook, "preStop", hookAgent(), sim::Time::never(), targetFor(*spec));
         const std::optional<ActionResult> result = stopping.hook.finish(hook, targetFor(*spec));
         if (!result && s_.now < stopping.deadline) return;
         if (result && result->kind == ActionResult::Kind::Success)

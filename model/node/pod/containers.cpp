@@ -2,6 +2,7 @@
 // pkg/kubelet/images/image_manager.go).
 #include "node/kubelet.h"
 
+#include "api/names.h"
 #include "base/strings.h"
 #include "images/catalogue.h"
 #include "node/imported.h"
@@ -104,17 +105,20 @@ void Kubelet::fail(PodState& p, std::size_t index, std::string_view reason, std:
     p.failed = true;
 }
 
-// Whether the container still runs with another image. The pass then waits for its end.
+// Whether the container still runs with another image or size. The pass then waits for its end.
 bool Kubelet::killChanged(PodState& p, std::size_t index, Work& s) {
     const api::Container& c = containerAt(*p.object().spec, index);
     const ContainerRecord* r = s.runtime.find(p.uid)->find(c.name);
     if (!r || !r->current.running(s.now)) return false;
-    if (r->image == c.image) { // It was changed back in time.
+    const bool resized = (p.restartsToResize & containerBit(index)) != 0;
+    if (r->image == c.image && !resized) { // It was changed back in time.
         p.plan &= ~(std::uint64_t{1} << index);
         return true;
     }
     InsideWorker(*this, p, s)
-        .killAndWait(c, "Container " + c.name + " definition changed, will be restarted");
+        .killAndWait(c, "Container " + c.name +
+                            (resized ? " resize requires restart"
+                                     : " definition changed, will be restarted"));
     return true;
 }
 
@@ -293,7 +297,8 @@ ProgramEnd Kubelet::programEnd(const api::Pod& pod, std::size_t index, sim::Time
                 .outOfMemory = importedState->reason == text(ExitReason::OomKilled)};
     }
     if (isSidecar(c) || isEphemeral(spec, index)) return {};
-    const bool job = spec.restartPolicy == "OnFailure" || spec.restartPolicy == "Never";
+    const Text& policy = c.restartPolicy.empty() ? spec.restartPolicy : c.restartPolicy;
+    const bool job = policy == "OnFailure" || policy == "Never";
     if (isInit(spec, index)) return {.at = now + options_->initContainerRun, .assumed = true};
     if (job && !(options_->readsCommands && staysUp(c)))
         return {.at = now + options_->jobContainerRun, .assumed = true};
@@ -305,8 +310,10 @@ void Kubelet::started(PodState& p, Work& s) {
     const ContainerRecord* earlier = s.runtime.find(p.uid)->find(c.name);
     const bool isNew = !earlier || earlier->image != c.image;
     InsideWorker inside(*this, p, s);
-    const std::optional<std::string> error =
-        inside.start(p.container, recordWithUsualUse(c, *options_));
+    ContainerRecord record = recordWithUsualUse(c, *options_);
+    record.memoryLimitBytes = api::limitsOf(*p.object().spec, c).value(api::names::memory);
+    p.restartsToResize &= ~containerBit(p.container);
+    const std::optional<std::string> error = inside.start(p.container, std::move(record));
     if (!p.containers[p.container].trouble->reason.empty()) {
         Trouble& trouble = p.containers[p.container].trouble.write();
         trouble.reason = {};

@@ -128,8 +128,7 @@ void Kubelet::refreshStatus(std::uint32_t number, PodState& p, Work& s) {
     if (!p.pod || p.gone) return;
     const bool ending = p.stage == PodStage::Terminating || p.stage == PodStage::Terminated;
     const PodRecord* record = s.runtime.find(p.uid);
-    api::PodStatus status =
-        makePodStatus(p, record, hostIp_, s.now, ending, options_->readsCommands);
+    api::PodStatus status = makePodStatus(p, record, hostIp_, s.now, ending, *options_);
     // The scheduler gives the room away as soon as it hears that the pod has ended. The next pod
     // must not be rejected because the sandbox of this one is still being stopped.
     const bool over =
@@ -144,8 +143,9 @@ void Kubelet::refreshStatus(std::uint32_t number, PodState& p, Work& s) {
     if (sameStatus(status, told.status)) return;
     // The status of the dump stays until there is news. On a node that the dump shows as not ready,
     // the node controller has the last word on readiness.
-    if (isOriginal(*config_) && !ending && told.meta.creationTime <= options_->imported->at &&
-        sameInEssence(status, told.status) && (ready == told.ready() || isIll(*config_->like)))
+    if (isOriginal(*config_) && !ending && !p.resized &&
+        told.meta.creationTime <= options_->imported->at && sameInEssence(status, told.status) &&
+        (ready == told.ready() || isIll(*config_->like)))
         return;
     const base::Ref<api::Pod> body = api::mutableCopy(p.object());
     body->status = std::move(status);

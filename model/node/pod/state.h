@@ -11,6 +11,7 @@
 #include "sim/cow.h"
 #include "sim/time.h"
 
+#include <algorithm>
 #include <vector>
 
 namespace maqueta::node {
@@ -55,8 +56,18 @@ enum class PodOperation : std::uint8_t {
     Stop  // All are.
 };
 
+inline std::uint64_t containerBit(std::size_t index) {
+    return std::uint64_t{1} << std::min<std::size_t>(index, 63);
+}
+
+// A resize that the kubelet has not granted.
+struct PendingResize {
+    sim::Cow<api::PodSpec> wanted;
+    api::Condition why; // Its type is empty until the kubelet has looked at the resize.
+};
+
 struct PodState {
-    api::Versioned pod;      // as last heard; empty: containers found without an object
+    api::Versioned pod; // as last heard, but with the size that it has; empty: no object is known
     api::ObjectRef reported; // with the status last made for the API
     Text uid;
     PodStage stage = PodStage::Heard;
@@ -91,6 +102,9 @@ struct PodState {
     Text message;
     std::vector<ContainerWork> containers; // containerAt() numbers them.
     sim::Cow<Needs> needs;
+    sim::Cow<PendingResize> resize;     // null when there is none
+    std::uint64_t restartsToResize = 0; // a bit for each container that has yet to
+    bool resized = false;               // Its status in a dump is out of date.
     sim::Cow<InsideWork> inside;
 
     sim::Time insideDueAt() const { return inside.identity() ? inside->dueAt : sim::Time::never(); }

@@ -1,8 +1,13 @@
 #include "node/pod/status.h"
 
+#include "api/codec/parts.h"
+#include "api/codec/typed.h"
+#include "api/kinds/pod_resize.h"
 #include "api/kinds/pod_rest.h"
 #include "api/names.h"
+#include "api/registry/strategy.h"
 #include "base/hash.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -163,7 +168,7 @@ PodPhase Maker::phase(const api::PodStatus& status) const {
         }
         const ContainerState& end = c.state.type == Type::Terminated ? c.state : c.lastState;
         const bool failed = end.type == Type::Terminated && end.exitCode != 0;
-        if (failed && spec_.restartPolicy == "Never") return PodPhase::Failed;
+        if (failed && !startsAgain(spec_, i, end.exitCode)) return PodPhase::Failed;
         pendingInit = pendingInit || c.state.type != Type::Terminated || failed;
     }
     std::size_t running = 0, waitingCount = 0, stopped = 0, succeeded = 0;
@@ -183,11 +188,12 @@ PodPhase Maker::phase(const api::PodStatus& status) const {
     if (waitingCount > 0) return PodPhase::Pending;
     if (running > 0) return PodPhase::Running;
     if (stopped == 0) return PodPhase::Pending;
-    if (spec_.restartPolicy == "OnFailure" || spec_.restartPolicy == "Never") {
-        if (stopped == succeeded) return PodPhase::Succeeded;
-        if (spec_.restartPolicy == "Never") return PodPhase::Failed;
-    }
-    return PodPhase::Running;
+    std::size_t index = spec_.initContainers.size();
+    for (const ContainerStatus& c : *status.containerStatuses)
+        if (startsAgain(spec_, index++,
+                        (c.state.type == Type::Terminated ? c.state : c.lastState).exitCode))
+            return PodPhase::Running;
+    return stopped == succeeded ? PodPhase::Succeeded : PodPhase::Failed;
 }
 
 // Every pod has these: one copy of each for all.
@@ -265,8 +271,11 @@ void Maker::conditions(api::PodStatus& status) const {
                                 initialized(status), std::move(ready), all,
                                 scheduled ? *scheduled
                                           : conditionOf(conditionWords().scheduled, true)};
+    if (state_.resize.identity() && !state_.resize->why.type.empty())
+        mine.push_back(state_.resize->why);
     for (const Condition& other : *pod_.status.conditions)
-        if (std::none_of(mine.begin(), mine.end(),
+        if (!other.type.view().starts_with("PodResize") &&
+            std::none_of(mine.begin(), mine.end(),
                          [&](const Condition& c) { return c.type == other.type; }))
             mine.push_back(other);
     for (Condition& c : mine) {
@@ -312,9 +321,12 @@ std::optional<std::size_t> indexOfContainer(const api::PodSpec& spec, std::strin
 bool startsAgain(const api::PodSpec& spec, std::size_t index, std::int32_t exitCode) {
     if (isEphemeral(spec, index)) return false;
     const api::Container& c = containerAt(spec, index);
-    if (isInit(spec, index) && !isSidecar(c)) return exitCode != 0 && spec.restartPolicy != "Never";
-    if (isSidecar(c) || spec.restartPolicy == "Always" || spec.restartPolicy.empty()) return true;
-    return spec.restartPolicy == "OnFailure" && exitCode != 0;
+    if (!c.restartPolicy.empty())
+        for (const api::RestartRule& rule : api::readRest(c).restartPolicyRules)
+            if (base::isAmong(exitCode, rule.values) == (rule.op == "In")) return true;
+    const Text& policy = c.restartPolicy.empty() ? spec.restartPolicy : c.restartPolicy;
+    if (isInit(spec, index) && !isSidecar(c)) return exitCode != 0 && policy != "Never";
+    return policy != "Never" && (policy != "OnFailure" || exitCode != 0);
 }
 
 const Run* visibleRun(const ContainerRecord* record, sim::Time seen) {
@@ -324,6 +336,17 @@ const Run* visibleRun(const ContainerRecord* record, sim::Time seen) {
 }
 
 namespace {
+
+base::JsonRef sizeOf(const api::Container& container) {
+    if (container.requests.empty() && container.limits.empty()) return {};
+    base::Json size;
+    if (!container.limits.empty())
+        size["resources"]["limits"] = api::codec::treeOf(container.limits);
+    if (!container.requests.empty())
+        size["allocatedResources"] = size["resources"]["requests"] =
+            api::codec::treeOf(container.requests);
+    return base::shareJson(std::move(size));
+}
 
 // A pod that never got past admission: its reason, and what others said of it.
 api::PodStatus rejectedStatus(api::PodStatus status, const PodState& state) {
@@ -339,16 +362,22 @@ bool sameState(const ContainerState& a, const ContainerState& b) {
            a.exitCode == b.exitCode;
 }
 
+bool sameAt(const base::JsonRef& a, const base::JsonRef& b, const char* field) {
+    return a == b || api::registering::partOf(a, field) == api::registering::partOf(b, field);
+}
+
 bool sameContainers(const sim::Cow<std::vector<ContainerStatus>>& a,
                     const sim::Cow<std::vector<ContainerStatus>>& b) {
-    return a.shares(b) ||
-           std::equal(a->begin(), a->end(), b->begin(), b->end(),
-                      [](const ContainerStatus& x, const ContainerStatus& y) {
-                          return x.name == y.name && x.image == y.image &&
-                                 x.containerId == y.containerId && x.ready == y.ready &&
-                                 x.started == y.started && x.restartCount == y.restartCount &&
-                                 sameState(x.state, y.state) && sameState(x.lastState, y.lastState);
-                      });
+    return a.shares(b) || std::equal(a->begin(), a->end(), b->begin(), b->end(),
+                                     [](const ContainerStatus& x, const ContainerStatus& y) {
+                                         return x.name == y.name && x.image == y.image &&
+                                                x.containerId == y.containerId &&
+                                                x.ready == y.ready && x.started == y.started &&
+                                                x.restartCount == y.restartCount &&
+                                                sameState(x.state, y.state) &&
+                                                sameState(x.lastState, y.lastState) &&
+                                                sameAt(x.rest, y.rest, "resources");
+                                     });
 }
 
 bool sameCondition(const Condition& a, const Condition& b) {
@@ -359,14 +388,16 @@ bool sameCondition(const Condition& a, const Condition& b) {
 } // namespace
 
 api::PodStatus makePodStatus(const PodState& state, const PodRecord* record, const Text& hostIp,
-                             sim::Time now, bool ending, bool readsCommands) {
+                             sim::Time now, bool ending, const KubeletOptions& options) {
     const api::Pod& pod = state.object();
     const api::PodSpec& spec = *pod.spec;
-    const Maker maker(state, record, now, ending, readsCommands);
+    const Maker maker(state, record, now, ending, options.readsCommands);
     api::PodStatus status;
     status.qosClass = pod.status.qosClass;
     status.nominatedNodeName = pod.status.nominatedNodeName;
     status.rest = pod.status.rest;
+    if (pod.meta.generation > 0 && options.version.has(api::Feature::PodObservedGenerationTracking))
+        api::registering::setPart(status.rest, "observedGeneration", pod.meta.generation);
     const auto* before = api::objectCast<api::Pod>(state.reported);
     status.startTime = before && before->status.startTime ? before->status.startTime
                        : pod.status.startTime             ? pod.status.startTime
@@ -375,8 +406,11 @@ api::PodStatus makePodStatus(const PodState& state, const PodRecord* record, con
     std::vector<ContainerStatus> init, regular;
     init.reserve(spec.initContainers.size());
     regular.reserve(spec.containers.size());
-    for (std::size_t i = 0; i < containerCount(spec); ++i)
-        (isInit(spec, i) ? init : regular).push_back(maker.container(i));
+    for (std::size_t i = 0; i < containerCount(spec); ++i) {
+        ContainerStatus& its = (isInit(spec, i) ? init : regular).emplace_back(maker.container(i));
+        if (options.version.has(api::Feature::InPlacePodVerticalScaling))
+            its.rest = sizeOf(containerAt(spec, i));
+    }
     if (!init.empty()) status.initContainerStatuses.write() = std::move(init);
     status.containerStatuses.write() = std::move(regular);
     std::vector<ContainerStatus> ephemeral;
@@ -450,6 +484,7 @@ bool sameInEssence(const api::PodStatus& a, const api::PodStatus& b) {
 bool sameStatus(const api::PodStatus& a, const api::PodStatus& b) {
     return a.phase == b.phase && a.reason == b.reason && a.message == b.message &&
            a.podIp == b.podIp && a.hostIp == b.hostIp &&
+           sameAt(a.rest, b.rest, "observedGeneration") &&
            a.startTime.has_value() == b.startTime.has_value() &&
            std::equal(a.conditions->begin(), a.conditions->end(), b.conditions->begin(),
                       b.conditions->end(), sameCondition) &&

@@ -33,7 +33,7 @@ const Run* visibleRun(const ContainerRecord* record, sim::Time seen);
 
 // `ending`: the pod will not be started any more, whatever its restart policy.
 api::PodStatus makePodStatus(const PodState& state, const PodRecord* record, const Text& hostIp,
-                             sim::Time now, bool ending, bool readsCommands);
+                             sim::Time now, bool ending, const KubeletOptions& options);
 // Says which readiness gates keep the pod from being Ready. The text is empty when none does.
 // With `assumed` a gate is open until a condition says otherwise.
 std::string closedGates(const api::Pod& pod, bool assumed = false);

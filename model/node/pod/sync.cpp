@@ -22,10 +22,6 @@ constexpr std::string_view networkNotReady =
     "network is not ready: container runtime network not ready: NetworkReady=false "
     "reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized";
 
-std::uint64_t bit(std::size_t index) {
-    return std::uint64_t{1} << std::min<std::size_t>(index, 63);
-}
-
 // A container's record when it has run in the pod's present sandbox.
 const ContainerRecord* inSandbox(const PodRecord& pod, const api::Container& container) {
     const ContainerRecord* record = pod.find(container.name);
@@ -210,13 +206,15 @@ sim::Time Kubelet::nextPass(const PodState& p, const PodRecord* record) const {
 }
 
 void Kubelet::beginPass(std::uint32_t number, PodState& p, Work& s) {
+    if (p.resize.identity()) tryResize(p, s);
     const PodRecord* record = s.runtime.find(p.uid);
     const api::PodSpec& spec = *p.object().spec;
     const sim::Time seenBefore = p.seenAt;
     const sim::Time passBefore = p.passAt;
     p.passAt = s.now;
     p.seenAt = lastRelist(s.now);
-    p.retryAt = sim::Time::never();
+    const bool waits = p.resize.identity() && p.resize->why.reason != "Infeasible";
+    p.retryAt = waits ? s.now + options_->housekeepingPeriod : sim::Time::never();
     p.inPass = true;
     p.failed = false;
     p.networkMissed = false;
@@ -319,9 +317,11 @@ void Kubelet::planPass(PodState& p, const PodRecord* record) const {
     const bool initialized =
         std::any_of(spec.containers.begin(), spec.containers.end(),
                     [&](const api::Container& c) { return inSandbox(*record, c); });
-    const auto plan = [&](std::size_t i) { p.plan |= bit(i); };
-    const auto changed = [&](const ContainerRecord& r, const api::Container& c) {
-        return options_->readsCommands && r.image != c.image && r.current.running(p.passAt);
+    const auto plan = [&](std::size_t i) { p.plan |= containerBit(i); };
+    const auto changed = [&](const ContainerRecord& r, std::size_t i) {
+        const bool image = options_->readsCommands && r.image != containerAt(spec, i).image;
+        return (image || (p.restartsToResize & containerBit(i)) != 0) &&
+               r.current.running(p.passAt);
     };
     for (std::size_t i = containerCount(spec); i < countWithEphemeral(spec); ++i)
         if (!record->find(containerAt(spec, i).name)) plan(i);
@@ -332,7 +332,7 @@ void Kubelet::planPass(PodState& p, const PodRecord* record) const {
         const ContainerRecord* r = inSandbox(*record, c);
         const bool ended = r && r->current.ended(p.seenAt);
         if (!r || (ended && startsAgain(spec, i, r->current.exitCode)) ||
-            (sidecar && changed(*r, c))) {
+            (sidecar && changed(*r, i))) {
             plan(i);
             if (!initialized) return;
         } else if (!initialized) {
@@ -343,7 +343,7 @@ void Kubelet::planPass(PodState& p, const PodRecord* record) const {
     for (std::size_t i = inits; i < containerCount(spec); ++i) {
         const ContainerRecord* r = inSandbox(*record, containerAt(spec, i));
         if (!r || (r->current.ended(p.seenAt) && startsAgain(spec, i, r->current.exitCode)) ||
-            changed(*r, containerAt(spec, i)))
+            changed(*r, i))
             plan(i);
     }
 }

@@ -2,6 +2,7 @@
 
 #include "api/kinds/attachments.h"
 #include "api/kinds/pod.h"
+#include "api/kinds/pod_resize.h"
 #include "api/kinds/volumes.h"
 #include "api/kinds/workloads/pod_annotations.h"
 #include "api/names.h"
@@ -203,7 +204,7 @@ PodPicture pictureOf(const api::Pod& pod, const api::ObjectId& workload, std::in
     out.phase = api::text(pod.status.phase);
     out.running = running;
     reasonOf(pod, out);
-    const api::ResourceList requests = api::podRequests(*pod.spec);
+    const api::ResourceList requests = api::podRequests(pod);
     out.cpuMilli = requests.milliCpu();
     out.memory = requests.value(api::names::memory);
     for (const auto& request : requests)

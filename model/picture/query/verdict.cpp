@@ -14,8 +14,9 @@ namespace maqueta::cluster {
 namespace {
 
 // What the API says, as a decision sees it.
-scheduler::ClusterInput readStore(const store::Root& root) {
-    scheduler::ClusterInput cluster;
+scheduler::ClusterInput readStore(const World& world) {
+    const store::Root root = world.storeRoot();
+    scheduler::ClusterInput cluster(world.configuration().version());
     const auto take = [&](api::Kind kind) {
         api::forEach(root.table, kind, {}, [&](const api::Versioned& found) {
             // The store has one object of a name, and the API server let nothing senseless in.
@@ -133,7 +134,7 @@ std::optional<Verdict> explainPod(const World& world, std::string_view ns, std::
     const store::Root root = world.storeRoot();
     const auto* pod = api::ClusterView(root).get<api::Pod>(ns, name);
     if (!pod) return std::nullopt;
-    scheduler::ClusterInput cluster = readStore(root);
+    scheduler::ClusterInput cluster = readStore(world);
     measure(world, cluster);
     cluster.leaveOut(*pod);
     return plain(cluster.decide(*unbound(*pod), scoringOf(world)), *pod);
@@ -156,7 +157,7 @@ std::optional<Verdict> explainDecision(World world, const Beat& decided, std::st
 }
 
 base::Result<Verdict> explainManifest(const World& world, const base::Json& json) {
-    scheduler::ClusterInput cluster = readStore(world.storeRoot());
+    scheduler::ClusterInput cluster = readStore(world);
     measure(world, cluster);
     const auto pod = cluster.admit(json);
     if (!pod) return pod.error();

@@ -2,6 +2,7 @@
 #include "base/quantity.h"
 #include "base/strings.h"
 #include "picture/words/pod_trouble.h"
+#include "scheduler/framework/status.h"
 
 #include <algorithm>
 #include <charconv>
@@ -53,6 +54,7 @@ constexpr RefusalCause refusalCauses[] = {
      MAQUETA_TEXT("Trouble", "has a taint")},
     {"were unschedulable", allCordoned, isCordoned},
     {"volume node affinity", volumeElsewhere, lacksVolume},
+    {"PersistentVolume's node affinity", volumeElsewhere, lacksVolume},
     {"no available volume zone", volumeElsewhere, lacksVolume},
     {"node affinity/selector", MAQUETA_TEXT("Trouble", "no node has the labels it asks for"),
      lacksLabel, Cause::NoLabels},
@@ -119,7 +121,7 @@ struct FoundCause {
 
 SchedulerRefusal plainRefusal(std::string_view message, const PodPicture& pod) {
     constexpr std::string_view opening = "nodes are available: ";
-    message = message.substr(0, message.find(" preemption:"));
+    message = scheduler::withoutPostFilters(message);
     if (const std::size_t at = message.find(opening); at != message.npos)
         message.remove_prefix(at + opening.size());
     if (message.ends_with('.')) message.remove_suffix(1);

@@ -2,13 +2,16 @@
 
 #include "api/kinds/pod_rest.h"
 #include "api/printing/pod_row.h"
+#include "api/selectors/matching.h"
 #include "api/view/cluster_view.h"
 #include "base/strings.h"
 #include "images/catalogue.h"
 #include "node/images.h"
 #include "scheduler/framework/registry.h"
+#include "scheduler/framework/status.h"
 
 #include <algorithm>
+#include <map>
 
 namespace maqueta::cluster {
 namespace {
@@ -127,8 +130,36 @@ base::Sentence withMistakeNamed(const SchedulerRefusal& refusal, const api::Pod&
     return {MAQUETA_TEXT("Trouble", "no node has {labels}"), {{"labels", labels}}};
 }
 
-TimedTrouble troubleWithoutNode(const api::Pod& pod, const PodPicture& known,
-                                const base::Sentence& missing) {
+// A later scheduler does not say which taints keep a pod away, so they are read from the nodes.
+std::string withTaintsNamed(std::string message, const store::Root& root, const api::Pod& pod) {
+    constexpr int mostNodes = 256; // Each waiting pod asks. The taints of the others stay unnamed.
+    const std::size_t at = message.find(scheduler::unnamedTaints);
+    if (at == std::string::npos || at < 2) return message;
+    const std::size_t first = message.rfind(' ', at - 2) + 1;
+    std::int64_t unnamed = base::wholeNumber(message.substr(first, at - 1 - first)).value_or(0);
+    std::map<std::string, std::int64_t> reasons;
+    const base::Text prefix = api::prefixOf(api::Kind::Node);
+    auto entry = root.table.lowerBound(prefix);
+    for (int i = 0;
+         i < mostNodes && !entry.atEnd() && entry.key().view().starts_with(prefix.view());
+         ++i, ++entry) {
+        const api::Versioned stored = api::versionedOf(entry.value());
+        const auto& node = stored.as<api::Node>();
+        if (const api::Taint* taint = api::untoleratedTaint(node, *pod.spec);
+            taint && !node.unschedulable) {
+            ++reasons[scheduler::reasonOfTaint(*taint)];
+            --unnamed;
+        }
+    }
+    if (unnamed > 0 || reasons.empty()) reasons[std::string(scheduler::unnamedTaints)] = unnamed;
+    return message.replace(first, at + scheduler::unnamedTaints.size() - first,
+                           base::joined(reasons, ", ", [](const auto& each) {
+                               return std::to_string(each.second) + ' ' + each.first;
+                           }));
+}
+
+TimedTrouble troubleWithoutNode(const store::Root& root, const api::Pod& pod,
+                                const PodPicture& known, const base::Sentence& missing) {
     if (!scheduler::profileOf(pod))
         return {{"Pending",
                  {MAQUETA_TEXT("Trouble", "its scheduler {name} is missing"),
@@ -145,8 +176,10 @@ TimedTrouble troubleWithoutNode(const api::Pod& pod, const PodPicture& known,
     }
     const bool usual = base::contains(known.message, "unbound immediate") ||
                        base::contains(known.message, "ephemeral volume controller");
-    return {{"Pending", withMistakeNamed(plainRefusal(known.message, known), pod, missing)},
-            usual ? late : sim::Time{}};
+    return {
+        {"Pending", withMistakeNamed(plainRefusal(withTaintsNamed(known.message, root, pod), known),
+                                     pod, missing)},
+        usual ? late : sim::Time{}};
 }
 
 TimedTrouble troubleOfVolumes(const api::Pod& pod, const base::Sentence& missing) {
@@ -288,7 +321,7 @@ std::string unpublishedImageOf(const Trouble& trouble) {
 TimedTrouble ownTroubleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known,
                           const base::Sentence& missing) {
     if (known.look == PodLook::Succeeded || pod.meta.terminating()) return {};
-    if (known.look == PodLook::Waiting) return troubleWithoutNode(pod, known, missing);
+    if (known.look == PodLook::Waiting) return troubleWithoutNode(root, pod, known, missing);
     const bool failed = known.look == PodLook::Failed;
     if (failed && !pod.status.reason.empty())
         return {{pod.status.reason.str(), plainVerdict(pod.status.reason, pod.status.message)}};

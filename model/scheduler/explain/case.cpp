@@ -18,10 +18,10 @@ base::Status addAll(ClusterInput& cluster, const Json& list, const std::string& 
 
 } // namespace
 
-base::Result<Json> decideCase(const Json& input) {
+base::Result<Json> decideCase(const Json& input, api::Version version) {
     if (!input.is_object() || !input.contains("pod"))
         return base::Error{"a case must be an object with nodes, pods, pod and objects"};
-    ClusterInput cluster;
+    ClusterInput cluster(version);
     for (const char* name : {"nodes", "pods"})
         if (input.contains(name))
             if (const base::Status status = addAll(cluster, input[name], name); !status)
@@ -30,9 +30,14 @@ base::Result<Json> decideCase(const Json& input) {
         for (const auto& [name, list] : objects->items())
             if (const base::Status status = addAll(cluster, list, "objects." + name); !status)
                 return status.error();
-    const auto pod = readIncomingPod(input["pod"]);
+    const auto pod = readIncomingPod(input["pod"], version);
     if (!pod) return pod.error();
-    return toJson(cluster.decide(**pod));
+    Explanation verdict = cluster.decide(**pod);
+    for (NodeVerdict& node : verdict.nodes)
+        if (!node.status.reasons->empty())
+            for (std::string& reason : node.status.reasons.write())
+                reason = reasonAsReported(reason, version);
+    return toJson(verdict);
 }
 
 } // namespace maqueta::scheduler

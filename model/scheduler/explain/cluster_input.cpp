@@ -33,8 +33,9 @@ bool isListed(api::Kind kind) {
 
 } // namespace
 
-base::Result<base::Ref<const api::Pod>> readIncomingPod(const base::Json& json) {
-    const api::Outcome outcome = api::readNew(api::Kind::Pod, json);
+base::Result<base::Ref<const api::Pod>> readIncomingPod(const base::Json& json,
+                                                        api::Version version) {
+    const api::Outcome outcome = api::readNew(api::Kind::Pod, json, version);
     if (!outcome) return base::Error{outcome.failure().message.str()};
     return as<api::Pod>(outcome.object());
 }
@@ -135,7 +136,7 @@ bool ClusterInput::hasNamespaces() const {
 }
 
 base::Result<base::Ref<const api::Pod>> ClusterInput::admit(const base::Json& json) const {
-    const auto read = readIncomingPod(json);
+    const auto read = readIncomingPod(json, listers_.version);
     if (!read) return read.error();
     if (hasNamespaces() && !listers_.get(api::Kind::Namespace, {}, (*read)->meta.ns))
         return base::Error{"namespaces \"" + (*read)->meta.ns + "\" not found"};

@@ -16,10 +16,13 @@
 namespace maqueta::scheduler {
 
 // The pod as the API would keep it, or what Kubernetes says to it: `Pod "web" is invalid: ...`.
-base::Result<base::Ref<const api::Pod>> readIncomingPod(const base::Json& json);
+base::Result<base::Ref<const api::Pod>> readIncomingPod(const base::Json& json,
+                                                        api::Version version = {});
 
 class ClusterInput {
 public:
+    explicit ClusterInput(api::Version version = {}) { listers_.version = version; }
+
     // Kinds that no decision looks at are left out silently; two objects of one name are refused.
     base::Status add(const base::Json& object);
     base::Status keep(const api::ObjectRef& object);

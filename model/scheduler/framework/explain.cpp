@@ -48,9 +48,7 @@ Explanation decide(const ClusterView& view, const api::Pod& pod) {
         return verdict;
     }
     verdict.preemption = postFilter(framework, found, view.now);
-    verdict.message = found.message();
-    const std::string more = verdict.preemption->message();
-    if (!more.empty()) verdict.message += " " + more;
+    verdict.message = found.message(verdict.preemption->message());
     return verdict;
 }
 

@@ -157,6 +157,7 @@ Search search(Framework& framework, SearchOptions options) {
     const Cache& cache = framework.attempt().cache;
     Search found;
     found.nodes = cache.nodeCount();
+    found.version = framework.attempt().listers.version;
     Status status = framework.preFilter();
     if (!status.ok()) {
         found.preFilterRejected = true;
@@ -211,7 +212,21 @@ std::string Search::message() const {
     if (rejected.size() < nodes)
         for (const std::string& reason : *absent.reasons)
             reasons[reason] += nodes - rejected.size();
-    return noNodeMessage(nodes, reasons);
+    std::map<std::string, std::size_t> reported;
+    for (const auto& [reason, count] : reasons)
+        reported[reasonAsReported(reason, version)] += count;
+    return noNodeMessage(nodes, reported);
+}
+
+std::string Search::message(const std::string& ofPreemption) const {
+    if (ofPreemption.empty()) return message();
+    const bool hasDevices = version.has(api::Feature::DynamicResourceAllocation);
+    // The plugin for devices misses the state that its PreFilter would have made.
+    if (hasDevices && preFilterRejected) return message() + " not found";
+    return message()
+        .append(hasDevices ? noClaimsToDeallocate : "")
+        .append(" ")
+        .append(ofPreemption);
 }
 
 } // namespace maqueta::scheduler

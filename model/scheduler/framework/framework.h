@@ -87,9 +87,12 @@ struct Search {
     // nodes. Success when all nodes were looked at or enough were found.
     Status absent;
     bool preFilterRejected = false;
+    api::Version version; // words the message
 
     // framework.FitError: "0/7 nodes are available: ...", without what preemption adds.
     std::string message() const;
+    // With it.
+    std::string message(const std::string& ofPreemption) const;
 };
 Search search(Framework& framework, SearchOptions options = {});
 

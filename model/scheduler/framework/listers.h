@@ -5,6 +5,7 @@
 #include "api/kind.h"
 #include "api/object.h"
 #include "api/selectors/selector.h"
+#include "api/version.h"
 #include "api/walk.h"
 #include "store/value.h"
 
@@ -27,6 +28,8 @@ public:
                                       api::Kind::PersistentVolumeClaim,
                                       api::Kind::StorageClass,
                                       api::Kind::CSINode};
+
+    api::Version version; // of the scheduler that decides
 
     // The table holds at least all objects of the kind.
     void set(api::Kind kind, store::Table table);

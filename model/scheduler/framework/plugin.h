@@ -61,6 +61,7 @@ protected:
     const Attempt& attempt() const { return attempt_; }
     const api::Pod& pod() const { return attempt_.pod; }
     const PodFacts& facts() const { return attempt_.facts; }
+    bool enables(api::Feature feature) const { return attempt_.listers.version.has(feature); }
 
 private:
     Attempt attempt_;

@@ -1,5 +1,6 @@
 #include "scheduler/framework/pod_facts.h"
 
+#include "api/kinds/pod_resize.h"
 #include "api/names.h"
 #include "base/strings.h"
 #include "scheduler/framework/whole.h"
@@ -153,10 +154,18 @@ PodFactsRef readPodFacts(const api::Pod& pod) {
     const api::PodSpec& spec = *pod.spec;
     const api::PodSpecRest& rest = api::readRest(spec);
     const base::Ref<PodFacts> facts(new PodFacts);
-    facts->requests = Amounts::of(api::podRequests(spec));
-    const api::ResourceList atLeast = api::podRequests(spec, leastOfContainer());
+    facts->requests = Amounts::of(api::podRequests(pod));
+    const api::ResourceList atLeast = api::podRequests(pod, leastOfContainer());
     facts->nonZeroMilliCpu = atLeast.milliCpu();
     facts->nonZeroMemory = atLeast.value(api::names::memory);
+    api::ResourceList scored = atLeast;
+    if (!api::podLevelResources(spec).empty()) {
+        api::PodSpec containers = spec;
+        containers.rest = {};
+        scored = api::podRequests(containers, leastOfContainer());
+    }
+    facts->scoredMilliCpu = scored.milliCpu();
+    facts->scoredMemory = scored.value(api::names::memory);
     readPorts(spec.containers, facts->ports);
     for (const auto* containers : {&spec.initContainers, &spec.containers})
         for (const api::Container& container : *containers)
@@ -181,8 +190,8 @@ PodFactsRef readPodFacts(const api::Pod& pod) {
 }
 
 bool sameFacts(const api::Pod& a, const PodFacts& factsOfA, const api::Pod& b) {
-    return a.spec.shares(b.spec) && a.meta.ns == b.meta.ns &&
-           (!factsOfA.ownLabels || a.meta.labels == b.meta.labels) &&
+    return a.spec.shares(b.spec) && !api::isResizePending(a) && !api::isResizePending(b) &&
+           a.meta.ns == b.meta.ns && (!factsOfA.ownLabels || a.meta.labels == b.meta.labels) &&
            (!factsOfA.ownName || a.meta.name == b.meta.name);
 }
 

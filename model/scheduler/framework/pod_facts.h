@@ -74,6 +74,8 @@ struct PodFacts : base::RefCounted {
     // (pkg/scheduler/util/pod_resources.go). Only for scoring.
     std::int64_t nonZeroMilliCpu = 0;
     std::int64_t nonZeroMemory = 0;
+    // The same for the score of the pod itself, which overlooks the requests at the pod's level.
+    std::int64_t scoredMilliCpu = 0, scoredMemory = 0;
     std::vector<HostPort> ports;
     std::vector<AffinityTerm> requiredAffinity;
     std::vector<AffinityTerm> requiredAntiAffinity;

@@ -83,7 +83,9 @@ Status PodVolumes::readClaim(const Attempt& attempt, const PodVolume& volume) {
 }
 
 VolumeChoice PodVolumes::on(const api::Node& node) const {
-    constexpr std::string_view elsewhere = "node(s) had volume node affinity conflict";
+    const std::string_view elsewhere = listers_->version.has(api::Feature::VolumeAffinityReworded)
+                                           ? "node(s) didn't match PersistentVolume's node affinity"
+                                           : "node(s) had volume node affinity conflict";
     constexpr std::string_view noneFree =
         "node(s) didn't find available persistent volumes to bind";
     constexpr std::string_view gone =

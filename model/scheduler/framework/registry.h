@@ -1,4 +1,4 @@
-// The plugins, in the order in which Kubernetes 1.32 runs them, with their weights in the default
+// The plugins, in the order in which Kubernetes runs them, with their weights in the default
 // profile (pkg/scheduler/apis/config/v1/default_plugins.go), and the profiles that a pod can choose
 // by its schedulerName. A new plugin is one file under plugins/ and one line here.
 #pragma once

@@ -19,4 +19,19 @@ std::string Status::message() const {
     return base::joined(*reasons, ", ");
 }
 
+std::string reasonOfTaint(const api::Taint& taint) {
+    return "node(s) had untolerated taint {" + taint.key + ": " + taint.value + "}";
+}
+
+std::string reasonAsReported(const std::string& reason, api::Version version) {
+    const bool hidden = version.has(api::Feature::TaintsUnnamed) &&
+                        reason.starts_with("node(s) had untolerated taint");
+    return hidden ? std::string(unnamedTaints) : reason;
+}
+
+std::string_view withoutPostFilters(std::string_view message) {
+    return message.substr(
+        0, std::min(message.find(noClaimsToDeallocate), message.find(" preemption:")));
+}
+
 } // namespace maqueta::scheduler

@@ -2,6 +2,8 @@
 // (pkg/scheduler/framework/interface.go, Status). Its reasons are the text that people read.
 #pragma once
 
+#include "api/kinds/node.h"
+#include "api/version.h"
 #include "sim/cow.h"
 
 #include <cstdint>
@@ -46,5 +48,14 @@ struct Status {
         return {Code::Error, {}, Reasons(std::vector{std::string(reason)})};
     }
 };
+
+// A plugin's reason always names the taint, because that is what a person has to know. Later
+// versions do not tell it to whoever can read the pod, and say this instead.
+inline constexpr std::string_view unnamedTaints = "node(s) had untolerated taint(s)";
+std::string reasonOfTaint(const api::Taint& taint);
+std::string reasonAsReported(const std::string& reason, api::Version version);
+// The part of the scheduler's message that is about the nodes, with its full stop.
+std::string_view withoutPostFilters(std::string_view message);
+inline constexpr std::string_view noClaimsToDeallocate = " no new claims to deallocate,";
 
 } // namespace maqueta::scheduler

@@ -61,7 +61,16 @@ public:
             if (amount > 0 && amount > wrappingSubtract(has.scalar(name), taken.scalar(name)))
                 reasons.push_back("Insufficient " + name);
         if (reasons.empty()) return {};
-        return {Code::Unschedulable, {}, Status::Reasons(std::move(reasons))};
+        // No preemption makes a node larger.
+        const bool tooSmall = wanted.milliCpu > has.milliCpu || wanted.memory > has.memory ||
+                              wanted.ephemeralStorage > has.ephemeralStorage ||
+                              std::ranges::any_of(*wanted.scalars, [&](const auto& each) {
+                                  return each.second > has.scalar(each.first);
+                              });
+        const bool unresolvable = tooSmall && enables(api::Feature::SmallNodesUnresolvable);
+        return {unresolvable ? Code::UnschedulableAndUnresolvable : Code::Unschedulable,
+                {},
+                Status::Reasons(std::move(reasons))};
     }
 
     // CPU and memory count alike. A resource that the node does not have is left out.
@@ -77,9 +86,9 @@ public:
                 sum += score;
                 if (!ratio || score > 0) ++weights; // the ratio leaves out what nobody uses
             };
-            add(wrappingAdd(node.nonZeroMilliCpu, facts().nonZeroMilliCpu),
+            add(wrappingAdd(node.nonZeroMilliCpu, facts().scoredMilliCpu),
                 node.allocatable.milliCpu);
-            add(wrappingAdd(node.nonZeroMemory, facts().nonZeroMemory), node.allocatable.memory);
+            add(wrappingAdd(node.nonZeroMemory, facts().scoredMemory), node.allocatable.memory);
             if (weights == 0)
                 scores[i] = 0;
             else // the ratio is rounded, the others are cut off

@@ -17,9 +17,7 @@ public:
         // The nodes of a lost zone, or of a pool, all have the same taints.
         if (std::exchange(judged_, node.taintsDigest) == node.taintsDigest) return verdict_;
         const api::Taint* taint = untoleratedTaint(*node.node, *pod().spec);
-        verdict_ = taint ? Status::unresolvable("node(s) had untolerated taint {" + taint->key +
-                                                ": " + taint->value + "}")
-                         : Status{};
+        verdict_ = taint ? Status::unresolvable(reasonOfTaint(*taint)) : Status{};
         return verdict_;
     }
 

@@ -84,6 +84,10 @@ FileSystem System::files() const {
     return kernel_.filesOf(self_);
 }
 
+std::string_view System::etcdVersion() const {
+    return kernel_.host.etcdVersion;
+}
+
 sim::Time System::date() const {
     kernel_.state.marks.sawOutside = true;
     return kernel_.host.date;

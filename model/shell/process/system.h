@@ -64,6 +64,7 @@ public:
     void becomeUser(User user); // Only root can.
     Userland userland() const;
     std::string_view hostname() const;
+    std::string_view etcdVersion() const;
     std::string_view address() const; // the pod's IP address
     std::string_view image() const;   // as the pod's spec spells it
     std::string_view workingDir() const;

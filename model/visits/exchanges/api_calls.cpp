@@ -40,8 +40,9 @@ std::string indentedForPeople(base::Json object) {
 // A PodCall is one HTTP request of a pod, as far as it can be understood without asking a server.
 class PodCall {
 public:
-    PodCall(shell::http::Request http, const store::Table& objects, sim::Time now)
-        : http_(std::move(http)), objects_(objects), now_(now) {
+    PodCall(shell::http::Request http, const store::Table& objects, sim::Time now,
+            api::Version version)
+        : http_(std::move(http)), objects_(objects), now_(now), version_(version) {
         http_.target = base::validUtf8(http_.target);
         for (auto& [name, value] : http_.headers) value = base::validUtf8(value);
         url_ = api::http::parseUrl(http_.target);
@@ -53,7 +54,7 @@ public:
         const auto permitted = user();
         if (const auto* failure = std::get_if<api::Failure>(&permitted)) return refusal(*failure);
         if (http_.method == "GET" || http_.method == "HEAD")
-            if (const auto page = api::http::discoveryPage(url_, accepted(), objects_))
+            if (const auto page = api::http::discoveryPage(url_, accepted(), objects_, version_))
                 return spelled(200,
                                page->content.is_string() ? page->content.get<std::string>()
                                                          : textOf(page->content),
@@ -164,6 +165,7 @@ private:
     shell::http::Request http_;
     const store::Table& objects_;
     sim::Time now_;
+    api::Version version_;
     api::http::Url url_;
     std::optional<api::http::Route> route_;
 };
@@ -215,7 +217,7 @@ void Exchanges::askApi(shell::Ticket ticket, const Exchange& exchange, network::
     const store::Table objects = server.picture().table;
     // A server that has not read etcd yet knows no account, and would take every token for false.
     if (objects.empty()) return replied({}, {ticket, std::nullopt});
-    const PodCall call(*std::move(http), objects, localNow(id));
+    const PodCall call(*std::move(http), objects, localNow(id), w_.configuration().version());
     if (auto answer = call.answerAtOnce()) return replied({}, {ticket, std::move(answer)});
     const auto request = call.request();
     if (const auto* failure = std::get_if<api::Failure>(&request))
@@ -232,7 +234,8 @@ void Exchanges::apiAnswered(const api::ReplyMessage& reply) {
     const Exchange* exchange = find(reply.call);
     if (!exchange) return;
     const store::Root root = w_.storeRoot();
-    const PodCall call(*shell::http::readRequest(exchange->dial.bytes), root.table, now());
+    const PodCall call(*shell::http::readRequest(exchange->dial.bytes), root.table, now(),
+                       w_.configuration().version());
     replied({}, {reply.call, call.answer(*reply.response)});
 }
 

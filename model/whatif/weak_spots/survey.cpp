@@ -1,5 +1,6 @@
 #include "whatif/weak_spots/survey.h"
 
+#include "api/kinds/pod_resize.h"
 #include "api/kinds/volumes.h"
 #include "api/kinds/workloads/apps.h"
 #include "api/selectors/matching.h"
@@ -139,7 +140,7 @@ Survey::Survey(const cluster::World& world) : view(world.storeRoot()) {
         ++candidate.zones[site->second.zone];
         if (!ends && growsUnasked(*pod)) ++candidate.unrequested[site->first];
         if (belongsToItsNode(*pod)) continue;
-        noteLoad(site->second, loadOf(api::podRequests(*pod->spec)));
+        noteLoad(site->second, loadOf(api::podRequests(*pod)));
         noteTies(*this, candidate, *pod, site->second);
         if (const auto found = budgets.find(pod); found != budgets.end())
             noteBudgets(candidate, *pod, found->second);

@@ -169,7 +169,7 @@ HttpResponse ApiRecording::watch(app::RequestInfo asked, const std::string& case
 }
 
 HttpResponse ApiRecording::send(const HttpRequest& http, const std::string& caseId) {
-    app::RequestInfo asked = app::parseRequest(http, cluster_.server().picture().table);
+    app::RequestInfo asked = app::parseRequest(http, cluster_.server().picture().table, {});
     using What = app::RequestInfo::What;
     if (!asked.request) return asked.page;
     if (asked.what == What::Watch) return watch(std::move(asked), caseId);

@@ -25,7 +25,7 @@ SmallClusterOptions optionsOfRecording() {
 void post(SmallCluster& cluster, const std::string& path, const Json& object) {
     const app::RequestInfo asked =
         app::parseRequest({.method = "POST", .target = path, .headers = {}, .body = object.dump()},
-                          cluster.server().picture().table);
+                          cluster.server().picture().table, {});
     if (asked.what != app::RequestInfo::What::Write || !cluster.ask(asked.request)->ok())
         throw std::runtime_error("the scenery is refused: " + object.dump());
 }

@@ -100,7 +100,9 @@ def main() -> int:
         scripts = [random_script(kind, seed) for kind in options.kinds for seed in seeds]
     with control_plane("--enable-priority-and-fairness=false") as plane:
         start_controllers(plane)
+        version = plane.client().ask("GET", "/version").body["gitVersion"]
         for recording in record(plane, scripts):
+            recording["kubernetesVersion"] = version
             name = recording["id"]
             kept = files[file_of(name)]
             kept[name] = add_runs(kept[name], recording) if options.again else recording

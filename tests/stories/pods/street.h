@@ -1,6 +1,7 @@
 // This story has a pod called tool, from which commands are run against the other objects.
 #pragma once
 
+#include "cluster/defaults.h"
 #include "cluster/world.h"
 #include "machines/containers/sessions.h"
 #include "manifest/review.h"
@@ -13,7 +14,8 @@ namespace maqueta::tests {
 
 class Street : public Story {
 public:
-    explicit Street(const std::string& objects) {
+    explicit Street(const std::string& objects, api::Version version = {})
+        : Story(cluster::defaultTopology(), 1, *cluster::configured({}, version)) {
         boot();
         apply(objects);
         run(sim::seconds(60));

@@ -27,73 +27,73 @@ class WebhooksTest : public QObject {
                rule + "}], " + more + "}]}";
     }
     static constexpr const char* note = "{apiVersion: v1, kind: ConfigMap, metadata: {name: note}}";
-    static std::string lastAnswer(const tests::Street& street) {
+    static std::string lastAnswer(const tests::Street& story) {
         std::string said;
-        for (const cluster::Beat& beat : street.beats())
+        for (const cluster::Beat& beat : story.beats())
             if (beat.kind == cluster::BeatKind::RequestAnswered)
                 said = beat.get(cluster::field::message);
         return said;
     }
-    static bool has(const tests::Street& street, api::Kind kind, const char* ns, const char* name) {
-        return api::ClusterView(street.world().storeRoot()).get(kind, ns, name) != nullptr;
+    static bool has(const tests::Street& story, api::Kind kind, const char* ns, const char* name) {
+        return api::ClusterView(story.world().storeRoot()).get(kind, ns, name) != nullptr;
     }
 
 private Q_SLOTS:
     void aCallToALostPodWaitsForItsTimeout() {
         for (const std::string policy : {"Fail", "Ignore"}) {
-            tests::Street street(gate());
-            street.apply(webhook("operations: [CREATE], resources: [configmaps]",
-                                 "timeoutSeconds: 7, failurePolicy: " + policy));
-            street.run(sim::seconds(15));
-            street.act(cluster::PowerOff{"worker-2"});
-            street.apply(note);
-            street.run(sim::seconds(4));
-            QVERIFY(!has(street, api::Kind::ConfigMap, "default", "note"));
-            street.run(sim::seconds(2));
-            QCOMPARE(has(street, api::Kind::ConfigMap, "default", "note"), policy == "Ignore");
-            QCOMPARE(lastAnswer(street).ends_with("context deadline exceeded"), policy == "Fail");
+            tests::Street story(gate());
+            story.apply(webhook("operations: [CREATE], resources: [configmaps]",
+                                "timeoutSeconds: 7, failurePolicy: " + policy));
+            story.run(sim::seconds(15));
+            story.act(cluster::PowerOff{"worker-2"});
+            story.apply(note);
+            story.run(sim::seconds(4));
+            QVERIFY(!has(story, api::Kind::ConfigMap, "default", "note"));
+            story.run(sim::seconds(2));
+            QCOMPARE(has(story, api::Kind::ConfigMap, "default", "note"), policy == "Ignore");
+            QCOMPARE(lastAnswer(story).ends_with("context deadline exceeded"), policy == "Fail");
         }
     }
 
     void evenAnIgnoredOneCostsTheLeadersTheirLeases() {
-        tests::Street street(gate());
-        street.apply(webhook("operations: ['*'], resources: [leases]", "failurePolicy: Ignore"));
-        street.run(sim::seconds(15));
-        street.act(cluster::PowerOff{"worker-2"});
-        street.run(sim::minutes(4));
-        for (const cluster::ProcessPicture& process : street.picture().processes)
+        tests::Street story(gate());
+        story.apply(webhook("operations: ['*'], resources: [leases]", "failurePolicy: Ignore"));
+        story.run(sim::seconds(15));
+        story.act(cluster::PowerOff{"worker-2"});
+        story.run(sim::minutes(4));
+        for (const cluster::ProcessPicture& process : story.picture().processes)
             QVERIFY(!process.leads || process.kind == cluster::ProcessKind::Etcd);
-        QVERIFY(api::ClusterView(street.world().storeRoot()).node("worker-2")->ready());
+        QVERIFY(api::ClusterView(story.world().storeRoot()).node("worker-2")->ready());
     }
 
     void aServiceThatLeadsNowhereRefuses() {
         for (const auto& [service, why] :
              {std::pair("ports: [{port: 9443}]", "no service port 443 found"),
               {"clusterIP: None, ports: [{port: 443}]", "cannot route to service"}}) {
-            tests::Street street(gate(service));
-            street.apply(webhook("operations: [CREATE], resources: [configmaps]"));
-            street.run(sim::seconds(15));
-            street.apply(note);
-            QVERIFY2(base::contains(lastAnswer(street), why), lastAnswer(street).c_str());
+            tests::Street story(gate(service));
+            story.apply(webhook("operations: [CREATE], resources: [configmaps]"));
+            story.run(sim::seconds(15));
+            story.apply(note);
+            QVERIFY2(base::contains(lastAnswer(story), why), lastAnswer(story).c_str());
         }
     }
 
     void aNamespaceStaysWhileItsObjectsCannotBeDeleted() {
-        tests::Street street(
+        tests::Street story(
             "{apiVersion: v1, kind: Namespace, metadata: {name: lab}}\n---\n"
             "{apiVersion: v1, kind: Secret, metadata: {name: key, namespace: lab}}");
-        street.apply(webhook("operations: [DELETE], resources: [secrets]"));
-        street.act(cluster::DeleteObject{
+        story.apply(webhook("operations: [DELETE], resources: [secrets]"));
+        story.act(cluster::DeleteObject{
             .kind = "Namespace", .ns = {}, .name = "lab", .graceSeconds = {}});
-        street.run(sim::minutes(1));
-        QVERIFY(has(street, api::Kind::Secret, "lab", "key"));
-        QVERIFY(has(street, api::Kind::Namespace, "", "lab"));
-        street.act(cluster::DeleteObject{.kind = "ValidatingWebhookConfiguration",
-                                         .ns = {},
-                                         .name = "gate",
-                                         .graceSeconds = {}});
-        street.run(sim::minutes(3));
-        QVERIFY(!has(street, api::Kind::Namespace, "", "lab"));
+        story.run(sim::minutes(1));
+        QVERIFY(has(story, api::Kind::Secret, "lab", "key"));
+        QVERIFY(has(story, api::Kind::Namespace, "", "lab"));
+        story.act(cluster::DeleteObject{.kind = "ValidatingWebhookConfiguration",
+                                        .ns = {},
+                                        .name = "gate",
+                                        .graceSeconds = {}});
+        story.run(sim::minutes(3));
+        QVERIFY(!has(story, api::Kind::Namespace, "", "lab"));
     }
 };
 

@@ -8,6 +8,7 @@
 #include "views/export/figure/figure_frame.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
+#include "scheduler/framework/status.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -137,9 +138,8 @@ QStringList podTroubles(const Frame& frame) {
         if (board && troubleAmong(*frame.picture, index, true).empty()) continue; // It only starts.
         if (!told.insert(workloadOf(pod)).second) continue;
         // The scheduler goes on to say why preemption does not help, which adds nothing here.
-        const QString reason = sentenceText(why)
-                                   .section(QStringLiteral(" preemption: "), 0, 0)
-                                   .replace(toQString(pod.name), toQString(pod.workload));
+        const std::string whole = sentenceText(why).toStdString();
+        const QString reason = toQString(scheduler::withoutPostFilters(whole)).replace(toQString(pod.name), toQString(pod.workload));
         const auto [same, isNew] = lineOf.try_emplace(reason, lines.size());
         if (isNew)
             lines << toQString(pod.workload) + ": " + reason;

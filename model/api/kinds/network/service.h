@@ -92,11 +92,12 @@ struct Endpoint {
     Text hostname;
     Text nodeName;
     ObjectReference targetRef;
-    std::vector<ForZone> forZones;
+    std::vector<ForZone> forZones, forNodes;
 };
-MAQUETA_FIELDS(Endpoint, ("hints.forZones", forZones), addresses, ("conditions.ready", ready),
-               ("conditions.serving", serving), ("conditions.terminating", terminating), hostname,
-               nodeName, targetRef.kind, ("targetRef.namespace", targetRef.ns), targetRef.name)
+MAQUETA_FIELDS(Endpoint, ("hints.forZones", forZones), ("hints.forNodes", forNodes), addresses,
+               ("conditions.ready", ready), ("conditions.serving", serving),
+               ("conditions.terminating", terminating), hostname, nodeName, targetRef.kind,
+               ("targetRef.namespace", targetRef.ns), targetRef.name)
 
 struct EndpointPort {
     Text name;

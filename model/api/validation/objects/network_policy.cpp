@@ -9,7 +9,8 @@ void checkIpBlock(const Field& block) {
     const Field cidr = block["cidr"];
     if (!cidr.need()) return;
     const auto whole = parseCidr(cidr.text());
-    if (!whole) return cidr.follows(cidrErrors);
+    checkCidr(cidr);
+    if (!whole) return;
     for (const Field& except : block["except"].items()) {
         const auto part = parseCidr(except.text());
         if (!part)

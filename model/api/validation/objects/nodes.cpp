@@ -61,7 +61,7 @@ void checkNodeAmounts(const Field& status) {
 void checkPodRanges(const Field& ranges) {
     std::set<bool> families;
     for (const Field& range : ranges.items()) {
-        range.follows(cidrErrors);
+        checkCidr(range);
         if (const auto block = parseCidr(range.text())) families.insert(block->address.isV4());
     }
     if (ranges.size() < 2) return;

@@ -58,6 +58,15 @@ constexpr KindRules kindRules[] = {
     {Kind::RoleBinding, "McC", roleBinding, roleBindingChange},
     {Kind::ClusterRoleBinding, "McC", roleBinding, roleBindingChange},
     {Kind::APIService, "Mmc", apiService},
+    {Kind::ServiceCIDR, "Mc"},
+    {Kind::IPAddress, "Mc"},
+    {Kind::VolumeAttributesClass, "Mc"},
+    {Kind::DeviceClass, "Mc"},
+    {Kind::ResourceClaim, "Mc"},
+    {Kind::ResourceClaimTemplate, "Mc"},
+    {Kind::ResourceSlice, "Mc"},
+    {Kind::MutatingAdmissionPolicy, "Mc"},
+    {Kind::MutatingAdmissionPolicyBinding, "Mc"},
 };
 
 const KindRules* rulesOf(Kind kind) {

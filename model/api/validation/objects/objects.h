@@ -31,6 +31,6 @@ inline constexpr std::string_view strictEventVersion = "events.k8s.io/v1";
 void checkStrictEventUpdate(Checks& checks, const ObjectUpdate& update);
 
 // The warnings that accompany an accepted write.
-Complaints objectWarnings(Kind kind, const Json& tree, bool isNew);
+Complaints objectWarnings(Kind kind, const Field& object, bool isNew);
 
 } // namespace maqueta::api::validation

@@ -32,11 +32,10 @@ void role(const Field& object) {
 
 void roleBinding(const Field& object) {
     for (const Field& subject : object["subjects"].items()) {
-        subject.check("rbac/Subject");
-        if (subject["kind"].isOneOf({"User", "Group"}))
-            subject.check("rbac/Subject", "userOrGroup");
+        subject.check("Subject");
+        if (subject["kind"].isOneOf({"User", "Group"})) subject.check("Subject", "userOrGroup");
         if (!subject["kind"].is("ServiceAccount")) continue;
-        subject.check("rbac/Subject", "serviceAccount");
+        subject.check("Subject", "serviceAccount");
         if (object["kind"].is("ClusterRoleBinding")) subject["namespace"].need();
     }
 }

@@ -56,6 +56,15 @@ void autoscaler(const Field& object) {
     if (most.number() < least.number())
         most.invalidNumber("must be greater than or equal to `minReplicas`");
     spec["scaleTargetRef"].check("v2.CrossVersionObjectReference");
+    if (const Field version = spec["scaleTargetRef"]["apiVersion"];
+        spec.enables(Feature::ScaleTargetGroupChecked)) {
+        const auto parts = base::split(version.text(), '/');
+        if (parts.size() > 2)
+            version.invalid("unexpected GroupVersion string: " + version.text());
+        else if ((parts.size() < 2 || parts[0].empty()) &&
+                 !spec["scaleTargetRef"]["kind"].is("ReplicationController"))
+            version.invalid("apiVersion must specify API group");
+    }
     bool outside = false;
     for (const Field& metric : spec["metrics"].items()) {
         checkMetricSpec(metric);

@@ -96,7 +96,7 @@ bool checkEachClusterIp(const Field& ips) {
     const std::vector<Field> all = ips.items();
     for (const Field& ip : all)
         if (&ip != all.data() || !ip.is("None"))
-            ip.follows(ipErrors);
+            checkIp(ip);
         else if (all.size() > 1)
             ips.invalid("'None' must be the first and only value");
     const bool readable = ips.checks().count() == errors;
@@ -129,8 +129,10 @@ void service(const Field& object) {
     spec.check("ServiceSpec");
     if (spec["sessionAffinity"].is("ClientIP")) spec.check("ServiceSpec", "clientIp");
     if (!type.is("ExternalName")) checkClusterIps(spec);
-    for (const Field& ip : spec["externalIPs"].items())
-        ip.follows(parseIp(ip.text()) ? routableIpErrors : ipErrors);
+    for (const Field& ip : spec["externalIPs"].items()) {
+        checkIp(ip);
+        if (parseIp(ip.text())) ip.follows(routableIpErrors);
+    }
     spec.check("ServiceSpec", "type");
     checkPortsDiffer(spec);
     checkSourceRanges(object);
@@ -163,6 +165,17 @@ void serviceStatus(const Field& object, const Field&) {
 }
 
 } // namespace objects
+
+void checkServiceName(const Field& name) {
+    name.follows(name.enables(Feature::RelaxedServiceNameValidation) ? dns1123LabelErrors
+                                                                     : dns1035LabelErrors);
+}
+
+void checkTrafficDistribution(const Field& distribution) {
+    if (!distribution.enables(Feature::PreferSameTrafficDistribution))
+        return distribution.oneOf({"PreferClose"});
+    distribution.oneOf({"PreferClose", "PreferSameZone", "PreferSameNode"});
+}
 
 void checkClusterIps(const Field& spec) {
     const Field ips = spec["clusterIPs"];

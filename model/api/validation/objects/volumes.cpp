@@ -110,6 +110,12 @@ void checkVolumeSpec(const Field& spec, bool inlined) {
 
 void volume(const Field& object) {
     checkVolumeSpec(object["spec"], false);
+    if (const Field name = object["spec"]["volumeAttributesClassName"]) {
+        if (name.need("an empty string is disallowed")) name.follows(dns1123SubdomainErrors);
+        if (!object["spec"]["csi"])
+            object["spec"]["csi"].required(
+                "has to be specified when using volumeAttributesClassName");
+    }
     constexpr const char* options = "volume.beta.kubernetes.io/mount-options";
     if (!annotation(object, options)) return;
     for (const char* source : {"gcePersistentDisk", "awsElasticBlockStore", "glusterfs", "nfs",
@@ -158,7 +164,10 @@ void claimChange(const Field& object, const Field& old) {
     if (gainsClass) fixed.erase("storageClassName");
     if (size && (object["status"]["phase"].is("Bound") || size.amount() == sizeBefore.amount()))
         fixed["resources"]["requests"]["storage"] = sizeBefore.json();
-    if (fixed != before.json())
+    Json fixedBefore = before.json();
+    if (object["status"]["phase"].is("Bound"))
+        for (Json* each : {&fixed, &fixedBefore}) each->erase("volumeAttributesClassName");
+    if (fixed != fixedBefore)
         spec.forbidden("spec is immutable after creation except resources.requests and "
                        "volumeAttributesClassName for bound claims");
     // A request may go back after an expansion that failed, but a volume never shrinks.
@@ -195,6 +204,9 @@ void checkClaimSpec(const Field& spec) {
         spec["resources"]["requests"]["storage"].under(spec["resources"].key("storage"));
     if (size.need()) objects::checkPositiveAmount(size);
     spec.check("PersistentVolumeClaimSpec", "afterSize");
+    if (const Field name = spec["volumeAttributesClassName"];
+        !name.empty() && spec.enables(Feature::VolumeAttributesClass))
+        name.follows(dns1123SubdomainErrors);
     const Field source = spec["dataSource"], reference = spec["dataSourceRef"];
     if (!source || !reference) return;
     const auto differs = [&](const char* part) { return source[part] != reference[part]; };

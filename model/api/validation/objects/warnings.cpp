@@ -30,6 +30,10 @@ void warnOfService(Complaints& warnings, const Field& object) {
     std::vector<Field> ips = spec["externalIPs"].items();
     ips.push_back(spec["loadBalancerIP"]);
     for (const Field& ip : ips) {
+        if (ip.enables(Feature::OddAddressWarnings)) {
+            warnOfAddress(warnings, ip);
+            continue;
+        }
         const auto parts = base::split(ip.text(), '.');
         const bool padded =
             parts.size() > 1 && std::any_of(parts.begin(), parts.end(), [](std::string_view part) {
@@ -41,6 +45,16 @@ void warnOfService(Complaints& warnings, const Field& object) {
                    "ParseAddr(" +
                        ip.shown() + "): " +
                        (padded ? "IPv4 field has octet with leading zero" : "unable to parse IP"));
+    }
+    if (spec["externalIPs"] && spec.enables(Feature::ExternalIPsDeprecated))
+        warnings.emplace_back(
+            "spec.externalIPs is deprecated and may no longer be implemented in some clusters");
+    if (spec["clusterIP"].is("None") && spec.enables(Feature::HeadlessServiceWarnings)) {
+        for (const std::string field : {"loadBalancerIP", "externalIPs"})
+            if (spec[field])
+                warnings.push_back("spec." + field + " is ignored for headless services");
+        if (spec["sessionAffinity"].is("ClientIP"))
+            warnings.emplace_back("spec.SessionAffinity is ignored for headless services");
     }
     const bool named = spec["type"].is("ExternalName");
     if (named && spec["externalIPs"])
@@ -128,10 +142,9 @@ void warnOfObject(Complaints& warnings, Kind kind, const Field& object, bool isN
 } // namespace
 } // namespace objects
 
-Complaints objectWarnings(Kind kind, const Json& tree, bool isNew) {
-    Checks unused;
+Complaints objectWarnings(Kind kind, const Field& object, bool isNew) {
     Complaints warnings;
-    objects::warnOfObject(warnings, kind, Field(unused, tree), isNew);
+    objects::warnOfObject(warnings, kind, object, isNew);
     return warnings;
 }
 

@@ -83,6 +83,20 @@ void checkDeploymentStrategy(const Field& strategy) {
     }
 }
 
+// A StatefulSet's pods get a volume for each claim, in place of any of that name.
+Json templateWithClaims(const Field& spec) {
+    Json volumes = Json::array();
+    NameSet claims;
+    for (const Field& claim : spec["volumeClaimTemplates"].items())
+        if (const std::string& name = claim["metadata"]["name"].text(); claims.insert(name).second)
+            volumes.push_back({{"name", name}, {"persistentVolumeClaim", {{"claimName", name}}}});
+    for (const Field& volume : spec["template"]["spec"]["volumes"].items())
+        if (!claims.contains(volume["name"].text())) volumes.push_back(volume.json());
+    Json whole = spec["template"].json();
+    whole["spec"]["volumes"] = std::move(volumes);
+    return whole;
+}
+
 // Typed objects come often, so no path is made while their numbers are right.
 void checkCount(Checks& checks, const char* path, std::int64_t value) {
     if (value < 0) checks.notNegative(path, value);
@@ -170,8 +184,19 @@ void checkReplicationSpec(const Field& spec) {
 
 void checkStatefulSetSpec(const Field& spec) {
     spec.check("StatefulSetSpec");
-    // Kubernetes does not look into the pods' spec, because some volumes come with their claims.
-    if (checkOwnSelector(spec, "statefulset", "")) checkTemplateMetadata(spec["template"]);
+    const bool looksInside = spec.enables(Feature::StatefulSetTemplatesChecked);
+    if (looksInside)
+        for (const Field& claim : spec["volumeClaimTemplates"].items())
+            checkClaimSpec(claim["spec"]);
+    if (spec["serviceName"] && spec.enables(Feature::ServiceNameOfSetChecked))
+        spec["serviceName"].follows(dns1123LabelErrors);
+    const bool usable = checkOwnSelector(spec, "statefulset", "");
+    if (usable && looksInside) {
+        const Json whole = templateWithClaims(spec);
+        checkPodTemplate({spec.checks(), whole, spec["template"].path()});
+    } else if (usable) {
+        checkTemplateMetadata(spec["template"]);
+    }
     checkRunsForEver(spec, "StatefulSet");
 }
 

@@ -91,6 +91,12 @@ void checkAnyContainer(const Field& container, const SoundVolumes& volumes) {
     container.check("Container", "afterVolumes");
 }
 
+void checkRestartRules(const Field& container) {
+    if (container["restartPolicyRules"])
+        container["restartPolicy"].need("must specify restartPolicy when restart rules are used");
+    container.check("Container", "restarts");
+}
+
 void checkRegularContainers(const Field& list, const SoundVolumes& volumes, std::int64_t grace,
                             NameSet& names) {
     list.need();
@@ -98,7 +104,10 @@ void checkRegularContainers(const Field& list, const SoundVolumes& volumes, std:
         checkAnyContainer(container, volumes);
         container["name"].unique(names);
         checkProbesAndHooks(container, grace);
-        container["restartPolicy"].forbid("may not be set for non-init containers");
+        if (container.enables(Feature::ContainerRestartRules))
+            checkRestartRules(container);
+        else
+            container["restartPolicy"].forbid("may not be set for non-init containers");
     }
     NameSet hostPorts;
     for (const Field& container : list.items()) takeHostPorts(container, hostPorts);
@@ -109,7 +118,10 @@ void checkInitContainers(const Field& list, const SoundVolumes& volumes, std::in
     for (const Field& container : list.items()) {
         checkAnyContainer(container, volumes);
         const Field policy = container["restartPolicy"];
-        container.check("Container", "init");
+        if (container.enables(Feature::ContainerRestartRules))
+            checkRestartRules(container);
+        else
+            container.check("Container", "init");
         if (container["name"] || names.contains("")) container["name"].unique(names);
         // Init containers run one at a time, so Kubernetes checks the host ports of each
         // separately.
@@ -152,6 +164,7 @@ void checkContainers(const Field& spec, const SoundVolumes& volumes) {
     checkRegularContainers(spec["containers"], volumes, grace, names);
     checkInitContainers(spec["initContainers"], volumes, grace, names);
     checkEphemeralContainers(spec["ephemeralContainers"], volumes, names);
+    checkResizePolicies(spec);
 }
 
 bool hasContainer(const Field& spec, std::string_view name) {

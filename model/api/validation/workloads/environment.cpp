@@ -48,8 +48,8 @@ void checkValueFrom(const Field& variable) {
     }
     if (const Field reference = from["resourceFieldRef"]) checkResourceReference(reference, false);
     from.check("EnvVarSource");
-    const int sources =
-        from.countOf({"fieldRef", "resourceFieldRef", "configMapKeyRef", "secretKeyRef"});
+    const int sources = from.countOf(
+        {"fieldRef", "resourceFieldRef", "configMapKeyRef", "secretKeyRef", "fileKeyRef"});
     if (sources == 0)
         from.invalidAs("\"\"", "must specify one of: `fieldRef`, `resourceFieldRef`, "
                                "`configMapKeyRef` or `secretKeyRef`");

@@ -17,6 +17,7 @@ void checkDeployment(const Deployment& deployment, const Field& spec);
 void checkReplicaSet(const ReplicaSet& set, const Field& spec);
 
 void checkEphemeralUpdate(const Pod& pod, const Field& before, const Field& root);
+void checkResize(const Pod& before, const Pod& now, const Field& spec);
 void checkStatefulSetSpec(const Field& spec);
 void checkStatefulSetChange(const Field& old, const Field& spec);
 void checkDaemonSetSpec(const Field& spec);

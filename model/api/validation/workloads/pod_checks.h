@@ -36,6 +36,11 @@ void checkFieldReference(const Field& reference, Field::Names known);
 void checkResourceReference(const Field& reference, bool inVolume);
 void checkProbesAndHooks(const Field& container, std::int64_t graceSeconds);
 
+void checkPodLevelResources(const Field& spec);
+// Each claim of a container is one of its pod's.
+void checkClaimsAreNamed(const Field& spec);
+void checkResizePolicies(const Field& spec);
+
 // Some resources come only in whole numbers.
 void checkResourceAmount(const Field& amount, std::string_view name);
 bool isNativeResource(std::string_view name);

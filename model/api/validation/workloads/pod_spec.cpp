@@ -15,6 +15,12 @@ void checkHostNetworkPorts(const Field& spec, bool ofPod) {
                 host.invalidNumber("must match `containerPort` when `hostNetwork` is true");
 }
 
+// It may be the root, and its parts may have underscores. `domain` lacks the last dot of `whole`.
+bool isRelaxedDomain(std::string_view whole, std::string_view domain) {
+    const std::string bare = base::replaced('.' + std::string(domain), "._", ".").substr(1);
+    return whole == "." || dns1123SubdomainErrors(base::replaced(bare, "_", "-")).empty();
+}
+
 void checkSearchDomains(const Field& searches) {
     std::size_t length = 0;
     for (const Field& search : searches.items()) length += search.text().size() + 1;
@@ -24,7 +30,9 @@ void checkSearchDomains(const Field& searches) {
     for (const Field& search : searches.items()) {
         std::string_view domain = search.text();
         if (domain.ends_with('.')) domain.remove_suffix(1);
-        search.invalidText(domain, dns1123SubdomainErrors(domain));
+        if (!search.enables(Feature::RelaxedDNSSearchValidation) ||
+            !isRelaxedDomain(search.text(), domain))
+            search.invalidText(domain, dns1123SubdomainErrors(domain));
     }
 }
 
@@ -55,7 +63,20 @@ void checkSchedulingGates(const Field& gates) {
 void checkPodSpec(const Field& spec, const ObjectMeta* pod) {
     checkContainers(spec, checkVolumes(spec["volumes"], pod ? pod->name.view() : ""));
     if (spec["hostNetwork"]) checkHostNetworkPorts(spec, pod != nullptr);
+    checkPodLevelResources(spec);
+    checkClaimsAreNamed(spec);
     spec.check("PodSpec");
+    if (spec["hostUsers"].json() == false) spec.check("PodSpec", "ownUsers");
+    for (const Field& container : allContainers(spec))
+        if (const Field mount = container["securityContext"]["procMount"];
+            mount.is("Unmasked") && spec["hostUsers"].json() != false)
+            mount.invalid("`hostUsers` must be false to use `Unmasked`");
+    for (const char* other : {"setHostnameAsFQDN", "hostNetwork"})
+        if (spec[other].isTrue())
+            spec["hostnameOverride"].forbid(std::string("may not be specified when ") + other +
+                                            " is true");
+    for (const Field& volume : spec["volumes"].items())
+        if (pod && volume["image"]) volume["image"]["reference"].need();
 }
 
 void checkTemplateMetadata(const Field& podTemplate) {

@@ -18,8 +18,13 @@ void checkHttpGet(const Field& get) {
 }
 
 void checkSleep(const Field& sleep, std::int64_t grace) {
-    if (const Field seconds = sleep["seconds"].under(sleep);
-        seconds.number() <= 0 || seconds.number() > grace)
+    const Field seconds = sleep["seconds"].under(sleep);
+    const bool allowsZero = sleep.enables(Feature::PodLifecycleSleepActionAllowZero);
+    if (seconds.number() >= (allowsZero ? 0 : 1) && seconds.number() <= grace) return;
+    if (allowsZero)
+        seconds.invalidNumber("must be non-negative and less than terminationGracePeriodSeconds (" +
+                              std::to_string(grace) + ")");
+    else
         seconds.invalidNumber(
             "must be greater than 0 and less than terminationGracePeriodSeconds (" +
             std::to_string(grace) +

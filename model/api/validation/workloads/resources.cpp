@@ -1,3 +1,5 @@
+#include "api/codec/typed.h"
+#include "api/kinds/pod.h"
 #include "api/validation/workloads/pod_checks.h"
 
 #include <algorithm>
@@ -62,7 +64,7 @@ bool fillsWholePages(std::string_view name, const base::Quantity& amount) {
 void checkContainerAmount(const Field& amount, const std::string& name) {
     // Go prints the name of a resource without quotes.
     for (const std::string& wrong : containerResourceNameErrors(name))
-        amount.invalidAs(name, wrong);
+        amount.invalidAs(amount.enables(Feature::ErrorValuesInJson) ? goQuoted(name) : name, wrong);
     checkResourceAmount(amount, name);
 }
 
@@ -131,6 +133,77 @@ void checkResources(const Field& resources) {
             cpuOrMemory = cpuOrMemory || name == "cpu" || name == "memory";
         }
     if (hugePages && !cpuOrMemory) resources.forbidden("HugePages require cpu or memory");
+}
+
+void checkNotNegative(const Field& amount) {
+    checkResourceAmount(amount, {});
+}
+
+void checkPodLevelResources(const Field& spec) {
+    const Field resources = spec["resources"], limits = resources["limits"],
+                requests = resources["requests"];
+    if (!resources) return;
+    if (spec["os"]["name"].is("windows"))
+        return resources.forbidden("may not be set for a windows pod");
+    resources["claims"].forbid("claims may not be set for Resources at pod-level");
+    for (const Field* list : {&limits, &requests})
+        for (const std::string& name : list->keys()) {
+            const Field amount = list->key(name);
+            if (const Complaints wrong = resourceNameErrors(name); !wrong.empty())
+                amount.invalidText(name, wrong);
+            else if (name != "cpu" && name != "memory" && !name.starts_with(hugePagesPrefix))
+                spec.checks().notSupported(amount.path(), goQuoted(name),
+                                           {"cpu", "hugepages-", "memory"});
+            checkResourceAmount(amount, name);
+            if (list == &requests) checkRequestFitsLimit(requests, limits, name);
+        }
+    PodSpec containers;
+    codec::readInto(spec.json(), containers);
+    containers.rest = {};
+    containers.overhead = {};
+    for (const auto& [name, sum] : podRequests(containers))
+        if (const auto own = requests.key(name).amount(); own && *own < sum)
+            requests.key(name).invalid(
+                "must be greater than or equal to aggregate container requests of " + sum.text());
+    for (std::size_t i = 0; i < containers.containers.size(); ++i)
+        for (const auto& [name, limit] : containers.containers[i].limits)
+            if (const auto own = limits.key(name).amount(); own && *own < limit)
+                spec.checks().invalidText(
+                    resources.path().child("containers").index(i).key(name).child("limits"),
+                    limit.text(), "must be less than or equal to pod limits of " + own->text());
+}
+
+void checkClaimsAreNamed(const Field& spec) {
+    NameSet names;
+    for (const Field& claim : spec["resourceClaims"].items()) {
+        names.insert(claim["name"].text());
+        if (claim.countOf({"resourceClaimName", "resourceClaimTemplateName"}) != 1)
+            claim.invalidAs(
+                claim.json().dump(),
+                "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`");
+    }
+    for (const Field& container : allContainers(spec))
+        for (const Field& claim : container["resources"]["claims"].items())
+            if (const Field name = claim["name"].under(claim);
+                name.need() && !names.contains(name.text()))
+                name.notFound();
+}
+
+// Kubernetes leaves the index out of most of these paths.
+void checkResizePolicies(const Field& spec) {
+    for (const Field& container : allContainers(spec)) {
+        const Field policies = container["resizePolicy"];
+        NameSet seen;
+        for (const Field& policy : policies.items()) {
+            const Field name = policy["resourceName"].under(policies),
+                        restart = policy["restartPolicy"].under(policies);
+            name.under(policy).unique(seen);
+            if (name.need()) name.oneOf({"cpu", "memory"});
+            if (restart.need()) restart.oneOf({"NotRequired", "RestartContainer"});
+            if (spec["restartPolicy"].is("Never") && !restart.is("NotRequired"))
+                restart.invalid("must be 'NotRequired' when `restartPolicy` is 'Never'");
+        }
+    }
 }
 
 // Kubernetes checks it as the limits of a container.

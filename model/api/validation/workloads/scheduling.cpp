@@ -72,6 +72,8 @@ void checkPodTerm(const Field& term) {
 }
 
 void checkSpreadKeys(const Field& constraint) {
+    if (constraint.enables(Feature::MatchLabelKeysInPodTopologySpreadSelectorMerge))
+        return checkLabelKeys(constraint);
     const Field keys = constraint["matchLabelKeys"], selector = constraint["labelSelector"];
     if (keys && !selector) keys.forbidden(keysNeedSelector);
     NameSet selected;

@@ -2,10 +2,12 @@
 #include "api/validation/warnings.h"
 #include "api/codec/parts.h"
 #include "api/kinds/workloads/pod_annotations.h"
+#include "api/validation/addresses.h"
 #include "api/validation/workloads/pod_checks.h"
 #include "api/validation/workloads/workloads.h"
 
 #include <algorithm>
+#include <span>
 
 namespace maqueta::api::validation {
 namespace {
@@ -56,7 +58,10 @@ void warnOfOldPlugins(PodWarnings& warnings, const Field& volume) {
         if (volume.json().contains(type))
             warnAt(warnings, volume[std::string_view(type) == "storageos" ? "storageOS" : type],
                    std::string("deprecated in v1.") + since +
-                       (until ? std::string(", non-functional in v1.") + until + "+" : ""));
+                       (until ? std::string(", non-functional in v1.") + until + "+"
+                        : volume.enables(Feature::GitRepoDisabled)
+                            ? ", and disabled by default in v1.33+"
+                            : ""));
 }
 
 // Returns the name of a source of files as a warning has it, or nothing when it has none.
@@ -180,6 +185,11 @@ void warnOfPod(PodWarnings& warnings, const Field& pod) {
     }
     for (const Field& volume : spec["volumes"].items()) warnOfOverlaps(warnings, volume);
     warnOfRepeats(warnings, spec["hostAliases"], "ip");
+    if (spec.enables(Feature::OddAddressWarnings)) {
+        for (const Field& server : spec["dnsConfig"]["nameservers"].items())
+            warnOfAddress(warnings, server);
+        for (const Field& alias : spec["hostAliases"].items()) warnOfAddress(warnings, alias["ip"]);
+    }
     warnOfRepeats(warnings, spec["imagePullSecrets"], "name");
     for (const Field& secret : spec["imagePullSecrets"].items())
         if (!secret["name"]) warnAt(warnings, secret["name"], "invalid empty name \"\"");
@@ -216,6 +226,17 @@ void warnAt(Complaints& warnings, const Field& place, const std::string& text) {
     warnings.push_back(place.path().text() + ": " + text);
 }
 
+void warnOfAddress(Complaints& warnings, const Field& ip) {
+    const auto address = parseIp(ip.text());
+    if (!address || !address->isV4() || oddityOf(ip.text()).empty()) return;
+    const std::string usual = joined(std::span(address->bytes).last(4), ".",
+                                     [](int byte) { return std::to_string(byte); });
+    warnAt(warnings, ip,
+           "non-standard IP address " + ip.shown() +
+               " will be considered invalid in a future Kubernetes release: use " +
+               goQuoted(usual));
+}
+
 void warnOfNodeLabel(Complaints& warnings, const Field& key) {
     if (const std::string advice = oldNodeLabelWarning(key.text()); !advice.empty())
         warnAt(warnings, key, key.text() + " is " + advice);
@@ -244,7 +265,7 @@ std::string oldNodeLabelWarning(std::string_view key) {
 }
 
 std::vector<std::string> workloadWarnings(const Object& object, const Object* before,
-                                          const Json& tree) {
+                                          const Field& root) {
     PodWarnings warnings;
     const Kind kind = object.kind;
     if (!isWorkload(kind) || kind == Kind::ControllerRevision) return warnings;
@@ -252,8 +273,6 @@ std::vector<std::string> workloadWarnings(const Object& object, const Object* be
     if (before && (kind == Kind::Pod || before->meta.generation == object.meta.generation))
         return warnings;
     if (!before) warnOfHostName(warnings, object);
-    Checks unused;
-    const Field root(unused, tree);
     const Field spec = kind == Kind::CronJob ? root["spec"]["jobTemplate"]["spec"] : root["spec"];
     if (spec["completionMode"].is("Indexed") && spec["completions"].number() > 100'000 &&
         spec["parallelism"].number() > 10'000)

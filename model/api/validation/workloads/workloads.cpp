@@ -1,6 +1,7 @@
 #include "api/validation/workloads/workloads.h"
 #include "api/codec/parts.h"
 #include "api/validation/workloads/kind_rules.h"
+#include "api/validation/workloads/pod_checks.h"
 
 namespace maqueta::api::validation {
 namespace {
@@ -70,6 +71,10 @@ void checkWorkloadUpdate(const Object& before, const Object& now, const Field& o
     if (sub == Subresource::Status) return checkWorkloadStatus(before, now, old, tree);
     if (sub == Subresource::EphemeralContainers && tree)
         return checkEphemeralUpdate(objectAs<Pod>(now), old, tree);
+    if (sub == Subresource::Resize && tree) {
+        checkPodSpec(tree["spec"], &now.meta);
+        return checkResize(objectAs<Pod>(before), objectAs<Pod>(now), tree["spec"]);
+    }
     if (now.kind == Kind::Pod)
         return checkPodUpdate(objectAs<Pod>(before), objectAs<Pod>(now), old, tree);
     if (!tree && !hasStruct(now.kind)) return;

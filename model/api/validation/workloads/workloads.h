@@ -19,6 +19,6 @@ void checkWorkloadUpdate(const Object& before, const Object& now, const Field& o
 
 // `before` is null for a new object.
 std::vector<std::string> workloadWarnings(const Object& object, const Object* before,
-                                          const Json& tree);
+                                          const Field& root);
 
 } // namespace maqueta::api::validation

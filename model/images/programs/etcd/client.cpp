@@ -97,7 +97,8 @@ private:
 };
 
 bool offers(const System& system, const Command& command) {
-    return system.name() != "etcdutl" || command.asks == Command::Asks::NoEndpoint;
+    const bool ofFiles = command.asks == Command::Asks::NoEndpoint;
+    return system.name() == "etcdutl" ? ofFiles : !ofFiles || isBefore36(system.etcdVersion());
 }
 
 int printHelp(System& system) {
@@ -195,7 +196,9 @@ int run(System& system) {
     shell::Words& words = options.operands;
     if (words.empty() || words[0] == "help" || options.has("help")) return printHelp(system);
     if (words[0] == "version") {
-        system.out(program + " version: " + version + "\nAPI version: 3.5\n");
+        const std::string version(system.etcdVersion());
+        system.out(program + " version: " + version +
+                   "\nAPI version: " + version.substr(0, version.rfind('.')) + '\n');
         return 0;
     }
     if (words[0] == "compact") words[0] = "compaction";
@@ -206,6 +209,11 @@ int run(System& system) {
         words = shell::wordsFrom(words, command.name == words[0] ? 1 : 2);
         return start(system, command, options);
     }
+    if (both == "snapshot restore" || both == "snapshot status")
+        return failWith(system, (options.has("data-dir") ? "unknown flag: --data-dir"
+                                                         : "unknown command \"" + words[1] +
+                                                               "\" for \"etcdctl snapshot\"") +
+                                    "\n[model] Since etcd 3.6 this is done with: etcdutl " + both);
     if (base::isListed(words[0], otherCommands) || base::isListed(words[0], "alarm snapshot"))
         return system.unknown(program + ' ' + both);
     return failWith(system, "unknown command \"" + words[0] + "\" for \"" + program + '"');

@@ -96,6 +96,16 @@ int printChanged(System& system, Invocation& call) {
 int printStatus(System& system, Invocation& call) {
     std::vector<Words> rows{{"ENDPOINT", "ID", "VERSION", "DB SIZE", "IS LEADER", "IS LEARNER",
                              "RAFT TERM", "RAFT INDEX", "RAFT APPLIED INDEX", "ERRORS"}};
+    const bool isOld = isBefore36(system.etcdVersion());
+    const auto addColumns = [](Words& row, const char* storage, const Words& sizes,
+                               const Words& last) {
+        row.insert(row.begin() + 4, sizes.begin(), sizes.end());
+        row.insert(row.begin() + 3, storage);
+        row.insert(row.end(), last.begin(), last.end());
+    };
+    if (!isOld)
+        addColumns(rows[0], "STORAGE VERSION", {"IN USE", "PERCENTAGE NOT IN USE", "QUOTA"},
+                   {"DOWNGRADE TARGET VERSION", "DOWNGRADE ENABLED"});
     Json all;
     for (std::size_t i = 0; i < call.answers.size(); ++i) {
         const Json& s = call.answers[i];
@@ -106,10 +116,17 @@ int printStatus(System& system, Invocation& call) {
         }
         const Json& id = s["header"]["member_id"];
         all.push_back({{"Endpoint", call.endpoints[i]}, {"Status", s}});
-        rows.push_back({call.endpoints[i], idText(id), version, sizeText(s["dbSize"]),
+        rows.push_back({call.endpoints[i], idText(id), plain(s["version"]), sizeText(s["dbSize"]),
                         plain(s["leader"] == id), plain(s["isLearner"]), plain(s["raftTerm"]),
                         plain(s["raftIndex"]), plain(s["raftAppliedIndex"]),
                         base::joined(s["errors"], ", ", plain)});
+        if (isOld) continue;
+        const std::int64_t size = s["dbSize"], used = s["dbSizeInUse"];
+        addColumns(rows.back(), "3.6.0",
+                   {sizeText(used),
+                    std::to_string(100 - used * 100 / std::max<std::int64_t>(size, 1)) + '%',
+                    sizeText(s["dbSizeQuota"])},
+                   {"", "false"});
     }
     printRows(system, call, all, rows);
     return all.size() == call.answers.size() ? 0 : 1;

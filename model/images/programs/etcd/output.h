@@ -1,4 +1,4 @@
-// The output formats of etcd 3.5 and its tools.
+// The output formats of etcd and its tools.
 #pragma once
 
 #include "base/json.h"
@@ -6,7 +6,10 @@
 
 namespace maqueta::images::etcd {
 
-inline constexpr const char* version = "3.5.16";
+// 3.6 has left the commands on snapshot files to etcdutl, and prints more columns.
+inline bool isBefore36(std::string_view version) {
+    return version.starts_with("3.5.");
+}
 
 // Below a data folder. The log's file describes the data in JSON; see machines/etcd/data_folders.h.
 inline constexpr const char* databaseFile = "/member/snap/db";

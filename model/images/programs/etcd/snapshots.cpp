@@ -70,6 +70,7 @@ int finishSave(System& system, Invocation& call) {
                 {{"endpoint", call.endpoints.front()}, {"size", sizeText(std::ssize(bytes))}}));
     system.err(logLine(system.date(), "info", "saved", {{"path", path}}));
     system.out("Snapshot saved at " + path + '\n');
+    if (!isBefore36(system.etcdVersion())) system.out("Server version 3.6.0\n");
     return 0;
 }
 
@@ -80,10 +81,14 @@ int prepareStatus(System& system, Invocation& call) {
 
 int printSnapshotStatus(System& system, Invocation& call) {
     const base::Json& s = call.answers.front();
-    return printRows(system, call, s,
-                     {{"HASH", "REVISION", "TOTAL KEYS", "TOTAL SIZE"},
-                      {idText(s["hash"]), s["revision"].dump(), s["totalKey"].dump(),
-                       sizeText(s["totalSize"])}});
+    std::vector<shell::Words> rows{
+        {"HASH", "REVISION", "TOTAL KEYS", "TOTAL SIZE"},
+        {idText(s["hash"]), s["revision"].dump(), s["totalKey"].dump(), sizeText(s["totalSize"])}};
+    if (!isBefore36(system.etcdVersion())) {
+        rows[0].emplace_back("VERSION");
+        rows[1].emplace_back("3.6.0");
+    }
+    return printRows(system, call, s, rows);
 }
 
 int prepareRestore(System& system, Invocation& call) {

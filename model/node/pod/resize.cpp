@@ -1,0 +1,105 @@
+// Resizing a pod in place (pkg/kubelet/allocation/allocation_manager.go). The kubelet works with a
+// copy of the pod that has the size it was granted, until there is room for the new one.
+#include "api/kinds/pod_resize.h"
+#include "api/names.h"
+#include "node/kubelet.h"
+#include "node/pod/status.h"
+
+namespace maqueta::node {
+namespace {
+
+api::Versioned withSpec(const api::Versioned& pod, sim::Cow<api::PodSpec> spec) {
+    const base::Ref<api::Pod> copy = api::mutableCopy(pod.as<api::Pod>());
+    copy->spec = std::move(spec);
+    return {copy, pod.resourceVersion};
+}
+
+api::Condition pending(std::string_view reason, const std::string& message) {
+    return {api::resizePending, api::ConditionStatus::True, reason, message};
+}
+
+} // namespace
+
+void Kubelet::takePod(PodState& p, const api::Versioned& now) {
+    const auto& pod = now.as<api::Pod>();
+    sim::Cow<api::PodSpec> granted = pod.spec;
+    if (pod.meta.generation > 1)
+        granted = api::withSizesOf(
+            p.stage == PodStage::Heard ? *api::allocatedSpecOf(pod) : *p.object().spec, pod.spec);
+    const bool resizes = !granted.shares(pod.spec);
+    // A dump may show a resize that waits, and that is no news.
+    const bool known =
+        p.resize.identity() && api::withSizesOf(*p.resize->wanted, pod.spec).shares(pod.spec);
+    if (p.stage != PodStage::Heard && !known)
+        p.resized = p.resized || resizes || p.resize.identity();
+    p.pod = resizes ? withSpec(now, std::move(granted)) : now;
+    p.resize = resizes
+                   ? sim::Cow<PendingResize>({pod.spec, known ? p.resize->why : api::Condition()})
+                   : sim::Cow<PendingResize>();
+}
+
+// Its type is empty when nothing stands in the way.
+api::Condition Kubelet::obstacleToResize(const PodState& p, const Work& s) const {
+    const api::PodSpec& wanted = *p.resize->wanted;
+    const Amounts asked = amountsOf(wanted);
+    const api::ResourceList& room = node_.as<api::Node>().allocatable;
+    for (const bool alone : {true, false})
+        for (const auto amount : {&Amounts::cpuMilli, &Amounts::memoryBytes}) {
+            const bool cpu = amount == &Amounts::cpuMilli;
+            const std::int64_t capacity = cpu ? room.milliCpu() : room.value(api::names::memory);
+            const std::int64_t used = alone ? 0 : admitted_.*amount - p.asks.*amount;
+            if (asked.*amount <= std::max(capacity - used, p.asks.*amount)) continue;
+            return pending(alone ? "Infeasible" : "Deferred",
+                           std::string("Node didn't have enough ") +
+                               (alone ? "capacity: " : "resource: ") + (cpu ? "cpu" : "memory") +
+                               ", requested: " + std::to_string(asked.*amount) +
+                               (alone ? "" : ", used: " + std::to_string(used)) +
+                               ", capacity: " + std::to_string(capacity));
+        }
+    const PodRecord* record = s.runtime.find(p.uid);
+    for (std::size_t i = 0; record && i < containerCount(wanted); ++i) {
+        const api::Container& container = containerAt(wanted, i);
+        const ContainerRecord* running = record->find(container.name);
+        const std::int64_t limit = container.limits.value(api::names::memory);
+        if (limit > 0 && running && running->current.running(s.now) &&
+            running->memoryBytes > limit &&
+            !api::restartsToResize(containerAt(*p.object().spec, i), container))
+            return {"PodResizeInProgress", api::ConditionStatus::True, "Error",
+                    "cannot decrease memory limits: attempting to set container \"" +
+                        container.name + "\" memory limit (" + std::to_string(limit) +
+                        ") below current usage (" + std::to_string(running->memoryBytes) + ")"};
+    }
+    return {};
+}
+
+void Kubelet::tryResize(PodState& p, Work& s) {
+    const api::Condition why = obstacleToResize(p, s);
+    PodResized note{{p.object().meta.ns, p.object().meta.name, p.uid}, why.reason, why.message};
+    if (!why.type.empty()) {
+        if (why.reason == p.resize->why.reason) return;
+        p.resize.write().why = why;
+        podEvent(p, nullptr, "Warning", "Resize" + why.reason, why.message, s);
+        return s.out.record(note);
+    }
+    const sim::Cow<api::PodSpec> before = p.object().spec;
+    p.pod = withSpec(p.pod, p.resize->wanted);
+    p.resize = {};
+    p.resized = true;
+    const api::PodSpec& spec = *p.object().spec;
+    count(p, false);
+    p.asks = amountsOf(spec);
+    count(p, true);
+    for (std::size_t i = 0; i < containerCount(spec); ++i) {
+        const api::Container& container = containerAt(spec, i);
+        if (api::restartsToResize(containerAt(*before, i), container)) {
+            p.restartsToResize |= containerBit(i);
+            note.reason = "RestartContainer";
+        } else {
+            s.runtime.setLimits(p.uid, container.name, container.limits, s.now);
+        }
+    }
+    podEvent(p, nullptr, "Normal", "ResizeCompleted", "Pod resize completed", s);
+    s.out.record(note);
+}
+
+} // namespace maqueta::node

@@ -1,0 +1,130 @@
+// A pod gets other requests and limits while it runs.
+#include "api/view/cluster_view.h"
+#include "stories/pods/street.h"
+#include "story/conclusion.h"
+#include "story/teller.h"
+#include "test_program.h"
+
+#include <QTest>
+
+using namespace maqueta;
+
+class ResizeTest : public QObject {
+    Q_OBJECT
+
+    // A worker has 4 CPUs.
+    static std::string pod(const std::string& name, const std::string& cpu,
+                           const std::string& more = "") {
+        return "{apiVersion: v1, kind: Pod, metadata: {name: " + name +
+               "}, spec: {nodeSelector: {kubernetes.io/hostname: worker-1}, containers: [{name: c, "
+               "image: nginx, resources: {requests: {cpu: " +
+               cpu + ", memory: 64Mi}, limits: {memory: 128Mi}}, " + more + "}]}}\n---\n";
+    }
+    static cluster::ResizePod toCpu(const char* name, const char* cpu) {
+        return {.name = name, .container = {}, .cpu = cpu};
+    }
+    // The size that its status shows, its restarts, and why a resize waits.
+    static std::string stateOf(const tests::Street& story, const char* name) {
+        const auto& pod = api::objectAs<api::Pod>(
+            *api::ClusterView(story.world().storeRoot()).get(api::Kind::Pod, "default", name));
+        if (pod.nodeName.empty()) return "Pending";
+        const base::Json status = api::encode(pod, 0)["status"]["containerStatuses"][0];
+        const api::Condition* waits = api::findCondition(pod.status.conditions, "PodResizePending");
+        return status["resources"]["requests"].value("cpu", "") + " " +
+               status["restartCount"].dump() + (waits ? " " + waits->reason : "");
+    }
+    // Gives the titles of the story's steps, and its conclusion.
+    static std::string after(tests::Street& story, const cluster::Intervention& act) {
+        story.act(act);
+        story.run(sim::seconds(10));
+        story::Teller teller;
+        for (const cluster::Beat& beat : story.beats()) teller.see(beat);
+        std::string told;
+        for (const auto& step : teller.story()->steps) told += step->title.text() + ". ";
+        const story::Conclusion end = story::conclusionOf(*teller.story(), story.picture());
+        return told + end.says.text() + ' ' + end.why.text();
+    }
+
+private Q_SLOTS:
+    void theContainerRunsOn() {
+        tests::Street story(pod("web", "100m"), {33});
+        QCOMPARE(after(story, toCpu("web", "2")),
+                 "You resize a pod. The kubelet resizes it. The same pod now requests 2 CPU and "
+                 "64Mi of memory. ");
+        QCOMPARE(stateOf(story, "web"), "2 0");
+    }
+
+    void aPolicyMayAskForARestart() {
+        tests::Street story(
+            pod("web", "100m",
+                "resizePolicy: [{resourceName: memory, restartPolicy: RestartContainer}]"),
+            {36});
+        after(story, toCpu("web", "1"));
+        QCOMPARE(stateOf(story, "web"), "1 0");
+        QVERIFY(base::contains(
+            after(story, cluster::ResizePod{.name = "web", .container = "c", .memory = "100Mi"}),
+            "A container restarts"));
+        story.run(sim::minutes(2));
+        QCOMPARE(stateOf(story, "web"), "1 1");
+    }
+
+    void itWaitsForRoomThatNoOtherPodGets() {
+        tests::Street story(pod("web", "1") + pod("big", "2"), {34});
+        QVERIFY(after(story, toCpu("web", "3"))
+                    .starts_with("You resize a pod. The resize has to wait. The pod runs on with "
+                                 "its old size."));
+        story.apply(pod("late", "500m"));
+        QCOMPARE(stateOf(story, "web"), "1 0 Deferred");
+        QCOMPARE(stateOf(story, "late"), "Pending");
+        after(story, toCpu("big", "100m"));
+        QCOMPARE(stateOf(story, "web"), "3 0");
+        QCOMPARE(stateOf(story, "late"), "500m 0");
+    }
+
+    void aSizeThatNeverFitsTakesNoRoom() {
+        tests::Street story(pod("web", "1"), {34});
+        QVERIFY(base::contains(after(story, toCpu("web", "50")), "The new size never fits"));
+        story.act(cluster::CrashProcess{"worker-1", cluster::ProcessKind::Kubelet});
+        story.run(sim::seconds(30));
+        story.apply(pod("late", "2"));
+        story.run(sim::seconds(10));
+        QCOMPARE(stateOf(story, "web"), "1 0 Infeasible");
+        QCOMPARE(stateOf(story, "late"), "2 0");
+        after(story, toCpu("web", "1"));
+        QCOMPARE(stateOf(story, "web"), "1 0");
+    }
+
+    void aHigherLimitSavesAContainer() {
+        tests::Street story(pod("web", "100m"), {36});
+        after(story, cluster::ResizePod{.name = "web", .container = {}, .memoryLimit = "1Gi"});
+        after(story, cluster::SetUsage{"default", "web", "", 0, 500 << 20});
+        QVERIFY(base::contains(
+            after(story,
+                  cluster::ResizePod{.name = "web", .container = {}, .memoryLimit = "200Mi"}),
+            "The limit is below the use"));
+        QCOMPARE(stateOf(story, "web"), "100m 0");
+    }
+
+    void theApiServerRefusesSome() {
+        const std::string quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, "
+                                  "spec: {hard: {requests.cpu: 2}}}";
+        for (const auto& [minor, act, why] :
+             std::vector<std::tuple<int, cluster::ResizePod, std::string>>{
+                 {32, toCpu("web", "1"), "--kubernetes-version 1.33"},
+                 {33,
+                  {.name = "web", .container = {}, .memoryLimit = "100Mi"},
+                  "cannot be decreased"},
+                 {34,
+                  {"default", "web", "", "1", "128Mi", "1", "128Mi"},
+                  "QOS Class may not change"},
+                 {34, toCpu("web", "3"), "exceeded quota"},
+                 {35, toCpu("web", "50"), "enough allocatable resources: cpu"}}) {
+            tests::Street story(pod("web", "100m") + quota, {minor});
+            const std::string told = after(story, act);
+            QVERIFY2(base::contains(told, why), told.c_str());
+        }
+    }
+};
+
+MAQUETA_TEST(ResizeTest)
+#include "resize_test.moc"

@@ -1,0 +1,185 @@
+// What differs from one version of Kubernetes to the next, as a person meets it.
+#include "api/view/cluster_view.h"
+#include "manifest/review.h"
+#include "stories/pods/street.h"
+#include "test_program.h"
+
+#include <QTest>
+
+using namespace maqueta;
+
+class VersionsTest : public QObject {
+    Q_OBJECT
+
+    static std::string pod(const std::string& ofPod, const std::string& ofContainer = "",
+                           const std::string& name = "one") {
+        return "{apiVersion: v1, kind: Pod, metadata: {name: " + name +
+               ", labels: {app: one}}, spec: {containers: [{name: c, image: nginx, " + ofContainer +
+               "}], " + ofPod + "}}\n---\n";
+    }
+    static std::string service(const std::string& spec, const std::string& name = "one") {
+        return "{apiVersion: v1, kind: Service, metadata: {name: " + name +
+               "}, spec: {ports: [{port: 80}], selector: {app: one}, " + spec + "}}\n---\n";
+    }
+    static std::string scaler(const std::string& target, const std::string& more = "") {
+        return "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: one}, "
+               "spec: {maxReplicas: 2, scaleTargetRef: {kind: Deployment, name: one, " +
+               target + "}, " + more + "}}";
+    }
+    static std::string statefulSet(const std::string& container, const std::string& more) {
+        return "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: one}, spec: {selector: "
+               "{matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: "
+               "[{image: db, " +
+               container + "}]}}, " + more + "}}";
+    }
+    static manifest::Review reviewOf(const std::string& yaml, int minor) {
+        return manifest::review(*manifest::readManifestText(yaml, "one.yaml"), nullptr,
+                                manifest::Definitions::AllKnown, {minor});
+    }
+    static base::Json stored(const tests::Street& story, const char* name = "one") {
+        return api::encode(
+            *api::ClusterView(story.world().storeRoot()).get(api::Kind::Pod, "default", name), 0);
+    }
+
+private Q_SLOTS:
+    void aRefusalNamesTheVersionThatAcceptsIt() {
+        for (const auto& [yaml, first] : std::vector<std::pair<std::string, int>>{
+                 {pod("", "lifecycle: {preStop: {sleep: {seconds: 0}}}"), 33},
+                 {pod("dnsConfig: {searches: [_sip.example.org, .]}"), 33},
+                 {scaler("apiVersion: apps/v1", "behavior: {scaleUp: {tolerance: 0.02}}"), 33},
+                 {"{apiVersion: networking.k8s.io/v1, kind: ServiceCIDR, metadata: {name: more}, "
+                  "spec: {cidrs: [10.200.0.0/24]}}",
+                  33},
+                 {service("trafficDistribution: PreferSameZone"), 34},
+                 {"{apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: {name: gpu}}", 34},
+                 {pod("", "restartPolicy: Never"), 34},
+                 {service("", "2048-game"), 36}}) {
+            const manifest::Review before = reviewOf(yaml, first - 1);
+            QVERIFY2(before.refused.size() == 1, yaml.c_str());
+            QVERIFY2(base::contains(before.refused[0].message,
+                                    "--kubernetes-version 1." + std::to_string(first)),
+                     before.refused[0].message.c_str());
+            QCOMPARE(reviewOf(yaml, 32).needed.minor, first);
+            QVERIFY2(reviewOf(yaml, first).refused.empty(), yaml.c_str());
+        }
+        QVERIFY(!base::contains(reviewOf(pod("colour: red"), 32).refused.at(0).message,
+                                "--kubernetes-version"));
+    }
+
+    void laterVersionsRefuseMore() {
+        for (const auto& [yaml, first] : std::vector<std::pair<std::string, int>>{
+                 {statefulSet("name: db", "serviceName: Not_A_Label"), 33},
+                 {pod("hostUsers: false, hostNetwork: true"), 33},
+                 {statefulSet("name: Main_Db", ""), 34},
+                 {statefulSet("name: db", "volumeClaimTemplates: [{metadata: {name: data}}]"), 34},
+                 {scaler(""), 34},
+                 {pod("resources: {requests: {cpu: 100m}}", "resources: {requests: {cpu: 1}}"), 34},
+                 {service("externalIPs: [010.1.1.1]"), 36}}) {
+            QVERIFY2(reviewOf(yaml, first - 1).refused.empty(), yaml.c_str());
+            QVERIFY2(reviewOf(yaml, first).refused.size() == 1, yaml.c_str());
+        }
+    }
+
+    void noLaterFieldIsIgnoredInSilence() {
+        for (const auto& [yaml, first] : std::vector<std::pair<std::string, int>>{
+                 {pod("hostUsers: false"), 33},
+                 {pod("resourceClaims: [{name: gpu, resourceClaimName: gpu}]"), 34},
+                 {pod("volumes: [{name: v, image: {reference: 'data:1'}}]"), 35}}) {
+            const auto dropped = reviewOf(yaml, first - 1).remarks(),
+                       kept = reviewOf(yaml, first).remarks();
+            QVERIFY(dropped.size() == 1 && kept.size() == 1);
+            QVERIFY(base::contains(dropped[0].text(),
+                                   "--kubernetes-version 1." + std::to_string(first)));
+            QVERIFY(!base::contains(kept[0].text(), "drops"));
+        }
+        QVERIFY(reviewOf(pod("resources: {limits: {cpu: 1}}"), 34).remarks().empty());
+    }
+
+    void aPodAsksAtItsOwnLevel() {
+        const std::string pods = pod("resources: {requests: {cpu: 300}}") +
+                                 pod("resources: {limits: {cpu: 1, memory: 1Gi}}", "", "two");
+        QCOMPARE(stored(tests::Street(pods, {33}))["status"]["phase"], "Running");
+        const tests::Street story(pods, {34});
+        QCOMPARE(stored(story)["status"]["conditions"][0].value("message", ""),
+                 "0/7 nodes are available: 3 node(s) had untolerated taint(s), 4 Insufficient cpu. "
+                 "no new claims to deallocate, preemption: 0/7 nodes are available: 7 Preemption "
+                 "is not helpful for scheduling.");
+        const cluster::Picture picture = story.picture();
+        QCOMPARE(picture.troubleOf(*picture.pod("default", "one")).plain.text(),
+                 "no worker has 300 CPUs free");
+        QCOMPARE(stored(story, "two")["spec"]["resources"]["requests"]["memory"], "1Gi");
+        QCOMPARE(stored(story, "two")["status"]["qosClass"], "Guaranteed");
+    }
+
+    void aRuleRestartsAContainerForItsExitCodeOnly() {
+        const auto exiting = [](const char* name, const std::string& code) {
+            return pod("restartPolicy: Never",
+                       "command: [sh, -c, 'exit " + code +
+                           "'], restartPolicy: Never, restartPolicyRules: [{action: Restart, "
+                           "exitCodes: {operator: In, values: [7]}}]",
+                       name);
+        };
+        const tests::Street story(exiting("one", "7") + exiting("two", "8"), {35});
+        QCOMPARE(stored(story)["status"]["phase"], "Running");
+        QVERIFY(stored(story)["status"]["containerStatuses"][0]["restartCount"] > 1);
+        QCOMPARE(stored(story, "two")["status"]["phase"], "Failed");
+        QCOMPARE(stored(tests::Street(exiting("one", "7"), {34}))["status"]["phase"], "Failed");
+    }
+
+    void aServicePrefersTheClientsNode() {
+        std::string objects = service("trafficDistribution: PreferSameNode");
+        for (const std::string node : {"worker-1", "worker-2", "worker-3"})
+            objects += pod("nodeName: " + node,
+                           "command: [sh, -c, 'hostname > /usr/share/nginx/html/index.html; nginx "
+                           "-g \"daemon off;\"']",
+                           "on-" + node);
+        for (const std::string node : {"worker-1", "worker-4"})
+            objects += "{apiVersion: v1, kind: Pod, metadata: {name: from-" + node +
+                       "}, spec: {nodeName: " + node +
+                       ", containers: [{name: c, image: busybox, command: [sleep, 1h]}]}}\n---\n";
+        tests::Street story(objects, {34});
+        const char* ask = "for i in $(seq 20); do wget -qO- one; done | sort -u";
+        story.expect(ask, "^on-worker-1\n0", "from-worker-1");
+        // Without a pod on its node, a client stays in its zone.
+        story.expect(ask, "^on-worker-2\n0", "from-worker-4");
+    }
+
+    void endpointsAreDeprecated() {
+        for (const int minor : {32, 33}) {
+            const tests::Street story("{apiVersion: v1, kind: Endpoints, metadata: {name: far}}",
+                                      {minor});
+            QCOMPARE(std::ranges::any_of(story.beats(),
+                                         [](const cluster::Beat& beat) {
+                                             return base::contains(
+                                                 beat.get(cluster::field::warnings),
+                                                 "Endpoints is deprecated");
+                                         }),
+                     minor == 33);
+        }
+    }
+
+    void everyPartHasTheVersion() {
+        tests::Street story(pod(""), api::newestVersion());
+        const std::string release(api::newestVersion().release().kubernetes);
+        const api::ClusterView view = story.world().storeRoot();
+        QCOMPARE(api::encode(*view.node("worker-1"), 0)["status"]["nodeInfo"]["kubeletVersion"],
+                 release);
+        for (const api::Pod* each : view.all<api::Pod>())
+            if (each->meta.name.view().starts_with("kube-"))
+                QVERIFY(each->spec->containers[0].image.view().ends_with(release) && each->ready());
+        QCOMPARE(stored(story)["status"]["observedGeneration"], 1);
+    }
+
+    void etcdctlLeavesSnapshotFilesToEtcdutl() {
+        const std::string tools =
+            "{apiVersion: v1, kind: Pod, metadata: {name: tool}, spec: {containers: [{name: c, "
+            "image: 'registry.k8s.io/etcd:3.5.16-0', command: [sleep, 1h]}]}}";
+        const char* restore = "etcdctl snapshot restore /none --data-dir /tmp/new";
+        tests::Street(tools, {33}).expect(restore, "Deprecated[\\s\\S]*no such file[\\s\\S]*");
+        tests::Street(tools, {34})
+            .expect(restore, "Error: unknown flag: --data-dir\n.*etcdutl snapshot restore\n1");
+    }
+};
+
+MAQUETA_TEST(VersionsTest)
+#include "versions_test.moc"
