@@ -35,7 +35,8 @@ Runs a cluster without a window and prints a summary of its final state.
   --from WHERE    start: replay FILE, and continue exactly. saved: continue at once from its saved
                   state, where commands begin again; there is no fingerprint and no --out.
                   The default is saved only for a text summary of up to 10m, without --apply,
-                  --script or --out, after a run whose last hour had no action
+                  --script or --out, after a run whose last hour had no action. A file from
+                  another version of the model always continues from its saved state
   --out FILE      save a simulation file (.maqueta) that opens at the end of the run
 
 Exit status: 0 success, 1 failure, 2 wrong usage. A run also fails if the API server refuses a

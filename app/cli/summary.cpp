@@ -163,6 +163,7 @@ Json summaryOf(const history::History& history, const RunFacts& run) {
     for (const Checked& c : run.checks)
         expectations.push_back({{"line", c.line}, {"ok", c.ok}, {"message", c.message}});
     Json out = {{"seed", run.seed},
+                {"kubernetes_version", picture.version.text()},
                 {"simulated_seconds", run.length.seconds()},
                 {"wall_seconds", run.wallSeconds},
                 {"events", world.events()},
@@ -252,6 +253,8 @@ void printSummary(const Json& summary) {
     print(stdout, "Simulated %.1f s in %.2f s: %llu events, %s\n",
           s["simulated_seconds"].get<double>(), s["wall_seconds"].get<double>(),
           static_cast<unsigned long long>(s["events"].get<std::uint64_t>()), run.c_str());
+    if (const std::string version = s["kubernetes_version"]; version != api::Version().text())
+        print(stdout, "Kubernetes %s\n", version.c_str());
     print(stdout, "\nNodes\n");
     int width = widthOfNames(s["nodes"], 24);
     for (const Json& n : s["nodes"])

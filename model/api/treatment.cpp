@@ -10,6 +10,7 @@
 #include "api/kinds/volumes.h"
 #include "api/schema/later_fields.h"
 #include "api/schema/schema.h"
+#include "api/view/manifests.h"
 #include "api/view/references.h"
 #include "base/strings.h"
 
@@ -102,6 +103,9 @@ constexpr KindTreatment kindTable[] = {
 bool isWindows(const Json& value) {
     return value == "windows";
 }
+bool hasLimits(const Json& value) {
+    return !codec::at(value, "limits").empty();
+}
 bool restartsAll(const Json& value) {
     return value == "RestartAllContainers";
 }
@@ -188,6 +192,13 @@ constexpr FieldTreatment fieldTable[] = {
     {"PodOS", "name",
      MAQUETA_TEXT("Treatment", "every node runs Linux: a real kubelet refuses this pod"),
      Kind::Other, isWindows},
+    {"Volume", "gitRepo",
+     MAQUETA_TEXT("Treatment", "nothing is cloned: the pod finds an empty folder there. From "
+                               "Kubernetes 1.33 on, a real kubelet does not start it")},
+    {"PodSpec", "resources",
+     MAQUETA_TEXT("Treatment",
+                  "its limits apply to each container, where a real kubelet limits their sum"),
+     Kind::Other, hasLimits},
     {"Volume", "csi nfs iscsi image", noServer, Kind::Other, isVolume},
     {"StorageClass", "provisioner",
      MAQUETA_TEXT("Treatment", "unless there is a CSIDriver for it, no provisioner of this name "
@@ -253,7 +264,7 @@ constexpr FieldTreatment fieldTable[] = {
     {"EphemeralContainer", "volumeDevices ports resources restartPolicy livenessProbe "
                            "readinessProbe startupProbe"},
     // No driver talks to a storage system, so such a volume begins as an empty folder.
-    {"Volume", "gitRepo glusterfs flexVolume cephfs flocker fc azureFile vsphereVolume "
+    {"Volume", "glusterfs flexVolume cephfs flocker fc azureFile vsphereVolume "
                "quobyte photonPersistentDisk scaleIO storageos"},
     {"PersistentVolumeSpec",
      "mountOptions nfs iscsi rbd glusterfs flexVolume cephfs flocker fc "
@@ -301,6 +312,30 @@ std::vector<schema::LaterField> fieldsThatMatterAfter(Version version, const Jso
                (later.field->gate == Feature::UserNamespacesSupport && value == true);
     });
     return fields;
+}
+
+// The paths of the restart policies of containers that are no sidecars.
+std::vector<std::string> ownRestartPolicies(const Json& object) {
+    std::vector<std::string> paths;
+    const Located pod = templateOf(object);
+    std::string spec = (pod.pointer + "/spec/").substr(1);
+    std::ranges::replace(spec, '/', '.');
+    for (const std::string list : {"containers", "initContainers"}) {
+        const std::vector<Located> containers = pod.all("spec." + list);
+        for (std::size_t i = 0; i < containers.size(); ++i)
+            if (const Json& policy = codec::at(containers[i].value, "restartPolicy");
+                !policy.is_null() && (list == "containers" || policy != "Always"))
+                paths.push_back(spec + list + '[' + std::to_string(i) + "].restartPolicy");
+    }
+    return paths;
+}
+
+Remark remarkOnDropped(const std::string& path, Version sentTo, Version first) {
+    const base::Sentence says{
+        MAQUETA_TEXT("Treatment", "Kubernetes {version} drops {field} by default"),
+        {{"version", sentTo.text()}, {"field", path.substr(path.rfind('.') + 1)}}};
+    return first <= newestVersion() ? Remark{path, withAdviceToChoose(first, says), first}
+                                    : Remark{path, says};
 }
 
 class RemarkFinder {
@@ -439,22 +474,29 @@ bool namesMissingObject(const base::Sentence& remark) {
 std::vector<Remark> remarksOnLaterFields(const Json& object, std::optional<Version> sentTo) {
     std::vector<Remark> remarks;
     for (const schema::LaterField& later : fieldsThatMatterAfter(Version(), object)) {
-        const Version first = later.field->keptFrom();
-        Remark remark{later.path, {}};
-        if (sentTo && first > *sentTo) {
-            remark.says = {
-                MAQUETA_TEXT("Treatment", "Kubernetes {version} drops this field by default"),
-                {{"version", sentTo->text()}}};
-            if (first <= newestVersion())
-                remark = {later.path, withAdviceToChoose(first, remark.says), first};
-        } else if (!base::isListed(std::string(later.record) + '.' + later.field->name,
-                                   simulatedLaterFields)) {
-            remark.says = {MAQUETA_TEXT(
-                "Treatment", "this field is stored, and nothing acts on it in this model")};
-        }
-        if (!remark.says.empty()) remarks.push_back(std::move(remark));
+        if (const Version first = later.field->keptFrom(); sentTo && first > *sentTo)
+            remarks.push_back(remarkOnDropped(later.path, *sentTo, first));
+        else if (!base::isListed(std::string(later.record) + '.' + later.field->name,
+                                 simulatedLaterFields))
+            remarks.push_back(
+                {later.path,
+                 {MAQUETA_TEXT("Treatment",
+                               "{field} is stored, and nothing acts on it in this model"),
+                  {{"field", later.field->name}}}});
     }
+    // All versions have this field, for sidecars.
+    if (sentTo && !sentTo->has(Feature::ContainerRestartRules))
+        for (const std::string& path : ownRestartPolicies(object))
+            remarks.push_back(
+                remarkOnDropped(path, *sentTo, firstWith(Feature::ContainerRestartRules)));
     return remarks;
+}
+
+Version versionThatKeeps(const Json& object, Version accepting) {
+    Version keeping = accepting;
+    for (const Remark& remark : remarksOnLaterFields(object, accepting))
+        keeping = std::max(keeping, remark.keptBy.value_or(accepting));
+    return keeping;
 }
 
 std::vector<Remark> remarksOn(const Json& object, const OtherObjects* others,

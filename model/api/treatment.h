@@ -100,5 +100,7 @@ std::vector<Remark> remarksOn(const base::Json& object, const OtherObjects* othe
                               std::optional<Version> sentTo = {});
 // Those of them on fields that came after the oldest version.
 std::vector<Remark> remarksOnLaterFields(const base::Json& object, std::optional<Version> sentTo);
+// The oldest version from `accepting` on that drops none of the fields that any version keeps.
+Version versionThatKeeps(const base::Json& object, Version accepting);
 
 } // namespace maqueta::api

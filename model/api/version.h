@@ -29,6 +29,7 @@ namespace maqueta::api {
     X(ProcMountType, 33)                                                                           \
     X(RelaxedDNSSearchValidation, 33)                                                              \
     X(SELinuxChangePolicy, 33)                                                                     \
+    X(ScaleNotFoundReworded, 33)                                                                   \
     X(ServiceNameOfSetChecked, 33)                                                                 \
     X(SmallNodesUnresolvable, 33)                                                                  \
     X(SupplementalGroupsPolicy, 33)                                                                \

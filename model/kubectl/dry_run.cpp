@@ -1,8 +1,10 @@
 #include "kubectl/dry_run.h"
 
 #include "api/codec/codec.h"
+#include "api/codec/parts.h"
 #include "api/custom/writes.h"
 #include "api/discovery.h"
+#include "api/treatment.h"
 #include "api/view/cluster_view.h"
 #include "base/strings.h"
 #include "kubectl/kubectl_apply.h"
@@ -54,6 +56,9 @@ std::optional<Refusal> DryRun::apply(const KubectlRequest& request) {
         trial.version_ = version;
         return !trial.applyOnce(request);
     });
+    if (refusal->acceptedBy)
+        refusal->acceptedBy =
+            api::versionThatKeeps(api::codec::valueOf(request.json), *refusal->acceptedBy);
     return refusal;
 }
 

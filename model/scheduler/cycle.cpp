@@ -256,6 +256,9 @@ void Scheduler::failWith(QueuedPod queued, std::string_view reason, std::uint32_
 }
 
 void Scheduler::patchStatus(const api::Pod& pod, base::Json status, Outbox& out) {
+    if (status.contains("conditions") &&
+        options_.version.has(api::Feature::PodObservedGenerationTracking))
+        status["conditions"][0]["observedGeneration"] = pod.meta.generation;
     const base::Ref<api::Request> request =
         requestFor(api::Verb::Patch, api::Subresource::Status, pod);
     request->patchType = api::PatchType::StrategicMerge;

@@ -161,7 +161,7 @@ constexpr Plot ofActions[] = {
      MAQUETA_TEXT("Story", "[You] write new requests and limits into a pod's record."),
      MAQUETA_TEXT("Story",
                   "The pod stays on its node, so its kubelet decides, and not the Scheduler."),
-     MAQUETA_TEXT("Story", "new size")},
+     MAQUETA_TEXT("Story", "new size"), "{kind} {name}"},
     {BeatKind::RequestAnswered, changesAPod, requests, Milestone::Action, Move::Asks,
      MAQUETA_TEXT("Story", "You change a pod"),
      MAQUETA_TEXT("Story", "[You] change the record of a pod."),

@@ -17176,12 +17176,20 @@
         <translation>solo se reinicia el contenedor que ha terminado</translation>
     </message>
     <message>
-        <source>Kubernetes {version} drops this field by default</source>
-        <translation>Kubernetes {version} descarta este campo por defecto</translation>
+        <source>nothing is cloned: the pod finds an empty folder there. From Kubernetes 1.33 on, a real kubelet does not start it</source>
+        <translation>no se clona nada: el pod encuentra ahí una carpeta vacía. Desde Kubernetes 1.33, un kubelet real no lo inicia</translation>
     </message>
     <message>
-        <source>this field is stored, and nothing acts on it in this model</source>
-        <translation>este campo se guarda, y nada actúa sobre él en este modelo</translation>
+        <source>its limits apply to each container, where a real kubelet limits their sum</source>
+        <translation>sus límites valen para cada contenedor, mientras que un kubelet real limita su suma</translation>
+    </message>
+    <message>
+        <source>Kubernetes {version} drops {field} by default</source>
+        <translation>Kubernetes {version} descarta {field} de forma predeterminada</translation>
+    </message>
+    <message>
+        <source>{field} is stored, and nothing acts on it in this model</source>
+        <translation>{field} se guarda, y nada actúa sobre él en este modelo</translation>
     </message>
 </context>
 <context>

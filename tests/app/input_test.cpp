@@ -71,6 +71,34 @@ private Q_SLOTS:
         const QString asked = QString::fromUtf8(read("asked"));
         QVERIFY2(asked.startsWith("template:/") && asked.endsWith("/-chart\n"), qPrintable(asked));
     }
+    void helmIsToldTheVersionAndADrawingNeedsNoFlag() {
+        standIn("helm",
+                "case \"$*\" in *1.32.*) echo 'Error: chart requires kubeVersion: >=1.33.0-0 "
+                "which is incompatible with Kubernetes v1.32.13' >&2; exit 1;; esac\n"
+                "echo \"" +
+                    pod("a") + '"');
+        const Ending refused = run("-chart");
+        QCOMPARE(refused.status, 1);
+        QVERIFY2(refused.errors.contains("--kubernetes-version"), qPrintable(refused.errors));
+        const QString out =
+            start({"run", "--apply", "-chart", "--for", "1m", "--kubernetes-version", "1.33"}).out;
+        QVERIFY2(out.contains("1 Running") && out.contains("Kubernetes 1.33"), qPrintable(out));
+        QVERIFY2(deployed("--apply -chart").contains("kind: Pod"),
+                 qPrintable(deployed("--apply -chart")));
+    }
+    void anExportKeepsFieldsOfLaterVersions() {
+        write("later.yaml", pod("a") + "  resources: {requests: {cpu: 250m}}\n"
+                                       "  volumes: [{name: v, image: {reference: 'data:1'}}]\n");
+        const QString written = deployed("--apply later.yaml");
+        QVERIFY2(written.contains("cpu: 250m") && written.contains("data:1"), qPrintable(written));
+    }
+    void aVersionThatIsNotSimulatedIsRefused() {
+        for (const char* version : {"1.31", "1.99", "latest", "1.34x", ""}) {
+            const Ending ending = start({"run", "--kubernetes-version", version});
+            QVERIFY2(ending.status > 0 && ending.errors.contains("simulates Kubernetes 1.32 to"),
+                     qPrintable(ending.errors));
+        }
+    }
     void withoutThemItSaysWhatToInstall() {
         Ending ending = run("k of mine");
         QCOMPARE(ending.status, 1);

@@ -5,6 +5,7 @@
 #include "api/codec/typed.h"
 #include "api/view/not_modelled.h"
 #include "app/storage/document_file.h"
+#include "document/origin.h"
 #include "document/shown.h"
 #include "dump/import.h"
 #include "manifest/manifest.h"
@@ -77,8 +78,8 @@ class ImportedAdmissionTest : public QObject {
         }
         return all;
     }
-    static history::History reopened(Objects objects) {
-        const auto made = dump::importDump({std::move(objects)}, {"test", "2026-12-27"});
+    static history::History reopened(Objects objects, const char* version = "") {
+        const auto made = dump::importDump({std::move(objects), version}, {"test", "2026-12-27"});
         history::History run =
             tests::opened(*document::fromText(document::fileText(*made), "test"));
         run.advance(run.now() + sim::seconds(20));
@@ -279,6 +280,32 @@ private Q_SLOTS:
         };
         QVERIFY(matches("Equivalent", "v2") && !matches("Equivalent", "v2beta2"));
         QVERIFY(matches("Exact", "v1") && !matches("Exact", "v2"));
+    }
+
+    void theSuccessorOfAResizedPodHasTheTemplatesSize() {
+        history::History run =
+            reopened(dumpAfter({{workload(Kind::Deployment)}},
+                               [](Json& spec) {
+                                   spec["containers"][0]["resources"]["requests"]["cpu"] = "1500m";
+                               }),
+                     "v1.34.3");
+        QCOMPARE(cpuOf(viewOf(run).all<api::Pod>("default", "web").at(0)), 1500);
+        QCOMPARE(cpuOf(replacePods(run).at(0)), 10);
+    }
+
+    void anImportHasTheDumpsVersionOrSaysWhichItHas() {
+        const Objects objects = dumpAfter({});
+        const auto imported = [&](const char* version) {
+            const auto made = dump::importDump({objects, version}, {"test", "2026-12-27"});
+            const bool says = std::ranges::any_of(made->origin->assumed, [](const auto& line) {
+                return line.text().find("the nearest") != std::string::npos;
+            });
+            return made->settings.version.text() + (says ? ", the nearest" : "");
+        };
+        QCOMPARE(imported("v1.34.1-eks-1"), "1.34");
+        QCOMPARE(imported("v1.29.2+k3s1"), "1.32, the nearest");
+        QCOMPARE(imported("v1.80.0"), api::newestVersion().text() + ", the nearest");
+        QCOMPARE(imported(""), "1.32");
     }
 
     void aDamagedAnnotationDoesNoHarm() {

@@ -54,8 +54,13 @@ private:
 };
 
 // The name of a definition or of an APIService has to end in its group.
-inline void renameSample(base::Json& sample, const std::string& word) {
+inline void renameSample(base::Json& sample, std::size_t number) {
     base::Json& name = sample["metadata"]["name"];
+    const std::string word = "odd-" + std::to_string(number);
+    if (sample["kind"] == "IPAddress") {
+        name = "10.201." + std::to_string(number / 256) + '.' + std::to_string(number % 256);
+        return;
+    }
     if (!sample.contains("spec") || !sample["spec"].contains("group")) {
         name = word;
         return;

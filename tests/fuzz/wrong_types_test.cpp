@@ -86,7 +86,10 @@ int numberFromEnvironment(const char* name, int otherwise) {
 // Returns 201 for a file that is accepted, and 400 for one that is refused.
 int codeOfFile(const Json& object, const store::Root& cluster) {
     auto read = manifest::readManifestText(manifest::writeYaml(object), "odd.yaml");
-    return read && manifest::review(*std::move(read), &cluster).refused.empty() ? 201 : 400;
+    if (!read) return 400;
+    const manifest::Review review = manifest::review(
+        *std::move(read), &cluster, manifest::Definitions::AllKnown, api::newestVersion());
+    return review.refused.empty() ? 201 : 400;
 }
 
 } // namespace
@@ -109,6 +112,7 @@ class WrongTypesTest : public QObject {
         history::History run = stage.history();
         document::Document saved;
         saved.topology = cluster::makeTopology(1, 2);
+        saved.settings.version = api::newestVersion();
         saved.seed = run.world().seed();
         saved.journal = run.journal();
         const QTemporaryDir folder;
@@ -116,7 +120,7 @@ class WrongTypesTest : public QObject {
         QVERIFY(app::saveDocument(document::kept(saved, run), file).ok());
         const auto opened = app::loadDocument(file);
         QVERIFY2(opened.ok(), opened ? "" : opened.error().text().c_str());
-        history::History again(opened->topology, {}, opened->seed);
+        history::History again(opened->topology, *opened->settings.configuration(), opened->seed);
         again.adopt(opened->journal);
         again.seek(opened->cursor);
         QVERIFY(again.world().fingerprint() == run.world().fingerprint());
@@ -153,7 +157,7 @@ private Q_SLOTS:
         QFETCH(int, index);
         const Json& sample = samples_[static_cast<std::size_t>(index)];
         sim::Rng rng = sim::Rng::stream(static_cast<std::uint64_t>(seed_), QTest::currentDataTag());
-        tests::HandlerStage stage;
+        tests::HandlerStage stage(1, api::newestVersion());
         QVERIFY(stage.act(cluster::ApplyObjects{.objects = samples_, .title = "samples"}).ok());
         stage.run(sim::seconds(10));
         const std::string url = collectionUrl(sample);
@@ -170,7 +174,7 @@ private Q_SLOTS:
             for (const Json& values : valuesByType()) {
                 const Json& value = values[rng.below(values.size())];
                 Json object = sample;
-                renameSample(object, "odd-" + std::to_string(accepted.size()));
+                renameSample(object, accepted.size());
                 object[place.pointer] = value;
                 const std::string what =
                     place.pointer.to_string().append(" = ").append(value.dump());

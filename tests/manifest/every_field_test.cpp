@@ -60,6 +60,7 @@ class EveryFieldTest : public QObject {
         sim::Rng rng(1);
         api::RequestContext context;
         context.rng = &rng;
+        context.version = api::newestVersion();
         context.ns = api::idOf(object).ns;
         return api::prepareCreate(context, api::kindOf(object), object);
     }
@@ -126,7 +127,7 @@ class EveryFieldTest : public QObject {
             }
         }
         for (std::size_t i = 0; i < all.size(); ++i) {
-            tests::renameSample(all[i], "n" + std::to_string(i));
+            tests::renameSample(all[i], i);
             // These would keep the others out.
             if (all[i]["kind"] == "ResourceQuota" || all[i]["kind"] == "LimitRange")
                 all[i]["metadata"]["namespace"] = "kube-public";
@@ -157,7 +158,7 @@ private Q_SLOTS:
         for (Json written : tests::everyKind()) {
             for (const tests::FieldPlace& place : placesOf(written))
                 put(written, place.pointer, valueFor(place));
-            const Json before = manifest::storedForm(written, {}, {});
+            const Json before = manifest::storedForm(written, {}, api::newestVersion());
             QVERIFY2(!before.is_null(), written["kind"].dump().c_str());
             Json after = before, wanted = written;
             for (Json* each : {&after, &wanted}) (*each)["metadata"]["labels"]["edited"] = "yes";
@@ -179,7 +180,7 @@ private Q_SLOTS:
         for (std::size_t i = 0; i < objects.size(); ++i)
             opened[fileOf(i)] =
                 "# Object " + fileOf(i) + '\n' + manifest::writeManifest(objects[i]);
-        tests::FolderStory story;
+        tests::FolderStory story(api::newestVersion());
         story.openFiles(opened);
         story.act(cluster::SaveSnapshot{});
         story.run(sim::seconds(20));

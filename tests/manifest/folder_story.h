@@ -8,6 +8,8 @@ namespace maqueta::tests {
 
 class FolderStory : public EditingStory {
 public:
+    using EditingStory::EditingStory;
+
     manifest::FileTexts disk;
     std::set<std::uint64_t> whatIfs; // the numbers of their actions
 

@@ -39,6 +39,19 @@ private Q_SLOTS:
         }
     }
 
+    void aSampleKeepsItsVersionAndItsResizedPod() {
+        const auto sample = app::loadDocument(tests::documentPath("resized.maqueta"));
+        QVERIFY(sample.ok());
+        for (const document::Document& document : {*sample, *tests::fromOtherModel(*sample)}) {
+            history::History history = tests::opened(document);
+            history.advance(history.now() + sim::seconds(30));
+            const cluster::Picture picture = cluster::pictureOf(history.world());
+            QCOMPARE(picture.version.text(), "1.34");
+            QCOMPARE(picture.pod("default", "web")->cpuMilli, 800);
+            QVERIFY(picture.pod("default", "web")->running);
+        }
+    }
+
     void documentsOfFormat2OpenWhole_data() {
         QTest::addColumn<QString>("name");
         for (const char* name : {"workloads", "dead-node", "kubectl", "branches"})

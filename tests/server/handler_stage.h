@@ -3,6 +3,7 @@
 
 #include "app/server/handler/api_handler.h"
 #include "base/json.h"
+#include "cluster/defaults.h"
 
 #include <map>
 #include <string>
@@ -12,8 +13,9 @@ namespace maqueta::tests {
 class HandlerStage : public app::ServedCluster, public app::ResponseWriter {
 public:
     HandlerStage() : HandlerStage(1) {}
-    explicit HandlerStage(int controlPlanes)
-        : history_(cluster::makeTopology(controlPlanes, 2), {}, 7), handler_(*this, *this) {
+    explicit HandlerStage(int controlPlanes, api::Version version = {})
+        : history_(cluster::makeTopology(controlPlanes, 2), *cluster::configured({}, version), 7)
+        , handler_(*this, *this) {
         run(sim::seconds(30));
     }
 

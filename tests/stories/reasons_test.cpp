@@ -74,13 +74,15 @@ private Q_SLOTS:
         Json shared = claimOf("shared", "standard"), picky = claimOf("picky", "standard");
         shared["spec"]["accessModes"] = {"ReadWriteMany"};
         picky["spec"]["selector"]["matchLabels"]["disk"] = "fast";
-        apply(story, {shared, picky, claimOf("plain", "standard")});
-        for (const char* name : {"shared", "picky", "plain"})
+        Json raw = claimOf("raw", "standard");
+        raw["spec"]["volumeMode"] = "Block";
+        apply(story, {shared, picky, raw, claimOf("plain", "standard")});
+        for (const char* name : {"shared", "picky", "raw", "plain"})
             apply(story, {plainPod(name, withClaim(name))});
         story.run(sim::seconds(60));
         const cluster::Picture now = story.picture();
         QCOMPARE(now.pod("default", "plain")->phase, "Running");
-        for (const char* name : {"shared", "picky"})
+        for (const char* name : {"shared", "picky", "raw"})
             QCOMPARE(now.pod("default", name)->phase, "Pending");
         everythingHasItsReason(story);
     }

@@ -100,6 +100,12 @@ std::string_view text(PodPhase phase) {
     return "Unknown";
 }
 
+bool setPodCondition(Pod& pod, Condition condition, Version version) {
+    if (version.has(Feature::PodObservedGenerationTracking))
+        condition.rest = base::shareJson({{"observedGeneration", pod.meta.generation}});
+    return setCondition(pod.status.conditions, std::move(condition));
+}
+
 Text workloadName(const Pod& pod) {
     const OwnerReference* owner = pod.meta.controller();
     if (!owner) return pod.meta.name;

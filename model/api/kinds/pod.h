@@ -165,6 +165,10 @@ struct Pod final : ObjectOf<Pod, Kind::Pod> {
     bool ready() const { return isTrue(status.conditions, "Ready"); }
 };
 
+// Like setCondition(). In later versions, the condition says which generation of the pod it is
+// about.
+bool setPodCondition(Pod& pod, Condition condition, Version version);
+
 // The workload's name as far as the pod alone tells it, for a kubelet, which sees no owners.
 // Everybody else asks ClusterView::workloadOf().
 Text workloadName(const Pod& pod);

@@ -42,10 +42,11 @@ std::string resourceName(const Request& request) {
     return names.group.empty() ? names.plural : names.plural + "." + names.group;
 }
 
-Failure notFound(const Request& request, std::string_view name) {
+Failure notFound(const Request& request, std::string_view name, Version version) {
     std::string resource = resourceName(request);
     // Each kind's storage names its scale in a way of its own.
-    if (request.sub == Subresource::Scale && request.verb == Verb::Get) {
+    if (request.sub == Subresource::Scale && request.verb == Verb::Get &&
+        !version.has(Feature::ScaleNotFoundReworded)) {
         if (request.kind == Kind::ReplicationController)
             resource += "/scale.autoscaling";
         else if (request.kind == Kind::Deployment || request.kind == Kind::ReplicaSet)

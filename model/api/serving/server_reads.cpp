@@ -70,7 +70,7 @@ void ApiServer::read(Operation op, ServerOutbox& out) {
         response = list(request, picture_);
     } else {
         const Versioned found = cached(storageKey(request, request.name));
-        if (!found) return refuse(op, notFound(request, request.name), out);
+        if (!found) return refuse(op, notFound(request, request.name, options_.version), out);
         response = base::Ref<Response>(new Response);
         response->object = found;
         response->bytes += found->bytes();
@@ -107,7 +107,8 @@ void ApiServer::readQuorum(Operation op, ServerOutbox& out) {
 }
 
 void ApiServer::takeObject(const Operation& op, const store::Response& answer, ServerOutbox& out) {
-    if (!answer.current) return finish(op, refusal(notFound(*op.request, op.request->name)), out);
+    if (!answer.current)
+        return finish(op, refusal(notFound(*op.request, op.request->name, options_.version)), out);
     const base::Ref<Response> response(new Response);
     response->object = versionedOf(*answer.current);
     response->bytes += response->object->bytes();

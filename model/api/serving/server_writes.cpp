@@ -7,6 +7,7 @@
 #include "api/admission/webhooks.h"
 #include "api/authentication/namespace_objects.h"
 #include "api/codec/codec.h"
+#include "api/codec/parts.h"
 #include "api/custom/versions.h"
 #include "api/custom/writes.h"
 #include "api/kinds/event.h"
@@ -19,6 +20,7 @@
 #include "api/serving/deletion.h"
 #include "api/serving/failures.h"
 #include "api/serving/timers.h"
+#include "api/treatment.h"
 #include "api/walk.h"
 #include "base/recover.h"
 #include "base/strings.h"
@@ -391,7 +393,10 @@ WritePlan ApiServer::planChange(const Operation& op, sim::Time now) {
             about.version = version;
             return planBody(op, about).act != WritePlan::Act::Refuse;
         });
-        if (later) warnings.push_back("[model] " + adviceToChoose(*later).text());
+        if (later)
+            warnings.push_back(
+                "[model] " +
+                adviceToChoose(versionThatKeeps(codec::valueOf(request.json), *later)).text());
     }
     made.warnings = std::move(warnings);
     return made;

@@ -170,9 +170,11 @@ Outcome reconcileTaintEviction(Sync& sync) {
     if (!live->ok()) return Outcome::Failed;
     base::Ref<Pod> pod = api::mutableCopy(live->object.as<Pod>());
     const Text node = pod->nodeName;
-    if (api::setCondition(pod->status.conditions,
-                          {"DisruptionTarget", api::ConditionStatus::True, "DeletionByTaintManager",
-                           "Taint manager: deleting due to NoExecute taint", sync.now()})) {
+    if (api::setPodCondition(*pod,
+                             {"DisruptionTarget", api::ConditionStatus::True,
+                              "DeletionByTaintManager",
+                              "Taint manager: deleting due to NoExecute taint", sync.now()},
+                             sync.step().state().options.version)) {
         const Answer* marked = sync.ask([&] {
             return updateRequest(pod, live->object.resourceVersion, api::Subresource::Status);
         });

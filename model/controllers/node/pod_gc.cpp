@@ -71,9 +71,11 @@ Outcome collect(Sync& sync, const Versioned& found, bool nodeGone, std::string_v
             base::Ref<Pod> copy = api::mutableCopy(pod);
             copy->status.phase = api::PodPhase::Failed;
             if (nodeGone)
-                api::setCondition(copy->status.conditions,
-                                  {"DisruptionTarget", api::ConditionStatus::True,
-                                   "DeletionByPodGC", "PodGC: node no longer exists", sync.now()});
+                api::setPodCondition(*copy,
+                                     {"DisruptionTarget", api::ConditionStatus::True,
+                                      "DeletionByPodGC", "PodGC: node no longer exists",
+                                      sync.now()},
+                                     sync.step().state().options.version);
             return updateRequest(copy, found.resourceVersion, api::Subresource::Status);
         });
         if (!marked || !marked->ok()) return doneIfOkOrGone(marked);

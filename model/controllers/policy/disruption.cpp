@@ -212,8 +212,9 @@ Outcome reconcileStaleDisruption(Sync& sync) {
     }
     const Answer* answer = sync.ask([&] {
         const base::Ref<Pod> copy = api::mutableCopy(found.as<Pod>());
-        api::setCondition(copy->status.conditions,
-                          {"DisruptionTarget", api::ConditionStatus::False, {}, {}, sync.now()});
+        api::setPodCondition(*copy,
+                             {"DisruptionTarget", api::ConditionStatus::False, {}, {}, sync.now()},
+                             sync.step().state().options.version);
         return updateRequest(copy, found.resourceVersion, api::Subresource::Status);
     });
     return doneIfOk(answer);

@@ -38,6 +38,8 @@ const api::Node* nodeFor(const Seen& seen, const api::PersistentVolumeClaim& cla
 // Says why the driver makes no volume for this claim; the text is empty when it does.
 std::string_view driverRefusal(const Text& driver, const api::PersistentVolumeClaim& claim) {
     const api::KnownDriver* known = api::knownDriver(driver);
+    if (driver == api::names::localProvisioner && claim.volumeMode == "Block")
+        return "rancher.io/local-path does not support block volume provisioning";
     if (driver == api::names::localProvisioner && claim.selector)
         return "claim.Spec.Selector is not supported";
     if (driver == api::names::localProvisioner &&

@@ -18,8 +18,7 @@ constexpr KubeadmComponent kubeadmComponents[] = {
     {ProcessKind::Etcd, "100m", 2381, "liveness=/livez readiness=/readyz startup=/readyz",
      "etcd-data=/var/lib/etcd etcd-certs=PKI/etcd",
      "advertise-client-urls=https://HOST:2379 cert-file=PKI/etcd/server.crt client-cert-auth=true "
-     "data-dir=/var/lib/etcd experimental-initial-corrupt-check=true "
-     "experimental-watch-progress-notify-interval=5s initial-advertise-peer-urls=https://HOST:2380 "
+     "data-dir=/var/lib/etcd CHECKS initial-advertise-peer-urls=https://HOST:2380 "
      "initial-cluster=PEERS key-file=PKI/etcd/server.key "
      "listen-client-urls=https://127.0.0.1:2379,https://HOST:2379 "
      "listen-metrics-urls=http://127.0.0.1:2381 listen-peer-urls=https://HOST:2380 name=NAME "
@@ -77,6 +76,11 @@ std::string filledIn(std::string_view pattern, const Machines& w, network::Proce
          base::joined(peers, ",") + (peers.size() > 1 ? " initial-cluster-state=existing" : "")},
         {"ETCD",
          w.etcdRole() == Role::Etcd ? base::joined(servers, ",") : "https://127.0.0.1:2379"},
+        {"CHECKS",
+         w.configuration().version().release().etcd.starts_with("3.5.")
+             ? "experimental-initial-corrupt-check=true "
+               "experimental-watch-progress-notify-interval=5s"
+             : "feature-gates=InitialCorruptCheck=true watch-progress-notify-interval=5s"},
         {"PODS", std::string(w.configuration().controllers.clusterCidr)},
         {"SERVICES", services.first.text() + '/' + std::to_string(services.bits)}};
     std::string filled(pattern);

@@ -2,6 +2,7 @@
 // copy of the pod that has the size it was granted, until there is room for the new one.
 #include "api/kinds/pod_resize.h"
 #include "api/names.h"
+#include "node/inside/worker.h"
 #include "node/kubelet.h"
 #include "node/pod/status.h"
 
@@ -73,6 +74,11 @@ api::Condition Kubelet::obstacleToResize(const PodState& p, const Work& s) const
 }
 
 void Kubelet::tryResize(PodState& p, Work& s) {
+    // A kubelet that has just started does not know the free room until it has admitted all pods.
+    if (std::ranges::any_of(*pods_, [](const PodEntry& other) {
+            return other.state->pod && other.state->stage == PodStage::Heard;
+        }))
+        return;
     const api::Condition why = obstacleToResize(p, s);
     PodResized note{{p.object().meta.ns, p.object().meta.name, p.uid}, why.reason, why.message};
     if (!why.type.empty()) {
@@ -98,6 +104,7 @@ void Kubelet::tryResize(PodState& p, Work& s) {
             s.runtime.setLimits(p.uid, container.name, container.limits, s.now);
         }
     }
+    InsideWorker(*this, p, s).planRefresh(s.now); // Downward API volumes show the size.
     podEvent(p, nullptr, "Normal", "ResizeCompleted", "Pod resize completed", s);
     s.out.record(note);
 }

@@ -30,6 +30,7 @@ std::string reasonAsReported(const std::string& reason, api::Version version) {
 }
 
 std::string_view withoutPostFilters(std::string_view message) {
+    if (message.ends_with(". not found")) return message.substr(0, message.rfind('.') + 1);
     return message.substr(
         0, std::min(message.find(noClaimsToDeallocate), message.find(" preemption:")));
 }

@@ -3,6 +3,7 @@
 
 #include "api/codec/codec.h"
 #include "application/graph_maker.h"
+#include "cluster/defaults.h"
 #include "document/manifests.h"
 #include "manifest/as_manifest.h"
 #include "manifest/manifest.h"
@@ -13,7 +14,10 @@ namespace maqueta::tests {
 
 class EditingStory : public Story {
 public:
-    EditingStory() : Story(cluster::makeTopology(1, 2)) { boot(); }
+    explicit EditingStory(api::Version version = {})
+        : Story(cluster::makeTopology(1, 2), 1, *cluster::configured({}, version)) {
+        boot();
+    }
 
     // Applies a text as a file that is dropped on the window.
     void open(const std::string& yaml) {

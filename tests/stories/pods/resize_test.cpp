@@ -81,6 +81,29 @@ private Q_SLOTS:
         QCOMPARE(stateOf(story, "late"), "500m 0");
     }
 
+    void aKubeletThatStartsAgainGivesNoRoomThatIsTaken() {
+        tests::Street story(pod("web", "1") + pod("big", "2"), {34});
+        after(story, toCpu("web", "3"));
+        after(story, cluster::PowerOff{"worker-1"});
+        after(story, cluster::PowerOn{"worker-1"});
+        story.run(sim::seconds(60));
+        QCOMPARE(stateOf(story, "web"), "1 1 Deferred");
+        QVERIFY(story.picture().pod("default", "big")->running);
+    }
+
+    void theDownwardApiFollowsInFilesOnly() {
+        tests::Street story(
+            "{apiVersion: v1, kind: Pod, metadata: {name: tool}, spec: {containers: [{name: c, "
+            "image: busybox, command: [sleep, '9999'], resources: {requests: {cpu: 1}}, env: "
+            "[{name: "
+            "CPU, valueFrom: {resourceFieldRef: {resource: requests.cpu}}}], volumeMounts: [{name: "
+            "v, mountPath: /v}]}], volumes: [{name: v, downwardAPI: {items: [{path: cpu, "
+            "resourceFieldRef: {containerName: c, resource: requests.cpu}}]}}]}}",
+            {34});
+        after(story, toCpu("tool", "2"));
+        story.expect("echo $CPU $(cat /v/cpu)", "1 2\n0");
+    }
+
     void aSizeThatNeverFitsTakesNoRoom() {
         tests::Street story(pod("web", "1"), {34});
         QVERIFY(base::contains(after(story, toCpu("web", "50")), "The new size never fits"));

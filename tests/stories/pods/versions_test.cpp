@@ -46,13 +46,11 @@ private Q_SLOTS:
         for (const auto& [yaml, first] : std::vector<std::pair<std::string, int>>{
                  {pod("", "lifecycle: {preStop: {sleep: {seconds: 0}}}"), 33},
                  {pod("dnsConfig: {searches: [_sip.example.org, .]}"), 33},
-                 {scaler("apiVersion: apps/v1", "behavior: {scaleUp: {tolerance: 0.02}}"), 33},
                  {"{apiVersion: networking.k8s.io/v1, kind: ServiceCIDR, metadata: {name: more}, "
                   "spec: {cidrs: [10.200.0.0/24]}}",
                   33},
                  {service("trafficDistribution: PreferSameZone"), 34},
                  {"{apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: {name: gpu}}", 34},
-                 {pod("", "restartPolicy: Never"), 34},
                  {service("", "2048-game"), 36}}) {
             const manifest::Review before = reviewOf(yaml, first - 1);
             QVERIFY2(before.refused.size() == 1, yaml.c_str());
@@ -64,6 +62,18 @@ private Q_SLOTS:
         }
         QVERIFY(!base::contains(reviewOf(pod("colour: red"), 32).refused.at(0).message,
                                 "--kubernetes-version"));
+    }
+
+    // Some versions accept these fields and drop them.
+    void theAdviceNamesAVersionThatKeepsTheField() {
+        for (const std::string& yaml :
+             {scaler("apiVersion: apps/v1", "behavior: {scaleUp: {tolerance: 0.02}}"),
+              pod("", "restartPolicy: Never")}) {
+            QVERIFY(base::contains(reviewOf(yaml, 32).refused.at(0).message, "-version 1.35"));
+            const manifest::Review dropped = reviewOf(yaml, 34);
+            QVERIFY(dropped.refused.empty());
+            QCOMPARE(dropped.needed.minor, 35);
+        }
     }
 
     void laterVersionsRefuseMore() {

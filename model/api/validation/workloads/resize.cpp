@@ -14,7 +14,9 @@ namespace {
 // Returns whether anything changes that may not.
 bool checkResizedContainer(const Container& before, const Container& now, const Field& container) {
     const Field resources = container["resources"];
-    bool others = codec::valueOf(before.rest) != codec::valueOf(now.rest);
+    const base::Json &had = codec::valueOf(before.rest), &has = codec::valueOf(now.rest);
+    bool others = codec::at(had, "resizePolicy") != codec::at(has, "resizePolicy") ||
+                  codec::at(had, "resources", "claims") != codec::at(has, "resources", "claims");
     for (const auto& [name, list] :
          {std::pair("requests", &Container::requests), std::pair("limits", &Container::limits)}) {
         ResourceList was = before.*list, is = now.*list;
@@ -25,14 +27,14 @@ bool checkResizedContainer(const Container& before, const Container& now, const 
                 each->erase(resizable);
         others = others || was != is;
     }
-    const std::int64_t had = before.limits.value(names::memory),
-                       has = now.limits.value(names::memory);
-    if (has > 0 && (had == 0 || has < had) && !container.enables(Feature::MemoryLimitDecrease) &&
-        !restartsToResize(before, now))
+    const std::int64_t old = before.limits.value(names::memory),
+                       limit = now.limits.value(names::memory);
+    if (limit > 0 && (old == 0 || limit < old) &&
+        !container.enables(Feature::MemoryLimitDecrease) && !restartsToResize(before, now))
         resources["limits"]
             .key(names::memory)
             .forbidden(std::string("memory limits cannot be ") +
-                       (had == 0 ? "added" : "decreased") +
+                       (old == 0 ? "added" : "decreased") +
                        " unless resizePolicy is RestartContainer");
     return others;
 }
