@@ -54,11 +54,9 @@ std::optional<Refusal> DryRun::apply(const KubectlRequest& request) {
     refusal->acceptedBy = api::laterVersionThat(version_, [&](api::Version version) {
         DryRun trial = *this;
         trial.version_ = version;
-        return !trial.applyOnce(request);
+        return api::versionThatKeeps(api::codec::valueOf(request.json), version) == version &&
+               !trial.applyOnce(request);
     });
-    if (refusal->acceptedBy)
-        refusal->acceptedBy =
-            api::versionThatKeeps(api::codec::valueOf(request.json), *refusal->acceptedBy);
     return refusal;
 }
 

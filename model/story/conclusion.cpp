@@ -89,7 +89,9 @@ Conclusion afterResize(const Story& story, const Picture& now) {
                               "Its record says what you ask for. Its status says what it has.")}};
     return {
         Outcome::Met,
-        {MAQUETA_TEXT("Story", "The same pod now requests {cpu} CPU and {memory} of memory."),
+        {pod->memory == 0
+             ? MAQUETA_TEXT("Story", "The same pod now requests {cpu} CPU.")
+             : MAQUETA_TEXT("Story", "The same pod now requests {cpu} CPU and {memory} of memory."),
          {{"cpu", base::Quantity::fromMilli(pod->cpuMilli).text()},
           {"memory", base::Quantity::fromBytes(pod->memory).text()}}},
         pod->workloadKind == "Pod"

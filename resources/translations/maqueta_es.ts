@@ -16914,6 +16914,10 @@
         <source>The node has room for it. No container restarts, and the pod keeps its address.</source>
         <translation>El nodo tiene sitio. Ningún contenedor se reinicia, y el pod conserva su dirección.</translation>
     </message>
+    <message>
+        <source>The same pod now requests {cpu} CPU.</source>
+        <translation>El mismo pod pide ahora {cpu} de CPU.</translation>
+    </message>
 </context>
 <context>
     <name>SubjectText</name>

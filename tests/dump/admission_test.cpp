@@ -283,12 +283,12 @@ private Q_SLOTS:
     }
 
     void theSuccessorOfAResizedPodHasTheTemplatesSize() {
-        history::History run =
-            reopened(dumpAfter({{workload(Kind::Deployment)}},
-                               [](Json& spec) {
-                                   spec["containers"][0]["resources"]["requests"]["cpu"] = "1500m";
-                               }),
-                     "v1.34.3");
+        Objects objects = dumpAfter({{workload(Kind::Deployment)}}, [](Json& spec) {
+            spec["containers"][0]["resources"]["requests"]["cpu"] = "1500m";
+        });
+        for (Json& object : objects)
+            if (object["kind"] == "Pod") object["metadata"]["generation"] = 2;
+        history::History run = reopened(std::move(objects), "v1.34.3");
         QCOMPARE(cpuOf(viewOf(run).all<api::Pod>("default", "web").at(0)), 1500);
         QCOMPARE(cpuOf(replacePods(run).at(0)), 10);
     }

@@ -125,7 +125,8 @@ private Q_SLOTS:
             "name": "gate.example.com", "sideEffects": "None", "admissionReviewVersions": ["v1"],
             "clientConfig": {"service": {"namespace": "default", "name": "gate"}},
             "rules": [{"apiGroups": ["*"], "apiVersions": ["*"], "operations": ["*"], "resources":
-                       ["serviceaccounts/token", "selfsubjectaccessreviews", "services/proxy"]}]}]})");
+                       ["serviceaccounts/token", "selfsubjectaccessreviews",
+                        "services/proxy"]}]}]})");
         QCOMPARE(stage
                      .ask("POST",
                           "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",

@@ -222,7 +222,8 @@ private Q_SLOTS:
         const document::Document document = played.player->document();
         auto again = document::fromJson(document::toJson(document), "lesson.maqueta");
         QVERIFY2(again.ok(), again.ok() ? "" : again.error().text().c_str());
-        Player opened(*std::move(again), cluster::Configuration{});
+        const cluster::Configuration configuration = *again->settings.configuration();
+        Player opened(*std::move(again), configuration);
         QCOMPARE(opened.history().world().fingerprint().text(),
                  played.player->history().world().fingerprint().text());
     }

@@ -1,5 +1,6 @@
 // A student types into the Terminal as courses write it. Its kubectl is the real program, which
 // sees only the simulation, and whose output is part of the run.
+#include "base/strings.h"
 #include "machines/options.h"
 #include "session/terminal_stage.h"
 #include "test_program.h"
@@ -220,9 +221,10 @@ private Q_SLOTS:
     void theSampleOfASavedTerminalOpens() {
         QFile file(tests::sourcePath("tests/data/documents/terminal.maqueta"));
         QVERIFY(file.open(QIODevice::ReadOnly));
-        const TerminalStage opened(playerOfFile(file.readAll().toStdString()));
-        QVERIFY2(opened.printed().contains("deployment.apps/web edited"),
-                 qPrintable(opened.printed()));
+        TerminalStage opened(playerOfFile(file.readAll().toStdString()));
+        QCOMPARE(opened.run("kubectl get deploy web -o jsonpath={..image}"), "httpd");
+        // An earlier model saved it, so only the journal has its lines.
+        QVERIFY(base::contains(document::toText(opened.player().document()), "web edited"));
     }
 
     void etcdIsRestored_data() {

@@ -389,14 +389,16 @@ WritePlan ApiServer::planChange(const Operation& op, sim::Time now) {
         about.rng = &rng;
         about.warnings = nullptr;
         about.podSpecCache = nullptr;
+        base::Json sent = codec::valueOf(request.json);
+        if (sent.is_object()) // A patch names no kind.
+            sent.update(
+                {{"apiVersion", request.apiVersion.view()}, {"kind", info(request.kind).name}});
         const auto later = laterVersionThat(options_.version, [&](Version version) {
             about.version = version;
-            return planBody(op, about).act != WritePlan::Act::Refuse;
+            return versionThatKeeps(sent, version) == version &&
+                   planBody(op, about).act != WritePlan::Act::Refuse;
         });
-        if (later)
-            warnings.push_back(
-                "[model] " +
-                adviceToChoose(versionThatKeeps(codec::valueOf(request.json), *later)).text());
+        if (later) warnings.push_back("[model] " + adviceToChoose(*later).text());
     }
     made.warnings = std::move(warnings);
     return made;

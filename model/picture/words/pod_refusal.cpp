@@ -1,4 +1,6 @@
 // The scheduler's message lists a reason for each node. This file says them in a few words.
+#include "picture/words/pod_refusal.h"
+
 #include "base/quantity.h"
 #include "base/strings.h"
 #include "picture/words/pod_trouble.h"
@@ -118,6 +120,10 @@ struct FoundCause {
 };
 
 } // namespace
+
+std::string withoutPreemption(std::string_view text) {
+    return std::string(scheduler::withoutPostFilters(text));
+}
 
 SchedulerRefusal plainRefusal(std::string_view message, const PodPicture& pod) {
     constexpr std::string_view opening = "nodes are available: ";

@@ -74,6 +74,8 @@ private Q_SLOTS:
             QVERIFY(dropped.refused.empty());
             QCOMPARE(dropped.needed.minor, 35);
         }
+        QVERIFY(!base::contains(reviewOf(pod("", "restartPolicy: Maybe"), 32).refused.at(0).message,
+                                "--kubernetes-version"));
     }
 
     void laterVersionsRefuseMore() {
@@ -102,7 +104,8 @@ private Q_SLOTS:
                                    "--kubernetes-version 1." + std::to_string(first)));
             QVERIFY(!base::contains(kept[0].text(), "drops"));
         }
-        QVERIFY(reviewOf(pod("resources: {limits: {cpu: 1}}"), 34).remarks().empty());
+        QVERIFY(reviewOf(pod("resources: {requests: {cpu: 1}}"), 34).remarks().empty());
+        QCOMPARE(reviewOf(pod("resources: {limits: {cpu: 1}}"), 34).remarks().size(), 1U);
     }
 
     void aPodAsksAtItsOwnLevel() {

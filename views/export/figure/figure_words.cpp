@@ -2,13 +2,13 @@
 
 #include "base/strings.h"
 #include "diagram/board/board.h"
+#include "picture/words/pod_refusal.h"
 #include "picture/words/workload_trouble.h"
 #include "story/storyboard.h"
 #include "views/canvas/words.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
-#include "scheduler/framework/status.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -137,9 +137,9 @@ QStringList podTroubles(const Frame& frame) {
         const std::array index{std::uint32_t(frame.picture->podIndex(pod.ns, pod.name))};
         if (board && troubleAmong(*frame.picture, index, true).empty()) continue; // It only starts.
         if (!told.insert(workloadOf(pod)).second) continue;
-        // The scheduler goes on to say why preemption does not help, which adds nothing here.
         const std::string whole = sentenceText(why).toStdString();
-        const QString reason = toQString(scheduler::withoutPostFilters(whole)).replace(toQString(pod.name), toQString(pod.workload));
+        const QString reason = toQString(cluster::withoutPreemption(whole))
+                                   .replace(toQString(pod.name), toQString(pod.workload));
         const auto [same, isNew] = lineOf.try_emplace(reason, lines.size());
         if (isNew)
             lines << toQString(pod.workload) + ": " + reason;
