@@ -3,6 +3,7 @@
 #include "app/platform/wall_clock.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace maqueta::app {
 namespace {
@@ -72,7 +73,9 @@ bool Lookahead::runAhead(history::History& history, double movie) {
 }
 
 void Lookahead::reshoot(const history::History& history, double movie) {
-    director_.cutAfter(movie);
+    // The beat of an action that was undone at this very moment has to go, too.
+    const bool undone = film().beatAt(movie) >= history.world().nextSeq();
+    director_.cutAfter(undone ? std::nextafter(movie, 0.0) : movie);
     const cluster::RecordSeq last = film().beatAt(movie);
     const auto& beats = history.beats();
     auto beat = std::ranges::upper_bound(beats, last, {}, &cluster::Beat::seq);
