@@ -45,7 +45,7 @@ std::string withoutRemovedVersions(std::string text) {
         for (const char quote : {'"', '`'}) {
             const std::string question = std::string(".Has ") + quote;
             text = base::replaced(text, std::string(question).append(version) + quote,
-                                  question + "not-served" + quote);
+                                  std::string(question).append("not-served") + quote);
         }
     return text;
 }

@@ -3,8 +3,11 @@
 #include "api/codec/codec.h"
 #include "api/codec/parts.h"
 #include "api/kinds/kept.h"
+#include "api/kinds/pod_resize.h"
 #include "api/kinds/rbac.h"
+#include "api/names.h"
 #include "api/treatment.h"
+#include "api/view/cluster_view.h"
 #include "api/view/manifests.h"
 #include "api/walk.h"
 #include "app/playback/lessons/spoiler_filter.h"
@@ -322,8 +325,23 @@ private:
         if (!p->ip.empty()) row(tr("Address"), p->ip);
         row(tr("CPU requested"), cores(p->cpuMilli));
         row(tr("Memory requested"), memory(p->memory));
+        resizeRowsOf(*p);
         row(tr("Created"), clock(p->created));
         trafficRowsOf(*p);
+    }
+
+    void resizeRowsOf(const cluster::PodPicture& shown) {
+        const api::ClusterView cluster(history_.world().storeRoot());
+        const auto* pod =
+            api::objectCast<api::Pod>(cluster.get(api::Kind::Pod, shown.ns, shown.name));
+        if (!pod) return;
+        for (const api::Condition& condition : *pod->status.conditions) {
+            if (!condition.type.view().starts_with("PodResize")) continue;
+            const api::ResourceList has = api::podRequests(*api::allocatedSpecOf(*pod));
+            row(tr("Resize waits"), condition.reason + ": " + condition.message);
+            row(tr("CPU granted"), cores(has.milliCpu()));
+            row(tr("Memory granted"), memory(has.value(api::names::memory)));
+        }
     }
 
     // Any kind may own pods, a custom one too. An object that owns none gets no rows here.

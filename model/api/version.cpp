@@ -1,6 +1,7 @@
 #include "api/version.h"
 
 #include "base/check.h"
+#include "base/json.h"
 #include "base/strings.h"
 
 #include <algorithm>

@@ -90,9 +90,10 @@ Conclusion afterResize(const Story& story, const Picture& now) {
     return {
         Outcome::Met,
         {pod->memory == 0
-             ? MAQUETA_TEXT("Story", "The same pod now requests {cpu} CPU.")
-             : MAQUETA_TEXT("Story", "The same pod now requests {cpu} CPU and {memory} of memory."),
-         {{"cpu", base::Quantity::fromMilli(pod->cpuMilli).text()},
+             ? MAQUETA_TEXT("Story", "{name} now requests {cpu} CPU.")
+             : MAQUETA_TEXT("Story", "{name} now requests {cpu} CPU and {memory} of memory."),
+         {{"name", pod->name},
+          {"cpu", base::Quantity::fromMilli(pod->cpuMilli).text()},
           {"memory", base::Quantity::fromBytes(pod->memory).text()}}},
         pod->workloadKind == "Pod"
             ? Sentence{}

@@ -286,7 +286,7 @@ constexpr Plot ofReactions[] = {
          "Its resizePolicy asks for that, because some programs read their limits only once.")},
     {BeatKind::PodResized, When(field::reason, ""), Goals(Resize), Milestone::Resized, Move::Hears,
      MAQUETA_TEXT("Story", "The kubelet resizes it"),
-     MAQUETA_TEXT("Story", "The [kubelet] of {node} gives the running pod its new size."),
+     MAQUETA_TEXT("Story", "The [kubelet] of {node} gives {name} its new size."),
      MAQUETA_TEXT(
          "Story",
          "The node has room for it. No container restarts, and the pod keeps its address.")},

@@ -7326,6 +7326,18 @@
         <source>The Cluster menu turns commands on for this simulation.</source>
         <translation>El menú Clúster activa los comandos para esta simulación.</translation>
     </message>
+    <message>
+        <source>Resize waits</source>
+        <translation>Redimensión en espera</translation>
+    </message>
+    <message>
+        <source>CPU granted</source>
+        <translation>CPU concedida</translation>
+    </message>
+    <message>
+        <source>Memory granted</source>
+        <translation>Memoria concedida</translation>
+    </message>
 </context>
 <context>
     <name>Interventions</name>
@@ -12255,6 +12267,14 @@
         <source>Kubernetes {version} accepts it: use --kubernetes-version {version}, or choose that version in File &gt; New</source>
         <translation>Kubernetes {version} lo acepta: usa --kubernetes-version {version}, o elige esa versión en Archivo &gt; Nuevo</translation>
     </message>
+    <message>
+        <source>The API has no record of this pod.</source>
+        <translation>La API no tiene registro de este pod.</translation>
+    </message>
+    <message>
+        <source>Maqueta does not resize a pod with resources at its own level. Kubernetes 1.36 does.</source>
+        <translation>Maqueta no redimensiona un pod con recursos a nivel de pod. Kubernetes 1.36 sí.</translation>
+    </message>
 </context>
 <context>
     <name>ReportWriter</name>
@@ -16847,10 +16867,6 @@
         <translation>Su registro dice lo que pides. Su estado dice lo que tiene.</translation>
     </message>
     <message>
-        <source>The same pod now requests {cpu} CPU and {memory} of memory.</source>
-        <translation>El mismo pod pide ahora {cpu} de CPU y {memory} de memoria.</translation>
-    </message>
-    <message>
         <source>The template of {name} has not changed, so a new pod gets the old size.</source>
         <translation>La plantilla de {name} no ha cambiado, así que un pod nuevo recibe el tamaño anterior.</translation>
     </message>
@@ -16907,16 +16923,20 @@
         <translation>El kubelet lo redimensiona</translation>
     </message>
     <message>
-        <source>The [kubelet] of {node} gives the running pod its new size.</source>
-        <translation>El [kubelet] de {node} da su nuevo tamaño al pod en marcha.</translation>
-    </message>
-    <message>
         <source>The node has room for it. No container restarts, and the pod keeps its address.</source>
         <translation>El nodo tiene sitio. Ningún contenedor se reinicia, y el pod conserva su dirección.</translation>
     </message>
     <message>
-        <source>The same pod now requests {cpu} CPU.</source>
-        <translation>El mismo pod pide ahora {cpu} de CPU.</translation>
+        <source>{name} now requests {cpu} CPU.</source>
+        <translation>{name} pide ahora {cpu} de CPU.</translation>
+    </message>
+    <message>
+        <source>{name} now requests {cpu} CPU and {memory} of memory.</source>
+        <translation>{name} pide ahora {cpu} de CPU y {memory} de memoria.</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} gives {name} its new size.</source>
+        <translation>El [kubelet] de {node} da a {name} su nuevo tamaño.</translation>
     </message>
 </context>
 <context>
@@ -22629,10 +22649,6 @@ GPL-3.0-or-later</translation>
         <translation>Redimensionar…</translation>
     </message>
     <message>
-        <source>The API has no record of this pod.</source>
-        <translation>La API no tiene registro de este pod.</translation>
-    </message>
-    <message>
         <source>Resize %1</source>
         <translation>Redimensionar %1</translation>
     </message>
@@ -22663,6 +22679,18 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Write an amount such as 250m or 2 for CPU, and 256Mi for memory.</source>
         <translation>Escribe una cantidad como 250m o 2 para la CPU, y 256Mi para la memoria.</translation>
+    </message>
+    <message>
+        <source>Resize (from Kubernetes 1.33 on)</source>
+        <translation>Redimensionar (desde Kubernetes 1.33)</translation>
+    </message>
+    <message>
+        <source>This pod is Guaranteed, so each request has to stay equal to its limit.</source>
+        <translation>Este pod es Guaranteed, así que cada request debe seguir igual a su límite.</translation>
+    </message>
+    <message>
+        <source>A request or a limit cannot be removed in place.</source>
+        <translation>Un request o un límite no se puede quitar en el sitio.</translation>
     </message>
 </context>
 <context>
@@ -25547,6 +25575,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Delete and recreate it</source>
         <translation>Borrarlo y crearlo de nuevo</translation>
+    </message>
+    <message>
+        <source>From Kubernetes 1.33 on, right-click the pod and choose Resize… to keep it.</source>
+        <translation>Desde Kubernetes 1.33, haz clic derecho en el pod y elige Redimensionar… para conservarlo.</translation>
     </message>
 </context>
 </TS>

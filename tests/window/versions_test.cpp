@@ -1,4 +1,5 @@
 // A person chooses the version of the next cluster, and resizes a pod where it allows that.
+#include "story/story.h"
 #include "test_program.h"
 #include "window/window_stage.h"
 
@@ -49,13 +50,14 @@ private Q_SLOTS:
         QCOMPARE(stage_.picture().version.text(), "1.32");
         QMenu menu;
         fillMenuOf(somePod(), menu);
-        QVERIFY(entryOf(menu, "Delete") && !entryOf(menu, "Resize"));
+        QVERIFY(!entryOf(menu, "Resize (from Kubernetes 1.33 on)")->isEnabled());
     }
 
     void aPodIsResizedFromItsMenu() {
         newBlog();
         stage_.goTo(stage_.picture().now + sim::seconds(60));
         const cluster::PodPicture pod = somePod();
+        const sim::Time asked = stage_.picture().now;
         QMenu menu;
         fillMenuOf(pod, menu);
         entryOf(menu, "Resize")->trigger();
@@ -70,6 +72,13 @@ private Q_SLOTS:
         stage_.settle();
         stage_.goTo(stage_.picture().now + sim::seconds(10));
         QCOMPARE(stage_.picture().pod(pod.ns, pod.name)->cpuMilli, 330);
+
+        stage_.trigger("undo");
+        stage_.settle();
+        stage_.goTo(stage_.picture().now + sim::seconds(10));
+        QCOMPARE(stage_.picture().pod(pod.ns, pod.name)->cpuMilli, pod.cpuMilli);
+        const auto story = stage_.now().story;
+        QVERIFY(!story || story->action->at < asked);
     }
 };
 

@@ -10,6 +10,8 @@
 #include "views/canvas/controls/picture_buttons.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
+#include "views/style/texts.h"
+#include "views/style/trace_words.h"
 
 #include <QComboBox>
 #include <QLineEdit>
@@ -38,10 +40,15 @@ Present presentOf(const cluster::Picture* now, const Part& part) {
 }
 
 // For each container of the pod that keeps running, the action that would leave it as it is.
-std::vector<cluster::ResizePod> sizesOf(const api::ClusterView& cluster, const std::string& ns,
-                                        const std::string& name) {
+base::Result<std::vector<cluster::ResizePod>>
+sizesOf(const api::ClusterView& cluster, const std::string& ns, const std::string& name) {
     const auto* pod = api::objectCast<api::Pod>(cluster.get(api::Kind::Pod, ns, name));
-    if (!pod) return {};
+    if (!pod)
+        return base::refusal({MAQUETA_TEXT("Refusals", "The API has no record of this pod.")});
+    if (!api::podLevelResources(*pod->spec).empty())
+        return base::refusal(
+            {MAQUETA_TEXT("Refusals", "Maqueta does not resize a pod with resources at its own "
+                                      "level. Kubernetes 1.36 does.")});
     const auto amount = [](const api::ResourceList& list, std::string_view resource) {
         return list.find(resource) ? list.find(resource)->text() : std::string();
     };
@@ -90,6 +97,8 @@ void WorkloadActs::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
     const auto now = picture();
     if (now && now->version.has(api::Feature::InPlacePodVerticalScaling))
         menu.addAction(kubectl(tr("Resize…")), this, [=, this] { askSize(part, at); });
+    else
+        menu.addAction(kubectl(tr("Resize (from Kubernetes 1.33 on)")))->setEnabled(false);
     QMenu* deletions = menu.addMenu(kubectl(tr("Delete")));
     addAct(*deletions, kubectl(tr("Delete the pod")), cluster::DeleteObject{"Pod", ns, name, {}});
     addAct(*deletions, kubectl(tr("Delete without grace period")),
@@ -213,13 +222,15 @@ void WorkloadActs::askSize(const Part& part, QPoint at) {
             return sizesOf(player.history().world().storeRoot(), ns, name);
         },
         this,
-        [=, this](const std::vector<cluster::ResizePod>& sizes) { showSizeForm(part, sizes, at); });
+        [=, this](const base::Result<std::vector<cluster::ResizePod>>& sizes) {
+            if (!sizes) return refuse(views::sentenceText(base::sentenceOf(sizes.error())));
+            showSizeForm(part, *sizes, at);
+        });
 }
 
 void WorkloadActs::showSizeForm(const Part& part, const std::vector<cluster::ResizePod>& sizes,
                                 QPoint at) {
     using cluster::ResizePod;
-    if (sizes.empty()) return refuse(tr("The API has no record of this pod."));
     auto* form =
         new Popover(tr("Resize %1").arg(part.object.name), tr("Resize"), workspace_.window);
     auto* containers = new QComboBox(form);
@@ -232,20 +243,38 @@ void WorkloadActs::showSizeForm(const Part& part, const std::vector<cluster::Res
         fields.emplace_back(new QLineEdit(form), amount);
         form->form()->addRow(label, fields.back().first);
     }
-    connect(containers, &QComboBox::currentIndexChanged, form, [=](int index) {
+    const auto wanted = std::make_shared<std::vector<ResizePod>>(sizes);
+    const auto chosen = [=]() -> ResizePod& {
+        return wanted->at(static_cast<std::size_t>(containers->currentIndex()));
+    };
+    for (const auto& entry : fields)
+        connect(entry.first, &QLineEdit::textChanged, form, [=](const QString& text) {
+            chosen().*entry.second = text.trimmed().toStdString();
+        });
+    connect(containers, &QComboBox::currentIndexChanged, form, [=] {
         for (const auto& [field, amount] : fields)
-            field->setText(views::toQString(sizes[static_cast<std::size_t>(index)].*amount));
+            field->setText(views::toQString(chosen().*amount));
     });
     for (const ResizePod& size : sizes) containers->addItem(views::toQString(size.container));
+    if (std::ranges::all_of(sizes, [](const ResizePod& size) {
+            return !size.cpu.empty() && !size.memory.empty() && size.cpu == size.cpuLimit &&
+                   size.memory == size.memoryLimit;
+        }))
+        form->addWords(
+            tr("This pod is Guaranteed, so each request has to stay equal to its limit."));
     form->onDone([=, this]() -> QString {
-        ResizePod resize = sizes[static_cast<std::size_t>(containers->currentIndex())];
-        for (const auto& [field, amount] : fields) {
-            const std::string typed = field->text().trimmed().toStdString();
-            if (typed != resize.*amount && !base::Quantity::parse(typed))
-                return tr("Write an amount such as 250m or 2 for CPU, and 256Mi for memory.");
-            resize.*amount = typed;
-        }
-        act(std::move(resize));
+        for (std::size_t i = 0; i < sizes.size(); ++i)
+            for (const auto& [field, amount] : fields) {
+                const std::string& typed = wanted->at(i).*amount;
+                if (typed == sizes[i].*amount || base::Quantity::parse(typed)) continue;
+                containers->setCurrentIndex(static_cast<int>(i));
+                field->setFocus();
+                return typed.empty()
+                           ? tr("A request or a limit cannot be removed in place.")
+                           : tr("Write an amount such as 250m or 2 for CPU, and 256Mi for memory.");
+            }
+        for (std::size_t i = 0; i < sizes.size(); ++i)
+            if (wanted->at(i) != sizes[i]) act(wanted->at(i));
         return {};
     });
     form->openAt(at);

@@ -31,11 +31,12 @@ sim::Cow<PodSpec> allocatedSpecOf(const Pod& pod) {
 }
 
 ResourceList podRequests(const Pod& pod, const ResourceList& leastOfContainer) {
-    if (!isResizePending(pod)) return podRequests(*pod.spec, leastOfContainer);
+    ResourceList asked = podRequests(*pod.spec, leastOfContainer);
+    if (!isResizePending(pod)) return asked;
     ResourceList requests = podRequests(*allocatedSpecOf(pod), leastOfContainer);
     if (findCondition(pod.status.conditions, resizePending)->reason == "Infeasible")
         return requests;
-    for (const auto& [name, amount] : podRequests(*pod.spec, leastOfContainer))
+    for (const auto& [name, amount] : asked)
         if (const base::Quantity* has = requests.find(name); !has || *has < amount)
             requests.set(name, amount);
     return requests;

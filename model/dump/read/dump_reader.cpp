@@ -254,7 +254,8 @@ private:
             }
         }
         for (const auto& [link, target] : reader.links())
-            if (isNamedAsText(link) && !inside.contains(normalPath(link + "/../" + target)))
+            if (isNamedAsText(link) &&
+                !inside.contains(normalPath(std::string(link).append("/../").append(target))))
                 collector_.missLink(link);
         if (--depth_ == 0) archive_ = nullptr;
         if (reader.flaw() == Flaw::None) return true;

@@ -9,9 +9,9 @@
 namespace maqueta::node {
 namespace {
 
-api::Versioned withSpec(const api::Versioned& pod, sim::Cow<api::PodSpec> spec) {
+api::Versioned withSpec(const api::Versioned& pod, const sim::Cow<api::PodSpec>& spec) {
     const base::Ref<api::Pod> copy = api::mutableCopy(pod.as<api::Pod>());
-    copy->spec = std::move(spec);
+    copy->spec = spec;
     return {copy, pod.resourceVersion};
 }
 
@@ -33,7 +33,7 @@ void Kubelet::takePod(PodState& p, const api::Versioned& now) {
         p.resize.identity() && api::withSizesOf(*p.resize->wanted, pod.spec).shares(pod.spec);
     if (p.stage != PodStage::Heard && !known)
         p.resized = p.resized || resizes || p.resize.identity();
-    p.pod = resizes ? withSpec(now, std::move(granted)) : now;
+    p.pod = resizes ? withSpec(now, granted) : now;
     p.resize = resizes
                    ? sim::Cow<PendingResize>({pod.spec, known ? p.resize->why : api::Condition()})
                    : sim::Cow<PendingResize>();

@@ -1,4 +1,5 @@
 // A pod gets other requests and limits while it runs.
+#include "api/codec/codec.h"
 #include "api/view/cluster_view.h"
 #include "stories/pods/street.h"
 #include "story/conclusion.h"
@@ -49,7 +50,7 @@ private Q_SLOTS:
     void theContainerRunsOn() {
         tests::Street story(pod("web", "100m"), {33});
         QCOMPARE(after(story, toCpu("web", "2")),
-                 "You resize a pod. The kubelet resizes it. The same pod now requests 2 CPU and "
+                 "You resize a pod. The kubelet resizes it. web now requests 2 CPU and "
                  "64Mi of memory. ");
         QCOMPARE(stateOf(story, "web"), "2 0");
     }
@@ -79,6 +80,13 @@ private Q_SLOTS:
         after(story, toCpu("big", "100m"));
         QCOMPARE(stateOf(story, "web"), "3 0");
         QCOMPARE(stateOf(story, "late"), "500m 0");
+    }
+
+    void aStoryThatHasWaitedEndsByNamingItsPod() {
+        tests::Street story(pod("web", "1") + pod("big", "2"), {34});
+        after(story, toCpu("web", "3"));
+        const std::string told = after(story, toCpu("big", "100m"));
+        QVERIFY2(base::contains(told, "web now requests 3 CPU"), told.c_str());
     }
 
     void aKubeletThatStartsAgainGivesNoRoomThatIsTaken() {

@@ -1,4 +1,5 @@
 // What differs from one version of Kubernetes to the next, as a person meets it.
+#include "api/codec/codec.h"
 #include "api/view/cluster_view.h"
 #include "manifest/review.h"
 #include "stories/pods/street.h"
@@ -147,9 +148,11 @@ private Q_SLOTS:
                            "-g \"daemon off;\"']",
                            "on-" + node);
         for (const std::string node : {"worker-1", "worker-4"})
-            objects += "{apiVersion: v1, kind: Pod, metadata: {name: from-" + node +
-                       "}, spec: {nodeName: " + node +
-                       ", containers: [{name: c, image: busybox, command: [sleep, 1h]}]}}\n---\n";
+            objects.append("{apiVersion: v1, kind: Pod, metadata: {name: from-")
+                .append(node)
+                .append("}, spec: {nodeName: ")
+                .append(node)
+                .append(", containers: [{name: c, image: busybox, command: [sleep, 1h]}]}}\n---\n");
         tests::Street story(objects, {34});
         const char* ask = "for i in $(seq 20); do wget -qO- one; done | sort -u";
         story.expect(ask, "^on-worker-1\n0", "from-worker-1");

@@ -306,7 +306,11 @@ void Form::showRefusal(const Sent& sent, const EditAnswer& answer) {
     const Json after = resultFor(context_.id, sent.act);
     if (!here || after.is_null() || context_.id.kind == "Node" || !saysImmutable(words))
         return refusal_->showMessage(words);
-    refusal_->showMessage(words, tr("Delete and recreate it"));
+    const bool resizes = context_.id.kind == "Pod" && sent.origin &&
+                         sent.origin->pointer().find("/resources/") != std::string::npos;
+    const QString hint =
+        tr("From Kubernetes 1.33 on, right-click the pod and choose Resize… to keep it.");
+    refusal_->showMessage(resizes ? hint + '\n' + words : words, tr("Delete and recreate it"));
     replaceObject_ = [this, after, origin = sent.origin] {
         if (origin) origin->takeBack();
         ask(cluster::EditObjects{{{expected(), nullptr}, {nullptr, after}}}, nullptr);
