@@ -6,7 +6,7 @@
 # commit below, or with --changed also those that were changed since.
 set -eu
 
-analyzed_since=ce4e4959
+analyzed_since=3c2cbd14
 case "$#:${1-}" in
 0:) analyzed=A ;;
 1:--changed) analyzed=AM ;;
