@@ -337,8 +337,9 @@ private:
         if (!pod) return;
         for (const api::Condition& condition : *pod->status.conditions) {
             if (!condition.type.view().starts_with("PodResize")) continue;
-            const api::ResourceList has = api::podRequests(*api::allocatedSpecOf(*pod));
             row(tr("Resize waits"), condition.reason + ": " + condition.message);
+            if (condition.type != api::resizePending) continue; // Only then is the grant known.
+            const api::ResourceList has = api::podRequests(*api::allocatedSpecOf(*pod));
             row(tr("CPU granted"), cores(has.milliCpu()));
             row(tr("Memory granted"), memory(has.value(api::names::memory)));
         }

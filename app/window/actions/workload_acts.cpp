@@ -39,9 +39,14 @@ Present presentOf(const cluster::Picture* now, const Part& part) {
     return w ? Present{w->wanted, QString::fromStdString(w->image)} : Present{};
 }
 
-// For each container of the pod that keeps running, the action that would leave it as it is.
-base::Result<std::vector<cluster::ResizePod>>
-sizesOf(const api::ClusterView& cluster, const std::string& ns, const std::string& name) {
+struct PodSizes {
+    // For each container that keeps running, the action that would leave it as it is.
+    std::vector<cluster::ResizePod> containers;
+    bool guaranteed = false;
+};
+
+base::Result<PodSizes> sizesOf(const api::ClusterView& cluster, const std::string& ns,
+                               const std::string& name) {
     const auto* pod = api::objectCast<api::Pod>(cluster.get(api::Kind::Pod, ns, name));
     if (!pod)
         return base::refusal({MAQUETA_TEXT("Refusals", "The API has no record of this pod.")});
@@ -60,7 +65,7 @@ sizesOf(const api::ClusterView& cluster, const std::string& ns, const std::strin
                                  amount(c.requests, api::names::memory),
                                  amount(c.limits, api::names::cpu),
                                  amount(c.limits, api::names::memory)});
-    return sizes;
+    return PodSizes{std::move(sizes), pod->status.qosClass == "Guaranteed"};
 }
 
 } // namespace
@@ -222,14 +227,14 @@ void WorkloadActs::askSize(const Part& part, QPoint at) {
             return sizesOf(player.history().world().storeRoot(), ns, name);
         },
         this,
-        [=, this](const base::Result<std::vector<cluster::ResizePod>>& sizes) {
+        [=, this](const base::Result<PodSizes>& sizes) {
             if (!sizes) return refuse(views::sentenceText(base::sentenceOf(sizes.error())));
-            showSizeForm(part, *sizes, at);
+            showSizeForm(part, sizes->containers, sizes->guaranteed, at);
         });
 }
 
 void WorkloadActs::showSizeForm(const Part& part, const std::vector<cluster::ResizePod>& sizes,
-                                QPoint at) {
+                                bool guaranteed, QPoint at) {
     using cluster::ResizePod;
     auto* form =
         new Popover(tr("Resize %1").arg(part.object.name), tr("Resize"), workspace_.window);
@@ -256,10 +261,7 @@ void WorkloadActs::showSizeForm(const Part& part, const std::vector<cluster::Res
             field->setText(views::toQString(chosen().*amount));
     });
     for (const ResizePod& size : sizes) containers->addItem(views::toQString(size.container));
-    if (std::ranges::all_of(sizes, [](const ResizePod& size) {
-            return !size.cpu.empty() && !size.memory.empty() && size.cpu == size.cpuLimit &&
-                   size.memory == size.memoryLimit;
-        }))
+    if (guaranteed)
         form->addWords(
             tr("This pod is Guaranteed, so each request has to stay equal to its limit."));
     form->onDone([=, this]() -> QString {

@@ -28,7 +28,8 @@ private:
     static cluster::SetImage imageChange(const Part& part, const std::string& image);
     void askImage(const Part& part, QPoint at);
     void askSize(const Part& part, QPoint at);
-    void showSizeForm(const Part& part, const std::vector<cluster::ResizePod>& sizes, QPoint at);
+    void showSizeForm(const Part& part, const std::vector<cluster::ResizePod>& sizes,
+                      bool guaranteed, QPoint at);
     void askUsage(const Part& part, QPoint at);
 };
 
