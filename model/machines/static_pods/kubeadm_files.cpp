@@ -1,6 +1,7 @@
 #include "machines/static_pods/kubeadm_files.h"
 
 #include "base/strings.h"
+#include "images/programs/etcd/output.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -77,7 +78,7 @@ std::string filledIn(std::string_view pattern, const Machines& w, network::Proce
         {"ETCD",
          w.etcdRole() == Role::Etcd ? base::joined(servers, ",") : "https://127.0.0.1:2379"},
         {"CHECKS",
-         w.configuration().version().release().etcd.starts_with("3.5.")
+         images::etcd::isBefore36(w.configuration().version().release().etcd)
              ? "experimental-initial-corrupt-check=true "
                "experimental-watch-progress-notify-interval=5s"
              : "feature-gates=InitialCorruptCheck=true watch-progress-notify-interval=5s"},
