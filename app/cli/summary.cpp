@@ -8,6 +8,7 @@
 #include "manifest/cluster_objects.h"
 #include "picture/picture.h"
 #include "picture/words/pod_trouble.h"
+#include "whatif/findings.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -188,6 +189,7 @@ Json summaryOf(const history::History& history, const RunFacts& run) {
                  {{"kube-scheduler", workingOn(picture, cluster::ProcessKind::Scheduler)},
                   {"kube-controller-manager",
                    workingOn(picture, cluster::ProcessKind::ControllerManager)}}},
+                {"lease_problem", whatif::webhookAgainstLeaders(world).text()},
                 {"placement", placementOf(picture)},
                 {"kept_kinds", kept},
                 {"remarks", remarksOf(root)},
@@ -282,7 +284,9 @@ void printSummary(const Json& summary) {
     print(stdout, "kube-scheduler: %s; kube-controller-manager: %s\n",
           orNobody(s["working"]["kube-scheduler"]).c_str(),
           orNobody(s["working"]["kube-controller-manager"]).c_str());
-    if (!exact && std::count(s["working"].begin(), s["working"].end(), "") > 0)
+    if (const auto problem = s["lease_problem"].get<std::string>(); !problem.empty())
+        print(stdout, "%s\n", problem.c_str());
+    else if (!exact && std::count(s["working"].begin(), s["working"].end(), "") > 0)
         print(stdout, "(The control plane has started again, and needs some seconds to choose its "
                       "leaders.)\n");
     if (!s["deployments"].empty()) print(stdout, "\nDeployments (ready, available of desired)\n");

@@ -30,6 +30,8 @@ void findDoubts(const Aftermath& run, Answer& answer);
 
 // Empty while it works.
 base::Sentence whyControlPlaneStops(const cluster::World& world);
+// Empty unless a silent webhook keeps the scheduler or the controller manager from its Lease.
+base::Sentence webhookAgainstLeaders(const cluster::World& world);
 // In the words of Kubernetes. May be empty.
 std::string whyNotReady(const api::ClusterView& view, const api::Pod& pod);
 

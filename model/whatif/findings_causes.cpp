@@ -5,16 +5,16 @@
 #include "expectations/objects.h"
 #include "whatif/findings.h"
 
+#include <algorithm>
+
 namespace maqueta::whatif {
 
 base::Sentence whyControlPlaneStops(const cluster::World& world) {
     using enum cluster::ProcessKind;
-    std::map<cluster::ProcessKind, std::size_t> running, leading;
+    std::map<cluster::ProcessKind, std::size_t> running;
     for (std::uint32_t i = 0; i < world.processCount(); ++i) {
         const cluster::Process& process = world.process({i});
         running[process.kind] += process.running;
-        if (process.kind == Scheduler || process.kind == ControllerManager)
-            leading[process.kind] += process.running && world.leading(process);
     }
     if (const cluster::Quorum quorum = world.quorum(world.electorate()); !quorum.holds())
         return {MAQUETA_TEXT("WhatIf", "etcd has no quorum: {n} of {all} {all|member|members} "
@@ -27,12 +27,20 @@ base::Sentence whyControlPlaneStops(const cluster::World& world) {
                                      {ControllerManager, "kube-controller-manager"}})
         if (running[kind] == 0)
             return {MAQUETA_TEXT("WhatIf", "No {name} is left."), {{"name", name}}};
+    return webhookAgainstLeaders(world);
+}
+
+base::Sentence webhookAgainstLeaders(const cluster::World& world) {
+    using enum cluster::ProcessKind;
+    const auto leads = [&](network::ProcessId id) {
+        return world.process(id).running && world.leading(world.process(id));
+    };
     const api::ClusterView view(world.storeRoot());
     for (const auto& [kind, name] :
          {std::pair(ControllerManager, api::names::controllerManagerLease),
           {Scheduler, api::names::schedulerLease}}) {
         const auto* lease = view.get<api::Lease>(api::names::systemNamespace, name);
-        if (!lease || leading[kind] > 0) continue;
+        if (!lease || std::ranges::any_of(world.processesOf(kind), leads)) continue;
         const auto hooks = api::admission::webhooksFor(view, {*lease, "UPDATE", {}, lease});
         const auto isOn = [&](const api::Text& node) {
             return expectations::isOn(world, node.str());

@@ -62,6 +62,23 @@ private Q_SLOTS:
                  qPrintable(ending.out));
     }
 
+    void itNamesTheWebhookThatLetsNobodyLead() {
+        write("guard.yaml", R"(
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: guard}
+webhooks:
+- name: guard.example.com
+  sideEffects: None
+  admissionReviewVersions: [v1]
+  clientConfig: {service: {namespace: default, name: guard}}
+  rules: [{apiGroups: ["*"], apiVersions: ["*"], operations: [UPDATE], resources: [leases]}]
+)");
+        const Ending ending = start({"run", "--apply", "guard.yaml", "--for", "3m"});
+        QVERIFY2(ending.out.contains("leads: the webhook guard.example.com does not answer"),
+                 qPrintable(ending.out));
+    }
+
     // The shop of the window, as run.sh shows it without a display.
     void placementHasEveryPodThatHasANode() {
         const QString shop = maqueta::tests::sourcePath("resources/examples/shop.yaml");
