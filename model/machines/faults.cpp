@@ -114,7 +114,7 @@ Status Faults::healCut(const CutNetwork& wanted) {
     troubleWays();
     beat(plainBeat(BeatKind::NetworkHealed, "network", {},
                    cuts.empty() ? "is not cut any more" : "has one cut less",
-                   {{field::cuts, cuts.size()}}));
+                   {{field::cuts, cuts.size()}, {field::silent, reporter().unreachableNodes()}}));
     return {};
 }
 
@@ -201,17 +201,23 @@ void Faults::plug(network::MachineId machine, bool plugged) {
 }
 
 void Faults::cut(const CutNetwork& cut) {
+    const Names silentBefore = reporter().unreachableNodes();
+    const std::vector<network::MachineId> servingBefore = reporter().servingPlanes();
     own_.cuts.write().push_back(cut);
-    const Names silent = reporter().silencedBy(cut);
-    Names leases;
-    Ages sinceRenewal; // of each of the silent
-    for (const std::string& name : silent) {
-        const network::MachineId machine = w_.findMachine(name);
-        for (std::string& held : reporter().leasesHeldOn(machine))
-            leases.push_back(std::move(held));
-        sinceRenewal.push_back(reporter().sinceRenewalOn(machine));
-    }
     troubleWays();
+    Names silent = reporter().unreachableNodes();
+    std::erase_if(silent,
+                  [&](const std::string& name) { return base::isAmong(name, silentBefore); });
+    Ages sinceRenewal; // of each of the silent
+    for (const std::string& name : silent)
+        sinceRenewal.push_back(reporter().sinceRenewalOn(w_.findMachine(name)));
+    // The holder of a Lease renews it at its own API server, and needs no load balancer.
+    const std::vector<network::MachineId> serving = reporter().servingPlanes();
+    Names leases;
+    for (const network::MachineId plane : servingBefore)
+        if (!serving.empty() && !base::isAmong(plane, serving))
+            for (std::string& held : reporter().leasesHeldOn(plane))
+                leases.push_back(std::move(held));
     beat(plainBeat(BeatKind::NetworkCut, "network", {},
                    cut.oneWay ? "is cut: messages from one side to the other are lost"
                               : "is cut: messages between the two sides are lost",
@@ -238,7 +244,8 @@ void Faults::healNetwork() {
     troubleWays();
     for (std::uint32_t i = 0; i < w_.machineCount(); ++i)
         if (w_.machine({i}).exists) carrier().fabric().plug(network::MachineId{i}, true);
-    beat(plainBeat(BeatKind::NetworkHealed, "network", {}, "is whole again"));
+    beat(plainBeat(BeatKind::NetworkHealed, "network", {}, "is whole again",
+                   {{field::silent, reporter().unreachableNodes()}}));
 }
 
 } // namespace maqueta::cluster

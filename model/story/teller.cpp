@@ -120,7 +120,7 @@ bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
         return false;
     if (milestone == Milestone::Election && stepAt(story, Milestone::Leader)) return false;
     using enum Milestone;
-    return effect.get(field::silent).empty() ||
+    return effect.get(field::silent).empty() || effect.kind == BeatKind::NetworkHealed ||
            !base::isAmong(milestone,
                           std::array{Election, StoodDown, LeaseLost, Scheduler, ControllerManager});
 }

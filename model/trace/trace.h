@@ -94,7 +94,7 @@ struct Transit {
     X(CablePlugged)      /* machine, role */                                                       \
     X(NetworkCut)        /* sideA, sideB, oneWay, silent (nodes whose heartbeats cannot arrive),   \
                             sinceRenewal (of each), leases (that they hold) */                     \
-    X(NetworkHealed)     /* cuts (remaining, when one cut was repaired) */                         \
+    X(NetworkHealed)     /* cuts (remaining, when one cut was repaired), silent (still) */         \
     X(FaultInjected)     /* fault (its name in scripts), the fields of its sentence */             \
     X(FaultHealed)       /* fault (its name in scripts), the fields of its sentence */             \
     X(ProcessCrashed)    /* process, again (in a crash loop), reason (etcd found its log           \

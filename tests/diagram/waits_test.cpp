@@ -104,7 +104,12 @@ private Q_SLOTS:
         QCOMPARE(waits.all().size(), std::size_t(3));
         QCOMPARE(waits.inForce(after(20)), sim::seconds(50));
         beat.kind = BeatKind::NetworkHealed;
+        beat.at = after(20);
+        beat.fields = {{cluster::field::silent, cluster::Names{"worker-1"}}}; // behind another cut
+        waits.see(beat);
+        QCOMPARE(waits.inForce(after(21)), sim::seconds(50));
         beat.at = after(21);
+        beat.fields = {};
         waits.see(beat);
         QCOMPARE(waits.inForce(after(22)), sim::seconds(15)); // the Lease is not free sooner
         QCOMPARE(waits.inForce(after(26)), sim::Duration{});

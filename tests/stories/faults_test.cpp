@@ -339,6 +339,36 @@ private Q_SLOTS:
         QVERIFY(last.error().message.find("last voter") != std::string::npos);
     }
 
+    // The diagram counts down to NotReady on the nodes that the step of the cut names.
+    void aCutNamesTheNodesThatBecomeNotReady() {
+        using cluster::Names;
+        const Names planes{"control-plane-1", "control-plane-2", "control-plane-3"};
+        for (const auto& [cut, expected] : std::vector<std::pair<cluster::CutNetwork, Names>>{
+                 {{{"worker-1"}, planes}, {}},
+                 {{{planes[0]}, {planes[1], planes[2]}}, {}},
+                 {{{"worker-1"}, {"load-balancer"}}, {"worker-1"}},
+                 {{{"load-balancer"}, {planes[1], planes[2]}}, {planes[1], planes[2]}},
+                 {{{"load-balancer"}, planes},
+                  {planes[0], planes[1], planes[2], "worker-1", "worker-2", "worker-3"}},
+                 {{{"load-balancer", planes[1], planes[2]}, {planes[0], "worker-2"}},
+                  {planes[0], "worker-2"}}}) {
+            Story story(cluster::makeTopology(3, 3));
+            story.boot();
+            story.act(cut);
+            story.run(sim::minutes(3));
+            Names named, notReady;
+            for (const cluster::Beat& beat : story.beats())
+                if (beat.kind == cluster::BeatKind::NetworkCut)
+                    for (const std::string_view name : beat.get(cluster::field::silent))
+                        named.emplace_back(name);
+            const cluster::Picture end = story.picture();
+            for (const cluster::MachinePicture& machine : end.machines)
+                if (machine.spec.isNode() && !machine.ready) notReady.push_back(machine.spec.name);
+            QCOMPARE(named, expected);
+            QCOMPARE(notReady, expected);
+        }
+    }
+
     // What a paused process had not read when its machine lost power is gone, and nobody sends it
     // again: the connections that it came on must not go on without it.
     void whatWasNeverReadBreaksItsConnection() {

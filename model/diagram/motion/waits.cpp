@@ -117,7 +117,12 @@ void Waits::see(const cluster::Beat& beat) {
         close(Kind::NodeGrace, machine, beat.at);
         close(Kind::Toleration, machine, beat.at);
         break;
-    case BeatKind::NetworkHealed: close(Kind::NodeGrace, {}, beat.at); break;
+    case BeatKind::NetworkHealed:
+        for (Wait& w : all_)
+            if (w.kind == Kind::NodeGrace && w.ended == sim::Time::never() &&
+                !base::isAmong(w.subject, beat.get(field::silent)))
+                w.ended = beat.at;
+        break;
     case BeatKind::NodeNotReady: close(Kind::NodeGrace, objectName(beat), beat.at); break;
     case BeatKind::NodeTainted: // a taint that ends pods opens no wait by itself: pods count
         if (!endsPods(beat)) close(Kind::Toleration, objectName(beat), beat.at);

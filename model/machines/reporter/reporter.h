@@ -16,7 +16,10 @@ public:
     std::optional<std::int64_t> sinceRenewalOn(network::MachineId machine) const;
     // Whether the API says so of the machine's Node.
     bool saidReady(network::MachineId machine) const;
-    Names silencedBy(const CutNetwork& cut) const;
+    // The control planes that the network lets write to etcd.
+    std::vector<network::MachineId> servingPlanes() const;
+    // The Ready nodes whose heartbeats reach none of those. Empty if there is none to miss them.
+    Names unreachableNodes() const;
     void note(network::ProcessId self, const store::Note& note);
     void note(network::ProcessId self, const api::Note& note);
     void note(network::ProcessId self, const scheduler::Note& note);

@@ -32,39 +32,38 @@ bool Reporter::saidReady(network::MachineId id) const {
     return node && node->ready();
 }
 
-// The machines whose heartbeats cannot arrive: on the side from which no majority of the members,
-// or no load balancer, is reached, while the other side has both.
-Names Reporter::silencedBy(const CutNetwork& cut) const {
-    struct Reach {
-        std::size_t members = 0;
-        std::size_t balancers = 0;
+std::vector<network::MachineId> Reporter::servingPlanes() const {
+    std::vector<network::MachineId> members, planes;
+    for (const network::MachineId id : w_.existingMachines()) {
+        if (w_.machine(id).spec.hostsMember(w_.etcdRole())) members.push_back(id);
+        if (w_.findProcess(id, ProcessKind::ApiServer).valid()) planes.push_back(id);
+    }
+    const auto hasMajority = [&](network::MachineId one) {
+        const auto reached = [&](network::MachineId other) { return w_.linked(one, other); };
+        return std::ranges::count_if(members, reached) > std::ssize(members) / 2;
     };
-    // What is on neither side is reached from both.
-    const auto reachedFrom = [&](const std::vector<std::string>& other) {
-        Reach out;
-        for (const network::MachineId id : w_.existingMachines()) {
-            const Machine& m = w_.machine(id);
-            if (!m.on || base::isAmong(m.spec.name, other)) continue;
-            out.members += m.spec.hostsMember(w_.etcdRole()) ? 1 : 0;
-            out.balancers += m.spec.role == Role::LoadBalancer ? 1 : 0;
-        }
-        return out;
-    };
-    const Topology all = w_.topology();
-    std::size_t members = 0;
-    for (const MachineSpec& spec : all.machines) members += spec.hostsMember(w_.etcdRole());
-    const std::size_t quorum = members / 2 + 1;
-    const bool balanced = all.count(Role::LoadBalancer) > 0;
-    const auto serves = [&](const Reach& r) {
-        return r.members >= quorum && (r.balancers > 0 || !balanced);
-    };
-    const bool a = serves(reachedFrom(cut.sideB));
-    const bool b = serves(reachedFrom(cut.sideA));
+    // An API server beside a member asks only that one.
+    const bool stacked = w_.etcdRole() != Role::Etcd;
+    std::erase_if(planes, [&](network::MachineId plane) {
+        return std::ranges::none_of(members, [&](network::MachineId member) {
+            return (stacked ? plane == member : w_.linked(plane, member)) && hasMajority(member);
+        });
+    });
+    return planes;
+}
+
+Names Reporter::unreachableNodes() const {
+    const std::vector<network::MachineId> planes = servingPlanes();
+    if (planes.empty()) return {};
+    const network::ProcessId balancer = w_.balancerProcess();
     Names out;
-    if (a == b) return out;
-    for (const std::string& name : a ? cut.sideB : cut.sideA)
-        if (const Machine& m = w_.machine(w_.findMachine(name)); m.spec.isNode() && m.on)
-            out.push_back(name);
+    for (const network::MachineId id : w_.existingMachines()) {
+        const network::MachineId via = balancer.valid() ? w_.process(balancer).machine : id;
+        const auto serves = [&](network::MachineId plane) { return w_.linked(via, plane); };
+        if (w_.machine(id).spec.isNode() && saidReady(id) &&
+            (!w_.linked(id, via) || std::ranges::none_of(planes, serves)))
+            out.push_back(w_.machine(id).spec.name);
+    }
     return out;
 }
 
