@@ -57,7 +57,7 @@ namespace maqueta::api {
     X(HostnameOverride, 35)                                                                        \
     X(ImageVolume, 35)                                                                             \
     X(MutableCSINodeAllocatableCount, 35)                                                          \
-    X(PodResizeValidator, 35)                                                                      \
+    X(PodResizeValidator, 36)                                                                      \
     X(BalanceByChange, 36)                                                                         \
     X(ExternalIPsDeprecated, 36)                                                                   \
     X(MutatingAdmissionPolicy, 36)                                                                 \

@@ -79,6 +79,7 @@ struct PodPicture {
     bool running = false;     // in truth: one of its containers runs on its machine
     bool onlyRunning = false; // its containers run, but the API has no such pod any more
     bool system = false;      // The cluster runs it for itself.
+    bool resizing = false;    // Its status has not confirmed the size in its spec.
     std::string reason;       // ImagePullBackOff, Unschedulable, ...
     std::string message;
     // What keeps the pod waiting, such as a claim without a volume.

@@ -68,34 +68,27 @@ Conclusion afterFollowing(const Story& story) {
             {MAQUETA_TEXT("Story", "Every request goes through these steps.")}};
 }
 
-bool hasKubelet(const Picture& now, const cluster::PodPicture& pod) {
-    const cluster::MachinePicture* node = now.machineAt(pod.machine);
-    const cluster::ProcessPicture* kubelet = now.processOn(node, cluster::ProcessKind::Kubelet);
-    return node && node->ready && node->plugged && kubelet && kubelet->running && !kubelet->paused;
-}
-
 Conclusion withNewSize(const cluster::PodPicture& pod, const Picture& now) {
     if (const cluster::Trouble trouble = now.troubleOf(pod); isFailure(trouble))
         return {Outcome::Failed,
-                {MAQUETA_TEXT("Story", "{name} has its new size, but {why}."),
-                 {{"name", pod.name}},
+                {MAQUETA_TEXT("Story", "The {name} pod has its new size, but {why}."),
+                 {{"name", pod.workload}},
                  {{"why", trouble.plain}}}};
-    Sentence why{pod.memory == 0
-                     ? MAQUETA_TEXT("Story", "It requests {cpu} CPU.")
+    Sentence why{pod.memory == 0 ? MAQUETA_TEXT("Story", "It requests {cpu} CPU.")
+                 : pod.cpuMilli == 0
+                     ? MAQUETA_TEXT("Story", "It requests {memory} of memory.")
                      : MAQUETA_TEXT("Story", "It requests {cpu} CPU and {memory} of memory."),
                  {{"cpu", base::Quantity::fromMilli(pod.cpuMilli).text()},
                   {"memory", base::Quantity::fromBytes(pod.memory).text()}}};
     if (pod.workloadKind != "Pod")
-        why =
-            std::move(why) +
-            Sentence{MAQUETA_TEXT(
-                         "Story",
-                         "The template of {name} has not changed, and sets the size of a new pod."),
-                     {{"name", pod.workload}}};
-    return {
-        Outcome::Met,
-        {MAQUETA_TEXT("Story", "{name} has the size that you asked for."), {{"name", pod.name}}},
-        std::move(why)};
+        why = std::move(why) +
+              Sentence{MAQUETA_TEXT("Story",
+                                    "A new pod still gets its size from the template of {name}."),
+                       {{"name", pod.workload}}};
+    return {Outcome::Met,
+            {MAQUETA_TEXT("Story", "The {name} pod has the size that you asked for."),
+             {{"name", pod.workload}}},
+            std::move(why)};
 }
 
 Conclusion afterResize(const Story& story, const Picture& now) {
@@ -104,11 +97,10 @@ Conclusion afterResize(const Story& story, const Picture& now) {
         story.followed.empty() ? namedIn(story.answer->get(field::target)) : story.followed;
     const cluster::PodPicture* pod = now.pod(name.ns, name.name);
     if (!pod) return stateOf(now);
-    const bool stillWaits = pod->trouble && isOfResize(*pod->trouble);
     if (story.answer->get(field::unchanged))
         return {
-            stillWaits ? Outcome::Partly : Outcome::Met,
-            {stillWaits
+            pod->resizing ? Outcome::Partly : Outcome::Met,
+            {pod->resizing
                  ? MAQUETA_TEXT("Story", "The pod asks for that size already, and has not got it.")
                  : MAQUETA_TEXT("Story", "The pod has that size already.")}};
     if (stepAt(story, Milestone::Resized)) return withNewSize(*pod, now);
@@ -118,8 +110,7 @@ Conclusion afterResize(const Story& story, const Picture& now) {
                 {MAQUETA_TEXT("Story",
                               "Its record says what you ask for. Its status says what it has.")}};
     // A kubelet tells of no resize when the pod is new to it, or has been granted that size before.
-    if (!stillWaits && (pod->machine < 0 ? pod->trouble != nullptr : hasKubelet(now, *pod)))
-        return withNewSize(*pod, now);
+    if (!pod->resizing && (pod->machine >= 0 || pod->trouble)) return withNewSize(*pod, now);
     return {Outcome::Partly,
             {MAQUETA_TEXT("Story", "The pod's record has the new size.")},
             {MAQUETA_TEXT("Story", "No kubelet has changed a container for it.")}};

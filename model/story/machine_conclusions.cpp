@@ -107,6 +107,15 @@ Conclusion afterCut(const Story& story, const Picture& now) {
             !base::isAmong(m.spec.name, cut.get(field::sideB)))
             bridged = {
                 MAQUETA_TEXT("Story", "The load balancer is on neither side, so both reach it.")};
+    if (largestSide(now) == now.etcdMembers) {
+        const auto lost = std::ranges::count_if(
+            now.machines, [](const MachinePicture& m) { return m.registered && !m.ready; });
+        const Sentence notReady{MAQUETA_TEXT("Story", "{n} {n|node is|nodes are} NotReady."),
+                                {number("n", lost)}};
+        return {Outcome::Met,
+                {MAQUETA_TEXT("Story", "The control plane goes on with its etcd majority.")},
+                howPodsAre(story, now) + (lost > 0 ? notReady : bridged)};
+    }
     return {
         Outcome::Met,
         {MAQUETA_TEXT("Story", "The side of {machine} goes on, with {n} of {all} etcd members."),

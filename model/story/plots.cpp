@@ -292,7 +292,7 @@ constexpr Plot ofReactions[] = {
      newSize},
     {BeatKind::PodResized, When(field::reason, ""), Goals(Resize), Milestone::Resized, Move::Hears,
      MAQUETA_TEXT("Story", "The kubelet resizes it"),
-     MAQUETA_TEXT("Story", "The [kubelet] of {node} gives {name} its new size."),
+     MAQUETA_TEXT("Story", "The [kubelet] of {node} gives the {workload} pod its new size."),
      MAQUETA_TEXT(
          "Story",
          "The node has room for it. No container restarts, and the pod keeps its address."),

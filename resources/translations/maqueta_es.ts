@@ -16227,6 +16227,14 @@
         <translation>Un drenaje solo desaloja los pods que eligió al empezar.</translation>
     </message>
     <message>
+        <source>The control plane goes on with its etcd majority.</source>
+        <translation>El control plane sigue, con su mayoría de etcd.</translation>
+    </message>
+    <message>
+        <source>{n} {n|node is|nodes are} NotReady.</source>
+        <translation>{n} {n|nodo está|nodos están} NotReady.</translation>
+    </message>
+    <message>
         <source>The side of {machine} goes on, with {n} of {all} etcd members.</source>
         <translation>El lado de {machine} sigue, con {n} de {all} miembros de etcd.</translation>
     </message>
@@ -16843,8 +16851,8 @@
         <translation>[Tú] escribes nuevos requests y límites en el registro de un pod.</translation>
     </message>
     <message>
-        <source>The pod stays on its node, so its kubelet decides, and not the Scheduler.</source>
-        <translation>El pod sigue en su nodo, así que decide su kubelet, y no el Scheduler.</translation>
+        <source>A pod that has a node stays there, and its kubelet decides. Only one without needs the Scheduler.</source>
+        <translation>Un pod con nodo sigue en él, y decide su kubelet. Solo uno sin nodo necesita al Scheduler.</translation>
     </message>
     <message>
         <source>new size</source>
@@ -16923,12 +16931,16 @@
         <translation>El nodo tiene sitio. Ningún contenedor se reinicia, y el pod conserva su dirección.</translation>
     </message>
     <message>
-        <source>The [kubelet] of {node} gives {name} its new size.</source>
-        <translation>El [kubelet] de {node} da a {name} su nuevo tamaño.</translation>
+        <source>The [kubelet] of {node} gives the {workload} pod its new size.</source>
+        <translation>El [kubelet] de {node} da al pod de {workload} su nuevo tamaño.</translation>
     </message>
     <message>
-        <source>{name} has its new size, but {why}.</source>
-        <translation>{name} tiene su nuevo tamaño, pero {why}.</translation>
+        <source>The {name} pod has its new size, but {why}.</source>
+        <translation>El pod de {name} tiene su nuevo tamaño, pero {why}.</translation>
+    </message>
+    <message>
+        <source>It requests {memory} of memory.</source>
+        <translation>Solicita {memory} de memoria.</translation>
     </message>
     <message>
         <source>It requests {cpu} CPU.</source>
@@ -16947,12 +16959,12 @@
         <translation>un nuevo tamaño</translation>
     </message>
     <message>
-        <source>The template of {name} has not changed, and sets the size of a new pod.</source>
-        <translation>La plantilla de {name} no ha cambiado y fija el tamaño de un pod nuevo.</translation>
+        <source>A new pod still gets its size from the template of {name}.</source>
+        <translation>Un pod nuevo sigue tomando su tamaño de la plantilla de {name}.</translation>
     </message>
     <message>
-        <source>{name} has the size that you asked for.</source>
-        <translation>{name} tiene el tamaño que pediste.</translation>
+        <source>The {name} pod has the size that you asked for.</source>
+        <translation>El pod de {name} tiene el tamaño que pediste.</translation>
     </message>
     <message>
         <source>The pod asks for that size already, and has not got it.</source>

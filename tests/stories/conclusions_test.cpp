@@ -125,6 +125,13 @@ private Q_SLOTS:
                     .startsWith("worker-3"));
     }
 
+    void aSplitThatSparesEtcdNamesNoSide() {
+        conclusions::Demonstration told(3, 2);
+        const cluster::CutNetwork cut{{"load-balancer"}, {"control-plane-2", "control-plane-3"}};
+        QVERIFY(told.after(cut, 180).contains(
+            QRegularExpression("^The control plane goes on .* 2 nodes are NotReady")));
+    }
+
     void aSplitNamesTheSideThatGoesOn() {
         conclusions::Demonstration told(3, 2);
         QVERIFY(told.after(cluster::CutNetwork{{"control-plane-1"},

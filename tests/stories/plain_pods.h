@@ -3,6 +3,7 @@
 #pragma once
 
 #include "api/kinds/pod.h"
+#include "api/kinds/pod_resize.h"
 #include "api/names.h"
 #include "api/system_objects.h"
 #include "api/walk.h"
@@ -91,6 +92,7 @@ inline PlainPods plainPods(const cluster::World& world,
         p.phase = api::text(pod.status.phase);
         plainReason(pod, p);
         const api::ResourceList requests = api::podRequests(*pod.spec);
+        p.resizing = api::isResizing(pod);
         p.cpuMilli = requests.milliCpu();
         p.memory = requests.value(api::names::memory);
         p.devices = requests.value("nvidia.com/gpu");
@@ -141,9 +143,9 @@ inline PlainPods plainPods(const cluster::World& world,
 // claims and their node, tolerations and troubles have tests of their own.
 inline std::string told(const cluster::PodPicture& pod) {
     const auto& [ns, name, uid, workload, workloadKind, revision, image, ip, machine, look, phase,
-                 running, onlyRunning, system, reason, message, obstacle, restarts, cpuMilli,
-                 memory, devices, created, calls, policies, containers, claims, volumeNode, labels,
-                 tolerations, trouble] = pod;
+                 running, onlyRunning, system, resizing, reason, message, obstacle, restarts,
+                 cpuMilli, memory, devices, created, calls, policies, containers, claims,
+                 volumeNode, labels, tolerations, trouble] = pod;
     std::string out = ns + "/" + name + " asks " + calls;
     for (const std::string& policy : policies) out += " | " + policy;
     for (const auto& [key, value] : labels) out.append(" | ").append(key).append("=").append(value);
@@ -152,8 +154,8 @@ inline std::string told(const cluster::PodPicture& pod) {
         out += " | " + *text;
     for (const std::int64_t number :
          {std::int64_t(machine), std::int64_t(look), std::int64_t(running),
-          std::int64_t(onlyRunning), std::int64_t(system), std::int64_t(restarts), cpuMilli, memory,
-          devices, created.ns})
+          std::int64_t(onlyRunning), std::int64_t(system), std::int64_t(resizing),
+          std::int64_t(restarts), cpuMilli, memory, devices, created.ns})
         out += " | " + std::to_string(number);
     return out;
 }

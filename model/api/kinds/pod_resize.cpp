@@ -12,18 +12,30 @@ bool isResizePending(const Pod& pod) {
     return pod.meta.generation > 1 && isTrue(pod.status.conditions, resizePending);
 }
 
+bool isResizing(const Pod& pod) {
+    return pod.meta.generation > 1 &&
+           (isResizePending(pod) || !withSizesOf(*allocatedSpecOf(pod), pod.spec).shares(pod.spec));
+}
+
 sim::Cow<PodSpec> allocatedSpecOf(const Pod& pod) {
     sim::Cow<PodSpec> spec = pod.spec;
     // A kubelet that was down has not seen a resize, so the condition may be missing.
     if (pod.meta.generation <= 1) return spec;
+    const auto hasSize = [](const ContainerStatus& status) {
+        return status.rest.contains("resources");
+    };
+    if (std::ranges::none_of(*pod.status.containerStatuses, hasSize) &&
+        std::ranges::none_of(*pod.status.initContainerStatuses, hasSize))
+        return spec;
     for (const auto& [list, statuses] :
          {std::pair(&PodSpec::containers, &pod.status.containerStatuses),
           std::pair(&PodSpec::initContainers, &pod.status.initContainerStatuses)})
         for (Container& container : spec.write().*list) {
             const ContainerStatus* status =
                 base::findBy(**statuses, &ContainerStatus::name, container.name);
-            if (!status || !status->rest.contains("resources")) continue;
-            const base::Json& has = codec::at(status->rest->value, "resources");
+            // This kubelet reports sizes, so a started container without one has been granted none.
+            if (!status || (!hasSize(*status) && status->containerId.empty())) continue;
+            const base::Json& has = codec::at(codec::valueOf(status->rest), "resources");
             container.requests = container.limits = {};
             codec::readInto(codec::at(has, "requests"), container.requests);
             codec::readInto(codec::at(has, "limits"), container.limits);

@@ -205,6 +205,7 @@ PodPicture pictureOf(const api::Pod& pod, const api::ObjectId& workload, std::in
     out.running = running;
     reasonOf(pod, out);
     const api::ResourceList requests = api::podRequests(pod);
+    out.resizing = api::isResizing(pod);
     out.cpuMilli = requests.milliCpu();
     out.memory = requests.value(api::names::memory);
     for (const auto& request : requests)

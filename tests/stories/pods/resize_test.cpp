@@ -53,9 +53,9 @@ class ResizeTest : public QObject {
 private Q_SLOTS:
     void theContainerRunsOn() {
         tests::Street story(pod("web", "100m"), {33});
-        QCOMPARE(after(story, toCpu("web", "2")), "You resize a pod. The kubelet resizes it. web "
-                                                  "has the size that you asked for. It requests "
-                                                  "2 CPU and 64Mi of memory.");
+        QCOMPARE(after(story, toCpu("web", "2")),
+                 "You resize a pod. The kubelet resizes it. The web pod has the size that you "
+                 "asked for. It requests 2 CPU and 64Mi of memory.");
         QCOMPARE(stateOf(story, "web"), "2 0");
     }
 
@@ -92,7 +92,7 @@ private Q_SLOTS:
         tests::Street story(pod("web", "1") + pod("big", "2"), {34});
         after(story, toCpu("web", "3"));
         const std::string told = after(story, toCpu("big", "100m"));
-        QVERIFY2(base::contains(told, "web has the size that you asked for. It requests 3 CPU"),
+        QVERIFY2(base::contains(told, "web pod has the size that you asked for. It requests 3 CPU"),
                  told.c_str());
     }
 
@@ -116,6 +116,27 @@ private Q_SLOTS:
         QCOMPARE(stateOf(story, "worker"), "2 1");
     }
 
+    void aContainerWithoutRequestsWaitsForItsFirstLikeAnyOther() {
+        const std::string second = "}, {name: d, image: busybox, command: [sleep, '9999']";
+        tests::Street story(pod("web", "1", second) + pod("worker", "2"), {34});
+        after(story, cluster::PowerOff{"worker-1"});
+        after(story, cluster::ResizePod{.name = "web", .container = "d", .cpu = "2"});
+        after(story, cluster::PowerOn{"worker-1"});
+        story.run(sim::seconds(60));
+        QCOMPARE(stateOf(story, "web"), "1 1 Deferred");
+        QCOMPARE(stateOf(story, "worker"), "2 1");
+    }
+
+    void aKubeletBehindACutResizesNothingUntilItIsRepaired() {
+        tests::Street story(pod("web", "1"), {36});
+        story.act(cluster::CutNetwork{{"worker-1"}, {"load-balancer", "control-plane-1"}});
+        QVERIFY(base::contains(after(story, toCpu("web", "2")), "No kubelet has changed"));
+        QVERIFY(base::contains(after(story, toCpu("web", "2")), "has not got it"));
+        story.act(cluster::HealNetwork{});
+        story.run(sim::seconds(90));
+        QVERIFY(base::contains(after(story, toCpu("web", "2")), "has that size already"));
+    }
+
     void theEndIsGoodOnlyIfThePodIsWell() {
         tests::Street story(pod("web", "1") + pod("big", "2") + pod("huge", "9"), {34});
         const auto ends = [&](const cluster::ResizePod& resize, const char* words) {
@@ -124,9 +145,10 @@ private Q_SLOTS:
         };
         ends(toCpu("web", "3"), "keeps its old size");
         ends(toCpu("web", "3"), "has not got it");
-        ends(toCpu("web", "1"), "web has the size that you asked for. It requests 1 CPU");
-        ends(toCpu("huge", "8"), "huge has its new size, but ");
-        ends(toCpu("huge", "100m"), "huge has the size that you asked for. It requests 100m CPU");
+        ends(toCpu("web", "1"), "web pod has the size that you asked for. It requests 1 CPU");
+        ends(toCpu("huge", "8"), "huge pod has its new size, but ");
+        ends(toCpu("huge", "100m"),
+             "huge pod has the size that you asked for. It requests 100m CPU");
     }
 
     void aResizeThatWaitsHidesNoOtherProblem() {
@@ -160,7 +182,7 @@ private Q_SLOTS:
     }
 
     void aSizeThatNeverFitsTakesNoRoom() {
-        tests::Street story(pod("web", "1"), {34});
+        tests::Street story(pod("web", "1"), {35});
         QVERIFY(base::contains(after(story, toCpu("web", "50")), "The new size never fits"));
         story.act(cluster::CrashProcess{"worker-1", cluster::ProcessKind::Kubelet});
         story.run(sim::seconds(30));
@@ -197,7 +219,7 @@ private Q_SLOTS:
                   {"default", "web", "", "1", "128Mi", "1", "128Mi"},
                   "QOS Class may not change"},
                  {34, toCpu("web", "3"), "exceeded quota"},
-                 {35, toCpu("web", "50"), "enough allocatable resources: cpu"}}) {
+                 {36, toCpu("web", "50"), "enough allocatable resources: cpu"}}) {
             tests::Street story(pod("web", "100m") + quota, {minor});
             const std::string told = after(story, act);
             QVERIFY2(base::contains(told, why), told.c_str());
