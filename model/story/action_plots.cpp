@@ -159,8 +159,8 @@ constexpr Plot ofActions[] = {
     {BeatKind::RequestAnswered, changesAPod, Goals(Goal::Resize), Milestone::Action, Move::Asks,
      MAQUETA_TEXT("Story", "You resize a pod"),
      MAQUETA_TEXT("Story", "[You] write new requests and limits into a pod's record."),
-     MAQUETA_TEXT("Story", "A pod that has a node stays there, and its kubelet decides. Only one "
-                           "without needs the Scheduler."),
+     MAQUETA_TEXT("Story", "A pod stays on its node, whose kubelet decides. Only a pod without a "
+                           "node needs the Scheduler."),
      MAQUETA_TEXT("Story", "new size"), "{kind} {name}"},
     {BeatKind::RequestAnswered, changesAPod, requests, Milestone::Action, Move::Asks,
      MAQUETA_TEXT("Story", "You change a pod"),

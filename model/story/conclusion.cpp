@@ -175,7 +175,7 @@ Conclusion conclusionOf(const Story& story, const Picture& now) {
         isKubectlCutOff(now))
         out = {Outcome::Partly,
                out.says,
-               {MAQUETA_TEXT("Story", "But your kubectl is cut off from the load balancer, so you "
+               {MAQUETA_TEXT("Story", "But your kubectl is cut off from the API, so you "
                                       "can ask for nothing.")}};
     if (base::isAmong(story.goal, std::array{Load, Follow, Snapshot, Other})) return out;
     if (failingVisits(now) && out.outcome == Outcome::Met) out.outcome = Outcome::Partly;

@@ -108,13 +108,15 @@ Conclusion afterCut(const Story& story, const Picture& now) {
             bridged = {
                 MAQUETA_TEXT("Story", "The load balancer is on neither side, so both reach it.")};
     if (largestSide(now) == now.etcdMembers) {
-        const auto lost = std::ranges::count_if(
-            now.machines, [](const MachinePicture& m) { return m.registered && !m.ready; });
-        const Sentence notReady{MAQUETA_TEXT("Story", "{n} {n|node is|nodes are} NotReady."),
-                                {number("n", lost)}};
+        const auto lost = std::ranges::count_if(now.machines, [&](const MachinePicture& m) {
+            return !m.ready && base::isAmong(m.spec.name, cut.get(field::silent));
+        });
+        const Sentence notReady{
+            MAQUETA_TEXT("Story", "The cut has made {n} {n|node|nodes} NotReady."),
+            {number("n", lost)}};
         return {Outcome::Met,
                 {MAQUETA_TEXT("Story", "The control plane goes on with its etcd majority.")},
-                howPodsAre(story, now) + (lost > 0 ? notReady : bridged)};
+                howPodsAre(story, now) + (lost > 0 ? notReady + ownerlessIn(story) : bridged)};
     }
     return {
         Outcome::Met,
@@ -309,7 +311,7 @@ Conclusion afterRepair(const Story& story, const Picture& now) {
     if (Obstacle plane = controlPlaneObstacle(now, story.action->at)) return *plane;
     const MachinePicture* back =
         cause.get(field::count) ? nullptr : now.machine(cause.get(field::machine));
-    if (Obstacle node = back ? nodeObstacle(*back) : Obstacle()) return *node;
+    if (Obstacle node = back ? nodeObstacle(now, *back) : Obstacle()) return *node;
     if (Obstacle node = now.faults.empty() ? nodeObstacle(now) : Obstacle()) return *node;
     if (!now.faults.empty() && cause.kind == BeatKind::Maintenance)
         return {Outcome::Partly,

@@ -45,6 +45,15 @@ const ProcessPicture* balancerOf(const Picture& now) {
     return base::findBy(now.processes, &ProcessPicture::kind, ProcessKind::LoadBalancer);
 }
 
+// Without a load balancer, a client calls its machine's own API server, or else the first.
+bool isCutFromApi(const Picture& now, std::uint32_t machine) {
+    const ProcessPicture* called = balancerOf(now);
+    if (!called) called = now.processOn(&now.machines[machine], ProcessKind::ApiServer);
+    if (!called)
+        called = base::findBy(now.processes, &ProcessPicture::kind, ProcessKind::ApiServer);
+    return called && areCutApart(now, machine, called->machine);
+}
+
 bool serves(const cluster::PodRow& pod) {
     return pod.running && pod.look == PodLook::Ready;
 }
@@ -90,8 +99,7 @@ Obstacle vacancyOf(const Picture& now, ProcessKind kind, sim::Time since) {
 bool isSilent(const Picture& now, std::uint32_t index, const ProcessPicture* kubelet) {
     const MachinePicture& machine = now.machines[index];
     if (!machine.on || !machine.plugged || !kubelet || kubelet->paused) return true;
-    const ProcessPicture* balancer = balancerOf(now);
-    if (balancer && areCutApart(now, index, balancer->machine)) return true;
+    if (isCutFromApi(now, index)) return true;
     return !kubelet->running &&
            base::findBy(now.faults, &cluster::FaultPicture::process, kubelet->id);
 }
@@ -242,9 +250,8 @@ std::size_t largestSide(const Picture& now) {
 }
 
 bool isKubectlCutOff(const Picture& now) {
-    const ProcessPicture* balancer = balancerOf(now);
     const auto* client = base::findBy(now.processes, &ProcessPicture::kind, ProcessKind::Client);
-    return balancer && client && areCutApart(now, client->machine, balancer->machine);
+    return client && isCutFromApi(now, client->machine);
 }
 
 Sentence firstFault(const Picture& now) {
@@ -417,9 +424,9 @@ Obstacle workerObstacle(const Picture& now) {
     return held;
 }
 
-Obstacle nodeObstacle(const MachinePicture& machine) {
+Obstacle nodeObstacle(const Picture& now, const MachinePicture& machine) {
     if (!machine.exists || !machine.spec.isNode() || !machine.on || !machine.plugged ||
-        machine.ready)
+        machine.ready || isCutFromApi(now, std::uint32_t(&machine - now.machines.data())))
         return {};
     return Conclusion{
         Outcome::Open,
@@ -432,7 +439,7 @@ Obstacle nodeObstacle(const Picture& now) {
     // A machine whose Node was deleted does not register again, so nobody waits for it.
     const bool starts = std::ranges::none_of(now.machines, &MachinePicture::ready);
     for (const MachinePicture& machine : now.machines)
-        if (Obstacle late = machine.registered || starts ? nodeObstacle(machine) : Obstacle())
+        if (Obstacle late = machine.registered || starts ? nodeObstacle(now, machine) : Obstacle())
             return late;
     return {};
 }

@@ -50,7 +50,7 @@ Obstacle controlPlaneObstacle(const cluster::Picture& now, sim::Time since);
 // A worker is silent, or its pods wait for their eviction.
 Obstacle workerObstacle(const cluster::Picture& now);
 // A node that works is not Ready yet.
-Obstacle nodeObstacle(const cluster::MachinePicture& machine);
+Obstacle nodeObstacle(const cluster::Picture& now, const cluster::MachinePicture& machine);
 Obstacle nodeObstacle(const cluster::Picture& now);
 bool hasWaitingPod(const cluster::Picture& now, const Pods& pods); // for a node
 // "Not over yet: 3 of 4 web pods are Ready."

@@ -32,15 +32,23 @@ base::Sentence whyControlPlaneStops(const cluster::World& world) {
 
 base::Sentence webhookAgainstLeaders(const cluster::World& world) {
     using enum cluster::ProcessKind;
+    const auto runs = [&](network::ProcessId id) { return world.process(id).running; };
+    // Otherwise no request gets as far as a webhook.
+    if (!world.quorum(world.electorate()).holds() ||
+        std::ranges::none_of(world.processesOf(ApiServer), runs))
+        return {};
     const auto leads = [&](network::ProcessId id) {
-        return world.process(id).running && world.leading(world.process(id));
+        return runs(id) && world.leading(world.process(id));
     };
     const api::ClusterView view(world.storeRoot());
     for (const auto& [kind, name] :
          {std::pair(ControllerManager, api::names::controllerManagerLease),
           {Scheduler, api::names::schedulerLease}}) {
         const auto* lease = view.get<api::Lease>(api::names::systemNamespace, name);
-        if (!lease || std::ranges::any_of(world.processesOf(kind), leads)) continue;
+        const auto& processes = world.processesOf(kind);
+        if (!lease || std::ranges::none_of(processes, runs) ||
+            std::ranges::any_of(processes, leads))
+            continue;
         const auto hooks = api::admission::webhooksFor(view, {*lease, "UPDATE", {}, lease});
         const auto isOn = [&](const api::Text& node) {
             return expectations::isOn(world, node.str());

@@ -16067,8 +16067,8 @@
         <translation>Sus programas ya pueden ponerse al día de lo que se perdieron.</translation>
     </message>
     <message>
-        <source>But your kubectl is cut off from the load balancer, so you can ask for nothing.</source>
-        <translation>Pero tu kubectl está aislado del balanceador de carga, así que no puedes pedir nada.</translation>
+        <source>But your kubectl is cut off from the API, so you can ask for nothing.</source>
+        <translation>Pero tu kubectl está aislado de la API, así que no puedes pedir nada.</translation>
     </message>
     <message>
         <source>The network is still split.</source>
@@ -16231,8 +16231,8 @@
         <translation>El control plane sigue, con su mayoría de etcd.</translation>
     </message>
     <message>
-        <source>{n} {n|node is|nodes are} NotReady.</source>
-        <translation>{n} {n|nodo está|nodos están} NotReady.</translation>
+        <source>The cut has made {n} {n|node|nodes} NotReady.</source>
+        <translation>El corte ha dejado {n} {n|nodo|nodos} NotReady.</translation>
     </message>
     <message>
         <source>The side of {machine} goes on, with {n} of {all} etcd members.</source>
@@ -16851,8 +16851,8 @@
         <translation>[Tú] escribes nuevos requests y límites en el registro de un pod.</translation>
     </message>
     <message>
-        <source>A pod that has a node stays there, and its kubelet decides. Only one without needs the Scheduler.</source>
-        <translation>Un pod con nodo sigue en él, y decide su kubelet. Solo uno sin nodo necesita al Scheduler.</translation>
+        <source>A pod stays on its node, whose kubelet decides. Only a pod without a node needs the Scheduler.</source>
+        <translation>Un pod sigue en su nodo, cuyo kubelet decide. Solo un pod sin nodo necesita al Scheduler.</translation>
     </message>
     <message>
         <source>new size</source>

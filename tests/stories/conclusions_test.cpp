@@ -129,7 +129,15 @@ private Q_SLOTS:
         conclusions::Demonstration told(3, 2);
         const cluster::CutNetwork cut{{"load-balancer"}, {"control-plane-2", "control-plane-3"}};
         QVERIFY(told.after(cut, 180).contains(
-            QRegularExpression("^The control plane goes on .* 2 nodes are NotReady")));
+            QRegularExpression("^The control plane goes on .* made 2 nodes NotReady")));
+    }
+
+    void nobodyWaitsForANodeThatIsStillBehindACut() {
+        conclusions::Demonstration told(1, 2);
+        told.after(cluster::CutNetwork{{"worker-1"}, {"load-balancer"}}, 2);
+        told.after(cluster::PullCable{"worker-1"}, 90);
+        told.after(cluster::PlugCable{"worker-1"}, 30);
+        QCOMPARE(told.outcomeAfter(sim::seconds(30)), story::Outcome::Partly);
     }
 
     void aSplitNamesTheSideThatGoesOn() {
