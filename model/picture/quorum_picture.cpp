@@ -48,17 +48,20 @@ Quorum quorumOf(const Picture& now) {
     return q;
 }
 
+bool areCutApart(const Picture& now, std::uint32_t one, std::uint32_t other) {
+    return std::ranges::any_of(now.faults, [&](const FaultPicture& fault) {
+        return fault.isCut() &&
+               ((base::isAmong(one, fault.machines) && base::isAmong(other, fault.others)) ||
+                (base::isAmong(other, fault.machines) && base::isAmong(one, fault.others)));
+    });
+}
+
 bool leaderReaches(const Picture& now, const ProcessPicture& member) {
     if (now.etcdLeader < 0 || !member.running) return false;
     const std::uint32_t from = now.processes[static_cast<std::size_t>(now.etcdLeader)].machine;
     const std::uint32_t to = member.machine;
     if (from == to) return true;
-    if (!now.machines[from].plugged || !now.machines[to].plugged) return false;
-    return std::none_of(now.faults.begin(), now.faults.end(), [&](const FaultPicture& fault) {
-        return fault.isCut() &&
-               ((base::isAmong(from, fault.machines) && base::isAmong(to, fault.others)) ||
-                (base::isAmong(to, fault.machines) && base::isAmong(from, fault.others)));
-    });
+    return now.machines[from].plugged && now.machines[to].plugged && !areCutApart(now, from, to);
 }
 
 std::size_t inTouch(const Picture& now) {

@@ -2,12 +2,13 @@
 #pragma once
 
 #include "picture/picture.h"
-#include "picture/quorum_picture.h"
 
 namespace maqueta::cluster {
 
 Quorum quorumOf(const Picture& now);
 
+// Whether a cut of the network lies between two of Picture::machines, in either direction.
+bool areCutApart(const Picture& now, std::uint32_t one, std::uint32_t other);
 // Whether that member of etcd could acknowledge what the leader sends, as it is and not as the
 // leader believes: it runs, both have a cable, and no cut lies between them in either direction.
 // Without a leader nobody is reached.

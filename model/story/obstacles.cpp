@@ -19,14 +19,6 @@ using cluster::PodLook;
 using cluster::ProcessKind;
 using cluster::ProcessPicture;
 
-bool areCutApart(const Picture& now, std::uint32_t one, std::uint32_t other) {
-    return std::ranges::any_of(now.faults, [&](const cluster::FaultPicture& fault) {
-        return fault.isCut() &&
-               ((base::isAmong(one, fault.machines) && base::isAmong(other, fault.others)) ||
-                (base::isAmong(other, fault.machines) && base::isAmong(one, fault.others)));
-    });
-}
-
 bool isAlive(const ProcessPicture& process) {
     return process.running && !process.paused;
 }

@@ -1,6 +1,7 @@
 #include "diagram/motion/waits.h"
 
 #include "base/strings.h"
+#include "picture/quorum_picture.h"
 #include "trace/beat_object.h"
 
 #include <algorithm>
@@ -13,14 +14,6 @@ bool endsPods(const cluster::Beat& beat) {
     const auto taints = beat.get(cluster::field::taints);
     return std::any_of(taints.begin(), taints.end(),
                        [](std::string_view taint) { return base::contains(taint, ":NoExecute"); });
-}
-
-bool isCutOff(const cluster::Picture& picture, std::uint32_t one, std::uint32_t other) {
-    return std::any_of(picture.faults.begin(), picture.faults.end(), [&](const auto& fault) {
-        return fault.isCut() &&
-               ((base::isAmong(one, fault.machines) && base::isAmong(other, fault.others)) ||
-                (base::isAmong(other, fault.machines) && base::isAmong(one, fault.others)));
-    });
 }
 
 } // namespace
@@ -42,7 +35,7 @@ bool canEnd(Wait::Kind kind, const cluster::Picture& picture) {
     }
     return server && manager && std::any_of(voters.begin(), voters.end(), [&](std::uint32_t one) {
                const auto reached = std::count_if(voters.begin(), voters.end(), [&](auto other) {
-                   return !isCutOff(picture, one, other);
+                   return !areCutApart(picture, one, other);
                });
                return static_cast<std::size_t>(reached) >= picture.etcdQuorum;
            });
