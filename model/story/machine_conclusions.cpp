@@ -3,8 +3,8 @@
 #include "base/strings.h"
 #include "picture/pod_table.h"
 #include "story/conclusion.h"
-#include "story/obstacles.h"
 #include "story/plot_conditions.h"
+#include "story/shortages.h"
 #include "story/words.h"
 
 #include <algorithm>
@@ -109,7 +109,8 @@ Conclusion afterCut(const Story& story, const Picture& now) {
                 MAQUETA_TEXT("Story", "The load balancer is on neither side, so both reach it.")};
     if (largestSide(now) == now.etcdMembers) {
         const auto lost = std::ranges::count_if(now.machines, [&](const MachinePicture& m) {
-            return !m.ready && base::isAmong(m.spec.name, cut.get(field::silent));
+            return m.on && m.plugged && !m.ready &&
+                   base::isAmong(m.spec.name, cut.get(field::silent));
         });
         const Sentence notReady{
             MAQUETA_TEXT("Story", "The cut has made {n} {n|node|nodes} NotReady."),

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "picture/words/workload_trouble.h"
-#include "story/obstacles.h"
+#include "story/shortages.h"
 
 namespace maqueta::story {
 

@@ -2,7 +2,7 @@
 
 #include "base/strings.h"
 #include "story/conclusion.h"
-#include "story/obstacles.h"
+#include "story/shortages.h"
 #include "story/visits.h"
 #include "story/words.h"
 

@@ -2,8 +2,8 @@
 
 #include "base/check.h"
 #include "story/conclusion.h"
-#include "story/obstacles.h"
 #include "story/plots.h"
+#include "story/shortages.h"
 #include "story/words.h"
 
 #include <algorithm>

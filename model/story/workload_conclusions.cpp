@@ -4,10 +4,10 @@
 #include "picture/pod_table.h"
 #include "picture/words/workload_trouble.h"
 #include "story/conclusion.h"
-#include "story/obstacles.h"
 #include "story/plot_conditions.h"
 #include "story/remedies.h"
 #include "story/request_conclusions.h"
+#include "story/shortages.h"
 #include "story/words.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "views/canvas/spotlight.h"
 
 #include "diagram/motion/arrow.h"
-#include "story/obstacles.h"
+#include "story/shortages.h"
 #include "views/canvas/words.h"
 
 namespace maqueta::views {

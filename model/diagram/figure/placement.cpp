@@ -2,7 +2,7 @@
 
 #include "diagram/board/text_layout.h"
 #include "diagram/figure/machine_cards.h"
-#include "story/obstacles.h"
+#include "story/shortages.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include "diagram/board/text_layout.h"
 #include "diagram/figure/machine_cards.h"
 #include "picture/pod_table.h"
-#include "story/obstacles.h"
+#include "story/shortages.h"
 #include "story/words.h"
 #include "trace/beat_object.h"
 

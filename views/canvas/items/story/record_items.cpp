@@ -1,6 +1,6 @@
 #include "views/canvas/items/story/record_items.h"
 
-#include "story/obstacles.h"
+#include "story/shortages.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
