@@ -323,8 +323,9 @@ Obstacle workerObstacle(const Picture& now) {
 }
 
 Obstacle nodeObstacle(const Picture& now, const MachinePicture& machine) {
-    if (!machine.exists || !machine.spec.isNode() || !machine.on || !machine.plugged ||
-        machine.ready || isCutFromApi(now, std::uint32_t(&machine - now.machines.data())))
+    const auto index = std::uint32_t(&machine - now.machines.data());
+    if (!machine.exists || !machine.spec.isNode() || machine.ready ||
+        isSilent(now, index, now.processOn(&machine, ProcessKind::Kubelet)))
         return {};
     return Conclusion{
         Outcome::Open,

@@ -132,6 +132,15 @@ private Q_SLOTS:
             QRegularExpression("^The control plane goes on .* made 2 nodes NotReady")));
     }
 
+    void aStoppedKubeletIsNeitherAwaitedNorBlamedOnACut() {
+        conclusions::Demonstration told(1, 3);
+        told.after(cluster::CrashProcess{"worker-1", cluster::ProcessKind::Kubelet, true}, 20);
+        QVERIFY(told.after(cluster::CutNetwork{{"worker-1", "worker-2"}, {"load-balancer"}}, 180)
+                    .contains("made 1 node NotReady"));
+        told.after(cluster::HealNetwork{}, 90);
+        QCOMPARE(told.outcomeAfter(sim::seconds(30)), story::Outcome::Partly);
+    }
+
     void nobodyWaitsForANodeThatIsStillBehindACut() {
         conclusions::Demonstration told(1, 2);
         told.after(cluster::CutNetwork{{"worker-1"}, {"load-balancer"}}, 2);

@@ -57,6 +57,24 @@ class FaultStory : public QObject {
         QVERIFY2(story.runUntilAvailable("web", workers * 2),
                  "a pod's kubelet has not heard of it");
     }
+    static void checkWhoFallsSilent(const cluster::Topology& topology,
+                                    const cluster::CutNetwork& cut,
+                                    const cluster::Names& expected) {
+        Story story(topology);
+        story.boot();
+        story.act(cut);
+        story.run(sim::minutes(3));
+        cluster::Names named, notReady;
+        for (const cluster::Beat& beat : story.beats())
+            if (beat.kind == cluster::BeatKind::NetworkCut)
+                for (const std::string_view name : beat.get(cluster::field::silent))
+                    named.emplace_back(name);
+        const cluster::Picture end = story.picture();
+        for (const cluster::MachinePicture& machine : end.machines)
+            if (machine.spec.isNode() && !machine.ready) notReady.push_back(machine.spec.name);
+        QCOMPARE(named, expected);
+        QCOMPARE(notReady, expected);
+    }
 
 private Q_SLOTS:
     void aPausedLeaderIsReplacedAndComesBack() {
@@ -352,21 +370,33 @@ private Q_SLOTS:
                   {planes[0], planes[1], planes[2], "worker-1", "worker-2", "worker-3"}},
                  {{{"load-balancer", planes[1], planes[2]}, {planes[0], "worker-2"}},
                   {planes[0], "worker-2"}}}) {
-            Story story(cluster::makeTopology(3, 3));
-            story.boot();
-            story.act(cut);
-            story.run(sim::minutes(3));
-            Names named, notReady;
-            for (const cluster::Beat& beat : story.beats())
-                if (beat.kind == cluster::BeatKind::NetworkCut)
-                    for (const std::string_view name : beat.get(cluster::field::silent))
-                        named.emplace_back(name);
-            const cluster::Picture end = story.picture();
-            for (const cluster::MachinePicture& machine : end.machines)
-                if (machine.spec.isNode() && !machine.ready) notReady.push_back(machine.spec.name);
-            QCOMPARE(named, expected);
-            QCOMPARE(notReady, expected);
+            checkWhoFallsSilent(cluster::makeTopology(3, 3), cut, expected);
         }
+    }
+
+    void aKubeletThatHearsNothingOpensNoConnection() {
+        Story story(cluster::makeTopology(1, 2));
+        story.boot();
+        const auto isReadyAfter = [&](sim::Duration more) {
+            story.run(more);
+            return story.picture().machine("worker-1")->ready;
+        };
+        story.act(cluster::CutNetwork{{"load-balancer"}, {"worker-1"}, true});
+        for (int look = 0; look < 6; ++look) QVERIFY(!isReadyAfter(sim::minutes(2)));
+        story.act(cluster::HealNetwork{});
+        QVERIFY(isReadyAfter(sim::minutes(2)));
+    }
+
+    void withoutALoadBalancerAWorkerNeedsTheFirstControlPlane() {
+        cluster::Topology direct = cluster::makeTopology(3, 2);
+        std::erase_if(direct.machines, [](const cluster::MachineSpec& machine) {
+            return machine.role == cluster::Role::LoadBalancer;
+        });
+        const cluster::Names others{"control-plane-2", "control-plane-3"};
+        checkWhoFallsSilent(direct, {{"worker-1"}, others}, {});
+        checkWhoFallsSilent(direct, {{"worker-1"}, {"control-plane-1"}}, {"worker-1"});
+        checkWhoFallsSilent(direct, {{"control-plane-1"}, others},
+                            {"control-plane-1", "worker-1", "worker-2"});
     }
 
     // What a paused process had not read when its machine lost power is gone, and nobody sends it

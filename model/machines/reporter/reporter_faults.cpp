@@ -1,6 +1,7 @@
 // What the beats of a power cut, a pulled cable or a cut network tell of the nodes behind them.
 #include "api/system_objects.h"
 #include "api/view/cluster_view.h"
+#include "base/strings.h"
 #include "machines/parts.h"
 
 #include <algorithm>
@@ -56,14 +57,22 @@ Names Reporter::unreachableNodes() const {
     const std::vector<network::MachineId> planes = servingPlanes();
     if (planes.empty()) return {};
     const network::ProcessId balancer = w_.balancerProcess();
-    Names out;
-    for (const network::MachineId id : w_.existingMachines()) {
-        const network::MachineId via = balancer.valid() ? w_.process(balancer).machine : id;
+    const auto isHeard = [&](network::MachineId node) {
+        const Process& kubelet = w_.process(w_.findProcess(node, ProcessKind::Kubelet));
+        if (kubelet.paused || (!kubelet.running && !kubelet.wanted)) return false;
+        if (!balancer.valid()) {
+            const bool hasServer = w_.findProcess(node, ProcessKind::ApiServer).valid();
+            const auto called = hasServer ? node : w_.process(w_.anyApiServer()).machine;
+            return w_.linked(node, called) && base::isAmong(called, planes);
+        }
+        const network::MachineId via = w_.process(balancer).machine;
         const auto serves = [&](network::MachineId plane) { return w_.linked(via, plane); };
-        if (w_.machine(id).spec.isNode() && saidReady(id) &&
-            (!w_.linked(id, via) || std::ranges::none_of(planes, serves)))
+        return w_.linked(node, via) && std::ranges::any_of(planes, serves);
+    };
+    Names out;
+    for (const network::MachineId id : w_.existingMachines())
+        if (w_.machine(id).spec.isNode() && saidReady(id) && !isHeard(id))
             out.push_back(w_.machine(id).spec.name);
-    }
     return out;
 }
 

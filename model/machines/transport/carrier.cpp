@@ -178,10 +178,7 @@ bool Carrier::dialled(const Envelope& e) const {
 void Carrier::deliver(Envelope&& envelope) {
     step_.setCause(envelope.seq);
     const Process& to = w_.process(envelope.to.process());
-    const Machine& machine = w_.machine(to.machine);
-    if (!machine.on) return stall(envelope);
-    if (own_.fabric.stillArrives(w_.machineOf(envelope.from), to.machine) != network::Loss::None)
-        return stall(envelope);
+    if (!getsThrough(envelope)) return stall(envelope);
     if (!to.running) {
         const bool answerable = !std::holds_alternative<ConnectionReset>(envelope.body) &&
                                 !std::holds_alternative<store::PeerMessage>(envelope.body);

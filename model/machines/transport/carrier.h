@@ -74,6 +74,7 @@ private:
     void tryAgain(std::uint64_t stall, sim::Duration after);
     void checkAfterSilence(const Envelope& envelope);
     bool dialled(const Envelope& envelope) const;
+    bool getsThrough(const Envelope& envelope) const;
     bool ofCurrentConnection(const Envelope& envelope) const;
     bool stalledLong(ConnectionLife life) const;
     sim::Duration pingTimeout(const network::End& client) const;

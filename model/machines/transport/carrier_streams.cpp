@@ -24,6 +24,16 @@ bool repeated(const Body& body) {
 
 } // namespace
 
+bool Carrier::getsThrough(const Envelope& e) const {
+    const network::MachineId sender = w_.machineOf(e.from), receiver = w_.machineOf(e.to);
+    if (!w_.machine(receiver).on ||
+        own_.fabric.stillArrives(sender, receiver) != network::Loss::None)
+        return false;
+    // A connection opens with a handshake, which needs the way back too.
+    return own_.fabric.stillArrives(receiver, sender) != network::Loss::Partition ||
+           !repeated(e.body) || w_.connection(e.connection.id).isAccepted();
+}
+
 bool Carrier::ofCurrentConnection(const Envelope& e) const {
     const Connection& c = w_.connection(e.connection.id);
     if (!w_.process(e.from.process()).running || c.life != e.connection) return false;
@@ -81,11 +91,7 @@ void Carrier::retransmit(std::uint64_t number) {
     Stall stalled = **own_.stalls.find(number);
     const Envelope first = stalled.waiting.front();
     std::erase_if(stalled.waiting, [&](const Envelope& e) { return !ofCurrentConnection(e); });
-    const Machine& there = w_.machine(w_.machineOf(first.to));
-    const network::Loss loss =
-        own_.fabric.stillArrives(w_.machineOf(first.from), w_.machineOf(first.to));
-    const bool through = there.on && loss == network::Loss::None;
-    if (stalled.waiting.empty() || through) {
+    if (stalled.waiting.empty() || getsThrough(first)) {
         own_.stalls.erase(number);
         for (Envelope& e : stalled.waiting) {
             e.seq = 0;
