@@ -80,9 +80,9 @@ std::string nameOfStandard(LevelVersion standard) {
 }
 
 // Returns `PodSecurity "baseline:latest": why (where), ...`, or nothing for a pod that passes.
-std::string violated(LevelVersion standard, const base::Json& pod) {
+std::string violated(LevelVersion standard, const base::Json& pod, Version version) {
     Complaints all;
-    for (const Violation& one : evaluatePod(standard, pod))
+    for (const Violation& one : evaluatePod(standard, pod, version))
         all.push_back(one.reason + " (" + one.detail + ")");
     return all.empty() ? "" : "PodSecurity " + nameOfStandard(standard) + ": " + joined(all, ", ");
 }
@@ -111,7 +111,8 @@ void evaluatePodsInNamespace(const Attributes& attributes, LevelVersion standard
     std::map<std::string, std::set<std::string>> podsByReasons;
     for (const ObjectRef& pod : pods) {
         const std::string reasons =
-            joined(evaluatePod(standard, encode(*pod, 0)), ", ", &Violation::reason);
+            joined(evaluatePod(standard, encode(*pod, 0), attributes.context.version), ", ",
+                   &Violation::reason);
         if (!reasons.empty()) podsByReasons[reasons].insert(pod->meta.name.str());
     }
     if (podsByReasons.empty()) return;
@@ -180,9 +181,10 @@ std::optional<Failure> validatePodSecurity(const Attributes& attributes) {
     const base::Json tree = encode(object, 0);
     const base::Json::json_pointer pointer(place);
     if (!tree.contains(pointer)) return std::nullopt;
-    if (const std::string why = pod ? violated(policy.enforce, tree) : ""; !why.empty())
+    const Version version = attributes.context.version;
+    if (const std::string why = pod ? violated(policy.enforce, tree, version) : ""; !why.empty())
         return registering::forbid(object, "violates " + why);
-    if (const std::string why = violated(policy.warn, tree[pointer]); !why.empty())
+    if (const std::string why = violated(policy.warn, tree[pointer], version); !why.empty())
         attributes.addWarning("would violate " + why);
     return std::nullopt;
 }

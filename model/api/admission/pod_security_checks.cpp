@@ -44,19 +44,23 @@ public:
     Examination(const Json& pod, std::int64_t minor)
         : annotations_(at(pod, "metadata", "annotations")), spec_(at(pod, "spec")), minor_(minor) {}
 
-    // Kubernetes reports in the order of the checks' identifiers, those of `baseline` first. Three
+    // Kubernetes reports in the order of the checks' identifiers, those of `baseline` first. Four
     // of them give way to a stricter check of `restricted`.
     std::vector<Violation> run(bool restricted) {
         const bool allCapabilities = restricted && minor_ >= 22;
         const bool needsSeccomp = restricted && minor_ >= 19;
         const bool onLinux = minor_ < 25 || at(spec_, "os", "name") != "windows";
+        const bool knowsUserNamespaces = minor_ >= 35;
+        const bool ownUsers = knowsUserNamespaces && at(spec_, "hostUsers") == false;
+        const bool strictProcMount = restricted && knowsUserNamespaces;
         appArmorProfile();
         if (!allCapabilities) capabilitiesBaseline();
         hostNamespaces();
         if (!restricted) hostPathVolumes();
         hostPorts();
+        if (minor_ >= 34) hostProbesAndHostLifecycle();
         privileged();
-        procMount();
+        if (!ownUsers && !strictProcMount) procMount();
         seLinuxOptions();
         if (minor_ < 19) seccompAnnotations();
         if (minor_ >= 19 && !needsSeccomp) seccompProfileBaseline();
@@ -65,9 +69,10 @@ public:
         if (!restricted) return std::move(found_);
         if (minor_ >= 8 && onLinux) allowPrivilegeEscalation();
         if (allCapabilities && onLinux) capabilitiesRestricted();
+        if (strictProcMount) procMount();
         restrictedVolumes();
-        runAsNonRoot();
-        if (minor_ >= 23) runAsUser();
+        if (!ownUsers) runAsNonRoot();
+        if (minor_ >= 23 && !ownUsers) runAsUser();
         if (needsSeccomp && onLinux && !seccompProfileBaseline()) seccompProfileRestricted();
         return std::move(found_);
     }
@@ -186,6 +191,26 @@ private:
         if (names.empty()) return;
         report("hostPort", naming("container", names) + uses(names) +
                                pluralOf("hostPort", ports.size()) + " " + joined(ports, ", "));
+    }
+
+    void hostProbesAndHostLifecycle() {
+        Values hosts;
+        Names names = containersThat([&](const Json& one) {
+            bool offends = false;
+            for (const Json* handler :
+                 {&at(one, "livenessProbe"), &at(one, "readinessProbe"), &at(one, "startupProbe"),
+                  &at(one, "lifecycle", "postStart"), &at(one, "lifecycle", "preStop")})
+                for (const char* action : {"httpGet", "tcpSocket"})
+                    if (const Text host = codec::textAt(*handler, action, "host"); !host.empty()) {
+                        hosts.insert(host.str());
+                        offends = true;
+                    }
+            return offends;
+        });
+        if (names.empty()) return;
+        std::ranges::sort(names);
+        constexpr const char* reason = "probe or lifecycle host";
+        report(reason, naming("container", names) + uses(names) + naming(reason, hosts));
     }
 
     void privileged() {
@@ -314,8 +339,9 @@ private:
         Values types;
         for (const Json& volume : at(spec_, "volumes"))
             for (const auto& [type, source] : volume.items()) {
-                if (isAmong(type, {"name", "configMap", "csi", "downwardAPI", "emptyDir",
-                                   "ephemeral", "persistentVolumeClaim", "projected", "secret"}))
+                if (isAmong(type,
+                            {"name", "configMap", "csi", "downwardAPI", "emptyDir", "ephemeral",
+                             "image", "persistentVolumeClaim", "projected", "secret"}))
                     continue;
                 names.push_back(codec::textAt(volume, "name").str());
                 types.insert(type);
@@ -358,9 +384,10 @@ private:
 
 } // namespace
 
-std::vector<Violation> evaluatePod(LevelVersion standard, const Json& pod) {
+std::vector<Violation> evaluatePod(LevelVersion standard, const Json& pod, Version cluster) {
     if (standard.level == SecurityLevel::Privileged) return {};
-    return Examination(pod, standard.minor).run(standard.level == SecurityLevel::Restricted);
+    const auto minor = std::min<std::int64_t>(standard.minor, cluster.minor);
+    return Examination(pod, minor).run(standard.level == SecurityLevel::Restricted);
 }
 
 } // namespace maqueta::api::admission

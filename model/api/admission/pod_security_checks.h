@@ -2,6 +2,7 @@
 // (pod-security-admission/policy). A version of the standards has the checks of its day.
 #pragma once
 
+#include "api/version.h"
 #include "base/json.h"
 
 #include <cstdint>
@@ -25,7 +26,8 @@ struct Violation {
     std::string detail; // `volume "data"`
 };
 
-// `pod` is a pod or a template, with its metadata and its spec.
-std::vector<Violation> evaluatePod(LevelVersion standard, const base::Json& pod);
+// `pod` is a pod or a template, with its metadata and its spec. A cluster knows no standard that is
+// later than itself.
+std::vector<Violation> evaluatePod(LevelVersion standard, const base::Json& pod, Version cluster);
 
 } // namespace maqueta::api::admission

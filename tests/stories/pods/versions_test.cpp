@@ -1,4 +1,5 @@
 // What differs from one version of Kubernetes to the next, as a person meets it.
+#include "api/admission/pod_security_checks.h"
 #include "api/codec/codec.h"
 #include "api/view/cluster_view.h"
 #include "manifest/review.h"
@@ -41,8 +42,30 @@ class VersionsTest : public QObject {
         return api::encode(
             *api::ClusterView(story.world().storeRoot()).get(api::Kind::Pod, "default", name), 0);
     }
+    static std::string violationsOf(const std::string& yaml, api::admission::LevelVersion standard,
+                                    int minor) {
+        const base::Json json = manifest::readManifestText(yaml, "one.yaml")->front().json;
+        return base::joined(evaluatePod(standard, json, {minor}), ", ",
+                            &api::admission::Violation::reason);
+    }
 
 private Q_SLOTS:
+    void podSecurityHasTheChecksOfTheClustersVersion() {
+        using enum api::admission::SecurityLevel;
+        const std::string probing = pod("", "readinessProbe: {tcpSocket: {host: db, port: 80}}");
+        QCOMPARE(violationsOf(probing, {Baseline}, 33), "");
+        QCOMPARE(violationsOf(probing, {Baseline}, 34), "probe or lifecycle host");
+        QCOMPARE(violationsOf(probing, {Baseline, 33}, 36), "");
+        const std::string root =
+            pod("hostUsers: false, volumes: [{name: v, image: {reference: d}}]",
+                "securityContext: {runAsUser: 0, procMount: Unmasked, capabilities: {drop: [ALL]}, "
+                "allowPrivilegeEscalation: false, seccompProfile: {type: RuntimeDefault}}");
+        QCOMPARE(violationsOf(root, {Restricted}, 34),
+                 "procMount, runAsNonRoot != true, runAsUser=0");
+        QCOMPARE(violationsOf(root, {Restricted}, 35), "procMount");
+        QCOMPARE(violationsOf(root, {Baseline}, 35), "");
+    }
+
     void aRefusalNamesTheVersionThatAcceptsIt() {
         for (const auto& [yaml, first] : std::vector<std::pair<std::string, int>>{
                  {pod("", "lifecycle: {preStop: {sleep: {seconds: 0}}}"), 33},
