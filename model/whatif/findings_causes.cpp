@@ -34,8 +34,8 @@ base::Sentence webhookAgainstLeaders(const cluster::World& world) {
     using enum cluster::ProcessKind;
     const auto runs = [&](network::ProcessId id) { return world.process(id).running; };
     // Otherwise no request gets as far as a webhook.
-    if (!world.quorum(world.electorate()).holds() ||
-        std::ranges::none_of(world.processesOf(ApiServer), runs))
+    const cluster::Quorum quorum = world.quorum(world.electorate());
+    if (!quorum.led || !quorum.holds() || std::ranges::none_of(world.processesOf(ApiServer), runs))
         return {};
     const auto leads = [&](network::ProcessId id) {
         return runs(id) && world.leading(world.process(id));

@@ -77,11 +77,14 @@ webhooks:
         const Ending ending = start({"run", "--apply", "guard.yaml", "--for", "3m"});
         QVERIFY2(ending.out.contains("leads: the webhook guard.example.com does not answer"),
                  qPrintable(ending.out));
-        write("dark", R"({"at": "2m", "act": "power-off", "machine": "control-plane-1"}
-{"at": "2m", "act": "power-off", "machine": "control-plane-2"})");
-        const QJsonObject dark =
-            summary({"--apply", "guard.yaml", "--script", "dark", "--for", "3m"});
-        QCOMPARE(dark["lease_problem"], QJsonValue(""));
+        for (const char* act : {"power-off", "pull-cable"}) {
+            write("dark", QByteArray(R"({"at": "2m", "act": "ACT", "machine": "control-plane-1"}
+{"at": "2m", "act": "ACT", "machine": "control-plane-2"})")
+                              .replace("ACT", act));
+            const QJsonObject dark =
+                summary({"--apply", "guard.yaml", "--script", "dark", "--for", "3m"});
+            QCOMPARE(dark["lease_problem"], QJsonValue(""));
+        }
     }
 
     // The shop of the window, as run.sh shows it without a display.
