@@ -161,8 +161,8 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
     }
     document::Settings& settings = plan.document.settings;
     const api::Version version = input.options.version.value_or(settings.version);
-    if (version != settings.version &&
-        (plan.document.origin || !plan.document.journal.path().empty()))
+    const bool hasRun = plan.document.cursor > sim::Time() || !plan.document.journal.path().empty();
+    if (version != settings.version && (hasRun || plan.document.origin))
         return Error{.message = "its cluster has Kubernetes " + settings.version.text() +
                                 ", and --kubernetes-version is for a new one",
                      .file = input.file};

@@ -1,3 +1,4 @@
+#include "api/later_remarks.h"
 #include "app/console/arguments.h"
 #include "app/console/output.h"
 #include "app/explain/explain.h"
@@ -42,6 +43,7 @@ base::Result<scheduler::ClusterInput> clusterInDump(const std::vector<std::strin
 struct Asked {
     PodRef pod;
     std::string runsOn; // a node; "" = it has none yet
+    std::vector<api::Remark> remarks;
 };
 
 // Who asks about a pod that runs has its file from `kubectl get pod -o yaml`: it is bound to a
@@ -73,7 +75,8 @@ base::Result<Asked> readPod(const PodQuestion& question, const scheduler::Cluste
     const std::string runsOn = unbind(object.json);
     auto pod = cluster.admit(object.json);
     if (!pod) return object.errorAt("", base::verbatim(pod.error().message));
-    return Asked{*std::move(pod), runsOn};
+    return Asked{*std::move(pod), runsOn,
+                 api::remarksOnLaterFields(object.json, cluster.version())};
 }
 
 Json nodeJson(const NodeVerdict& node) {
@@ -117,6 +120,7 @@ base::Result<PodAnswer> answerAbout(const PodQuestion& question) {
     const api::Pod& pod = *asked->pod;
     cluster->leaveOut(pod);
     PodAnswer answer{asked->pod, cluster->decide(pod, question.scoring), cluster->remarks(pod)};
+    for (const api::Remark& remark : asked->remarks) answer.remarks.push_back(remark.says.text());
     if (!asked->runsOn.empty())
         answer.remarks.insert(answer.remarks.begin(),
                               "it is bound to " + asked->runsOn +

@@ -89,8 +89,9 @@ base::Result<Version> chosenVersion(std::string_view text) {
 }
 
 base::Sentence adviceToChoose(Version version) {
-    return {MAQUETA_TEXT("Refusals", "Kubernetes {version} accepts it: use --kubernetes-version "
-                                     "{version}, or choose that version in File > New"),
+    return {MAQUETA_TEXT("Refusals",
+                         "Kubernetes {version} accepts it: make a new cluster with "
+                         "--kubernetes-version {version}, or with that version in File > New"),
             {{"version", version.text()}}};
 }
 

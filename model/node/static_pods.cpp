@@ -85,7 +85,8 @@ api::PodStatus componentStatus(const StaticPod& of, const PodRecord& record, api
 
 } // namespace
 
-base::Result<base::Ref<const api::Pod>> staticPodOf(base::Json manifest, std::string_view node) {
+base::Result<base::Ref<const api::Pod>> staticPodOf(base::Json manifest, std::string_view node,
+                                                    api::Version version) {
     using api::codec::at;
     const Text name = api::codec::textAt(manifest, "metadata", "name");
     if (at(manifest, "kind") != "Pod" || name.empty() || !at(manifest, "spec").is_object())
@@ -95,7 +96,7 @@ base::Result<base::Ref<const api::Pod>> staticPodOf(base::Json manifest, std::st
     manifest["spec"]["nodeName"] = node;
     if (base::Json& list = manifest["spec"]["tolerations"]; list.is_null() || list.is_array())
         list.push_back({{"operator", "Exists"}, {"effect", "NoExecute"}});
-    const api::Outcome read = api::readNew(api::Kind::Pod, manifest);
+    const api::Outcome read = api::readNew(api::Kind::Pod, manifest, version);
     if (!read) return base::Error{read.failure().message.str()};
     const base::Ref<api::Pod> pod = api::mutableCopy(api::objectAs<api::Pod>(*read.object()));
     pod->meta.uid = hashOf(manifest);

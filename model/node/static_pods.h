@@ -3,6 +3,7 @@
 #pragma once
 
 #include "api/kinds/pod.h"
+#include "api/version.h"
 #include "base/result.h"
 
 namespace maqueta::node {
@@ -18,7 +19,8 @@ struct StaticPod {
 };
 
 // The pod is named after the node, and its uid is the manifest's hash.
-base::Result<base::Ref<const api::Pod>> staticPodOf(base::Json manifest, std::string_view node);
+base::Result<base::Ref<const api::Pod>> staticPodOf(base::Json manifest, std::string_view node,
+                                                    api::Version version);
 // Whether it came from staticPodOf(), and not from the API.
 bool isFromFile(const api::Pod& pod);
 

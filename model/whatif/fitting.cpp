@@ -3,6 +3,7 @@
 #include "api/admission/plugins.h"
 #include "api/admission/webhooks.h"
 #include "api/kinds/pod_rest.h"
+#include "api/registry/pod_strategy.h"
 #include "api/registry/registry.h"
 #include "api/view/manifests.h"
 #include "api/walk.h"
@@ -69,7 +70,8 @@ base::Ref<api::Pod> Fitting::takeManifests(const Workload& workload,
         api::ObjectRef made = admit({}, manifest);
         if (!made) return {};
         if (id == workload) {
-            // Admission of JSON drops requests at the pod's level, which a newer cluster counts.
+            // The pod is admitted later, so it must not have what admission has added.
+            api::registering::dropDisabledFields(server_.version, kind, manifest, nullptr);
             manifest["metadata"]["namespace"] = id.ns;
             manifest["metadata"]["uid"] = made->meta.uid.view();
             if (const auto whole = api::readKept(manifest)) made = *whole;

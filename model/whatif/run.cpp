@@ -2,6 +2,7 @@
 
 #include "api/codec/codec.h"
 #include "api/kinds/workloads/apps.h"
+#include "api/later_remarks.h"
 #include "api/selectors/node_place.h"
 #include "api/view/manifests.h"
 #include "cluster/world.h"
@@ -331,6 +332,11 @@ struct Run::State final : cluster::Observer {
                    answer.fit->afterwards.value_or(Room()).byPreemption == 0,
                MAQUETA_TEXT("WhatIf", "Further pods are placed by their requests, and preempt no "
                                       "other pod."));
+        for (const base::Json& manifest : plan.question.fitManifests)
+            for (const api::Remark& remark :
+                 api::remarksOnLaterFields(manifest, world.configuration().version()))
+                if (remark.keptBy)
+                    answer.assumed.push_back({"{remark}.", {}, {{"remark", remark.says}}});
     }
 
     // Spends the budget `events`. Returns true when done.

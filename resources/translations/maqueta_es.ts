@@ -12268,8 +12268,8 @@
         <translation>Maqueta simula de Kubernetes {oldest} a {newest}, no {version}</translation>
     </message>
     <message>
-        <source>Kubernetes {version} accepts it: use --kubernetes-version {version}, or choose that version in File &gt; New</source>
-        <translation>Kubernetes {version} lo acepta: usa --kubernetes-version {version}, o elige esa versión en Archivo &gt; Nuevo</translation>
+        <source>Kubernetes {version} accepts it: make a new cluster with --kubernetes-version {version}, or with that version in File &gt; New</source>
+        <translation>Kubernetes {version} lo acepta: crea un clúster nuevo con --kubernetes-version {version}, o con esa versión en Archivo &gt; Nuevo</translation>
     </message>
     <message>
         <source>The API has no record of this pod.</source>

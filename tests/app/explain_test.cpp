@@ -39,12 +39,13 @@ class ExplainTextTest : public QObject {
         QVERIFY(file.open(QIODevice::WriteOnly));
         QCOMPARE(file.write(text), text.size());
     }
-    QString explain(const QString& cpu, const QStringList& more = {}) const {
+    QString explain(const QString& cpu, const QStringList& more = {},
+                    const QByteArray& ofSpec = {}) const {
         write("pod.yaml",
               "apiVersion: v1\nkind: Pod\nmetadata: {name: next}\nspec:\n"
               "  priority: 100\n"
               "  containers:\n  - {name: c, image: 'x:1', resources: {requests: {cpu: " +
-                  cpu.toUtf8() + ", memory: 1Gi}}}\n");
+                  cpu.toUtf8() + ", memory: 1Gi}}}\n" + ofSpec);
         QProcess process;
         process.setWorkingDirectory(folder_.path());
         process.start(maqueta::tests::binaryPath("maqueta"),
@@ -67,6 +68,15 @@ private Q_SLOTS:
                                    podNamed("calm", "worker-2", "1500m")};
         write("dump.json",
               R"({"apiVersion": "v1", "kind": "List", "items": [)" + items.join(",") + "]}");
+    }
+
+    void aFieldThatTheClusterDropsDoesNotCount() {
+        const QByteArray huge = "  resources: {requests: {cpu: 500}}\n";
+        const QString dropped = explain("500m", {}, huge);
+        QVERIFY2(dropped.contains("goes to worker-2") && dropped.contains("1.32 drops resources"),
+                 qPrintable(dropped));
+        const QString kept = explain("500m", {"--kubernetes-version", "1.34"}, huge);
+        QVERIFY2(kept.contains("Insufficient cpu") && !kept.contains("drops"), qPrintable(kept));
     }
 
     void theRankingSaysWhatDecidesAndWhatIsEqualOnce() {

@@ -92,6 +92,12 @@ private Q_SLOTS:
         const QString written = deployed("--apply later.yaml");
         QVERIFY2(written.contains("cpu: 250m") && written.contains("data:1"), qPrintable(written));
     }
+    void aClusterThatHasRunKeepsItsVersion() {
+        QCOMPARE(start({"run", "--for", "40s", "--out", "idle.maqueta"}).status, 0);
+        const Ending ending = start({"run", "idle.maqueta", "--kubernetes-version", "1.36"});
+        QVERIFY2(ending.status > 0 && ending.errors.contains("its cluster has Kubernetes 1.32"),
+                 qPrintable(ending.errors));
+    }
     void aVersionThatIsNotSimulatedIsRefused() {
         for (const char* version : {"1.31", "1.99", "latest", "1.34x", ""}) {
             const Ending ending = start({"run", "--kubernetes-version", version});

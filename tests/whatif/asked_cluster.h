@@ -127,6 +127,10 @@ public:
         return *this;
     }
 
+    AskedCluster& ofVersion(const char* version) {
+        dump_.version = version;
+        return *this;
+    }
     AskedCluster& ofChosenKinds() {
         chosenKinds_ = true;
         return *this;

@@ -35,6 +35,7 @@ QString toldBy(const base::Result<whatif::Answer>& answer) {
     for (const whatif::FateCount& count : answer->fates)
         all += "\n" + std::to_string(count.pods) + " " + count.says.text();
     for (const whatif::Shortage& shortage : answer->shortages) all += "\n" + shortage.rest.text();
+    for (const base::Sentence& assumed : answer->assumed) all += "\n" + assumed.text();
     if (answer->fit) all += "\nlimit " + answer->fit->today.limit;
     return QString::fromStdString(all);
 }
@@ -301,9 +302,13 @@ webhooks:
          fitOfFile(pod + "  priorityClassName: high"),
          {"no PriorityClass with name high"}},
         {"it asks at the pod's level",
-         C(),
+         C().ofVersion("v1.34.1"),
          fitOfFile(pod + "  resources: {requests: {cpu: 2}}"),
          {"^4 more"}},
+        {"an older cluster drops that",
+         C(),
+         fitOfFile(pod + "  resources: {requests: {cpu: 500}}"),
+         {"limit pods", "Kubernetes 1.32 drops resources"}},
         {"it brings a quota",
          C(),
          fitOfFile(pod + "---\napiVersion: v1\nkind: ResourceQuota\nmetadata: {name: q}\nspec: "

@@ -1,5 +1,6 @@
 #include "api/codec/parts.h"
 #include "api/defaulting/defaults.h"
+#include "api/registry/pod_strategy.h"
 #include "api/registry/refusals.h"
 #include "api/registry/registry.h"
 #include "api/validation/validation.h"
@@ -17,6 +18,7 @@ Outcome readNew(Kind kind, const base::Json& json, Version version) {
     auto body = codec::readBody(json, {.expected = kind});
     if (!body) return badRequest(body.error().message);
     applyDefaults(kind, body->tree);
+    registering::dropDisabledFields(version, kind, body->tree, nullptr);
     ObjectRef object = codec::fromTree(kind, body->tree);
     if (info(kind).namespaced && object->meta.ns.empty()) {
         const base::Ref<Object> placed = object->copy();

@@ -52,7 +52,8 @@ std::string unreadChanges(const base::Json& manifest, const api::Pod& pod,
                           const base::Json& original) {
     if (manifest == original) return {};
     const base::Json now = unreadPartsOf(manifest, pod);
-    const base::Json before = unreadPartsOf(original, **node::staticPodOf(original, pod.nodeName));
+    const base::Json before =
+        unreadPartsOf(original, **node::staticPodOf(original, pod.nodeName, api::Version()));
     std::set<std::string> names;
     for (const base::Json* side : {&now, &before})
         for (const auto& item : side->items())
@@ -84,7 +85,8 @@ base::Sentence addManifest(const Machines& w, const Machine& machine, const std:
         manifest::parseYaml(content.read(), {}, manifest::YamlRoot::Map, &duplicates);
     if (!documents) return warn(invalid, documents.error().message);
     if (documents->empty()) return {};
-    const auto pod = node::staticPodOf(documents->front().json, machine.spec.name);
+    const auto pod =
+        node::staticPodOf(documents->front().json, machine.spec.name, w.configuration().version());
     if (!pod) return warn(invalid, pod.error().message);
     for (const Manifest& other : all)
         if (other.pod->key() == (*pod)->key())

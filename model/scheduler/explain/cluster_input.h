@@ -22,6 +22,7 @@ base::Result<base::Ref<const api::Pod>> readIncomingPod(const base::Json& json,
 class ClusterInput {
 public:
     explicit ClusterInput(api::Version version = {}) { listers_.version = version; }
+    api::Version version() const { return listers_.version; }
 
     // Kinds that no decision looks at are left out silently; two objects of one name are refused.
     base::Status add(const base::Json& object);
