@@ -120,7 +120,8 @@ base::Result<PodAnswer> answerAbout(const PodQuestion& question) {
     const api::Pod& pod = *asked->pod;
     cluster->leaveOut(pod);
     PodAnswer answer{asked->pod, cluster->decide(pod, question.scoring), cluster->remarks(pod)};
-    for (const api::Remark& remark : asked->remarks) answer.remarks.push_back(remark.says.text());
+    for (const api::Remark& remark : asked->remarks)
+        answer.remarks.push_back(remark.field + ": " + remark.says.text());
     if (!asked->runsOn.empty())
         answer.remarks.insert(answer.remarks.begin(),
                               "it is bound to " + asked->runsOn +

@@ -2,6 +2,7 @@
 
 #include "api/admission/plugins.h"
 #include "api/admission/webhooks.h"
+#include "api/codec/parts.h"
 #include "api/kinds/pod_rest.h"
 #include "api/registry/pod_strategy.h"
 #include "api/registry/registry.h"
@@ -71,6 +72,7 @@ base::Ref<api::Pod> Fitting::takeManifests(const Workload& workload,
         if (!made) return {};
         if (id == workload) {
             // The pod is admitted later, so it must not have what admission has added.
+            if (auto body = api::codec::readBody(manifest, {})) manifest = std::move(body->tree);
             api::registering::dropDisabledFields(server_.version, kind, manifest, nullptr);
             manifest["metadata"]["namespace"] = id.ns;
             manifest["metadata"]["uid"] = made->meta.uid.view();

@@ -332,11 +332,14 @@ struct Run::State final : cluster::Observer {
                    answer.fit->afterwards.value_or(Room()).byPreemption == 0,
                MAQUETA_TEXT("WhatIf", "Further pods are placed by their requests, and preempt no "
                                       "other pod."));
+        if (!answer.fit || answer.fit->today.limit == "admission") return;
         for (const base::Json& manifest : plan.question.fitManifests)
             for (const api::Remark& remark :
                  api::remarksOnLaterFields(manifest, world.configuration().version()))
                 if (remark.keptBy)
-                    answer.assumed.push_back({"{remark}.", {}, {{"remark", remark.says}}});
+                    answer.assumed.push_back({"{field}: {remark}.",
+                                              {{"field", remark.field}},
+                                              {{"remark", remark.says}}});
     }
 
     // Spends the budget `events`. Returns true when done.

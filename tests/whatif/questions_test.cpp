@@ -309,6 +309,11 @@ webhooks:
          C(),
          fitOfFile(pod + "  resources: {requests: {cpu: 500}}"),
          {"limit pods", "Kubernetes 1.32 drops resources"}},
+        {"a dropped volume has no mounts",
+         C(),
+         fitOfFile(pod + "  volumes: [{name: v, image: {reference: d}}]\n"
+                         "  initContainers: [{name: i, image: busybox, volumeMounts: null}]"),
+         {"limit pods", "spec.volumes[0].image: Kubernetes 1.32 drops"}},
         {"it brings a quota",
          C(),
          fitOfFile(pod + "---\napiVersion: v1\nkind: ResourceQuota\nmetadata: {name: q}\nspec: "
