@@ -37,11 +37,16 @@ const ProcessPicture* balancerOf(const Picture& now) {
 
 // Without a load balancer, a client calls its machine's own API server, or else the first.
 bool isCutFromApi(const Picture& now, std::uint32_t machine) {
-    const ProcessPicture* called = balancerOf(now);
-    if (!called) called = now.processOn(&now.machines[machine], ProcessKind::ApiServer);
+    if (const ProcessPicture* balancer = balancerOf(now))
+        return areCutApart(now, machine, balancer->machine);
+    const ProcessPicture* called = now.processOn(&now.machines[machine], ProcessKind::ApiServer);
     if (!called)
         called = base::findBy(now.processes, &ProcessPicture::kind, ProcessKind::ApiServer);
-    return called && areCutApart(now, machine, called->machine);
+    if (!called) return false;
+    const bool hasQuorum = now.machines[called->machine].on &&
+                           votersReachedFrom(now, called->machine) >= now.etcdQuorum;
+    return areCutApart(now, machine, called->machine) ||
+           (!hasQuorum && largestSide(now) >= now.etcdQuorum);
 }
 
 Sentence podsRunOn(const Picture& now) {

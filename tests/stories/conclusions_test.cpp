@@ -23,7 +23,8 @@ public:
 class Demonstration {
 public:
     Demonstration(int planes, int workers)
-        : world_(cluster::makeTopology(planes, workers, 0), {}, 1) {
+        : Demonstration(cluster::makeTopology(planes, workers, 0)) {}
+    explicit Demonstration(const cluster::Topology& topology) : world_(topology, {}, 1) {
         world_.runUntil(sim::Time{} + sim::seconds(40), heard_);
     }
     Picture picture() const { return cluster::pictureOf(world_); }
@@ -139,6 +140,16 @@ private Q_SLOTS:
                     .contains("made 1 node NotReady"));
         told.after(cluster::HealNetwork{}, 90);
         QCOMPARE(told.outcomeAfter(sim::seconds(30)), story::Outcome::Partly);
+    }
+
+    void withoutALoadBalancerKubectlNeedsTheFirstControlPlane() {
+        cluster::Topology direct = cluster::makeTopology(3, 1);
+        std::erase_if(direct.machines, [](const cluster::MachineSpec& machine) {
+            return machine.role == cluster::Role::LoadBalancer;
+        });
+        conclusions::Demonstration told(direct);
+        const cluster::CutNetwork cut{{"control-plane-1"}, {"control-plane-2", "control-plane-3"}};
+        QVERIFY(told.after(cut, 150).contains("your kubectl is cut off"));
     }
 
     void nobodyWaitsForANodeThatIsStillBehindACut() {
