@@ -167,8 +167,7 @@ class FaultsTest : public QObject {
     }
     void undoAll() {
         stage_.session().undoTo(0);
-        QTRY_VERIFY_WITH_TIMEOUT(std::all_of(stage_.now().edits.begin(), stage_.now().edits.end(),
-                                             [](const app::EditInfo& e) { return e.undone; }),
+        QTRY_VERIFY_WITH_TIMEOUT(std::ranges::all_of(stage_.now().edits, &app::EditInfo::undone),
                                  waitMs);
         QTRY_COMPARE_WITH_TIMEOUT(faults(), 0U, waitMs);
     }

@@ -172,10 +172,9 @@ void FilesPage::edit(const ObjectReference& machine, const QString& path, const 
 bool FilesPage::eventFilter(QObject*, QEvent* event) {
     if (!editing_) return false;
     if (event->type() == QEvent::KeyPress) return takeEditorKey(*static_cast<QKeyEvent*>(event));
+    if (event->type() != QEvent::ShortcutOverride) return false;
     const auto* key = static_cast<QKeyEvent*>(event);
-    if (event->type() == QEvent::ShortcutOverride &&
-        (key->key() == Qt::Key_Escape || key->matches(QKeySequence::Save)))
-        event->accept();
+    if (key->key() == Qt::Key_Escape || key->matches(QKeySequence::Save)) event->accept();
     return false;
 }
 
