@@ -18,7 +18,7 @@ bool reaches(const cluster::Picture& now, std::uint32_t from, const cluster::Pro
 // The most voting members of etcd that reach each other.
 std::size_t largestSide(const cluster::Picture& now);
 
-// Whether a split of the network has kubectl on the other side than the load balancer.
+// Whether kubectl is cut off from what it calls, or its only API server has lost etcd's majority.
 bool isKubectlCutOff(const cluster::Picture& now);
 // "This is still broken: …", for a picture with a fault.
 base::Sentence firstFault(const cluster::Picture& now);
