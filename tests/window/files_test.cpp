@@ -163,6 +163,16 @@ private Q_SLOTS:
     }
 
     // A number says nothing: the run that had it before is gone.
+    void keptWorkKnowsAFileThatHadARelativePath() {
+        const QTemporaryDir folder;
+        app::Autosave autosave(folder.path());
+        autosave.setDocument("lab.maqueta");
+        const QString copy = autosave.nameAside();
+        write(copy, 5);
+        autosave.keptAside(copy);
+        QCOMPARE(autosave.kept().at(0).document, QDir::current().filePath("lab.maqueta"));
+    }
+
     void aCopyOfARunWithTheSameNumberIsFound() {
         stage_.open();
         const QString copy = QStringLiteral("%1/autosave-%2.maqueta")

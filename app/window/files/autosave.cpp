@@ -42,8 +42,9 @@ Autosave::Autosave(const QString& folder) : folder_(folder.toStdString()), own_(
 }
 
 void Autosave::setDocument(const QString& path) {
-    document_ = path;
-    own_.setDocument(path.toStdString());
+    // The next run may start in another folder.
+    document_ = path.isEmpty() ? path : QFileInfo(path).absoluteFilePath();
+    own_.setDocument(document_.toStdString());
 }
 
 QString Autosave::nameAside() const {
