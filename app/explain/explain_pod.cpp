@@ -74,7 +74,7 @@ base::Result<Asked> readPod(const PodQuestion& question, const scheduler::Cluste
         return (*objects)[1].errorAt("", {"there is more than one object; one Pod is needed"});
     const std::string runsOn = unbind(object.json);
     auto pod = cluster.admit(object.json);
-    if (!pod) return object.errorAt("", base::verbatim(pod.error().message));
+    if (!pod) return object.errorAt("", base::sentenceOf(pod.error()));
     return Asked{*std::move(pod), runsOn,
                  api::remarksOnLaterFields(object.json, cluster.version())};
 }

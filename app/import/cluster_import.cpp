@@ -44,8 +44,8 @@ base::Result<document::Document> documentOfCluster(dump::Reading reading,
                              flaw.file, flaw.line, flaw.column);
     }
     const std::string now = sim::rfc3339(sim::fromUnixSeconds(std::time(nullptr)));
-    return dump::importDump(std::move(reading.dump),
-                            {source.name(), now.substr(0, now.find('T')), progress});
+    return dump::importDump(std::move(reading.dump), {source.name(), now.substr(0, now.find('T')),
+                                                      progress, source.version});
 }
 
 } // namespace maqueta::app

@@ -16,6 +16,7 @@ namespace maqueta::app {
 struct ClusterSource {
     std::vector<std::string> paths = {};
     std::string context = {};
+    std::optional<api::Version> version = {}; // to simulate, instead of the cluster's own
 
     std::string name() const; // Without folders: "production.json".
 };

@@ -28,6 +28,8 @@ pass it to `maqueta whatif`. The simulation is a copy, so the real cluster never
                    The limits are 1 GiB unpacked and 500,000 objects
   --context NAME   read the cluster of this kubeconfig context with your own kubectl
   --out FILE       the simulation file to write, such as production.maqueta
+  --kubernetes-version V
+                   simulate this version instead of the cluster's own
 
 The values of Secrets are dropped as they are read. ConfigMaps and the environment variables of
 containers are kept. Anything that is missing or assumed is listed on standard error.
@@ -86,13 +88,17 @@ int importInto(const ClusterSource& source, const std::string& out) {
 } // namespace
 
 int importCommand(const std::vector<std::string>& words) {
-    const auto arguments = Arguments::parse(words, {{"--out"}, {"--context"}, {"--help", false}});
+    const auto arguments = Arguments::parse(
+        words, {{"--out"}, {"--context"}, {"--kubernetes-version"}, {"--help", false}});
     if (!arguments) return complainUsage("import", arguments.error().message);
     if (arguments->has("--help")) {
         print(stdout, importHelp, contextCommand("NAME").c_str());
         return success;
     }
-    const ClusterSource source{arguments->positional(), arguments->value("--context").value_or("")};
+    const auto options = inputOptions(*arguments);
+    if (!options) return complainUsage("import", options.error().message);
+    const ClusterSource source{arguments->positional(), arguments->value("--context").value_or(""),
+                               options->version};
     if (source.paths.empty() == source.context.empty())
         return complainUsage("import", "name either a DUMP or --context NAME");
     const std::string out = arguments->value("--out").value_or("");

@@ -29,7 +29,7 @@ window, - is standard input.
   --api-versions VERSION   a further API version that a chart sees; can be repeated
   --enable-helm            let a kustomization run helm, which may download charts
   --kubernetes-version V   of a new cluster, %s to %s. By default the oldest, and in the window
-                           the newest
+                           the newest. A dump has its own
 )";
     std::fputs(help, stdout);
     std::printf(ofInput, api::Version().text().c_str(), api::newestVersion().text().c_str());

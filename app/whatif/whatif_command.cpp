@@ -40,6 +40,7 @@ FILE is a simulation file, or any dump that `maqueta import` reads. FILE is not 
   --fit POD.yaml            do the same for a new Pod or workload in a file
   --scoring S               the scheduler's scoring strategy: LeastAllocated, MostAllocated or
                             RequestedToCapacityRatio (default: that of FILE, or the first)
+  --kubernetes-version V    simulate this version instead of the dump's own
   --weak-spots              try node losses, drains and full nodes, and rank them by their impact
   --try-remedies            also apply each suggested fix to a copy, and report whether it helps
   --remedies OUT.yaml       save the suggested fixes as manifests; review them before you apply them
@@ -130,8 +131,9 @@ base::Result<whatif::Question> questionIn(const Arguments& arguments) {
     return question;
 }
 
-base::Status readFitFile(const std::string& path, whatif::Question& question) {
-    const ManifestInput input = readInput({path}, {});
+base::Status readFitFile(const std::string& path, const InputOptions& options,
+                         whatif::Question& question) {
+    const ManifestInput input = readInput({path}, options);
     printWarnings(input.warnings);
     if (!input.objects) return input.objects.error();
     auto asked = whatif::fitQuestion(*input.objects);
@@ -181,9 +183,9 @@ std::string faultOfOutputs(const Arguments& arguments, bool canReport) {
     return {};
 }
 
-base::Result<HeadlessPlan> documentOrDump(const std::string& file) {
+base::Result<HeadlessPlan> documentOrDump(const std::string& file, const InputOptions& options) {
     if (!manifest::endsIn(file, {".maqueta", ".svg", ".png"})) {
-        const ClusterSource source{.paths = {file}};
+        const ClusterSource source{.paths = {file}, .version = options.version};
         auto reading = readCluster(source);
         // An error without a line number means that the whole file has the wrong format.
         if (reading && reading->dump.objects.empty() && reading->files.size() == 1 &&
@@ -205,6 +207,7 @@ base::Result<HeadlessPlan> documentOrDump(const std::string& file) {
     }
     HeadlessInput input;
     input.file = file;
+    input.options = options;
     return planHeadless(input);
 }
 
@@ -250,6 +253,7 @@ int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport
                                                     {"--add"},
                                                     {"--fit"},
                                                     {"--scoring"},
+                                                    {"--kubernetes-version"},
                                                     {"--weak-spots", false},
                                                     {"--try-remedies", false},
                                                     {"--remedies"},
@@ -266,6 +270,8 @@ int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport
     if (arguments->has("--scoring") && !scoring)
         return complainUsage(
             "whatif", "--scoring is LeastAllocated, MostAllocated or RequestedToCapacityRatio");
+    const auto options = inputOptions(*arguments);
+    if (!options) return complainUsage("whatif", options.error().message);
     auto question = questionIn(*arguments);
     if (!question) return complainUsage("whatif", question.error().message);
     if (arguments->positional().size() != 1 || arguments->positional().front().empty())
@@ -279,10 +285,10 @@ int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport
         return complainUsage("whatif", fault);
 
     if (const auto path = arguments->value("--fit"); path && !question->fit)
-        if (const base::Status read = readFitFile(*path, *question); !read)
+        if (const base::Status read = readFitFile(*path, *options, *question); !read)
             return complain(read.error(), workFailed);
     const std::string& file = arguments->positional().front();
-    auto plan = documentOrDump(file);
+    auto plan = documentOrDump(file, *options);
     if (!plan) return complain(plan.error(), workFailed);
     const std::shared_ptr<const document::Origin> origin = plan->document.origin;
     auto history = beginHistory(*plan);

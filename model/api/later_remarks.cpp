@@ -66,8 +66,7 @@ std::vector<Remark> remarksOnLaterFields(const Json& object, std::optional<Versi
                                  simulatedLaterFields))
             remarks.push_back(
                 {later.path,
-                 {MAQUETA_TEXT("Treatment",
-                               "{field} is stored, and nothing acts on it in this model"),
+                 {MAQUETA_TEXT("Treatment", "{field} is stored, and its effect is not simulated"),
                   {{"field", later.field->name}}}});
     }
     // All versions have this field, for sidecars.
@@ -78,11 +77,13 @@ std::vector<Remark> remarksOnLaterFields(const Json& object, std::optional<Versi
     return remarks;
 }
 
-Version versionThatKeeps(const Json& object, Version accepting) {
-    Version keeping = accepting;
-    for (const Remark& remark : remarksOnLaterFields(object, accepting))
-        keeping = std::max(keeping, remark.keptBy.value_or(accepting));
-    return keeping;
+std::optional<Version> laterVersionThatKeeps(const Json& object, Version own,
+                                             const std::function<bool(Version)>& accepts) {
+    const auto isDropped = [](const Remark& remark) { return remark.keptBy.has_value(); };
+    return laterVersionThat(own, [&](Version later) {
+        return accepts(later) &&
+               std::ranges::none_of(remarksOnLaterFields(object, later), isDropped);
+    });
 }
 
 } // namespace maqueta::api

@@ -5,6 +5,7 @@
 #include "api/treatment.h"
 #include "api/version.h"
 
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -12,7 +13,9 @@ namespace maqueta::api {
 
 // remarksOn() includes these.
 std::vector<Remark> remarksOnLaterFields(const base::Json& object, std::optional<Version> sentTo);
-// The oldest version from `accepting` on that drops none of the fields that any version keeps.
-Version versionThatKeeps(const base::Json& object, Version accepting);
+// The oldest version after `own` that `accepts` the object, and drops no field of it that another
+// version keeps.
+std::optional<Version> laterVersionThatKeeps(const base::Json& object, Version own,
+                                             const std::function<bool(Version)>& accepts);
 
 } // namespace maqueta::api

@@ -25,7 +25,7 @@ constexpr char notForAdministrator[] =
     MAQUETA_TEXT("Treatment", "roles judge only pods, tokens of accounts and kubectl --as");
 constexpr char noWebhook[] = MAQUETA_TEXT(
     "Treatment",
-    "no webhook is called, but one that fails closed refuses requests while it has no ready pod");
+    "no webhook is called, but one that cannot be reached may delay or refuse requests");
 constexpr char endlessStorage[] =
     MAQUETA_TEXT("Treatment", "storage drivers never run out of room");
 constexpr char noLimits[] = MAQUETA_TEXT("Treatment", "the API server takes all requests alike");

@@ -90,7 +90,7 @@ base::Result<Version> chosenVersion(std::string_view text) {
 
 base::Sentence adviceToChoose(Version version) {
     return {MAQUETA_TEXT("Refusals",
-                         "Kubernetes {version} accepts it: make a new cluster with "
+                         "Kubernetes {version} accepts it: start again with "
                          "--kubernetes-version {version}, or with that version in File > New"),
             {{"version", version.text()}}};
 }

@@ -81,7 +81,9 @@ base::Result<document::Document> importDump(Dump dump, const ImportOptions& opti
     history::SavePoint begin;
     begin.reason = history::BeginReason::Imported;
     document.settings.values = placeServices(objects, origin);
-    if (const auto dumped = api::versionIn(origin.version)) {
+    if (options.version) {
+        document.settings.version = *options.version;
+    } else if (const auto dumped = api::versionIn(origin.version)) {
         document.settings.version = api::nearestVersion(*dumped);
         if (document.settings.version != *dumped)
             origin.assumed.push_back(

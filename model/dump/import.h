@@ -16,6 +16,7 @@ struct ImportOptions {
     std::string date = {};
     // Called with the share done, from 0 to 1. Returning false cancels.
     std::function<bool(double done)> progress = {};
+    std::optional<api::Version> version = {}; // instead of the dump's
 };
 
 // Fails when the dump has no node, and when it is cancelled. The document has an Origin, which also

@@ -5,13 +5,13 @@
 #include "api/custom/writes.h"
 #include "api/discovery.h"
 #include "api/later_remarks.h"
+#include "api/system_objects.h"
 #include "api/treatment.h"
 #include "api/view/cluster_view.h"
 #include "base/strings.h"
 #include "kubectl/kubectl_apply.h"
 
 #include <algorithm>
-#include <array>
 
 namespace maqueta::cluster {
 namespace {
@@ -19,9 +19,6 @@ namespace {
 using api::Kind;
 using api::Versioned;
 using base::Json;
-
-constexpr std::array<std::string_view, 4> everyClustersNamespaces = {
-    "default", "kube-system", "kube-public", "kube-node-lease"};
 
 // The field that the first cause of a refusal names.
 std::string fieldOf(const api::Failure& failure) {
@@ -52,11 +49,11 @@ Versioned DryRun::find(Kind kind, std::string_view ns, std::string_view name) co
 std::optional<Refusal> DryRun::apply(const KubectlRequest& request) {
     std::optional<Refusal> refusal = applyOnce(request);
     if (!refusal) return refusal;
-    refusal->acceptedBy = api::laterVersionThat(version_, [&](api::Version version) {
+    const Json& sent = api::codec::valueOf(request.json);
+    refusal->acceptedBy = api::laterVersionThatKeeps(sent, version_, [&](api::Version version) {
         DryRun trial = *this;
         trial.version_ = version;
-        return api::versionThatKeeps(api::codec::valueOf(request.json), version) == version &&
-               !trial.applyOnce(request);
+        return !trial.applyOnce(request);
     });
     return refusal;
 }
@@ -82,7 +79,7 @@ std::optional<Refusal> DryRun::applyOnce(const KubectlRequest& request) {
 
     const bool namespaced = custom ? custom->namespaced : api::info(request.kind).namespaced;
     const base::Text ns = namespaced ? request.ns : base::Text();
-    const bool ownsNamespaces = base::isAmong(ns.view(), everyClustersNamespaces);
+    const bool ownsNamespaces = base::isAmong(ns.view(), api::systemNamespaces);
     if (runs_ && !ns.empty() && !ownsNamespaces && !find(Kind::Namespace, {}, ns))
         return Refusal{"metadata.namespace", "namespaces \"" + ns.str() + "\" not found"};
 

@@ -4,6 +4,7 @@
 #include "api/admission/webhooks.h"
 #include "api/codec/parts.h"
 #include "api/kinds/pod_rest.h"
+#include "api/later_remarks.h"
 #include "api/registry/pod_strategy.h"
 #include "api/registry/registry.h"
 #include "api/view/manifests.h"
@@ -115,8 +116,17 @@ api::ObjectRef Fitting::admit(const api::ObjectRef& pod, const base::Json& manif
     const api::Outcome outcome = manifest.is_null()
                                      ? api::prepareCreate(context, pod)
                                      : api::prepareCreate(context, api::kindOf(manifest), manifest);
-    if (!outcome) stop("admission", outcome.failure().message.str());
-    return outcome.object();
+    if (outcome) return outcome.object();
+    std::string why = outcome.failure().message.str();
+    const auto accepts = [&](api::Version version) {
+        context.version = version;
+        return bool(api::prepareCreate(context, api::kindOf(manifest), manifest));
+    };
+    if (!manifest.is_null())
+        if (const auto later = api::laterVersionThatKeeps(manifest, server_.version, accepts))
+            why = api::withAdviceToChoose(*later, base::verbatim(why)).text();
+    stop("admission", std::move(why));
+    return {};
 }
 
 bool Fitting::payQuotas(const api::ObjectRef& object) {

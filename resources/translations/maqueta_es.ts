@@ -6564,8 +6564,8 @@
         <translation>No se ejecuta ningún operador para {count} {count|grupo|grupos} de recursos personalizados: {names}.</translation>
     </message>
     <message>
-        <source>{count} {count|webhook is|webhooks are} not called. A webhook refuses requests only while it fails closed and has no ready pod: {names}.</source>
-        <translation>No se llama a {count} {count|webhook|webhooks}. Un webhook solo rechaza peticiones mientras su failurePolicy es Fail y no tiene ningún pod listo: {names}.</translation>
+        <source>{count} {count|webhook is|webhooks are} not called. A webhook that cannot be reached may delay requests, and refuses them if it fails closed: {names}.</source>
+        <translation>No se llama a {count} {count|webhook|webhooks}. Un webhook inaccesible puede retrasar las peticiones, y las rechaza si su failurePolicy es Fail: {names}.</translation>
     </message>
     <message>
         <source>New pods of these workloads get what admission gave to their pods in the dump: {names}.</source>
@@ -12268,8 +12268,8 @@
         <translation>Maqueta simula de Kubernetes {oldest} a {newest}, no {version}</translation>
     </message>
     <message>
-        <source>Kubernetes {version} accepts it: make a new cluster with --kubernetes-version {version}, or with that version in File &gt; New</source>
-        <translation>Kubernetes {version} lo acepta: crea un clúster nuevo con --kubernetes-version {version}, o con esa versión en Archivo &gt; Nuevo</translation>
+        <source>Kubernetes {version} accepts it: start again with --kubernetes-version {version}, or with that version in File &gt; New</source>
+        <translation>Kubernetes {version} lo acepta: vuelve a empezar con --kubernetes-version {version}, o con esa versión en Archivo &gt; Nuevo</translation>
     </message>
     <message>
         <source>The API has no record of this pod.</source>
@@ -17064,8 +17064,8 @@
 <context>
     <name>Treatment</name>
     <message>
-        <source>no webhook is called, but one that fails closed refuses requests while it has no ready pod</source>
-        <translation>no se llama a ningún webhook, pero uno con failurePolicy Fail rechaza peticiones mientras no tiene ningún pod listo</translation>
+        <source>no webhook is called, but one that cannot be reached may delay or refuse requests</source>
+        <translation>no se llama a ningún webhook, pero uno inaccesible puede retrasar o rechazar peticiones</translation>
     </message>
     <message>
         <source>the API server takes all requests alike</source>
@@ -17244,8 +17244,8 @@
         <translation>Kubernetes {version} descarta {field} de forma predeterminada</translation>
     </message>
     <message>
-        <source>{field} is stored, and nothing acts on it in this model</source>
-        <translation>{field} se guarda, y nada actúa sobre él en este modelo</translation>
+        <source>{field} is stored, and its effect is not simulated</source>
+        <translation>{field} se guarda, y su efecto no se simula</translation>
     </message>
 </context>
 <context>

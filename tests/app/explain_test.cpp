@@ -79,6 +79,14 @@ private Q_SLOTS:
         QVERIFY2(kept.contains("Insufficient cpu") && !kept.contains("drops"), qPrintable(kept));
     }
 
+    void aRefusalNamesTheVersionThatAcceptsThePod() {
+        const QByteArray search = "  dnsConfig: {searches: [_sip.example.org]}\n";
+        QVERIFY(explain("500m", {}, search).contains("--kubernetes-version 1.33"));
+        QVERIFY(explain("500m", {"--kubernetes-version", "1.33"}, search).contains("goes to"));
+        const QString wrong = explain("500m", {}, "  dnsPolicy: Maybe\n");
+        QVERIFY(wrong.startsWith("failed") && !wrong.contains("--kubernetes-version"));
+    }
+
     void theRankingSaysWhatDecidesAndWhatIsEqualOnce() {
         QCOMPARE(explain("500m"),
                  QStringLiteral(

@@ -306,6 +306,17 @@ private Q_SLOTS:
         QCOMPARE(cpuOf(replacePods(run).at(0)), 10);
     }
 
+    void aResizeAtThePodsLevelIsNoInjection() {
+        Objects objects = dumpAfter({{workload(Kind::Deployment)}}, [](Json& spec) {
+            spec["resources"]["requests"]["cpu"] = "1500m";
+        });
+        for (Json& object : objects)
+            if (object["kind"] == "Pod") object["metadata"]["generation"] = 2;
+        history::History run = reopened(std::move(objects), "v1.36.0");
+        QCOMPARE(cpuOf(viewOf(run).all<api::Pod>("default", "web").at(0)), 1500);
+        QCOMPARE(cpuOf(replacePods(run).at(0)), 10);
+    }
+
     void anImportHasTheDumpsVersionOrSaysWhichItHas() {
         const Objects objects = dumpAfter({});
         const auto imported = [&](const char* version) {
@@ -319,6 +330,8 @@ private Q_SLOTS:
         QCOMPARE(imported("v1.29.2+k3s1"), "1.32, the nearest");
         QCOMPARE(imported("v1.80.0"), api::newestVersion().text() + ", the nearest");
         QCOMPARE(imported(""), "1.32");
+        const auto chosen = dump::importDump({objects, "v1.33.0"}, {.version = api::Version{35}});
+        QCOMPARE(chosen->settings.version.text(), "1.35");
     }
 
     void aDamagedAnnotationDoesNoHarm() {

@@ -125,6 +125,8 @@ private Q_SLOTS:
         const std::string bytes = packed({{"x/a.yaml", node("a")},
                                           {"x/y/hard.yaml", "=>x/a.yaml"},
                                           {"x/soft.yaml", "->a.yaml"},
+                                          {"x/data", node("b")},
+                                          {"x/b.yaml", "->data"},
                                           {"x/far.yaml", "->../../b.yaml"}},
                                          "ustar");
         base::ArchiveReader archive(bytes, [](std::uint64_t) { return true; });

@@ -24,6 +24,7 @@ private Q_SLOTS:
     void objectsBecomeWhatThisVersionServes();
     void noValueOfASecretStays();
     void aFolderHasEachObjectOnceAndItsNewestCopy();
+    void theApiServerMayBeNewerThanTheKubelets();
     void ofSeveralSnapshotsOnlyTheNewestIsRead();
     void aFlawSaysWhereItIs();
     void whatIsAboveTheLimitsOrCancelledIsRefused();
@@ -319,6 +320,22 @@ void ReaderTest::aFolderHasEachObjectOnceAndItsNewestCopy() {
     QCOMPARE(namesIn(*reading), "Node/a Pod/web");
     QVERIFY(reading->dump.objects[1]["metadata"]["resourceVersion"] == "10");
     QCOMPARE(reading->dump.version, string("v1.29.4+k3s1"));
+}
+
+void ReaderTest::theApiServerMayBeNewerThanTheKubelets() {
+    write("upgraded.yaml", R"(apiVersion: v1
+kind: Node
+metadata: {name: a}
+status: {nodeInfo: {kubeletVersion: v1.33.1}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: kube-apiserver-a, namespace: kube-system}
+spec: {containers: [{name: c, image: "images.example:5000/kube-apiserver:v1.34.3@sha256:00"}]}
+)");
+    const auto reading = app::readDumpFiles({folder_.filePath("upgraded.yaml").toStdString()});
+    QVERIFY(reading.ok());
+    QCOMPARE(reading->dump.version, std::string("v1.34.3"));
 }
 
 void ReaderTest::ofSeveralSnapshotsOnlyTheNewestIsRead() {

@@ -100,6 +100,41 @@ private Q_SLOTS:
         QCOMPARE(verdict.nodes.size(), std::size_t{1});
     }
 
+    void admissionSeesTheClustersObjects() {
+        const auto cluster = clusterOf(Json::parse(R"([
+            {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default",
+             "labels": {"pod-security.kubernetes.io/enforce": "restricted"},
+             "annotations": {"openshift.io/node-selector": "team=a"}}},
+            {"apiVersion": "v1", "kind": "LimitRange",
+             "metadata": {"name": "usual", "namespace": "default"},
+             "spec": {"limits": [{"type": "Container", "defaultRequest": {"cpu": "300m"}}]}},
+            {"apiVersion": "node.k8s.io/v1", "kind": "RuntimeClass", "metadata": {"name": "vm"},
+             "handler": "vm", "overhead": {"podFixed": {"cpu": "250m"}}}])")
+                                           .get<std::vector<Json>>());
+        const auto admitted = cluster.admit(pod("web", {}, {{"runtimeClassName", "vm"}}));
+        QVERIFY(admitted.ok());
+        QCOMPARE(api::podRequests(*(*admitted)->spec).milliCpu(), 550);
+        const auto remarks = cluster.remarks(**admitted);
+        QCOMPARE(remarks.size(), std::size_t{2});
+        QVERIFY(remarks[0].find("violates PodSecurity") != std::string::npos);
+        QVERIFY(remarks[1].find("node selector of the namespace") != std::string::npos);
+    }
+
+    void aPodThatShrinksKeepsItsRoomUntilItHasShrunk() {
+        Json shrinking = pod("old", "n"), next = pod("next");
+        shrinking["metadata"]["generation"] = 2;
+        shrinking["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "1";
+        next["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "2";
+        const auto fitsBeside = [&](const char* cpu) {
+            Json& status = shrinking["status"]["containerStatuses"][0];
+            status["name"] = "c";
+            status["resources"]["requests"]["cpu"] = cpu;
+            return decide({node("n"), shrinking}, next).nodes.at(0).status.ok();
+        };
+        QVERIFY(!fitsBeside("3"));
+        QVERIFY(fitsBeside("1"));
+    }
+
     void whatMeansNothingHereIsRemarked() {
         const auto cluster = clusterOf(
             {node("n"),
@@ -116,6 +151,8 @@ private Q_SLOTS:
 
         json["metadata"]["namespace"] = "nowhere";
         QCOMPARE_TEXT(cluster.admit(json).error().message, "namespaces \"nowhere\" not found");
+        json["metadata"]["namespace"] = "kube-system";
+        QVERIFY(cluster.admit(json).ok());
     }
 
     void aPriorityClassOfTheClusterGivesThePodItsPriority() {

@@ -309,6 +309,10 @@ webhooks:
          C(),
          fitOfFile(pod + "  resources: {requests: {cpu: 500}}"),
          {"limit pods", "Kubernetes 1.32 drops resources"}},
+        {"a later cluster accepts it",
+         C(),
+         fitOfFile(pod + "  dnsConfig: {searches: [_sip.example.org]}"),
+         {"limit admission", "--kubernetes-version 1.33"}},
         {"a dropped volume has no mounts",
          C(),
          fitOfFile(pod + "  volumes: [{name: v, image: {reference: d}}]\n"

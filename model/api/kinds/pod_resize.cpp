@@ -45,9 +45,10 @@ sim::Cow<PodSpec> allocatedSpecOf(const Pod& pod) {
 
 ResourceList podRequests(const Pod& pod, const ResourceList& leastOfContainer) {
     ResourceList asked = podRequests(*pod.spec, leastOfContainer);
-    if (!isResizePending(pod)) return asked;
+    if (!isResizing(pod)) return asked;
     ResourceList requests = podRequests(*allocatedSpecOf(pod), leastOfContainer);
-    if (findCondition(pod.status.conditions, resizePending)->reason == "Infeasible")
+    if (isResizePending(pod) &&
+        findCondition(pod.status.conditions, resizePending)->reason == "Infeasible")
         return requests;
     for (const auto& [name, amount] : asked)
         if (const base::Quantity* has = requests.find(name); !has || *has < amount)

@@ -394,10 +394,9 @@ WritePlan ApiServer::planChange(const Operation& op, sim::Time now) {
         if (sent.is_object()) // A patch names no kind.
             sent.update(
                 {{"apiVersion", request.apiVersion.view()}, {"kind", info(request.kind).name}});
-        const auto later = laterVersionThat(options_.version, [&](Version version) {
+        const auto later = laterVersionThatKeeps(sent, options_.version, [&](Version version) {
             about.version = version;
-            return versionThatKeeps(sent, version) == version &&
-                   planBody(op, about).act != WritePlan::Act::Refuse;
+            return planBody(op, about).act != WritePlan::Act::Refuse;
         });
         if (later) warnings.push_back("[model] " + adviceToChoose(*later).text());
     }

@@ -54,9 +54,9 @@ public:
         resized_ = mayBeResized(&pod) && !hooked_;
         compareContainers("initContainers");
         compareContainers("containers");
-        for (const char* field :
-             {"resources", "priorityClassName", "runtimeClassName", "hostNetwork",
-              "topologySpreadConstraints", "terminationGracePeriodSeconds"})
+        if (!resized_) compare({"resources"});
+        for (const char* field : {"priorityClassName", "runtimeClassName", "hostNetwork",
+                                  "topologySpreadConstraints", "terminationGracePeriodSeconds"})
             compare({field});
         if (!real_.contains("runtimeClassName")) compare({"overhead"});
         compareMap({"nodeSelector"});

@@ -49,11 +49,12 @@ void listNotModelled(Objects& objects, document::Origin& origin) {
            MAQUETA_TEXT("Import", "No operator runs for {count} {count|group|groups} of custom "
                                   "resources: {names}."),
            operators);
-    tellOf(list,
-           MAQUETA_TEXT("Import",
-                        "{count} {count|webhook is|webhooks are} not called. A webhook refuses "
-                        "requests only while it fails closed and has no ready pod: {names}."),
-           webhooks);
+    tellOf(
+        list,
+        MAQUETA_TEXT("Import",
+                     "{count} {count|webhook is|webhooks are} not called. A webhook that cannot be "
+                     "reached may delay requests, and refuses them if it fails closed: {names}."),
+        webhooks);
     tellOf(list,
            MAQUETA_TEXT("Import", "{count} {count|autoscaler keeps its|autoscalers keep their} "
                                   "number of pods, because a dump has no metrics: {names}."),

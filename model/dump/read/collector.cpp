@@ -60,6 +60,18 @@ std::array<unsigned, 3> numbersOfVersion(std::string_view version) {
     return numbers;
 }
 
+// Of a node's kubelet or of an API server's pod, which is upgraded first. Empty for other objects.
+std::string versionShownBy(const Json& object) {
+    const Json* containers = memberAt(object, {"spec", "containers"});
+    if (!containers || !containers->is_array() || containers->empty() ||
+        textAt(object, "metadata", "namespace") != "kube-system")
+        return std::string(textAt(object, "status", "nodeInfo", "kubeletVersion"));
+    const std::string image(textAt(containers->front(), "image"));
+    const std::string tagged = image.substr(0, image.find('@'));
+    return base::contains(tagged, "/kube-apiserver:v1.") ? tagged.substr(tagged.rfind(':') + 1)
+                                                         : "";
+}
+
 } // namespace
 
 ItemType typeOfItems(const Json& list) {
@@ -353,8 +365,8 @@ Reading Collector::finish(bool hasSnapshot) && {
     if (!out_.dump.version.empty()) return std::move(out_);
     std::string newest;
     for (const Json& object : out_.dump.objects) {
-        const std::string kubelet(textAt(object, "status", "nodeInfo", "kubeletVersion"));
-        if (numbersOfVersion(kubelet) > numbersOfVersion(newest)) newest = kubelet;
+        const std::string shown = versionShownBy(object);
+        if (numbersOfVersion(shown) > numbersOfVersion(newest)) newest = shown;
     }
     out_.dump.version = base::excerpt(newest);
     return std::move(out_);

@@ -236,12 +236,12 @@ private:
             bytes_ += bytes.size();
         std::set<std::string> inside;
         while (const auto file = reader.nextFile()) {
-            if (isNamedAsText(file->path)) inside.insert(normalPath(file->path));
             const std::string path = name + "/" + base::validUtf8(file->path);
             std::string content = reader.readUpTo(formSampleBytes);
             if (!mayHoldObjects(file->path, content)) {
                 if (count(1, name)) collector_.passOver(path);
             } else if (fits(file->size, name)) {
+                inside.insert(normalPath(file->path));
                 while (content.size() <= mostDumpBytes - bytes_) {
                     const std::string piece = reader.readUpTo(0);
                     if (piece.empty()) break;

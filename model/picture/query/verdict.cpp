@@ -25,7 +25,7 @@ scheduler::ClusterInput readStore(const World& world) {
     };
     take(api::Kind::Node);
     take(api::Kind::Pod);
-    take(api::Kind::PriorityClass);
+    for (const api::Kind kind : scheduler::ClusterInput::admissionKinds) take(kind);
     for (const api::Kind kind : scheduler::Listers::kinds) take(kind);
     return cluster;
 }

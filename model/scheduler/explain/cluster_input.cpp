@@ -1,8 +1,11 @@
 #include "scheduler/explain/cluster_input.h"
 
 #include "api/admission/chain.h"
+#include "api/later_remarks.h"
 #include "api/registry/registry.h"
+#include "api/system_objects.h"
 #include "api/validation/field_error.h"
+#include "api/view/not_modelled.h"
 #include "base/strings.h"
 #include "scheduler/explain/input_checks.h"
 
@@ -31,6 +34,30 @@ bool isListed(api::Kind kind) {
     return base::isAmong(kind, Listers::kinds);
 }
 
+// A dump may leave out all namespaces, or those that every cluster has.
+bool lacksNamespace(const Listers& listers, const Text& name) {
+    return !listers.table(api::Kind::Namespace).empty() &&
+           !base::isAmong(name.view(), api::systemNamespaces) &&
+           !listers.get(api::Kind::Namespace, {}, name);
+}
+
+// These are no refusals, because the pod may run already.
+std::vector<std::string> remarksOfAdmission(const api::ClusterView& view, const api::Pod& pod,
+                                            api::Version version) {
+    std::vector<std::string> remarks;
+    api::RequestContext context;
+    context.source = &view;
+    context.version = version;
+    if (const auto refused = api::admission::validate(
+            {.operation = api::Verb::Create, .object = pod, .context = context}))
+        remarks.push_back("the API server would not create it: " + refused->message.str());
+    using enum api::NotModelled::Kind;
+    for (const auto& [kind, says] : api::notModelledFor(view, {}, &pod))
+        // The view lacks the webhooks' pods, and readiness does not change the decision.
+        if (kind != UnknownWebhook && kind != ReadinessGate) remarks.push_back(says.text());
+    return remarks;
+}
+
 } // namespace
 
 base::Result<base::Ref<const api::Pod>> readIncomingPod(const base::Json& json,
@@ -48,13 +75,14 @@ base::Status ClusterInput::add(const base::Json& json) {
 }
 
 base::Status ClusterInput::keep(const api::ObjectRef& object) {
+    if (object->kind == api::Kind::Namespace || base::isAmong(object->kind, admissionKinds))
+        admissionObjects_.set(object->key(), {.value = object});
     switch (object->kind) {
     case api::Kind::Node: return addNode(object);
     case api::Kind::Pod: return addPod(object);
     case api::Kind::Other:
         if (const auto usage = api::nodeUsageIn(*object)) measured_.set(*usage);
         return {};
-    case api::Kind::PriorityClass: priorityClasses_.push_back(object); return {};
     default: return isListed(object->kind) ? addOther(object) : base::Status();
     }
 }
@@ -111,37 +139,21 @@ void ClusterInput::leaveOut(const api::Pod& pod) {
     pods_.erase(pod.key());
 }
 
-// What admission may ask of the cluster.
-class ClusterInput::Source final : public api::ObjectSource {
-public:
-    explicit Source(const ClusterInput& cluster) : cluster_(cluster) {}
-    api::Versioned find(api::Kind kind, std::string_view, std::string_view name) const override {
-        if (kind != api::Kind::PriorityClass) return {};
-        for (const api::ObjectRef& each : cluster_.priorityClasses_)
-            if (each->meta.name == name) return {each, 0};
-        return {};
-    }
-    void forEach(api::Kind kind, std::string_view,
-                 const std::function<void(const api::Versioned&)>& f) const override {
-        if (kind != api::Kind::PriorityClass) return;
-        for (const api::ObjectRef& each : cluster_.priorityClasses_) f({each, 0});
-    }
-
-private:
-    const ClusterInput& cluster_;
-};
-
-bool ClusterInput::hasNamespaces() const {
-    return !listers_.table(api::Kind::Namespace).empty();
-}
-
 base::Result<base::Ref<const api::Pod>> ClusterInput::admit(const base::Json& json) const {
     const auto read = readIncomingPod(json, listers_.version);
-    if (!read) return read.error();
-    if (hasNamespaces() && !listers_.get(api::Kind::Namespace, {}, (*read)->meta.ns))
+    if (!read) {
+        const auto later =
+            api::laterVersionThatKeeps(json, listers_.version, [&](api::Version each) {
+                return readIncomingPod(json, each).ok();
+            });
+        return later
+                   ? base::refusal(api::withAdviceToChoose(*later, base::sentenceOf(read.error())))
+                   : read.error();
+    }
+    if (lacksNamespace(listers_, (*read)->meta.ns))
         return base::Error{"namespaces \"" + (*read)->meta.ns + "\" not found"};
     const base::Ref<api::Pod> pod = api::mutableCopy(**read);
-    const Source source(*this);
+    const api::ClusterView source(admissionObjects_);
     api::RequestContext context;
     context.source = &source;
     // A pod out of a cluster has its priority already.
@@ -153,7 +165,7 @@ base::Result<base::Ref<const api::Pod>> ClusterInput::admit(const base::Json& js
 }
 
 std::vector<std::string> ClusterInput::remarks(const api::Pod& pod) const {
-    std::vector<std::string> remarks;
+    std::vector<std::string> remarks = remarksOfAdmission(admissionObjects_, pod, version());
     const Profile* profile = profileOf(pod);
     if (!profile)
         remarks.push_back("no profile here is called \"" + pod.spec->schedulerName +
@@ -173,13 +185,12 @@ std::vector<std::string> ClusterInput::remarks(const api::Pod& pod) const {
         remarks.push_back(
             "pods are bound to a node that is not there, and count nowhere: nodes \"" + node +
             "\" not found");
-    if (!hasNamespaces()) return remarks;
     const PodFactsRef facts = readPodFacts(pod);
     for (const auto* terms : {&facts->requiredAffinity, &facts->requiredAntiAffinity,
                               &facts->preferredAffinity, &facts->preferredAntiAffinity})
         for (const AffinityTerm& term : *terms)
             for (const Text& ns : term.namespaces)
-                if (!listers_.get(api::Kind::Namespace, {}, ns))
+                if (lacksNamespace(listers_, ns))
                     remarks.push_back("an affinity term means pods of a namespace that is not "
                                       "there: namespaces \"" +
                                       ns + "\" not found");

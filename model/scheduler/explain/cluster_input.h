@@ -21,6 +21,15 @@ base::Result<base::Ref<const api::Pod>> readIncomingPod(const base::Json& json,
 
 class ClusterInput {
 public:
+    // Admission reads these, and namespaces.
+    static constexpr api::Kind admissionKinds[] = {api::Kind::PriorityClass,
+                                                   api::Kind::RuntimeClass,
+                                                   api::Kind::LimitRange,
+                                                   api::Kind::MutatingWebhookConfiguration,
+                                                   api::Kind::ValidatingWebhookConfiguration,
+                                                   api::Kind::MutatingAdmissionPolicy,
+                                                   api::Kind::ValidatingAdmissionPolicy};
+
     explicit ClusterInput(api::Version version = {}) { listers_.version = version; }
     api::Version version() const { return listers_.version; }
 
@@ -35,17 +44,15 @@ public:
     const Cache& cache() const { return cache_; }
     const Listers& listers() const { return listers_; }
     std::size_t pods() const { return pods_.size(); }
-    // The pod as this cluster's API server would keep it: with its priority and the tolerations
-    // that every pod gets.
+    // The pod as this cluster's API server would keep it: with its priority, its default requests,
+    // what its RuntimeClass adds and the tolerations that every pod gets.
     base::Result<base::Ref<const api::Pod>> admit(const base::Json& pod) const;
-    // Fields of the pod that the API accepts but that name something this cluster does not have.
+    // What the pod names that this cluster lacks, and what else admission may do to it.
     std::vector<std::string> remarks(const api::Pod& pod) const;
     // What this cluster's scheduler decides about a pod, all nodes looked at.
     Explanation decide(const api::Pod& pod, Scoring scoring = Scoring::LeastAllocated) const;
 
 private:
-    class Source;
-    bool hasNamespaces() const;
     base::Status addNode(const api::ObjectRef& object);
     base::Status addPod(const api::ObjectRef& object);
     base::Status addOther(const api::ObjectRef& object);
@@ -54,7 +61,7 @@ private:
     Listers listers_;
     std::vector<NominatedPod> nominated_;
     Measurements measured_;
-    std::vector<api::ObjectRef> priorityClasses_;
+    store::Table admissionObjects_;
     sim::PersistentMap<Text, base::Ref<const api::Pod>> pods_; // by key
 };
 

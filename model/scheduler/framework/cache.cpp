@@ -262,7 +262,7 @@ void Cache::removePod(const api::Pod& pod) {
 void Cache::updatePod(const base::Ref<const api::Pod>& before,
                       const base::Ref<const api::Pod>& now) {
     const bool same = before->nodeName == now->nodeName && before->spec.shares(now->spec) &&
-                      !api::isResizePending(*before) && !api::isResizePending(*now) &&
+                      !api::isResizing(*before) && !api::isResizing(*now) &&
                       before->meta.labels == now->meta.labels &&
                       before->meta.terminating() == now->meta.terminating();
     const std::uint32_t* slot = same ? slots_.find(now->nodeName) : nullptr;

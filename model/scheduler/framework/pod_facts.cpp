@@ -190,7 +190,7 @@ PodFactsRef readPodFacts(const api::Pod& pod) {
 }
 
 bool sameFacts(const api::Pod& a, const PodFacts& factsOfA, const api::Pod& b) {
-    return a.spec.shares(b.spec) && !api::isResizePending(a) && !api::isResizePending(b) &&
+    return a.spec.shares(b.spec) && !api::isResizing(a) && !api::isResizing(b) &&
            a.meta.ns == b.meta.ns && (!factsOfA.ownLabels || a.meta.labels == b.meta.labels) &&
            (!factsOfA.ownName || a.meta.name == b.meta.name);
 }
