@@ -164,7 +164,8 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
     const bool hasRun = plan.document.cursor > sim::Time() || !plan.document.journal.path().empty();
     if (version != settings.version && (hasRun || plan.document.origin))
         return Error{.message = "its cluster has Kubernetes " + settings.version.text() +
-                                ", and --kubernetes-version is for a new one",
+                                ", and --kubernetes-version is for a new one" +
+                                (plan.document.origin ? ": import the dump again with it" : ""),
                      .file = input.file};
     settings.version = version;
     if (!input.manifests.empty())

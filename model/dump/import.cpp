@@ -83,6 +83,10 @@ base::Result<document::Document> importDump(Dump dump, const ImportOptions& opti
     document.settings.values = placeServices(objects, origin);
     if (options.version) {
         document.settings.version = *options.version;
+        origin.assumed.push_back(
+            {MAQUETA_TEXT("Import",
+                          "The cluster is simulated as Kubernetes {version}, as you chose."),
+             {{"version", options.version->text()}}});
     } else if (const auto dumped = api::versionIn(origin.version)) {
         document.settings.version = api::nearestVersion(*dumped);
         if (document.settings.version != *dumped)
@@ -97,6 +101,7 @@ base::Result<document::Document> importDump(Dump dump, const ImportOptions& opti
     rebuildWorkloads(objects, origin);
     linkOwners(objects, origin);
     settleWorkloads(objects, origin);
+    if (document.settings.version.has(api::Feature::PodGeneration)) makeResizable(objects);
     completeStorage(objects, origin);
     addSlices(objects);
     addUsualObjects(objects);

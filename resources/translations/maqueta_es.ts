@@ -6812,6 +6812,10 @@
         <translation>El clúster tiene Kubernetes {own}. Se simula como {version}, la versión más cercana que tiene Maqueta.</translation>
     </message>
     <message>
+        <source>The cluster is simulated as Kubernetes {version}, as you chose.</source>
+        <translation>El clúster se simula como Kubernetes {version}, tal como elegiste.</translation>
+    </message>
+    <message>
         <source>Maqueta does not know these fields, so they were dropped: {list}.</source>
         <translation>Maqueta no conoce estos campos, así que se descartaron: {list}.</translation>
     </message>

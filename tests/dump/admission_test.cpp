@@ -3,6 +3,7 @@
 #include "api/admission/quota_evaluator.h"
 #include "api/admission/webhooks.h"
 #include "api/codec/typed.h"
+#include "api/kinds/pod_resize.h"
 #include "api/view/not_modelled.h"
 #include "app/storage/document_file.h"
 #include "document/origin.h"
@@ -304,6 +305,17 @@ private Q_SLOTS:
         history::History run = reopened(std::move(objects), "v1.34.3");
         QCOMPARE(cpuOf(viewOf(run).all<api::Pod>("default", "web").at(0)), 1500);
         QCOMPARE(cpuOf(replacePods(run).at(0)), 10);
+    }
+
+    void aPodFromBeforeAnUpgradeCanBeResized() {
+        history::History run = reopened(dumpAfter({{workload(Kind::Deployment)}}), "v1.34.3");
+        const auto pod = [&] { return viewOf(run).all<api::Pod>("default", "web").at(0); };
+        QVERIFY(run.act(cluster::ResizePod{
+                            .name = pod()->meta.name.str(), .container = {}, .cpu = "300"})
+                    .ok());
+        run.advance(run.now() + sim::seconds(10));
+        QVERIFY(api::isResizePending(*pod()));
+        QCOMPARE(api::podRequests(*pod()).milliCpu(), 10);
     }
 
     void aResizeAtThePodsLevelIsNoInjection() {

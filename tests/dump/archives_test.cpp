@@ -123,9 +123,9 @@ private Q_SLOTS:
 
     void aLinkIsMissedOnlyWhenItsTargetIs() {
         const std::string bytes = packed({{"x/a.yaml", node("a")},
+                                          {"x/data", node("b")},
                                           {"x/y/hard.yaml", "=>x/a.yaml"},
                                           {"x/soft.yaml", "->a.yaml"},
-                                          {"x/data", node("b")},
                                           {"x/b.yaml", "->data"},
                                           {"x/far.yaml", "->../../b.yaml"}},
                                          "ustar");

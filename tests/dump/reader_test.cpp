@@ -331,7 +331,7 @@ status: {nodeInfo: {kubeletVersion: v1.33.1}}
 apiVersion: v1
 kind: Pod
 metadata: {name: kube-apiserver-a, namespace: kube-system}
-spec: {containers: [{name: c, image: "images.example:5000/kube-apiserver:v1.34.3@sha256:00"}]}
+spec: {containers: [{name: kube-apiserver, image: "images.example:5000/k8s:v1.34.3@sha256:00"}]}
 )");
     const auto reading = app::readDumpFiles({folder_.filePath("upgraded.yaml").toStdString()});
     QVERIFY(reading.ok());

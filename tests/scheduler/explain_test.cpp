@@ -107,17 +107,23 @@ private Q_SLOTS:
              "annotations": {"openshift.io/node-selector": "team=a"}}},
             {"apiVersion": "v1", "kind": "LimitRange",
              "metadata": {"name": "usual", "namespace": "default"},
-             "spec": {"limits": [{"type": "Container", "defaultRequest": {"cpu": "300m"}}]}},
+             "spec": {"limits": [{"type": "Container", "default": {"cpu": "300m"}}]}},
             {"apiVersion": "node.k8s.io/v1", "kind": "RuntimeClass", "metadata": {"name": "vm"},
              "handler": "vm", "overhead": {"podFixed": {"cpu": "250m"}}}])")
                                            .get<std::vector<Json>>());
-        const auto admitted = cluster.admit(pod("web", {}, {{"runtimeClassName", "vm"}}));
+        Json web = pod("web", {}, {{"runtimeClassName", "vm"}});
+        QCOMPARE(api::podRequests(*(*cluster.admit(web))->spec).milliCpu(),
+                 0); // It exists already.
+        web["metadata"].erase("uid");
+        const auto admitted = cluster.admit(web);
         QVERIFY(admitted.ok());
         QCOMPARE(api::podRequests(*(*admitted)->spec).milliCpu(), 550);
         const auto remarks = cluster.remarks(**admitted);
         QCOMPARE(remarks.size(), std::size_t{2});
         QVERIFY(remarks[0].find("violates PodSecurity") != std::string::npos);
         QVERIFY(remarks[1].find("node selector of the namespace") != std::string::npos);
+        web["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "1";
+        QVERIFY(!cluster.admit(web).ok());
     }
 
     void aPodThatShrinksKeepsItsRoomUntilItHasShrunk() {

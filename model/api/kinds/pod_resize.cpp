@@ -17,6 +17,16 @@ bool isResizing(const Pod& pod) {
            (isResizePending(pod) || !withSizesOf(*allocatedSpecOf(pod), pod.spec).shares(pod.spec));
 }
 
+base::JsonRef sizeInStatusOf(const Container& container) {
+    if (container.requests.empty() && container.limits.empty()) return {};
+    base::Json size;
+    if (!container.limits.empty()) size["resources"]["limits"] = codec::treeOf(container.limits);
+    if (!container.requests.empty())
+        size["allocatedResources"] = size["resources"]["requests"] =
+            codec::treeOf(container.requests);
+    return base::shareJson(std::move(size));
+}
+
 sim::Cow<PodSpec> allocatedSpecOf(const Pod& pod) {
     sim::Cow<PodSpec> spec = pod.spec;
     // A kubelet that was down has not seen a resize, so the condition may be missing.

@@ -12,6 +12,8 @@ inline constexpr std::string_view resizePending = "PodResizePending";
 bool isResizePending(const Pod& pod);
 // Also true while no kubelet has heard of the resize, so that the pod has no condition yet.
 bool isResizing(const Pod& pod);
+// The fields of a ContainerStatus that report this size. Empty if the container asks for nothing.
+base::JsonRef sizeInStatusOf(const Container& container);
 // The spec with the requests and limits that the kubelet has granted.
 sim::Cow<PodSpec> allocatedSpecOf(const Pod& pod);
 // What the pod takes of its node. A resize that may still happen counts already

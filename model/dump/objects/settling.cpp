@@ -1,6 +1,7 @@
 #include "api/codec/parts.h"
 #include "api/import_marks.h"
 #include "api/kinds/kept.h"
+#include "api/kinds/pod_resize.h"
 #include "api/kinds/workloads/batch.h"
 #include "api/names.h"
 #include "api/schedule.h"
@@ -345,6 +346,27 @@ void settleWorkloads(Objects& objects, document::Origin& origin) {
         origin.assumed.push_back({MAQUETA_TEXT(
             "Import",
             "The model's clock begins at midnight, and CronJobs are due by that clock.")});
+}
+
+void makeResizable(Objects& objects) {
+    const auto addSizes = [](const auto& containers, auto& statuses) {
+        for (api::ContainerStatus& status : statuses) {
+            const api::Container* container =
+                base::findBy(containers, &api::Container::name, status.name);
+            if (!container || status.rest.contains("resources")) continue;
+            const base::JsonRef size = api::sizeInStatusOf(*container);
+            if (!size) continue;
+            base::Json rest = api::codec::valueOf(status.rest);
+            rest.update(size->value);
+            status.rest = base::shareJson(std::move(rest));
+        }
+    };
+    for (api::Pod* pod : objects.all<api::Pod>()) {
+        if (pod->meta.generation > 1) continue;
+        pod->meta.generation = 1;
+        addSizes(pod->spec->containers, pod->status.containerStatuses.write());
+        addSizes(pod->spec->initContainers, pod->status.initContainerStatuses.write());
+    }
 }
 
 } // namespace maqueta::dump

@@ -36,6 +36,9 @@ void linkOwners(Objects& objects, document::Origin& origin);
 // revision gets the Deployment's template, and a missing ControllerRevision is created with the
 // name or hash that the pods have (settling.cpp).
 void settleWorkloads(Objects& objects, document::Origin& origin);
+// Gives a pod from before Kubernetes 1.33 the generation and the sizes in its status that a resize
+// starts from (settling.cpp).
+void makeResizable(Objects& objects);
 // Creates missing claims, volumes and attachments. A created disk of a known driver is in its pod's
 // zone, a folder is on its pod's node, and anything else is reachable everywhere. A foreign
 // provisioner that has bound a claim gets a CSIDriver, so the model stands in for it (storage.cpp).

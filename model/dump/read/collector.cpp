@@ -64,12 +64,13 @@ std::array<unsigned, 3> numbersOfVersion(std::string_view version) {
 std::string versionShownBy(const Json& object) {
     const Json* containers = memberAt(object, {"spec", "containers"});
     if (!containers || !containers->is_array() || containers->empty() ||
-        textAt(object, "metadata", "namespace") != "kube-system")
+        textAt(object, "metadata", "namespace") != "kube-system" ||
+        textAt(containers->front(), "name") != "kube-apiserver")
         return std::string(textAt(object, "status", "nodeInfo", "kubeletVersion"));
     const std::string image(textAt(containers->front(), "image"));
     const std::string tagged = image.substr(0, image.find('@'));
-    return base::contains(tagged, "/kube-apiserver:v1.") ? tagged.substr(tagged.rfind(':') + 1)
-                                                         : "";
+    const std::size_t colon = tagged.rfind(":v1.");
+    return colon == std::string::npos ? "" : tagged.substr(colon + 1);
 }
 
 } // namespace

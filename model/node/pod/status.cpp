@@ -1,7 +1,6 @@
 #include "node/pod/status.h"
 
 #include "api/codec/parts.h"
-#include "api/codec/typed.h"
 #include "api/kinds/pod_resize.h"
 #include "api/kinds/pod_rest.h"
 #include "api/names.h"
@@ -337,17 +336,6 @@ const Run* visibleRun(const ContainerRecord* record, sim::Time seen) {
 
 namespace {
 
-base::JsonRef sizeOf(const api::Container& container) {
-    if (container.requests.empty() && container.limits.empty()) return {};
-    base::Json size;
-    if (!container.limits.empty())
-        size["resources"]["limits"] = api::codec::treeOf(container.limits);
-    if (!container.requests.empty())
-        size["allocatedResources"] = size["resources"]["requests"] =
-            api::codec::treeOf(container.requests);
-    return base::shareJson(std::move(size));
-}
-
 // A pod that never got past admission: its reason, and what others said of it.
 api::PodStatus rejectedStatus(api::PodStatus status, const PodState& state) {
     status.phase = PodPhase::Failed;
@@ -409,7 +397,7 @@ api::PodStatus makePodStatus(const PodState& state, const PodRecord* record, con
     for (std::size_t i = 0; i < containerCount(spec); ++i) {
         ContainerStatus& its = (isInit(spec, i) ? init : regular).emplace_back(maker.container(i));
         if (options.version.has(api::Feature::InPlacePodVerticalScaling))
-            its.rest = sizeOf(containerAt(spec, i));
+            its.rest = api::sizeInStatusOf(containerAt(spec, i));
     }
     if (!init.empty()) status.initContainerStatuses.write() = std::move(init);
     status.containerStatuses.write() = std::move(regular);

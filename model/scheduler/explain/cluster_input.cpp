@@ -1,6 +1,7 @@
 #include "scheduler/explain/cluster_input.h"
 
 #include "api/admission/chain.h"
+#include "api/codec/codec.h"
 #include "api/later_remarks.h"
 #include "api/registry/registry.h"
 #include "api/system_objects.h"
@@ -41,9 +42,15 @@ bool lacksNamespace(const Listers& listers, const Text& name) {
            !listers.get(api::Kind::Namespace, {}, name);
 }
 
-// These are no refusals, because the pod may run already.
+// A pod out of a cluster has been admitted, by rules that may have changed since.
+bool isNew(const api::Pod& pod) {
+    return pod.meta.uid.empty();
+}
+
+// A refusal is only a remark, because the question is about the scheduler.
 std::vector<std::string> remarksOfAdmission(const api::ClusterView& view, const api::Pod& pod,
                                             api::Version version) {
+    if (!isNew(pod)) return {};
     std::vector<std::string> remarks;
     api::RequestContext context;
     context.source = &view;
@@ -159,8 +166,12 @@ base::Result<base::Ref<const api::Pod>> ClusterInput::admit(const base::Json& js
     // A pod out of a cluster has its priority already.
     if (const auto refused = api::admission::mutate(
             {.operation = api::Verb::Create, .object = *pod, .context = context},
-            {"ServiceAccount", pod->spec->priority ? "Priority" : ""}))
+            {"ServiceAccount", pod->spec->priority ? "Priority" : "",
+             isNew(*pod) ? "" : "LimitRanger", isNew(*pod) ? "" : "RuntimeClass"}))
         return base::Error{refused->message.str()};
+    // A default limit may be below the request.
+    if (const auto again = readIncomingPod(api::encode(*pod, 0), version()); !again)
+        return again.error();
     return base::Ref<const api::Pod>(pod);
 }
 

@@ -51,6 +51,14 @@ class ResizeTest : public QObject {
     }
 
 private Q_SLOTS:
+    void aWaitingPodGetsTheRoomOnlyAfterTheShrink() {
+        tests::Street story(pod("big", "3") + pod("next", "2"), {34});
+        QCOMPARE(stateOf(story, "next"), "Pending");
+        story.act(toCpu("big", "500m"));
+        story.run(sim::seconds(30));
+        QCOMPARE(stateOf(story, "next"), "2 0");
+    }
+
     void theContainerRunsOn() {
         tests::Street story(pod("web", "100m"), {33});
         QCOMPARE(after(story, toCpu("web", "2")),
