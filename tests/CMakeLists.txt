@@ -37,6 +37,9 @@ set_source_files_properties(test_program.cpp PROPERTIES
 # The folders whose code has several threads. Their tests carry the label threads, and thread_tests builds them.
 set(with_threads server session saving)
 add_custom_target(thread_tests)
+if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")
+    add_library(tsan_clone OBJECT tsan_clone.cpp)
+endif()
 set(MAQUETA_TEST_SLOWDOWN 1 CACHE STRING "Tests may take this many times as long as usual")
 
 # maqueta_test_mocs(PROGRAM FILE...) runs Qt's moc on tests. AUTOMOC would let it read every header that a test includes,
@@ -111,6 +114,7 @@ function(maqueta_tests folder base)
     endforeach()
     if(folder IN_LIST with_threads)
         add_dependencies(thread_tests ${program})
+        target_link_libraries(${program} PRIVATE $<TARGET_NAME_IF_EXISTS:tsan_clone>)
     endif()
 endfunction()
 
