@@ -1,5 +1,6 @@
 // A packed dump gives its objects, or a flaw that says why not.
 #include "base/bytes/archive.h"
+#include "base/strings.h"
 #include "dump/read/dump_reader.h"
 #include "test_program.h"
 
