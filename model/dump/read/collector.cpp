@@ -60,7 +60,7 @@ std::array<unsigned, 3> numbersOfVersion(std::string_view version) {
     return numbers;
 }
 
-// Of a node's kubelet or of an API server's pod, which is upgraded first. Empty for other objects.
+// Returns the kubelet's version for a Node, the image's tag for an API server's pod, or else "".
 std::string versionShownBy(const Json& object) {
     const Json* containers = memberAt(object, {"spec", "containers"});
     if (!containers || !containers->is_array() || containers->empty() ||

@@ -42,7 +42,7 @@ bool lacksNamespace(const Listers& listers, const Text& name) {
            !listers.get(api::Kind::Namespace, {}, name);
 }
 
-// A pod out of a cluster has been admitted, by rules that may have changed since.
+// A pod with a uid has passed admission already, so newer rules do not apply to it.
 bool isNew(const api::Pod& pod) {
     return pod.meta.uid.empty();
 }
