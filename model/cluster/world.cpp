@@ -118,6 +118,11 @@ void World::runUntil(sim::Time until, Observer& observer) {
     beginStep(observer).passTime(until);
 }
 
+void World::takeShellsFrom(const World& other, const std::string& machine) {
+    BlindObserver blind;
+    beginStep(blind).sandboxes().takeShellsFrom(other, machine);
+}
+
 const ExchangeState& World::exchanges() const {
     return *exchanges_;
 }

@@ -43,6 +43,10 @@ public:
     // Handles the next event, if there is one not later than `until`; false when there was none.
     bool step(sim::Time until, Observer& observer);
 
+    // The shells on this machine go on as they are in the other run: each on the machine that ssh
+    // has led it to, in its folder, with its variables. The files stay those of this run.
+    void takeShellsFrom(const World& other, const std::string& machine);
+
     SavedState save() const;
     // Visitors, and the way of their requests.
     const TrafficState* traffic() const { return &*visits_.traffic; }

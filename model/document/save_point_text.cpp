@@ -184,6 +184,9 @@ void savePointFields(SavedIo io, history::SavePoint& savePoint) {
         importedFields(io["imported"], detached(state.imported));
     toldFields(io["told"], savePoint.told, state);
     leaderField(io, savePoint);
+    if (io.has("openShells", !savePoint.openShells.empty()))
+        io["openShells"].list(savePoint.openShells,
+                              [](SavedIo item, std::uint64_t& act) { item.value(act); });
     constexpr auto usual = history::BeginReason::OtherModel;
     if (io.has("reason", savePoint.reason != usual))
         io["reason"].named(savePoint.reason, reasonNames, usual);
@@ -206,8 +209,11 @@ std::optional<T> readSavePoint(const std::string& text, const auto& fields) {
 
 std::string textOf(const history::SavePoint& savePoint) {
     const auto newest = std::span(savePoint.told).last(std::min(savePoint.told.size(), mostTold));
-    history::SavePoint copy{
-        savePoint.acts, savePoint.state, {newest.begin(), newest.end()}, savePoint.reason};
+    history::SavePoint copy{savePoint.acts,
+                            savePoint.state,
+                            {newest.begin(), newest.end()},
+                            savePoint.reason,
+                            savePoint.openShells};
     Json json;
     std::string bytes;
     savePointFields({json, bytes}, copy);

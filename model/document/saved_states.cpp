@@ -2,6 +2,7 @@
 
 #include "document/save_point_text.h"
 #include "history/history.h"
+#include "history/open_shells.h"
 
 #include <algorithm>
 #include <utility>
@@ -13,8 +14,8 @@ using history::BeginReason;
 
 // A save point as the beginning of a run, with all that was told before it. Null when it is
 // damaged.
-std::shared_ptr<const history::SavePoint>
-beginningAt(const std::string& packed, const history::Branch& branch, BeginReason reason) {
+std::shared_ptr<history::SavePoint> beginningAt(const std::string& packed,
+                                                const history::Branch& branch, BeginReason reason) {
     auto savePoint = savePointIn(packed);
     if (!savePoint) return nullptr;
     savePoint->reason = reason;
@@ -25,7 +26,7 @@ beginningAt(const std::string& packed, const history::Branch& branch, BeginReaso
         if (branch.begin->reason == BeginReason::WithoutSecrets)
             savePoint->reason = BeginReason::WithoutSecrets;
     }
-    return std::make_shared<const history::SavePoint>(*std::move(savePoint));
+    return std::make_shared<history::SavePoint>(*std::move(savePoint));
 }
 
 // When the cursor stood in the past, this model does the later acts again from there, and they may
@@ -74,8 +75,13 @@ base::Result<history::Journal> fromSavedStates(const history::Journal& journal,
         }
         for (history::Act& act : branch.acts) act.ofOtherModel = true;
         if (!branch.left) continue;
-        branch.begin = beginningAt(*std::exchange(branch.left, nullptr), branch, reason);
-        if (!branch.begin) return damagedSavedState();
+
+        const auto begin = beginningAt(*std::exchange(branch.left, nullptr), branch, reason);
+        if (!begin) return damagedSavedState();
+        // A picture has no typed lines, and a preview exists to avoid a replay.
+        if (reason != BeginReason::WithoutSecrets && reason != BeginReason::Preview)
+            begin->openShells = history::shellsStillUsed(journal.path(i), begin->acts);
+        branch.begin = begin;
     }
     std::move(ends.begin(), ends.end(), std::back_inserter(branches));
     auto out =

@@ -1,5 +1,6 @@
 #include "history/history.h"
 
+#include "history/open_shells.h"
 #include "history/unfinished_acts.h"
 
 #include <algorithm>
@@ -340,6 +341,8 @@ void History::beginAnew() {
         cluster::BlindObserver blind; // They were told when they began.
         for (const Act* act : unfinishedActs(journal_.path(), *begin))
             static_cast<void>(world_.apply(act->what, act->number, blind));
+        if (!begin->openShells.empty())
+            reopenShells(journal_.path(), *begin, {topology_, configuration_, seed_}, world_);
     }
     done_ = begin ? begin->acts : 0;
     beats_ = begin ? begin->told : std::vector<cluster::Beat>();

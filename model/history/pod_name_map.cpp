@@ -1,7 +1,11 @@
 #include "history/pod_name_map.h"
 
+#include "api/codec/parts.h"
+#include "api/http/route.h"
 #include "api/names.h"
 #include "api/view/cluster_view.h"
+#include "base/strings.h"
+#include "machines/containers/places.h"
 
 #include <algorithm>
 
@@ -52,6 +56,24 @@ std::string PodNameMap::standInFor(const std::string& ns, const std::string& pod
     return best ? standIns_[wanted] = best->meta.name.str() : pod;
 }
 
+// Such as `kubectl delete pod`, or an eviction, which has the name in its body too.
+void PodNameMap::fitRequest(cluster::ClientRequest& request, const cluster::World& world) {
+    const auto route = api::http::routeOf(api::http::parseUrl(request.path));
+    const bool namesPod = route && route->plural == "pods" && !route->name.empty();
+    const bool mayCreate = base::contains(request.contentType, "apply-patch");
+    if (!namesPod || mayCreate) return;
+
+    const std::string missing(route->name);
+    const std::string other = standInFor(std::string(route->ns), missing, world);
+    if (other == missing) return;
+
+    request.path = base::replaced(request.path, "/pods/" + missing, "/pods/" + other);
+    if (!request.body || api::codec::textAt(*request.body, "metadata", "name") != missing) return;
+    base::Json body = *request.body;
+    body["metadata"]["name"] = other;
+    request.body = std::make_shared<const base::Json>(std::move(body));
+}
+
 cluster::Intervention PodNameMap::fitted(const cluster::Intervention& act,
                                          const cluster::World& world) {
     cluster::Intervention out = act;
@@ -64,6 +86,16 @@ cluster::Intervention PodNameMap::fitted(const cluster::Intervention& act,
     auto* removal = std::get_if<cluster::DeleteObject>(&out);
     if (removal && api::findKindByWord(removal->kind) == api::Kind::Pod)
         removal->name = standInFor(removal->ns, removal->name, world);
+
+    // A pod may still run on its machine when the API has lost it.
+    const auto fitShell = [&](auto* inPod) {
+        if (inPod && !cluster::findPod(world, inPod->ns, inPod->pod).record)
+            inPod->pod = standInFor(inPod->ns, inPod->pod, world);
+    };
+    fitShell(std::get_if<cluster::ExecInContainer>(&out));
+    fitShell(std::get_if<cluster::WriteToContainer>(&out));
+
+    if (auto* request = std::get_if<cluster::ClientRequest>(&out)) fitRequest(*request, world);
     return out;
 }
 

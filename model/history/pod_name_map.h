@@ -19,6 +19,7 @@ public:
     std::size_t replaced() const { return standIns_.size(); }
 
 private:
+    void fitRequest(cluster::ClientRequest& request, const cluster::World& world);
     std::string standInFor(const std::string& ns, const std::string& pod,
                            const cluster::World& world);
 

@@ -16,6 +16,9 @@ struct SavePoint {
     cluster::SavedState state;
     std::vector<cluster::Beat> told;              // what happened until then, in order
     BeginReason reason = BeginReason::OtherModel; // if a run begins here
+    // The numbers of the actions that opened the shells in which later actions type
+    // (open_shells.h).
+    std::vector<std::uint64_t> openShells = {};
 };
 
 } // namespace maqueta::history

@@ -38,6 +38,7 @@ public:
     base::Status write(const WriteToContainer& act);
     // Never refuses: in a replay by another version the command may have ended.
     base::Status giveOutput(const CommandOutput& act);
+    void takeShellsFrom(const Machines& other, const std::string& machine); // See World.
     void furnish(network::MachineId machine);    // with the files that a shell there expects
     void disconnect(network::MachineId machine); // It has lost its power.
     void warnInTerminals(const base::Sentence& warning);

@@ -128,6 +128,16 @@ base::Status Sandboxes::exec(const ExecInContainer& act, std::uint64_t number) {
     return {};
 }
 
+void Sandboxes::takeShellsFrom(const Machines& other, const std::string& machine) {
+    const std::string pod = std::string(machinePrefix) + machine;
+    const shell::Sandbox* theirs = findPod(other, {}, pod).sandbox;
+    if (!theirs || !openMachine({.pod = pod})) return;
+
+    const SandboxPlace place = findPod(w_, {}, pod).place();
+    edit(place) = *theirs;
+    run(place);
+}
+
 base::Status Sandboxes::write(const WriteToContainer& act) {
     const PodPlace pod = findPod(w_, act.ns, act.pod);
     const std::string id = act.attachedTo.empty() ? sessionIdOf(act.session) : act.attachedTo;
