@@ -205,7 +205,7 @@ base::Result<history::History> beginHistory(HeadlessPlan& plan,
                   .file = plan.file},
                  success);
     if (begin && begin->reason == history::BeginReason::WithoutSecrets)
-        complain({.message = "it was exported without the values of Secrets and without Helm "
+        complain({.message = "it was exported without typed lines, values of Secrets and Helm "
                              "releases, so the cluster continues from its saved state",
                   .file = plan.file},
                  success);

@@ -12,6 +12,7 @@
 #include "app/platform/files.h"
 #include "app/playback/player.h"
 #include "application/graph_maker.h"
+#include "base/strings.h"
 #include "diagram/board/board.h"
 #include "document/manifests.h"
 #include "picture/picture.h"
@@ -118,22 +119,25 @@ An .svg or .png of a run contains the simulation file, so Maqueta can open it ag
 
   --no-document    do not embed the simulation file
   --with-document  embed it in an .html too (--with-secrets implies this)
-  --with-secrets   include the values of Secrets. By default, the picture has only their names and
-                   keys, and opens from its saved state
+  --with-secrets   include the values of Secrets, the lines typed in shells, and all files and logs.
+                   By default, a picture that leaves them out opens from its saved state
 
 No display is needed. Exit status: 0 success, 1 failure, 2 wrong usage.
 )";
 
-const char* secretsNotice(bool withValues, const history::Journal& journal) {
-    if (!withValues)
-        return "The picture contains the names and keys of Secrets, but not their values; "
-               "--with-secrets keeps them.";
+std::string secretsNotice(const views::ExportSource& source, bool included,
+                          const history::Journal& journal) {
+    std::vector<std::string> parts;
+    if (source.hasSecrets) parts.emplace_back("the values of Secrets, the files of pods");
+    if (source.hasTyping) parts.emplace_back("the lines typed in the terminal and other shells");
+    const std::string all = base::joined(parts, ", ") + ", logs and your own files on machines";
+    if (!included) return "The picture leaves out " + all + "; --with-secrets keeps them.";
+
     // A picture that was made of a picture cannot hold what that one had left out.
     const history::SavePoint* begin = journal.begin();
-    if (begin && begin->reason == history::BeginReason::WithoutSecrets)
-        return "The picture contains the values of Secrets, except those that were left out "
-               "earlier.";
-    return "The picture contains the values of Secrets.";
+    const bool isOfPicture = begin && begin->reason == history::BeginReason::WithoutSecrets;
+    return "The picture contains " + all +
+           (isOfPicture ? ", except those that were left out earlier." : ".");
 }
 
 void tellLines(const QString& lines) {
@@ -230,7 +234,8 @@ int writeExport(const views::ExportSource& source, ExportWish& wish,
         return complain(base::Error{.message = outcome.why.toStdString()}, workFailed);
     tellOfPicture(source.frame, wish);
     if (!source.withoutSecrets.empty() && outcome.why.isEmpty())
-        print(stderr, "%s\n", secretsNotice(wish.options.secrets, document.journal));
+        print(stderr, "%s\n",
+              secretsNotice(source, wish.options.secrets, document.journal).c_str());
     if (!outcome.why.isEmpty())
         complain(base::Error{.message = outcome.why.toStdString()}, success);
     return success;

@@ -8,8 +8,12 @@ void putDocument(views::ExportSource& source, document::Document kept) {
     // A submission or recording holds a whole lesson, perhaps with its solution or Secret values.
     kept.handIn = kept.recording = nullptr;
     source.document = document::toText(kept);
-    if (const auto without = document::withoutSecretValues(kept))
-        source.withoutSecrets = document::toText(*without);
+
+    const document::SharedDocument shared = document::forSharing(kept);
+    source.hasSecrets = shared.lacksSecrets;
+    source.hasTyping = shared.lacksTyping;
+    if (source.hasSecrets || source.hasTyping)
+        source.withoutSecrets = document::toText(shared.document);
 }
 
 } // namespace maqueta::app

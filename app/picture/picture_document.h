@@ -6,7 +6,7 @@
 
 namespace maqueta::app {
 
-// Gives the source the text of what document::kept() made, with the values of Secrets and without.
+// Gives the source the text of what document::kept() made, whole and as it may be shared.
 void putDocument(views::ExportSource& source, document::Document kept);
 
 } // namespace maqueta::app

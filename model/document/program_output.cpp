@@ -1,6 +1,8 @@
 #include "document/program_output.h"
 
 #include "api/kinds/event.h"
+#include "document/shared_files.h"
+#include "node/inside/volume_names.h"
 
 namespace maqueta::document {
 namespace {
@@ -11,10 +13,19 @@ bool hasMessage(const api::ContainerStatus& status) {
             !status.state.message.empty());
 }
 
+// The log of `kubectl run -it` repeats each typed line.
+void clearLogs(shell::Sandbox& sandbox) {
+    for (shell::ContainerState container : std::vector(sandbox.containers())) {
+        container.running = !sandbox.session(container.config->name)->status;
+        container.previous = {};
+        sandbox.restore(std::move(container), {});
+    }
+}
+
 } // namespace
 
 void leaveOutWhatProgramsWrote(cluster::SavedState& state) {
-    state.volumes = {};
+    state.volumes = machineFilesToShare(state, HostPaths::LeftOut);
     for (cluster::SavedMachine& machine : state.machines) {
         node::Runtime::Records records = machine.runtime.records();
         for (node::PodRecord& pod : records.pods)
@@ -28,6 +39,19 @@ void leaveOutWhatProgramsWrote(cluster::SavedState& state) {
     }
 }
 
+void leaveOutWorkInShells(cluster::SavedState& state) {
+    const shell::Volumes shared = machineFilesToShare(state, HostPaths::Kept);
+    for (const cluster::SavedMachine& machine : state.machines)
+        state.volumes.erase(node::machineVolumeName(machine.spec.name));
+    for (const auto& [name, tree] : shared) state.volumes.set(name, tree);
+
+    for (cluster::SavedMachine& machine : state.machines) {
+        machine.runtime.removeMachinePods();
+        for (const node::PodRecord& pod : machine.runtime.records().pods)
+            if (pod.inside >= 0) clearLogs(machine.runtime.editInside(pod.inside).sandbox);
+    }
+}
+
 void leaveOutWhatWasTyped(cluster::Intervention& act) {
     if (auto* exec = std::get_if<cluster::ExecInContainer>(&act); exec && !exec->command.empty())
         exec->command = {
@@ -36,6 +60,15 @@ void leaveOutWhatWasTyped(cluster::Intervention& act) {
     if (auto* output = std::get_if<cluster::CommandOutput>(&act))
         *output = {.pod = output->pod, .session = output->session, .command = output->command};
     if (auto* connect = std::get_if<cluster::ConnectToPod>(&act)) connect->bytes.clear();
+}
+
+bool holdsTypedText(const cluster::Intervention& act) {
+    if (const auto* exec = std::get_if<cluster::ExecInContainer>(&act))
+        return exec->command.size() > 1;
+    if (const auto* write = std::get_if<cluster::WriteToContainer>(&act))
+        return !write->bytes.empty();
+    const auto* output = std::get_if<cluster::CommandOutput>(&act);
+    return output && !(output->out.empty() && output->err.empty() && output->files.empty());
 }
 
 base::Ref<api::Object> withoutProgramOutput(const api::Object& object) {

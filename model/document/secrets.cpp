@@ -83,16 +83,15 @@ public:
             for (cluster::ObjectEdit& edit : edits->edits) inTree(edit.before), inTree(edit.after);
         if (auto* request = std::get_if<cluster::ClientRequest>(&act)) inRequest(*request);
         if (auto* load = std::get_if<cluster::LoadSnapshot>(&act)) inSnapshotFile(*load);
-        leaveOutWhatWasTyped(act);
     }
 
     void inSavePoint(history::SavePoint& savePoint) {
         inStore(savePoint.state.store);
         for (cluster::ShelfSnapshot& snapshot : savePoint.state.shelf) inStore(snapshot.content);
-        leaveOutWhatProgramsWrote(savePoint.state);
         for (cluster::Beat& beat : savePoint.told) inBeat(beat);
         // The fingerprint depends on the secret values, so it could confirm a guess.
         savePoint.state.fingerprint.clear();
+        savePoint.openShells.clear();
     }
 
 private:
@@ -296,38 +295,61 @@ private:
     std::set<std::string> known_; // as they were written, and in or out of base64
 };
 
+void forEachAct(std::vector<history::Branch>& branches, const auto& change) {
+    for (history::Branch& branch : branches)
+        for (history::Act& act : branch.acts) change(act.what);
+}
+
+void forEachBeginning(std::vector<history::Branch>& branches, const auto& change) {
+    for (history::Branch& branch : branches) {
+        if (!branch.begin) continue;
+        history::SavePoint begin = *branch.begin;
+        change(begin);
+        branch.begin = std::make_shared<const history::SavePoint>(std::move(begin));
+    }
+}
+
+// A text may hold a value in any spelling, in a comment, or as an anchor.
+void dropAppliedTexts(cluster::Intervention& act) {
+    if (auto* apply = std::get_if<cluster::ApplyObjects>(&act)) apply->texts.clear();
+}
+
 } // namespace
 
-std::optional<Document> withoutSecretValues(const Document& document) {
+SharedDocument forSharing(const Document& document) {
     constexpr auto reason = history::BeginReason::WithoutSecrets;
-    SecretRemover remover;
-    std::vector<history::Branch> branches = document.journal.branches();
-    for (history::Branch& branch : branches)
-        for (history::Act& act : branch.acts) remover.inAct(act.what);
-    // A text may hold a value in any spelling, in a comment, or as an anchor.
-    for (history::Branch& branch : branches)
-        for (history::Act& act : branch.acts)
-            if (auto* apply = std::get_if<cluster::ApplyObjects>(&act.what)) apply->texts.clear();
-
     const auto journalOf = [&](std::vector<history::Branch> all) {
         return history::Journal::restored(std::move(all), document.journal.current(),
                                           document.journal.nextNumber());
     };
+    SharedDocument shared{document};
+    SecretRemover remover;
+
+    std::vector<history::Branch> branches = document.journal.branches();
+    forEachAct(branches, [&](cluster::Intervention& act) {
+        remover.inAct(act);
+        shared.lacksTyping = shared.lacksTyping || holdsTypedText(act);
+        leaveOutWhatWasTyped(act);
+    });
+
     if (const auto saved = fromSavedStates(journalOf(branches), reason))
         branches = saved->branches();
-    for (history::Branch& branch : branches) {
+    for (history::Branch& branch : branches)
         branch.left = branch.ended = nullptr; // those that are damaged
-        if (!branch.begin) continue;
-        history::SavePoint begin = *branch.begin;
+    forEachBeginning(branches, [&](history::SavePoint& begin) {
         begin.reason = reason;
         remover.inSavePoint(begin);
-        branch.begin = std::make_shared<const history::SavePoint>(std::move(begin));
-    }
+    });
+
     // A pod may have made the only Secret, so the save points count, too.
-    if (remover.found() == 0) return std::nullopt;
-    Document out = document;
-    out.journal = journalOf(std::move(branches));
-    return out;
+    shared.lacksSecrets = remover.found() > 0;
+    if (!shared.lacksSecrets && !shared.lacksTyping) return shared;
+
+    if (shared.lacksSecrets) forEachAct(branches, dropAppliedTexts);
+    const auto leaveOut = shared.lacksSecrets ? leaveOutWhatProgramsWrote : leaveOutWorkInShells;
+    forEachBeginning(branches, [&](history::SavePoint& begin) { leaveOut(begin.state); });
+    shared.document.journal = journalOf(std::move(branches));
+    return shared;
 }
 
 } // namespace maqueta::document

@@ -10,16 +10,23 @@
 // The texts of all applied files are dropped, even if the only Secret is commented out.
 // program_output.h drops files, logs, termination messages and probe output in events, and the
 // arguments and input of commands and what was sent to a port.
+//
+// Without any Secret, the arguments and input of commands still go, with logs and most files of
+// machines. shared_files.h says which of those stay.
 #pragma once
 
 #include "document/document.h"
 
-#include <optional>
-
 namespace maqueta::document {
 
-// `document` is one that kept() made. Nullopt when it has no value of a Secret. The journal with
-// its placeholders would lead to another run, so every branch begins at its save point.
-std::optional<Document> withoutSecretValues(const Document& document);
+struct SharedDocument {
+    Document document;
+    bool lacksSecrets = false;
+    bool lacksTyping = false; // in the terminal or another shell
+};
+
+// `document` is one that kept() made. A journal that lacks something would lead to another run, so
+// every branch then begins at its save point.
+SharedDocument forSharing(const Document& document);
 
 } // namespace maqueta::document

@@ -9,7 +9,7 @@ namespace maqueta::history {
 enum class BeginReason : std::uint8_t {
     OtherModel,
     OtherFingerprint, // the journal was replayed, and did not lead to the save point
-    WithoutSecrets,   // placeholders stand for the values of Secrets, also in the journal
+    WithoutSecrets,   // the values of Secrets and typed lines are left out, also in the journal
     OtherSetting,     // a person has changed a setting of the document there
     Imported,         // a real cluster was in that state
     Preview           // the past was not replayed yet (document/preview.h)

@@ -19882,10 +19882,6 @@
         <translation>La repetición no llevó a lo que se guardó: la ejecución se puede leer hasta %1, y el clúster sigue desde su estado guardado.</translation>
     </message>
     <message>
-        <source>The picture did not hold the values of Secrets: the run can be read up to %1, and the cluster goes on from its saved state.</source>
-        <translation>La imagen no contenía los valores de los Secrets: la ejecución se puede leer hasta %1, y el clúster sigue desde su estado guardado.</translation>
-    </message>
-    <message>
         <source>Another version of Maqueta ran this: it can be read up to %1, and the cluster goes on from there.</source>
         <translation>Otra versión de Maqueta ejecutó esto: se puede leer hasta %1, y el clúster sigue desde ahí.</translation>
     </message>
@@ -19952,6 +19948,10 @@
     <message>
         <source>Save what you tried during the lesson?</source>
         <translation>¿Guardar lo que probaste durante la lección?</translation>
+    </message>
+    <message>
+        <source>The picture held no typed lines or values of Secrets: the run can be read up to %1, and the cluster goes on from its saved state.</source>
+        <translation>La imagen no contenía líneas escritas ni valores de Secrets: la ejecución se puede leer hasta %1, y el clúster sigue desde su estado guardado.</translation>
     </message>
 </context>
 <context>
@@ -20115,10 +20115,6 @@
         <translation>Duración</translation>
     </message>
     <message>
-        <source>With the values of Secrets</source>
-        <translation>Con los valores de los Secrets</translation>
-    </message>
-    <message>
         <source>Title</source>
         <translation>Título</translation>
     </message>
@@ -20261,6 +20257,10 @@
     <message>
         <source>Storyboard of the last action</source>
         <translation>Viñetas de la última acción</translation>
+    </message>
+    <message>
+        <source>With Secrets, typed lines and files</source>
+        <translation>Con Secrets, líneas escritas y archivos</translation>
     </message>
 </context>
 <context>
@@ -21059,10 +21059,6 @@ GPL-3.0-or-later</translation>
         <translation>La imagen está en el portapapeles</translation>
     </message>
     <message>
-        <source>Written to %1, without the values of Secrets</source>
-        <translation>Escrito en %1, sin los valores de los Secrets</translation>
-    </message>
-    <message>
         <source>Export the lesson as a web page</source>
         <translation>Exportar la lección como página web</translation>
     </message>
@@ -21077,6 +21073,14 @@ GPL-3.0-or-later</translation>
     <message>
         <source>%1-answers</source>
         <translation>%1-respuestas</translation>
+    </message>
+    <message>
+        <source>Written to %1, without the values of Secrets, typed lines, logs, your files and those of pods</source>
+        <translation>Escrito en %1, sin los valores de los Secrets, las líneas escritas, los logs, tus archivos ni los de los pods</translation>
+    </message>
+    <message>
+        <source>Written to %1, without typed lines, logs and your files</source>
+        <translation>Escrito en %1, sin las líneas escritas, los logs ni tus archivos</translation>
     </message>
 </context>
 <context>

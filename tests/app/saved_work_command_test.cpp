@@ -75,6 +75,27 @@ private Q_SLOTS:
         QVERIFY(read("whole.yaml").contains("stringData: {pin: open}"));
     }
 
+    void aPictureKeepsStaticPodsButNoTypedLine() {
+        if (!start({"export", "--help"}).out.contains("--with-secrets")) QSKIP("built headless");
+        write("typed", R"({"at": "30s", "act": "exec", "pod": "node/worker-1", "command": ["sh", )"
+                       R"("-c", "pin=sesame; echo $0 > /etc/kubernetes/manifests/bell.yaml", )"
+                       R"("{apiVersion: v1, kind: Pod, metadata: {name: bell}, )"
+                       R"(spec: {containers: [{name: a, image: nginx}]}}"]})");
+
+        for (const QByteArray kind : {"Secret", "ConfigMap"}) {
+            write("a.yaml",
+                  "{apiVersion: v1, metadata: {name: a}, data: {a: YQ==}, kind: " + kind + '}');
+            const Ending exported = start({"export", "--apply", "a.yaml", "--script", "typed",
+                                           "--at", "90s", "--to", "a.svg"});
+            QVERIFY2(exported.errors.contains("typed in the terminal"),
+                     qPrintable(exported.errors));
+
+            const Ending run = start({"run", "a.svg", "--for", "1m", "--out", "a.maqueta"});
+            QVERIFY2(run.out.contains("1 Running"), qPrintable(run.out));
+            QVERIFY(!read("a.maqueta").contains("sesame"));
+        }
+    }
+
     void controlCharactersAreShownAsSigns() {
         write("pod.json", pod("\"schedulerName\": \"a\\u001b[31m\\u009b\\u007f\\r\\nb\", "));
         write("acts",

@@ -100,11 +100,12 @@ private Q_SLOTS:
     }
 
     void aPictureHasNothingThatAProgramMadeOfASecret() {
-        const auto picture = document::withoutSecretValues(written());
-        QVERIFY(picture.has_value());
-        const history::History history = reopened(*picture);
+        const auto picture = document::forSharing(written());
+        QVERIFY(picture.lacksSecrets);
+        const history::History history = reopened(picture.document);
         const cluster::SavedState& saved = history.journal().begin()->state;
-        QVERIFY(saved.volumes.empty());
+        for (const auto& [name, files] : saved.volumes)
+            QCOMPARE(name.str(), "machine/control-plane-1");
         for (const cluster::SavedMachine& machine : saved.machines)
             QVERIFY(machine.runtime.insides().empty());
         QVERIFY(read(history.world(), "/a") != line);

@@ -61,10 +61,10 @@ class SecretsTest : public QObject {
     static void checkWithout(Story& story) {
         const document::Document whole = saved(story);
         QVERIFY(hasValue(whole));
-        const auto without = document::withoutSecretValues(whole);
-        QVERIFY(without.has_value());
-        QVERIFY(!hasValue(*without));
-        auto read = document::fromText(document::toText(*without), "picture");
+        const auto without = document::forSharing(whole);
+        QVERIFY(without.lacksSecrets);
+        QVERIFY(!hasValue(without.document));
+        auto read = document::fromText(document::toText(without.document), "picture");
         QVERIFY2(read.ok(), read ? "" : read.error().text().c_str());
         history::History history = tests::opened(*read);
         QCOMPARE(history.journal().begin()->reason, history::BeginReason::WithoutSecrets);
@@ -185,7 +185,7 @@ private Q_SLOTS:
         story.boot();
         story.act(till(R"(, "stringData": {"pin": "$PLAIN"})"));
         story.run(sim::seconds(5));
-        history::History history = tests::opened(*document::withoutSecretValues(saved(story)));
+        history::History history = tests::opened(document::forSharing(saved(story)).document);
         history.advance(history.now() + sim::seconds(30));
         QVERIFY(history
                     .act(applied(R"({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"},
@@ -207,7 +207,38 @@ private Q_SLOTS:
         story.deploy("web", 1);
         story.act(till(""));
         story.run(sim::seconds(5));
-        QVERIFY(!document::withoutSecretValues(saved(story)));
+        const document::Document whole = saved(story);
+        QVERIFY(document::forSharing(whole).document == whole);
+    }
+
+    void aTypedPasswordGoesAlthoughNoSecretExists_data() {
+        QTest::addColumn<QString>("line");
+        for (const char* line :
+             {"echo %1 > db.yaml", "echo %1 >> .kube/config", "touch /tmp/%1",
+              "ssh worker-1 'echo %1 > /opt/note'", "curl http://me:%1@worker-1/?token=%1",
+              "ssh worker-1 'echo kind: Secret %1 > /etc/kubernetes/manifests/a.yaml'", "%1"})
+            QTest::newRow(line) << line;
+    }
+    void aTypedPasswordGoesAlthoughNoSecretExists() {
+        QFETCH(QString, line);
+        Story story(cluster::makeTopology(1, 1));
+        story.boot();
+        story.act(cluster::ExecInContainer{.pod = "node/kubectl",
+                                           .command = {"bash"},
+                                           .opensStdin = true,
+                                           .tty = true,
+                                           .session = "terminal",
+                                           .inWindow = true});
+        story.act(cluster::WriteToContainer{.pod = "node/kubectl",
+                                            .session = "terminal",
+                                            .bytes = line.arg(value).toStdString() + '\n'});
+        story.run(sim::seconds(30));
+
+        const document::Document whole = saved(story);
+        const document::SharedDocument shared = document::forSharing(whole);
+        QVERIFY(hasValue(whole));
+        QVERIFY(shared.lacksTyping && !shared.lacksSecrets);
+        QVERIFY(!hasValue(shared.document));
     }
 };
 

@@ -252,8 +252,8 @@ private Q_SLOTS:
         for (const bool asked : {false, true, false}) {
             openBox();
             field("Format")->setCurrentIndex(field("Format")->findText("Vector picture (SVG)"));
-            QVERIFY(!mark("With the values of Secrets")->isChecked());
-            mark("With the values of Secrets")->setChecked(asked);
+            QVERIFY(!mark("With Secrets, typed lines and files")->isChecked());
+            mark("With Secrets, typed lines and files")->setChecked(asked);
             const QString path = stage_.folder() + "/till.svg";
             exportTo(path);
             const auto inside = document::documentInPicture(read(path).toStdString());

@@ -29,7 +29,9 @@ struct ExportSource {
     std::string objects = {};  // what was deployed, as YAML; empty = nothing
     std::string document = {}; // its text, for pictures that can be opened again
     std::shared_ptr<const story::Storyboard> storyboard = {}; // of the last action; may be none
-    std::string withoutSecrets = {}; // the same without the values of Secrets; empty = it has none
+    std::string withoutSecrets = {}; // See document::forSharing(). Empty if nothing is left out.
+    bool hasSecrets = false;
+    bool hasTyping = false;
 
     const std::string& documentText(bool withSecrets) const {
         return withSecrets || withoutSecrets.empty() ? document : withoutSecrets;

@@ -73,7 +73,7 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     , legend_(new QCheckBox(tr("Legend"), this))
     , caption_(new QCheckBox(tr("Caption below"), this))
     , document_(new QCheckBox(tr("Embed the simulation"), this))
-    , secrets_(new QCheckBox(tr("With the values of Secrets"), this))
+    , secrets_(new QCheckBox(tr("With Secrets, typed lines and files"), this))
     , size_(views::newNamed<QLabel>("soft", this))
     , leftOut_(views::plainLabel("soft", this, true))
     , previews_(new QStackedWidget(this))

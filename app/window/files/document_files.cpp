@@ -186,7 +186,8 @@ QString DocumentFiles::whyRunBeginsLater(const Moment& moment) {
                   "the cluster goes on from its saved state.")
             .arg(at);
     case history::BeginReason::WithoutSecrets:
-        return tr("The picture did not hold the values of Secrets: the run can be read up to %1, "
+        return tr("The picture held no typed lines or values of Secrets: the run can be read up to "
+                  "%1, "
                   "and the cluster goes on from its saved state.")
             .arg(at);
     case history::BeginReason::OtherSetting:

@@ -136,6 +136,15 @@ PageWork pageWorkOf(const views::ExportSource& source, const views::PictureOptio
     };
 }
 
+QString writtenWithout(const views::ExportSource& source) {
+    if (source.hasSecrets)
+        return PictureSaver::tr("Written to %1, without the values of Secrets, typed lines, logs, "
+                                "your files and those of pods");
+    if (source.hasTyping)
+        return PictureSaver::tr("Written to %1, without typed lines, logs and your files");
+    return PictureSaver::tr("Written to %1");
+}
+
 } // namespace
 
 LessonToExport LessonToExport::named(const QString& name) {
@@ -225,12 +234,9 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
         outcome = views::exportPicture(source, options, typed->format, path, platform::replaceFile,
                                        std::ref(progress));
     }
-    const bool withheld =
-        typed->opens && options.document && !options.secrets && !source.withoutSecrets.empty();
-    tellOutcome(outcome,
-                withheld
-                    ? tr("Written to %1, without the values of Secrets").arg(views::shownPath(path))
-                    : tr("Written to %1").arg(views::shownPath(path)));
+    const bool withholds = typed->opens && options.document && !options.secrets;
+    const QString written = withholds ? writtenWithout(source) : tr("Written to %1");
+    tellOutcome(outcome, written.arg(views::shownPath(path)));
     if (outcome.kind == views::ExportOutcome::Kind::Done && outcome.why.isEmpty())
         Q_EMIT exported();
 }
