@@ -28,7 +28,10 @@ std::string csvRow(const lessons::Grade& grade, std::size_t questions) {
         row.append(",").append(grade.error ? "" : cell);
     };
     row += grade.isOther ? "," : grade.solved ? ",yes" : ",no";
-    for (const lessons::Grade::Goal& goal : grade.goals) add(goal.met ? "yes" : "no");
+    for (const lessons::Grade::Goal& goal : grade.goals) {
+        const char* verdict = goal.met ? "yes" : "no";
+        add(goal.wasAsked ? verdict : "");
+    }
     add(std::to_string(grade.brokenRules));
     for (std::size_t i = 0; i < questions; ++i) {
         const bool given = i < grade.answers.size() && grade.answers[i].given;
@@ -77,6 +80,18 @@ std::string gradesAsCsv(const lessons::Lesson& lesson, const std::vector<lessons
     return csv;
 }
 
+bool isGuessed(const lessons::Grade& row) {
+    return !row.error && !row.student.id.empty() && !row.student.isConfirmedBy(row.name);
+}
+
+bool sharesItsId(const lessons::Grade& row, const std::vector<lessons::Grade>& rows) {
+    const auto hasThatId = [&](const lessons::Grade& other) {
+        return !other.error && other.student.platform == row.student.platform &&
+               other.student.id == row.student.id;
+    };
+    return !row.student.id.empty() && std::ranges::count_if(rows, hasThatId) > 1;
+}
+
 std::string gradesToImport(const lessons::Lesson& lesson, const std::vector<lessons::Grade>& rows,
                            lessons::Student::Platform platform, lessons::Language language) {
     const bool moodle = platform == lessons::Student::Platform::Moodle;
@@ -90,7 +105,7 @@ std::string gradesToImport(const lessons::Lesson& lesson, const std::vector<less
     else
         csv += "Identifier,Full name,Grade,Last modified (grade)\r\n";
     for (const lessons::Grade& row : rows) {
-        if (row.error || row.student.platform != platform) continue;
+        if (row.error || row.student.platform != platform || sharesItsId(row, rows)) continue;
         const std::string name = csvCell(row.student.name), grade = std::to_string(row.percent);
         // A dash is Moodle's own date for a grade that was never changed.
         csv += moodle

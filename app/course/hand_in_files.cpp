@@ -1,5 +1,6 @@
 #include "app/course/hand_in_files.h"
 
+#include "app/course/student_names.h"
 #include "app/platform/files.h"
 #include "app/platform/paths.h"
 #include "base/bytes/archive.h"
@@ -152,6 +153,8 @@ private:
             std::ranges::all_of(std::span(files).subspan(first), &HandInFile::isOther))
             files.resize(first);
         if (archive.flaw() != Flaw::None) addFlaw(path, archive.flaw());
+        for (HandInFile& found : std::span(files).subspan(first))
+            found.archives.insert(found.archives.begin(), path);
         if (files.size() == first)
             addOther(path, MAQUETA_TEXT("Refusals", "there is no submission in it"));
     }
@@ -182,22 +185,6 @@ private:
     std::size_t entries_ = 0;
     std::uint64_t bytes_ = 0; // Read or unpacked.
 };
-
-// Canvas gives each upload its own number. Names such as lab_1_20261231_ana only look like its own.
-void nameStudents(std::vector<HandInFile>& files) {
-    std::map<std::uint64_t, std::string> uploads;
-    bool isCanvas = true;
-    for (HandInFile& file : files) {
-        file.student = lessons::studentOf(base::validUtf8(file.path));
-        if (file.student.platform != lessons::Student::Platform::Canvas) continue;
-        const std::size_t from = file.path.rfind('_' + std::to_string(file.student.upload) + '_');
-        const std::string name = file.path.substr(from, file.path.find('/', from) - from);
-        isCanvas = isCanvas && uploads.try_emplace(file.student.upload, name).first->second == name;
-    }
-    for (HandInFile& file : files)
-        if (!isCanvas && file.student.platform == lessons::Student::Platform::Canvas)
-            file.student = {};
-}
 
 } // namespace
 

@@ -14,6 +14,7 @@ struct HandInFile {
     lessons::Student student = {};
     std::int64_t modified = 0; // These two are as in a grade.
     std::uint64_t content = 0;
+    std::vector<std::string> archives = {}; // Their paths, from the outermost on.
 
     base::Result<document::Document> read() const;
 };

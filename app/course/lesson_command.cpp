@@ -170,7 +170,8 @@ int tryLesson(const Lesson& lesson, const Arguments& arguments) {
 
 Json rowAsJson(const lessons::Grade& grade, const std::string& remarks) {
     Json goals = Json::array();
-    for (const lessons::Grade::Goal& goal : grade.goals) goals.push_back(goal.met);
+    for (const lessons::Grade::Goal& goal : grade.goals)
+        goals.push_back(goal.wasAsked ? Json(goal.met) : Json());
     return {{"file", grade.file},
             {"name", lessons::nameOf(grade)},
             {"typed_name", grade.name},
@@ -192,7 +193,8 @@ void printGrades(const std::vector<lessons::Grade>& grades) {
     for (std::size_t i = 0; i < grades.size(); ++i) {
         const lessons::Grade& grade = grades[i];
         std::string goals, who = lessons::nameOf(grade);
-        for (const lessons::Grade::Goal& goal : grade.goals) goals += goal.met ? '+' : '-';
+        for (const lessons::Grade::Goal& goal : grade.goals)
+            if (goal.wasAsked) goals += goal.met ? '+' : '-';
         who = oneLine(who.empty() ? grade.file : who.append(" (").append(grade.file).append(")"));
         if (!remarks[i].empty()) who.append(": ").append(oneLine(remarks[i]));
         if (grade.error)
@@ -212,17 +214,37 @@ void printGrades(const std::vector<lessons::Grade>& grades) {
     print(stdout, "A + marks a goal that is met.\n");
 }
 
+void warnOfImport(const std::vector<lessons::Grade>& rows, lessons::Student::Platform platform) {
+    for (const lessons::Grade& row : rows) {
+        if (row.isOther && !row.student) continue;
+
+        const std::string file = oneLine(row.file);
+        const char* id = row.student.id.c_str();
+        if (row.error || row.student.platform != platform)
+            print(stderr, "%s gets no grade\n", file.c_str());
+        else if (sharesItsId(row, rows))
+            print(stderr, "%s gets no grade: somebody else has the ID %s, too\n", file.c_str(), id);
+        else if (isGuessed(row))
+            print(stderr, "%s: the ID %s is only a guess from the path. The typed name is \"%s\"\n",
+                  file.c_str(), id, oneLine(row.name).c_str());
+    }
+
+    if (platform == lessons::Student::Platform::Moodle)
+        print(stderr, "Do not import this for a group assignment: Moodle would give a group's "
+                      "grade to the participant with the group's number.\n");
+}
+
 int printImport(const Lesson& lesson, const std::vector<lessons::Grade>& rows, bool moodle,
                 Language language) {
     using enum lessons::Student::Platform;
     const lessons::Student::Platform platform = moodle ? Moodle : Canvas;
     if (std::ranges::none_of(rows, [&](auto& row) { return row.student.platform == platform; }))
         return complain({.message = "no file's name has a student's ID: grade the zip as you "
-                                    "downloaded it from that platform"},
+                                    "downloaded it from that platform. An anonymous download from "
+                                    "Canvas has no IDs, so use --format csv for it"},
                         workFailed);
-    for (const lessons::Grade& row : rows)
-        if (row.student ? row.error.has_value() : !row.isOther)
-            print(stderr, "%s gets no grade\n", oneLine(row.file).c_str());
+
+    warnOfImport(rows, platform);
     std::fputs(gradesToImport(lesson, rows, platform, language).c_str(), stdout);
     return success;
 }

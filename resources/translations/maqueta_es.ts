@@ -16976,6 +16976,29 @@
     </message>
 </context>
 <context>
+    <name>StudentDoubts</name>
+    <message>
+        <source>%1 (%2) gets no grade: somebody else has that ID, too.</source>
+        <translation>%1 (%2) queda sin nota: otra persona tiene el mismo ID.</translation>
+    </message>
+    <message>
+        <source>%1 (%2) is only a guess: the typed name is “%3”.</source>
+        <translation>%1 (%2) es solo una suposición: el nombre escrito es «%3».</translation>
+    </message>
+    <message>
+        <source>The students&apos; IDs come from the names of the files.</source>
+        <translation>Los ID de los alumnos salen de los nombres de los archivos.</translation>
+    </message>
+    <message>
+        <source>Do not import this for a group assignment: Moodle would give a group&apos;s grade to the participant with the group&apos;s number.</source>
+        <translation>No lo importes en una tarea en grupo: Moodle daría la nota de un grupo al participante que tenga el número del grupo.</translation>
+    </message>
+    <message>
+        <source>Save &amp;without the guesses</source>
+        <translation>Guardar &amp;sin las suposiciones</translation>
+    </message>
+</context>
+<context>
     <name>SubjectText</name>
     <message>
         <source>There is no Service yet.</source>
@@ -21488,10 +21511,6 @@ GPL-3.0-or-later</translation>
         <translation>%1 solo tiene las %2 entregas comprobadas hasta ahora, con sus nombres.</translation>
     </message>
     <message>
-        <source>%1 has a grade from 0 to 100 for each student whose submission was checked.</source>
-        <translation>%1 tiene una nota de 0 a 100 para cada alumno cuya entrega se ha comprobado.</translation>
-    </message>
-    <message>
         <source>Graded by replaying from %1</source>
         <translation>Se califica repitiendo desde %1</translation>
     </message>
@@ -21502,6 +21521,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>In this copy, “You” is %1. The menu Lessons › Class results leads back.</source>
         <translation>En esta copia, “Tú” es %1. El menú Lecciones › Resultados de la clase lleva de vuelta.</translation>
+    </message>
+    <message>
+        <source>%1 has a grade from 0 to 100 for each student who was identified and checked.</source>
+        <translation>%1 tiene una nota de 0 a 100 para cada alumno identificado y comprobado.</translation>
     </message>
 </context>
 <context>

@@ -111,6 +111,44 @@ private Q_SLOTS:
         submit("d/lab_1_20261231_two.maqueta", "Two", false);
         QCOMPARE(listed({"lesson", "grade", exercise_, "d"}).size(), 2);
     }
+
+    void theNameOfAFolderOrOfItsArchiveMergesNobody() {
+        submit("curso_2026_2027_k8s/one.maqueta", "Seat One", true);
+        submit("curso_2026_2027_k8s/two.maqueta", "Seat Two", false);
+        submit("lab_3_2026_canvas/seatone_501_90001_w.maqueta", "Seat One", true);
+        submit("lab_3_2026_canvas/seattwo_502_90002_w.maqueta", "Seat Two", false);
+        for (const QString name : {"curso_2026_2027_k8s", "lab_3_2026_canvas"})
+            QCOMPARE(QProcess::execute("tar", {"-cf", folder_.filePath(name + ".tar"), "-C",
+                                               folder_.path(), name}),
+                     0);
+
+        for (const QString ending : {"", ".tar"}) {
+            const QJsonArray plain =
+                listed({"lesson", "grade", exercise_, "curso_2026_2027_k8s" + ending});
+            QCOMPARE(plain.size(), 2);
+            QCOMPARE(plain[0]["name"].toString() + plain[0]["id"].toString(), "Seat One");
+
+            const auto canvas = start(
+                {"lesson", "grade", exercise_, "lab_3_2026_canvas" + ending, "--format", "canvas"});
+            QVERIFY2(canvas.out.contains(",501,,100") && canvas.out.contains(",502,,0"),
+                     qPrintable(canvas.out));
+            QCOMPARE(canvas.errors, "");
+        }
+    }
+
+    void anIdThatIsAGuessIsCalledOne() {
+        submit("g/Team Red_7_assignsubmission_file/w.maqueta", "Seat One", true);
+        const QString warned =
+            start({"lesson", "grade", exercise_, "g", "--format", "moodle"}).errors;
+        QVERIFY2(warned.contains("ID 7 is only a guess") && warned.contains("group"),
+                 qPrintable(warned));
+
+        submit("e/lab_1_20261230_one.maqueta", "One", true);
+        submit("e/lab_1_20261231_two.maqueta", "Two", false);
+        const auto dated = start({"lesson", "grade", exercise_, "e", "--format", "canvas"});
+        QCOMPARE(dated.errors.count("gets no grade"), 2);
+        QVERIFY(!dated.out.contains("lab"));
+    }
 };
 
 MAQUETA_TEST(LessonCommandTest)

@@ -125,7 +125,7 @@ Grade grade(const Lesson& lesson, const Start& start, const document::Document& 
         // A class's table has the columns of today's version.
         Grade out = grade(*old, start, document, stop);
         out.isOfEarlierVersion = true;
-        out.goals.resize(lesson.exercise->goals.size(), {.met = out.solved, .since = out.end});
+        out.goals.resize(lesson.exercise->goals.size(), {.wasAsked = false});
         std::erase_if(out.breaches, [&](const Breach& breach) {
             return breach.rule >= lesson.exercise->rules.size();
         });

@@ -20,6 +20,7 @@ struct Grade {
         bool met = false;
         sim::Time since = {};    // When the goal became met.
         base::Sentence now = {}; // The final state, or how a trial failed.
+        bool wasAsked = true;    // The submission's version of the exercise had this goal.
     };
     // The acts of one command or one shell are one step.
     struct Step {

@@ -26,7 +26,7 @@ std::vector<Trouble> troublesOfOne(const Grade& grade) {
     }
     for (std::size_t i = 0; i < grade.goals.size(); ++i) {
         const Grade::Goal& goal = grade.goals[i];
-        if (goal.met) continue;
+        if (goal.met || !goal.wasAsked) continue;
         out.push_back({.index = i, .alike = goal.now.empty() ? 0U : 1U, .now = goal.now});
         break;
     }
@@ -59,11 +59,20 @@ bool supersedes(const Grade& one, const Grade& other) {
     return rank(one) >= rank(other) || one.file == other.file;
 }
 
+// A teacher's own names, such as lab_1_2026_ana or Version 2/, can look like those of Canvas or
+// Teams. Joining two rows hides a grade, so there the typed names must support it.
+bool areOfOneStudent(const Grade& one, const Grade& other) {
+    if (!one.student.is(other.student)) return false;
+    if (one.student.platform == Student::Platform::Moodle || one.error || other.error) return true;
+    return one.name == other.name || one.student.isConfirmedBy(one.name) ||
+           one.student.isConfirmedBy(other.name);
+}
+
 } // namespace
 
 std::size_t rowOf(const std::vector<Grade>& rows, const Grade& grade) {
     const auto isIts = [&](const Grade& row) {
-        return row.file == grade.file || row.student.is(grade.student);
+        return row.file == grade.file || areOfOneStudent(row, grade);
     };
     return std::size_t(std::ranges::find_if(rows, isIts) - rows.begin());
 }

@@ -45,19 +45,30 @@ bool Student::answersTo(std::string_view typed) const {
     });
 }
 
-Student studentOf(const std::string& path) {
-    using enum Student::Platform;
+bool Student::isConfirmedBy(std::string_view typed) const {
+    return !plainWordsOf(typed).empty() && answersTo(typed);
+}
+
+Student studentOfFolders(const std::string& path) {
     // The first match counts, because a student chooses all that follows it.
     static const RE2 moodle(R"((?:^|/)([^/]+?)_(\d{1,18})_assignsubmission_)");
-    static const RE2 canvas(R"((?:^|/)([^/_A-Z ]+)(?i:_late)?_([1-9]\d{0,17})_([1-9]\d{2,17})_)");
     static const RE2 teams(R"((?:^|/)([^/]+)/[^/]+/Versi(?:o|ó)n (\d{1,9})/)");
+
     Student out;
     if (RE2::PartialMatch(path, moodle, &out.name, &out.id))
-        out.platform = Moodle;
-    else if (RE2::PartialMatch(path, canvas, &out.name, &out.id, &out.upload))
-        out.platform = Canvas;
+        out.platform = Student::Platform::Moodle;
     else if (RE2::PartialMatch(path, teams, &out.name, &out.upload))
-        out.platform = Teams;
+        out.platform = Student::Platform::Teams;
+    return out;
+}
+
+Student studentOfCanvasFile(const std::string& path) {
+    static const RE2 canvas(
+        R"((?:^|/)([^/_A-Z ]+)(?i:_late)?_([1-9]\d{0,17})_([1-9]\d{2,17})_[^/]*$)");
+
+    Student out;
+    if (RE2::PartialMatch(path, canvas, &out.name, &out.id, &out.upload))
+        out.platform = Student::Platform::Canvas;
     return out;
 }
 

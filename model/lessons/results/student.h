@@ -22,8 +22,13 @@ struct Student {
     }
     // Each word that was typed is in the name. Case, accents and the order of words do not count.
     bool answersTo(std::string_view typed) const;
+    // A path may only look like a platform's, and Moodle names a group as it names a student. So
+    // the student is a guess until the name that was typed agrees.
+    bool isConfirmedBy(std::string_view typed) const;
 };
 
-Student studentOf(const std::string& path);
+Student studentOfFolders(const std::string& path); // Moodle and Teams
+// Canvas names files, never folders, so only the last part of the path counts.
+Student studentOfCanvasFile(const std::string& path);
 
 } // namespace maqueta::lessons

@@ -134,6 +134,7 @@ GoalStatus ResultsModel::verdictOf(int row, int at) const {
     if (one.error || !column(at).hasVerdicts()) return GoalStatus::None;
     if (kind == ResultsColumn::Kind::Rule)
         return lessons::brokeRule(one, index) ? GoalStatus::Broken : GoalStatus::Met;
+    if (kind == ResultsColumn::Kind::Goal && !one.goals[index].wasAsked) return GoalStatus::None;
     const bool met = kind == ResultsColumn::Kind::Goal
                          ? one.goals[index].met
                          : lessons::rightAnswers(one) == one.answers.size();

@@ -5,13 +5,21 @@
 #include "views/style/trace_words.h"
 
 namespace maqueta::views {
+namespace {
+
+std::size_t goalsAsked(const lessons::Grade& grade) {
+    return std::size_t(std::ranges::count(grade.goals, true, &lessons::Grade::Goal::wasAsked));
+}
+
+} // namespace
 
 QString standingOf(const lessons::Grade& grade) {
     if (grade.error) return ResultsText::tr("not checked");
-    const QString all = QString::number(grade.goals.size());
+    const auto asked = goalsAsked(grade);
+    const QString all = QString::number(asked);
     const QString met = QString::number(lessons::goalsMet(grade));
-    const QString goals = grade.goals.size() == 1 ? ResultsText::tr("%1 of 1 goal").arg(met)
-                                                  : ResultsText::tr("%1 of %2 goals").arg(met, all);
+    const QString goals = asked == 1 ? ResultsText::tr("%1 of 1 goal").arg(met)
+                                     : ResultsText::tr("%1 of %2 goals").arg(met, all);
     if (grade.brokenRules == 0) return goals;
     return goals + " · " +
            (grade.brokenRules == 1 ? ResultsText::tr("1 rule broken")
@@ -21,7 +29,7 @@ QString standingOf(const lessons::Grade& grade) {
 RunMarks marksOf(const lessons::Grade& grade) {
     RunMarks marks{.begin = grade.turn,
                    .end = grade.end,
-                   .done = lessons::goalsMet(grade) == grade.goals.size()};
+                   .done = lessons::goalsMet(grade) == goalsAsked(grade)};
     for (const lessons::Grade::Step& step : grade.steps) marks.acts.push_back(step.at);
     for (const lessons::Breach& breach : grade.breaches)
         marks.errors.emplace_back(breach.from, breach.to);

@@ -5,6 +5,7 @@
 #include "app/window/course/browser/course_connections.h"
 #include "app/window/course/browser/path_sorter.h"
 #include "app/window/course/results/class_grading.h"
+#include "app/window/course/results/confirm_students.h"
 #include "app/window/course/results/replay_pane.h"
 #include "app/window/dialogs/common.h"
 #include "app/window/files/document_files.h"
@@ -210,27 +211,32 @@ void ResultsConnections::drop(const QStringList& paths) {
 }
 
 void ResultsConnections::saveCsv(bool toImport) {
+    std::vector<lessons::Grade> grades = page_->results().grades();
+    const bool isPartial = grading_->waiting() > 0;
+    if (toImport && !confirmStudents(grades, page_->results().gradebook(), workspace_.window))
+        return;
+
     const QString name =
         QFileInfo(grading_->exercise().name).completeBaseName() + (toImport ? "-import" : "");
     const QString path =
         askSavePath(workspace_.window, {tr("Save as CSV"), tr("Tables (*.csv)"), "csv",
                                         views::portableFileName(name, ".csv"), nearFolder()});
     if (path.isEmpty() || !page_->results().lesson()) return;
-    std::vector<lessons::Grade> grades = page_->results().grades();
     std::ranges::sort(grades, {}, &lessons::Grade::file);
     const lessons::Lesson& lesson = *page_->results().lesson();
     const base::Status saved = platform::replaceFile(
         path.toStdString(), toImport ? gradesToImport(lesson, grades, page_->results().gradebook(),
                                                       views::lessonLanguage())
                                      : gradesAsCsv(lesson, grades));
-    said_ = !saved ? views::errorText(saved.error())
-            : grading_->waiting() > 0
-                ? tr("%1 has only the %2 submissions that are checked so far, with their names.")
-                      .arg(QFileInfo(path).fileName(), QString::number(grades.size()))
-            : toImport
-                ? tr("%1 has a grade from 0 to 100 for each student whose submission was checked.")
-                      .arg(QFileInfo(path).fileName())
-                : tr("%1 has all rows, with their names.").arg(QFileInfo(path).fileName());
+    said_ =
+        !saved ? views::errorText(saved.error())
+        : isPartial
+            ? tr("%1 has only the %2 submissions that are checked so far, with their names.")
+                  .arg(QFileInfo(path).fileName(), QString::number(grades.size()))
+        : toImport
+            ? tr("%1 has a grade from 0 to 100 for each student who was identified and checked.")
+                  .arg(QFileInfo(path).fileName())
+            : tr("%1 has all rows, with their names.").arg(QFileInfo(path).fileName());
     showState();
 }
 
