@@ -7,6 +7,7 @@ namespace maqueta::app {
 void putDocument(views::ExportSource& source, document::Document kept) {
     // A submission or recording holds a whole lesson, perhaps with its solution or Secret values.
     kept.handIn = kept.recording = nullptr;
+    kept.typedTexts.clear();
     source.document = document::toText(kept);
 
     const document::SharedDocument shared = document::forSharing(kept);

@@ -232,6 +232,7 @@ Json toJson(const Document& d) {
     if (!d.fleet.rows.empty()) json["nodeRows"] = d.fleet.rows;
     if (!d.handIn.is_null()) json["handIn"] = d.handIn;
     if (!d.recording.is_null()) json["recording"] = d.recording;
+    if (!d.typedTexts.empty()) json["editors"] = typedTextsToJson(d.typedTexts);
     if (d.origin) json["origin"] = originToJson(*d.origin);
     return json;
 }
@@ -308,6 +309,11 @@ base::Result<Document> fromJson(const Json& json, const std::string& file) {
         auto notes = notesFromJson(*list);
         if (!notes) return refuse(notes.error());
         d.notes = *std::move(notes);
+    }
+    if (const Json* editors = f.find("editors")) {
+        auto texts = typedTextsFromJson(*editors);
+        if (!texts) return refuse(texts.error());
+        d.typedTexts = *std::move(texts);
     }
     d.groupBy = f.text("groupBy");
     d.fleet = {f.text("nodeColumns"), f.text("nodeRows")};

@@ -13,6 +13,7 @@
 #include "base/result.h"
 #include "diagram/layout/fleet/fleet_labels.h"
 #include "diagram/notes/note.h"
+#include "document/typed_text.h"
 #include "history/journal.h"
 
 #include <map>
@@ -62,6 +63,7 @@ struct Document {
     base::Json handIn = nullptr;
     base::Json recording = nullptr;
     std::shared_ptr<const Origin> origin = {}; // Only an imported cluster has one (origin.h).
+    TypedTexts typedTexts = {};
 
     friend bool operator==(const Document&, const Document&) = default;
 };

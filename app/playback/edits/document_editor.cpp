@@ -21,6 +21,12 @@ void DocumentEditor::setRecording(base::Json recording) {
     setChanged();
 }
 
+void DocumentEditor::setTypedTexts(document::TypedTexts texts) {
+    if (texts == document_.typedTexts) return;
+    document_.typedTexts = std::move(texts);
+    setChanged();
+}
+
 void DocumentEditor::showCanvas() {
     diagram::LayoutOptions layout;
     for (const auto& [key, at] : document_.layout) layout.positions[key] = {at.first, at.second};

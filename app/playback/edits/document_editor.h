@@ -25,7 +25,8 @@ public:
     void setFleetLabels(diagram::FleetLabels labels);
     Edit changeCanvas(const CanvasChange& change); // Returns what really changed.
 
-    void setRecording(base::Json recording); // Null removes it.
+    void setTypedTexts(document::TypedTexts texts); // No edit: each editor has its own Undo.
+    void setRecording(base::Json recording);        // Null removes it.
     const std::shared_ptr<const base::Json>& recording() const { return recording_; }
 
     void saved() { changed_ = false; }

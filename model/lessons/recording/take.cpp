@@ -28,6 +28,7 @@ Footage footageOf(document::Document document) {
     document.cursor = {};
     document.handIn = nullptr;
     document.recording = nullptr;
+    document.typedTexts.clear();
     out.cluster = std::move(document);
     return out;
 }
