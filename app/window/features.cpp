@@ -7,6 +7,7 @@
 #include "app/window/actions/workload_acts.h"
 #include "app/window/clients/client_commands.h"
 #include "app/window/containers/container_commands.h"
+#include "app/window/containers/file_editors.h"
 #include "app/window/course/browser/course_connections.h"
 #include "app/window/course/exercise/exercise_connections.h"
 #include "app/window/course/recording/recording_connections.h"
@@ -36,6 +37,7 @@ void addFeatures(Workspace& workspace) {
     new SnapshotActs(workspace);
     new WorkloadActs(workspace);
     new ContainerCommands(workspace);
+    new FileEditors(workspace);
     auto* course = new CourseConnections(workspace);
     new ExerciseConnections(workspace, *course);
     new RecordingConnections(workspace, *course);

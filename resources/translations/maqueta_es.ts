@@ -5040,6 +5040,13 @@
     </message>
 </context>
 <context>
+    <name>FileWriter</name>
+    <message>
+        <source>Nothing was written. %1</source>
+        <translation>No se ha escrito nada. %1</translation>
+    </message>
+</context>
+<context>
     <name>FindText</name>
     <message>
         <source>Select all %1 nodes</source>
@@ -19714,6 +19721,13 @@
     </message>
 </context>
 <context>
+    <name>maqueta::app::ContainerService</name>
+    <message>
+        <source>%1 exists. Add ! to replace it, as in :w! NAME</source>
+        <translation>%1 ya existe. Añade ! para sustituirlo, como en :w! NOMBRE</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::ContainerShellPage</name>
     <message>
         <source>Open a new shell</source>
@@ -20026,6 +20040,10 @@
     <message>
         <source>Edit…</source>
         <translation>Editar…</translation>
+    </message>
+    <message>
+        <source>Your YAML for %1 is not applied yet. Edit YAML shows it.</source>
+        <translation>Tu YAML de %1 aún no está aplicado. Editar YAML lo muestra.</translation>
     </message>
 </context>
 <context>
@@ -20502,6 +20520,21 @@
     <message>
         <source>The next cluster from File &gt; New gets %1.</source>
         <translation>El próximo clúster de Archivo &gt; Nuevo tendrá %1.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::FileEditors</name>
+    <message>
+        <source>Files · %1</source>
+        <translation>Archivos · %1</translation>
+    </message>
+    <message>
+        <source>Maqueta</source>
+        <translation>Maqueta</translation>
+    </message>
+    <message>
+        <source>Save the changes to %1?</source>
+        <translation>¿Guardar los cambios de %1?</translation>
     </message>
 </context>
 <context>
@@ -23657,6 +23690,45 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::FileEditor</name>
+    <message>
+        <source>%1 is written.</source>
+        <translation>Se ha escrito %1.</translation>
+    </message>
+    <message>
+        <source>This editor knows only :w, :w NAME, :wq, :x, :q and :q!</source>
+        <translation>Este editor solo conoce :w, :w NOMBRE, :wq, :x, :q y :q!</translation>
+    </message>
+    <message>
+        <source>The text has changed. :wq saves it, and :q! discards it.</source>
+        <translation>El texto ha cambiado. :wq lo guarda y :q! lo descarta.</translation>
+    </message>
+    <message>
+        <source>Just type. Ctrl+S saves and closes, and so does Escape with :wq and Enter.</source>
+        <translation>Escribe sin más. Ctrl+S guarda y cierra, igual que Escape con :wq e Intro.</translation>
+    </message>
+    <message>
+        <source>kubectl edit has ended, but your text is kept. Save it, and run: kubectl apply -f %1</source>
+        <translation>kubectl edit ha terminado, pero tu texto se conserva. Guárdalo y ejecuta: kubectl apply -f %1</translation>
+    </message>
+    <message>
+        <source>Its command has ended, but your text is kept. Ctrl+S writes it at the shown moment.</source>
+        <translation>Su comando ha terminado, pero tu texto se conserva. Ctrl+S lo escribe en el momento mostrado.</translation>
+    </message>
+    <message>
+        <source>Save and close</source>
+        <translation>Guardar y cerrar</translation>
+    </message>
+    <message>
+        <source>Close without saving</source>
+        <translation>Cerrar sin guardar</translation>
+    </message>
+    <message>
+        <source>Text of the file</source>
+        <translation>Texto del archivo</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::FilesPage</name>
     <message>
         <source>Name</source>
@@ -23721,18 +23793,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Save</source>
         <translation>Guardar</translation>
-    </message>
-    <message>
-        <source>Close without saving</source>
-        <translation>Cerrar sin guardar</translation>
-    </message>
-    <message>
-        <source>Just type. Ctrl+S saves and closes, and so does Escape with :wq and Enter.</source>
-        <translation>Escribe sin más. Ctrl+S guarda y cierra, igual que Escape con :wq e Intro.</translation>
-    </message>
-    <message>
-        <source>Save and close</source>
-        <translation>Guardar y cerrar</translation>
     </message>
 </context>
 <context>

@@ -25,7 +25,10 @@ class TerminalTest : public QObject {
         app::ExternalCommands& externals = *stage_->shell().externals();
         stage_->until([&] { return !externals.edited().path.isEmpty(); });
         QVERIFY2(externals.edited().text.contains(from), qPrintable(externals.edited().text));
-        externals.endEdit(stage_->player(), QString(externals.edited().text).replace(from, to));
+        app::EditedFile file = externals.edited();
+        QVERIFY(externals.writeEdited(stage_->player(), file.path.toStdString(),
+                                      file.text.replace(from, to).toStdString()));
+        externals.endEdit(stage_->player());
         stage_->until([&] { return !externals.isAwaited(); });
     }
     static std::unique_ptr<app::Player> playerOfFile(const std::string& text) {

@@ -140,7 +140,8 @@ private Q_SLOTS:
 
     void viOpensTheFileUnderFilesUntilItIsSaved() {
         type("vi file; cat file");
-        auto* text = stage_.window().findChild<QPlainTextEdit*>("fileText");
+        QTRY_VERIFY_WITH_TIMEOUT(child<views::FileEditor>(), waitMs);
+        auto* text = child<views::FileEditor>()->findChild<QPlainTextEdit*>();
         QTRY_VERIFY_WITH_TIMEOUT(text->isVisible() && text->toPlainText() == "one\n", waitMs);
         QTest::keyClicks(text, "any");
         QTest::keyClick(text, Qt::Key_Escape);
@@ -208,3 +209,4 @@ private Q_SLOTS:
 
 MAQUETA_TEST(DockTest)
 #include "dock_test.moc"
+#include "views/files/file_editor.h"

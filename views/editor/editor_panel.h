@@ -55,6 +55,7 @@ public:
     // Applies what is typed in the form or the YAML editor. Returns whether an edit awaits its
     // answer.
     bool applyTyped();
+    YamlEditor& yaml() const { return *yaml_; }
     // The field "Scheduler" suggests these names.
     void setSchedulers(const QStringList& names);
 

@@ -51,4 +51,10 @@ struct FileFacts {
     friend bool operator==(const FileFacts&, const FileFacts&) = default;
 };
 
+struct EditorWrite {
+    QString path = {}; // Absolute.
+    QString text = {};
+    bool replaces = true; // Otherwise a file at that path is an error.
+};
+
 } // namespace maqueta::views

@@ -1,5 +1,6 @@
 #include "views/files/files_page.h"
 
+#include "views/canvas/object_ids.h"
 #include "views/chrome/chrome.h"
 #include "views/chrome/reading_keys.h"
 #include "views/chrome/widgets.h"
@@ -73,12 +74,10 @@ FilesPage::FilesPage(QWidget* parent)
     , remark_(new QLabel(this))
     , reveal_(new QToolButton(this))
     , save_(new QToolButton(this))
-    , discard_(new QToolButton(this))
     , text_(new QPlainTextEdit(this)) {
     setFocusProxy(tree_);
     new ReadingKeys(tree_);
     new ReadingKeys(text_);
-    text_->installEventFilter(this);
     tree_->setColumnCount(FileColumns);
     tree_->setFrameShape(QFrame::NoFrame);
     tree_->setUniformRowHeights(true);
@@ -107,14 +106,12 @@ FilesPage::FilesPage(QWidget* parent)
         ask();
     });
     connect(text_, &QPlainTextEdit::textChanged, this, [this] {
-        drafts_[draftKey()] = text_->toPlainText();
+        drafts_[draftKey()] = {idOf(request_.pod), facts_.chosen.toStdString(),
+                               facts_.text.toStdString(), text_->toPlainText().toStdString()};
         showFacts();
     });
-    connect(save_, &QToolButton::clicked, this, [this] {
-        if (editing_) return Q_EMIT editEnded(text_->toPlainText());
-        Q_EMIT saveWanted(facts_.chosen, text_->toPlainText());
-    });
-    connect(discard_, &QToolButton::clicked, this, [this] { Q_EMIT editEnded(std::nullopt); });
+    connect(save_, &QToolButton::clicked, this,
+            [this] { Q_EMIT saveWanted(facts_.chosen, text_->toPlainText()); });
     retranslate();
     onStyleChange(this, [this] { showFacts(); });
     onLanguageChange(this, [this] { retranslate(); });
@@ -126,12 +123,11 @@ QWidget* FilesPage::makeReader() {
     for (QLabel* label : {title_, lifetime_, remark_}) label->setWordWrap(true);
     reveal_->setObjectName("offer");
     save_->setObjectName("offer");
-    discard_->setObjectName("offer");
     text_->setObjectName("fileText");
 
     text_->setFont(monoLetters());
     text_->setMinimumHeight(24);
-    auto* head = newRow({{title_, 1}, container_, discard_, save_});
+    auto* head = newRow({{title_, 1}, container_, save_});
     auto* reader = new QWidget(this);
     auto* rows = newColumn(reader, {4, 2, 0, 4}, 4);
     head->setSpacing(6);
@@ -142,7 +138,6 @@ QWidget* FilesPage::makeReader() {
 void FilesPage::retranslate() {
     tree_->setHeaderLabels(
         {tr("Name"), tr("Origin"), tr("Lasts"), tr("Size"), tr("Owner"), tr("Mode")});
-    discard_->setText(tr("Close without saving"));
     tree_->setAccessibleName(tr("Files"));
     container_->setAccessibleName(tr("Container"));
     container_->setToolTip(tr("Container"));
@@ -152,57 +147,7 @@ void FilesPage::retranslate() {
 
 void FilesPage::setPod(const ObjectReference& pod, const QString& firstFolder) {
     firstFolder_ = firstFolder;
-    if (std::exchange(editing_, false)) {
-        drafts_.remove(draftKey());
-        setFocusProxy(tree_);
-    }
     if (std::exchange(request_.pod, pod) != pod) begin({});
-}
-
-void FilesPage::edit(const ObjectReference& machine, const QString& path, const QString& text) {
-    editing_ = true;
-    viCommand_.reset();
-    request_ = {.pod = machine};
-    facts_ = {.chosen = path, .text = text, .editable = true};
-    drafts_.remove(draftKey());
-    setFocusProxy(text_);
-    showFacts();
-}
-
-bool FilesPage::eventFilter(QObject*, QEvent* event) {
-    if (!editing_) return false;
-    if (event->type() == QEvent::KeyPress) return takeEditorKey(*static_cast<QKeyEvent*>(event));
-    if (event->type() != QEvent::ShortcutOverride) return false;
-    const auto* key = static_cast<QKeyEvent*>(event);
-    if (key->key() == Qt::Key_Escape || key->matches(QKeySequence::Save)) event->accept();
-    return false;
-}
-
-// Courses say to leave vi with Escape and :wq, which must not end up in the text.
-bool FilesPage::takeEditorKey(const QKeyEvent& key) {
-    const bool enters = key.key() == Qt::Key_Return || key.key() == Qt::Key_Enter;
-    const bool afterColon = viCommand_ && viCommand_->startsWith(':');
-    if (key.matches(QKeySequence::Save)) return Q_EMIT editEnded(text_->toPlainText()), true;
-    if (key.text().isEmpty() && !enters) return false;
-    if (afterColon && enters) {
-        const QString command = std::exchange(viCommand_, std::nullopt).value_or(QString());
-        if (command.startsWith(":w") || command == ":x")
-            return Q_EMIT editEnded(text_->toPlainText()), true;
-        if (command == ":q!" || (command == ":q" && text_->toPlainText() == facts_.text))
-            return Q_EMIT editEnded(std::nullopt), true;
-    } else if (key.key() == Qt::Key_Escape) {
-        viCommand_ = QString();
-    } else if (afterColon && key.key() == Qt::Key_Backspace) {
-        viCommand_->chop(1);
-    } else if (afterColon || (viCommand_ && key.text() == ":")) {
-        *viCommand_ += key.text();
-    } else {
-        viCommand_.reset();
-        if (key.key() != Qt::Key_Tab) return false;
-        text_->insertPlainText("  "); // YAML allows no tabs.
-    }
-    showFacts();
-    return true;
 }
 
 void FilesPage::begin(const QString& container) {
@@ -212,7 +157,7 @@ void FilesPage::begin(const QString& container) {
 }
 
 void FilesPage::ask() {
-    if (!isVisible() || editing_) return;
+    if (!isVisible()) return;
     // The folders stay open through a moment at which the pod does not exist.
     if (tree_->topLevelItemCount() > 0) request_.openFolders.clear();
     for (QTreeWidgetItemIterator item(tree_); *item; ++item)
@@ -223,7 +168,6 @@ void FilesPage::ask() {
 }
 
 void FilesPage::setFacts(const FileFacts& facts) {
-    if (editing_) return;
     facts_ = facts;
     showFacts();
 }
@@ -231,12 +175,7 @@ void FilesPage::setFacts(const FileFacts& facts) {
 void FilesPage::showFacts() {
     const QSignalBlocker quiet(tree_);
     fill(*tree_->invisibleRootItem(), facts_.roots);
-    tree_->setHidden(editing_ || !facts_.notice.isEmpty());
-    if (editing_)
-        facts_.remark =
-            viCommand_ && !viCommand_->isEmpty()
-                ? *viCommand_
-                : tr("Just type. Ctrl+S saves and closes, and so does Escape with :wq and Enter.");
+    tree_->setHidden(!facts_.notice.isEmpty());
     if (!container_->view()->isVisible()) {
         container_->clear();
         container_->addItems(facts_.containers);
@@ -254,11 +193,12 @@ void FilesPage::showFacts() {
     }
     reveal_->setText(facts_.hidden ? tr("Show the value") : tr("Hide the value"));
     reveal_->setVisible(facts_.hidden || (chosen && request_.revealed));
-    const QString text = drafts_.value(draftKey(), facts_.text);
+    const auto draft = drafts_.constFind(draftKey());
+    const QString text =
+        draft == drafts_.constEnd() ? facts_.text : QString::fromStdString(draft->text);
     if (text == facts_.text) drafts_.remove(draftKey());
-    save_->setText(editing_ ? tr("Save and close") : tr("Save"));
-    save_->setVisible(editing_ || (facts_.editable && text != facts_.text));
-    discard_->setVisible(editing_);
+    save_->setText(tr("Save"));
+    save_->setVisible(facts_.editable && text != facts_.text);
     text_->setReadOnly(!facts_.editable);
     text_->setHidden(text.isEmpty() && !facts_.editable);
     if (text_->toPlainText() == text) return;

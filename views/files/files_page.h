@@ -2,6 +2,7 @@
 // the folders that are open, and keeps them open while time moves.
 #pragma once
 
+#include "document/typed_text.h"
 #include "views/files/file_facts.h"
 #include "views/style/colours.h"
 
@@ -11,8 +12,6 @@
 #include <QSplitter>
 #include <QToolButton>
 #include <QTreeWidget>
-
-#include <optional>
 
 namespace maqueta::views {
 
@@ -25,24 +24,21 @@ public:
     void setPod(const ObjectReference& pod, const QString& firstFolder = "/");
     const ObjectReference& pod() const { return request_.pod; }
     void setFacts(const FileFacts& facts);
-    // Shows this text alone until setPod(), for a shell's vi or nano. editEnded() answers.
-    void edit(const ObjectReference& machine, const QString& path, const QString& text);
+    document::TypedTexts typedTexts() const { return {drafts_.begin(), drafts_.end()}; }
+    void forgetTypedTexts() { drafts_.clear(); }
 
 Q_SIGNALS:
     // A hidden page requests nothing.
     void wished(const maqueta::views::FilesRequest& request);
     void saveWanted(const QString& path, const QString& text);
-    void editEnded(const std::optional<QString>& saved);
 
 protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     QWidget* makeReader();
-    bool takeEditorKey(const QKeyEvent& key);
     void retranslate();
     void begin(const QString& container);
     void ask();
@@ -54,9 +50,7 @@ private:
     FilesRequest request_;
     QString firstFolder_;
     FileFacts facts_;
-    bool editing_ = false;
-    std::optional<QString> viCommand_; // What was typed since Escape.
-    QMap<QString, QString> drafts_;    // Unsaved texts, by draftKey().
+    QMap<QString, document::TypedText> drafts_; // Unsaved texts, by draftKey().
     QSplitter* halves_;
     QTreeWidget* tree_;
     QComboBox* container_;
@@ -65,7 +59,6 @@ private:
     QLabel* remark_;
     QToolButton* reveal_;
     QToolButton* save_;
-    QToolButton* discard_;
     QPlainTextEdit* text_;
 };
 

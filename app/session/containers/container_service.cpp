@@ -1,6 +1,8 @@
 #include "app/session/containers/container_service.h"
 
+#include "app/session/containers/container_look.h"
 #include "app/session/containers/file_reader.h"
+#include "app/session/containers/file_writer.h"
 
 namespace maqueta::app {
 
@@ -41,11 +43,46 @@ void ContainerService::copyToShell(const QString& id,
     });
 }
 
-void ContainerService::endEdit(const QString& id, const std::optional<QString>& saved) {
-    thread_.change([this, id, saved](Player& player) {
-        if (const auto shell = shells_.find(id);
-            shell != shells_.end() && shell->second.externals())
-            shell->second.externals()->endEdit(player, saved);
+ExternalCommands* ContainerService::editorOf(Player& player, const EditedFile& file) {
+    attend(player); // Time may just have jumped.
+    const auto shell = shells_.find(file.shell);
+    ExternalCommands* externals = shell == shells_.end() ? nullptr : shell->second.externals();
+    return externals && externals->edited() == file ? externals : nullptr;
+}
+
+Reply ContainerService::writeNow(Player& player, const EditedFile& file,
+                                 const views::EditorWrite& write) {
+    ExternalCommands* editor = editorOf(player, file);
+    FileToWrite written{write.path.toStdString(), write.text.toStdString()};
+    if (!written.content.empty() && !written.content.ends_with('\n'))
+        written.content += '\n'; // As vi does.
+
+    const ContainerLook look(player.history().world(), file.machine, {});
+    if (!write.replaces && look.files() && look.files()->stat(written.path))
+        return {false, tr("%1 exists. Add ! to replace it, as in :w! NAME").arg(write.path)};
+
+    const FileWriter writer(file.machine, {}, {written});
+    if (editor) {
+        if (const Reply tried = writer.tryOn(player.history().world()); !tried.ok) return tried;
+        if (editor->writeEdited(player, written.path, written.content)) return {};
+    }
+    return writer.write(player);
+}
+
+void ContainerService::writeEdited(quint64 ticket, const EditedFile& file,
+                                   const views::EditorWrite& write) {
+    thread_.change([this, ticket, file, write](Player& player) {
+        const Reply reply = writeNow(player, file, write);
+        Q_EMIT editWritten(ticket, reply.ok, reply.text);
+        if (reply.ok) thread_.tell(reply);
+    });
+}
+
+void ContainerService::endEdit(const EditedFile& file) {
+    thread_.change([this, file](Player& player) {
+        ExternalCommands* editor = editorOf(player, file);
+        if (!editor) return;
+        editor->endEdit(player);
         edited_ = {};
     });
 }

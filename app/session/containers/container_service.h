@@ -19,17 +19,22 @@ public:
     void resizeShell(const QString& id, int columns);
     void closeShell(const QString& id);
     void copyToShell(const QString& id, std::vector<cluster::CommandOutput::File> files);
-    // Answers editWanted(). Without a text the file stays as it is.
-    void endEdit(const QString& id, const std::optional<QString>& saved);
+    // Writes for an editor, also when its command has ended. editWritten() answers with the ticket.
+    void writeEdited(quint64 ticket, const EditedFile& file, const views::EditorWrite& write);
+    void endEdit(const EditedFile& file); // Lets its command go on.
     // filesRead() answers, and again whenever they change.
     void lookAtFiles(const views::FilesRequest& request);
 
 Q_SIGNALS:
     void shellShown(const maqueta::app::ShellScreen& screen);
     void editWanted(const maqueta::app::EditedFile& file);
+    void editWritten(quint64 ticket, bool ok, const QString& why);
     void filesRead(const maqueta::views::FileFacts& facts);
 
 private:
+    ExternalCommands* editorOf(Player& player, const EditedFile& file); // Null once it has ended.
+    Reply writeNow(Player& player, const EditedFile& file, const views::EditorWrite& write);
+
     void attend(Player& player) override;
     Activity activity() const override;
     void beforeMoment(Player& player) override;

@@ -27,6 +27,7 @@ struct EditedFile {
     views::ObjectReference machine = {};
     QString path = {};
     QString text = {};
+    QString folder = {}; // in which the editor was started
     friend bool operator==(const EditedFile&, const EditedFile&) = default;
 };
 

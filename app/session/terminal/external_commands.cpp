@@ -1,6 +1,7 @@
 #include "app/session/terminal/external_commands.h"
 
 #include "app/session/containers/container_look.h"
+#include "base/check.h"
 #include "base/terminal/shell_words.h"
 #include "base/utf8.h"
 #include "machines/containers/sessions.h"
@@ -121,18 +122,23 @@ void ExternalCommands::openEditor(Player& player, const shell::ExternalCommand& 
         return fail(player, command.number, tr("The editor opens only texts of up to 1 MiB."));
     editor_ = command.number;
     edited_ = {QString::fromStdString(session_), referenceTo(podOf(command)),
-               QString::fromStdString(command.args.back()), QString::fromStdString(text)};
+               QString::fromStdString(command.args.back()), QString::fromStdString(text),
+               QString::fromStdString(command.workingDir)};
 }
 
-void ExternalCommands::endEdit(Player& player, const std::optional<QString>& saved) {
+bool ExternalCommands::writeEdited(Player& player, const std::string& path,
+                                   const std::string& content) {
+    MAQUETA_CHECK(editor_ != 0);
+    cluster::CommandOutput output;
+    output.files = {{path, content}};
+    send(player, editor_, std::move(output));
+    return live_;
+}
+
+void ExternalCommands::endEdit(Player& player) {
     if (editor_ == 0) return;
     cluster::CommandOutput output;
     output.status = 0;
-    // As vi does, it ends the last line.
-    if (saved)
-        output.files = {
-            {edited_.path.toStdString(),
-             saved->toStdString() + (saved->isEmpty() || saved->endsWith('\n') ? "" : "\n")}};
     edited_ = {};
     send(player, std::exchange(editor_, 0), std::move(output));
 }

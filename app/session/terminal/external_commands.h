@@ -34,7 +34,9 @@ public:
     bool isCutOff() const { return awaited_ && !live_; } // Only Ctrl+C or a line ends that.
     bool typesLines() const { return typesLines_; }      // into a pod
     const EditedFile& edited() const { return edited_; }
-    void endEdit(Player& player, const std::optional<QString>& saved);
+    // The open editor writes a file. Returns false if that action is refused.
+    bool writeEdited(Player& player, const std::string& path, const std::string& content);
+    void endEdit(Player& player);
 
     // Asks kubectl what may end the line, if that is one of its own. The shell is open in `world`.
     bool beginCompletion(Player& player, const cluster::World& world, std::string_view line);

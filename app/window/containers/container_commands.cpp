@@ -54,8 +54,10 @@ ContainerCommands::ContainerCommands(Workspace& workspace)
                                              .command = {"sh", "-c", "printf %s \"$1\" > \"$0\"",
                                                          path.toStdString(), text.toStdString()}});
             });
-    connect(&service_, &ContainerService::editWanted, this, &ContainerCommands::edit);
-    connect(files_, &views::FilesPage::editEnded, this, &ContainerCommands::endEdit);
+    // After reopening, FileEditors shows these texts.
+    workspace.files->typed().add(
+        {.texts = [this] { return files_->typedTexts(); },
+         .setTexts = [this](const document::TypedTexts&) { files_->forgetTypedTexts(); }});
     connect(dock_, &views::Dock::closeWanted, this, &ContainerCommands::closePage);
     connect(workspace.files, &DocumentFiles::opened, this, &ContainerCommands::closeAll);
 }
@@ -195,27 +197,7 @@ ContainerShellPage* ContainerCommands::addPage(const views::ObjectReference& pod
     return page;
 }
 
-void ContainerCommands::edit(const EditedFile& file) {
-    if (file.path.isEmpty()) return endEdit(std::nullopt); // Ctrl+C, or a jump in time
-    if (dock_->openPage() != files_) beforeEdit_ = dock_->openPage();
-    editingShell_ = file.shell;
-    files_->edit(file.machine, file.path, file.text);
-    dock_->addPassingPage(files_);
-    retranslate();
-    dock_->open(files_);
-    files_->setFocus();
-}
-
-void ContainerCommands::endEdit(const std::optional<QString>& saved) {
-    if (editingShell_.isEmpty()) return;
-    service_.endEdit(std::exchange(editingShell_, {}), saved);
-    if (beforeEdit_) dock_->open(beforeEdit_);
-    closePage(files_);
-    if (beforeEdit_) beforeEdit_->setFocus();
-}
-
 void ContainerCommands::openFiles(const Part& part) {
-    if (!editingShell_.isEmpty()) return dock_->open(files_);
     if (isOnMachine(part))
         files_->setPod(machineAsPod(part), views::toQString(node::manifestsFolder));
     else if (const auto pod = podOf(part))
@@ -238,7 +220,6 @@ void ContainerCommands::openLog(const Part& part) {
 void ContainerCommands::closePage(QWidget* page) {
     auto* shell = qobject_cast<ContainerShellPage*>(page);
     if (!shell && page != files_) return;
-    if (!shell && !editingShell_.isEmpty()) return endEdit(std::nullopt);
     dock_->removePage(page);
     if (!shell) return files_->setPod({});
     shells_.removeOne(shell);
@@ -252,9 +233,7 @@ void ContainerCommands::closeAll() {
 }
 
 void ContainerCommands::retranslate() {
-    dock_->setName(files_, editingShell_.isEmpty()
-                               ? tr("Files · %1").arg(nameForTab(files_->pod().name))
-                               : tr("Files"));
+    dock_->setName(files_, tr("Files · %1").arg(nameForTab(files_->pod().name)));
     for (const ContainerShellPage* shell : std::as_const(shells_))
         dock_->setName(shell, tr("Shell · %1").arg(nameForTab(shell->request().pod.name)));
 }

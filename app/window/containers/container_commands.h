@@ -9,8 +9,6 @@
 #include "app/window/actions/act_feature.h"
 #include "views/files/files_page.h"
 
-#include <QPointer>
-
 namespace maqueta::app {
 
 class ContainerShellPage;
@@ -36,8 +34,6 @@ private:
     std::optional<cluster::PodPicture> podOf(const Part& part);
     void addShell(const cluster::PodPicture& pod, const QString& container);
     ContainerShellPage* addPage(const views::ObjectReference& pod, const QString& container);
-    void edit(const EditedFile& file);
-    void endEdit(const std::optional<QString>& saved);
     void closePage(QWidget* page);
     void closeAll();
 
@@ -45,8 +41,6 @@ private:
     DockPages* dock_ = workspace_.dock;
     views::FilesPage* files_;
     QVector<ContainerShellPage*> shells_;
-    QString editingShell_; // Its editor has a file open.
-    QPointer<QWidget> beforeEdit_;
 };
 
 } // namespace maqueta::app

@@ -2,6 +2,7 @@
 
 #include "app/window/actions/object_acts.h"
 #include "app/window/editing/subject_caption.h"
+#include "app/window/files/document_files.h"
 #include "app/window/frame/selection.h"
 #include "app/window/frame/view_commands.h"
 #include "app/window/panels/dock_pages.h"
@@ -11,6 +12,7 @@
 #include "views/canvas/notes/note_tool.h"
 #include "views/chrome/caption_strip.h"
 #include "views/editor/form/form.h"
+#include "views/editor/yaml/yaml_editor.h"
 #include "views/inspector/inspector.h"
 #include "views/style/as_is.h"
 
@@ -41,6 +43,34 @@ EditorConnections::EditorConnections(Workspace& workspace, ObjectActs& objects)
             session().slot(&DocumentEditor::setNotes));
     connectEdits();
     connectBoard();
+    connectTyping();
+}
+
+void EditorConnections::connectTyping() {
+    TypedInput& typed = workspace_.files->typed();
+
+    // A name or a note on the diagram is entered when its field loses the focus.
+    typed.add({.enter = [canvas = workspace_.canvas] {
+        const QWidget* focus = canvas->window()->focusWidget();
+        const bool onDiagram = focus && focus->testAttribute(Qt::WA_InputMethodEnabled) &&
+                               focus != canvas && canvas->isAncestorOf(focus);
+        if (onDiagram) canvas->setFocus();
+        return onDiagram;
+    }});
+
+    views::EditorPanel* panel = workspace_.dock->editor();
+    const auto setTexts = [this, panel](const document::TypedTexts& texts) {
+        panel->yaml().setTypedTexts(texts);
+        QStringList names;
+        for (const document::TypedText& draft : panel->yaml().typedTexts())
+            names << QString::fromStdString(draft.object.kind + ' ' + draft.object.name);
+        if (!names.isEmpty())
+            notify(tr("Your YAML for %1 is not applied yet. Edit YAML shows it.")
+                       .arg(names.join(", ")));
+    };
+    typed.add({.enter = [panel] { return panel->applyTyped(); },
+               .texts = [panel] { return panel->yaml().typedTexts(); },
+               .setTexts = setTexts});
 }
 
 void EditorConnections::connectEdits() {

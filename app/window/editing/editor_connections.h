@@ -32,6 +32,7 @@ public:
 private:
     void connectEdits();
     void connectBoard();
+    void connectTyping();
     bool onBoard() const;
     void setPart(const Part& part);
     void setFacts(const views::Facts& facts);

@@ -3,10 +3,8 @@
 #include "app/import/dump_files.h"
 #include "app/window/course/browser/path_sorter.h"
 #include "app/window/dialogs/common.h"
-#include "app/window/panels/dock_pages.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/words.h"
-#include "views/editor/editor_panel.h"
 #include "views/style/as_is.h"
 #include "views/style/file_names.h"
 
@@ -112,7 +110,10 @@ DocumentFiles::DocumentFiles(const Workspace& workspace, RecoveryBar* bar)
     connect(&manifests_, &ManifestSaver::simulationWanted, this, &DocumentFiles::saveSimulation,
             Qt::QueuedConnection);
     session_.keepCopyAt(autosave_.path());
-    connect(&autosaveTimer_, &QTimer::timeout, this, [this] { session_.autosave(); });
+    connect(&autosaveTimer_, &QTimer::timeout, this, [this] {
+        typed_.keep();
+        session_.autosave();
+    });
     autosaveTimer_.start(recoveryCopyEvery);
     connect(bar_, &RecoveryBar::restoreWanted, this, &DocumentFiles::bringBack);
     connect(bar_, &RecoveryBar::forgetWanted, this, [this](const QString& copy) {
@@ -263,12 +264,7 @@ void DocumentFiles::chooseAndOpen() {
 
 bool DocumentFiles::takeInput() {
     Q_EMIT documentNeeded();
-    // A name or a note on the diagram is entered when its field loses the focus.
-    const QWidget* focus = window_->focusWidget();
-    const bool onDiagram = focus && focus->testAttribute(Qt::WA_InputMethodEnabled) &&
-                           focus != workspace_.canvas && workspace_.canvas->isAncestorOf(focus);
-    if (onDiagram) workspace_.canvas->setFocus();
-    return workspace_.dock->editor()->applyTyped() || onDiagram;
+    return typed_.enter();
 }
 
 void DocumentFiles::save() {
@@ -278,8 +274,14 @@ void DocumentFiles::save() {
 
 void DocumentFiles::saveSimulation() {
     if (path_.isEmpty()) return saveAs();
-    takeInput();
-    session_.save(path_);
+    if (!takeInput()) return saveTo(path_);
+    // A text that the API refuses must first be back in its editor.
+    session_.ask([](Player&) { return true; }, this, [this, path = path_](bool) { saveTo(path); });
+}
+
+void DocumentFiles::saveTo(const QString& path) {
+    typed_.keep();
+    session_.save(path);
 }
 
 void DocumentFiles::saveToOpenedFiles() {
@@ -302,7 +304,7 @@ void DocumentFiles::saveAs() {
         }
     }
     if (!path.isEmpty() && !refusesToReplace(path))
-        session_.save(path);
+        saveTo(path);
     else
         onceSaved_ = nullptr;
 }
@@ -324,6 +326,7 @@ void DocumentFiles::showKeptWork() {
 
 // Looking at one loses none: what was brought back before goes back to the others.
 void DocumentFiles::bringBack(const QString& copy) {
+    typed_.keep();
     const QString aside = broughtBack_ && changed_ ? autosave_.nameAside() : QString();
     const auto begin = [this, copy, aside] {
         onceBroughtBack_ = [this, copy, aside] {

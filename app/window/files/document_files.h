@@ -6,6 +6,7 @@
 #include "app/window/files/autosave.h"
 #include "app/window/files/manifest_saver.h"
 #include "app/window/files/recovery_bar.h"
+#include "app/window/files/typed_input.h"
 #include "app/window/preferences/preferences.h"
 #include "app/window/workspace.h"
 
@@ -45,6 +46,7 @@ public:
     void saveToOpenedFiles();
     void saveAsManifests();
     ManifestSaver& manifests() { return manifests_; }
+    TypedInput& typed() { return typed_; }
     // Asks about changes that are not saved. Returns whether the document may be left now. When the
     // person chose to save first, it returns false and calls `onceSaved` after that.
     bool mayLeave(std::function<void()> onceSaved);
@@ -63,6 +65,7 @@ private:
     // Applies what is typed and not yet entered. Returns whether that has changed the document.
     bool takeInput();
     void saveSimulation();
+    void saveTo(const QString& path);
     QString folder() const;
     bool refusesToReplace(const QString& path);
     void showOpening(const QString& path, double part, const QString& length);
@@ -79,6 +82,7 @@ private:
     QWidget* window_;
     Autosave autosave_{preferences_.folder()};
     ManifestSaver manifests_{session_, window_};
+    TypedInput typed_{session_};
     QTimer autosaveTimer_;
     QProgressDialog* opening_ = nullptr; // while a long run is replayed
     QString path_;

@@ -103,6 +103,29 @@ QString YamlEditor::text() const {
     return edit_->text();
 }
 
+document::TypedTexts YamlEditor::typedTexts() const {
+    document::TypedTexts texts;
+    for (const auto& each : drafts_) {
+        const YamlDraft& draft = each.second;
+        const bool isSent = std::ranges::any_of(sent_, [&](const Sent& sent) {
+            return sent.id == draft.id && sent.text == draft.text;
+        });
+        if (!isSent && draft.text != draft.began)
+            texts.push_back({draft.id, {}, draft.began.toStdString(), draft.text.toStdString()});
+    }
+    return texts;
+}
+
+void YamlEditor::setTypedTexts(const document::TypedTexts& texts) {
+    drafts_.clear();
+    for (const document::TypedText& typed : texts)
+        if (typed.path.empty())
+            drafts_[typed.object] = {.id = typed.object,
+                                     .began = QString::fromStdString(typed.original),
+                                     .text = QString::fromStdString(typed.text)};
+    isTyped() ? showDraft() : showObject(false);
+}
+
 void YamlEditor::setObject(const ObjectReference& object,
                            std::shared_ptr<const base::Json> manifest, const QString& source) {
     const bool another = idOf(object) != id_;

@@ -1,10 +1,11 @@
 // The YAML editor shows one object as text, and follows it for as long as nothing is typed. What a
 // person types is a draft of that object: it stays until it is applied or discarded, whatever the
-// object does and whatever is selected meanwhile. Drafts are not saved. A field that the schema
+// object does and whatever is selected meanwhile. A field that the schema
 // lacks gets a remark, and is still sent.
 #pragma once
 
 #include "application/object_id.h"
+#include "document/typed_text.h"
 #include "views/editor/edit_answer.h"
 #include "views/editor/yaml/yaml_draft.h"
 
@@ -39,6 +40,9 @@ public:
 
     QString text() const;
     bool isTyped() const { return drafts_.contains(id_); }
+    // The drafts of all objects, but for those on their way to the API.
+    document::TypedTexts typedTexts() const;
+    void setTypedTexts(const document::TypedTexts& texts);
 
 public Q_SLOTS:
     void apply();

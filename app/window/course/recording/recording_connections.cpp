@@ -227,13 +227,14 @@ void RecordingConnections::showCheck() {
 void RecordingConnections::tryAsStudent() {
     if (const auto lesson = recorder_->lesson(); !lesson)
         return refuse(views::errorText(lesson.error()));
-    changedBeforeTrying_ = session().latest()->changed;
+    changedBeforeTrying_ = workspace_.files->typed().keep() || session().latest()->changed;
     recorder_->tryAsStudent();
 }
 
 // Whoever saves or leaves asks at once whether something has changed, before the session answers.
 void RecordingConnections::comeBack() {
     if (!recorder_->trying()) return;
+    workspace_.files->typed().keep(); // What was typed in the trial goes with it.
     recorder_->backToRecording();
     workspace_.files->setChanged(changedBeforeTrying_);
 }
