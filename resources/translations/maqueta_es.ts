@@ -2676,10 +2676,6 @@
         <translation>Este shell no está abierto en este momento.</translation>
     </message>
     <message>
-        <source>Copied to %1: %2</source>
-        <translation>Copiado a %1: %2</translation>
-    </message>
-    <message>
         <source>This shell runs on a simulated computer.</source>
         <translation>Este shell se ejecuta en un ordenador simulado.</translation>
     </message>
@@ -8628,6 +8624,10 @@
         <source>Kubernetes version</source>
         <translation>Versión de Kubernetes</translation>
     </message>
+    <message>
+        <source>Copy in</source>
+        <translation>Traer</translation>
+    </message>
 </context>
 <context>
     <name>Messages</name>
@@ -12289,6 +12289,10 @@
     <message>
         <source>Maqueta does not resize a pod with resources at its own level. Kubernetes 1.36 does.</source>
         <translation>Maqueta no redimensiona un pod con recursos a nivel de pod. Kubernetes 1.36 sí.</translation>
+    </message>
+    <message>
+        <source>a shell takes up to {files} files, with {most} MiB in all: choose a smaller folder</source>
+        <translation>una shell admite hasta {files} archivos, con {most} MiB en total: elige una carpeta más pequeña</translation>
     </message>
 </context>
 <context>
@@ -19719,6 +19723,18 @@
         <source>Shell · %1</source>
         <translation>Shell · %1</translation>
     </message>
+    <message>
+        <source>Files to the terminal…</source>
+        <translation>Archivos al terminal…</translation>
+    </message>
+    <message>
+        <source>Copy to the terminal</source>
+        <translation>Copiar al terminal</translation>
+    </message>
+    <message>
+        <source>A folder to the terminal…</source>
+        <translation>Una carpeta al terminal…</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::ContainerService</name>
@@ -19732,10 +19748,6 @@
     <message>
         <source>Open a new shell</source>
         <translation>Abrir otro shell</translation>
-    </message>
-    <message>
-        <source>Nothing was copied. A shell takes up to %1 readable files, with %2 MiB in all.</source>
-        <translation>No se ha copiado nada. Un shell acepta hasta %1 archivos legibles, con %2 MiB en total.</translation>
     </message>
 </context>
 <context>
@@ -20520,6 +20532,49 @@
     <message>
         <source>The next cluster from File &gt; New gets %1.</source>
         <translation>El próximo clúster de Archivo &gt; Nuevo tendrá %1.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::FileCopier</name>
+    <message>
+        <source>Copying…</source>
+        <translation>Copiando…</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: %1</source>
+        <translation>No se ha copiado nada: %1</translation>
+    </message>
+    <message>
+        <source>Maqueta</source>
+        <translation>Maqueta</translation>
+    </message>
+    <message>
+        <source>Files that are there already, with other contents (%1): %2</source>
+        <translation>Archivos que ya existen con otro contenido (%1): %2</translation>
+    </message>
+    <message>
+        <source>&amp;Keep them</source>
+        <translation>C&amp;onservarlos</translation>
+    </message>
+    <message>
+        <source>&amp;Replace them</source>
+        <translation>&amp;Sustituirlos</translation>
+    </message>
+    <message>
+        <source>Nothing was written.</source>
+        <translation>No se ha escrito nada.</translation>
+    </message>
+    <message>
+        <source>Files copied to %1: %2.</source>
+        <translation>Archivos copiados en %1: %2.</translation>
+    </message>
+    <message>
+        <source>There already: %1.</source>
+        <translation>Ya estaban: %1.</translation>
+    </message>
+    <message>
+        <source>Left out as pictures, links, hidden folders or too large (%1): %2</source>
+        <translation>Omitidos por ser imágenes, enlaces, carpetas ocultas o demasiado grandes (%1): %2</translation>
     </message>
 </context>
 <context>

@@ -136,9 +136,11 @@ private Q_SLOTS:
         const std::string kustomization =
             "namePrefix: my-\nconfigMapGenerator: [{name: a, files: [b]}]\n";
         QVERIFY(stage_->shell()
-                    .copyIn(stage_->player(), {{"app/kustomization.yaml", kustomization},
-                                               {"app/b", std::string("\0\xff", 2)}})
-                    .ok);
+                    .copyIn(stage_->player(),
+                            {{"app/kustomization.yaml", kustomization},
+                             {"app/b", std::string("\0\xff", 2)}},
+                            app::Existing::Ask)
+                    .written == 2);
         QVERIFY(run("kubectl apply -k app").startsWith("configmap/my-a-"));
         QCOMPARE(run("wc -c < app/b"), "2");
     }

@@ -3,6 +3,7 @@
 #include "test_program.h"
 #include "views/charts/chart.h"
 #include "views/events/cause_chain.h"
+#include "views/files/file_editor.h"
 #include "views/style/drawing.h"
 #include "views/style/system_keys.h"
 #include "views/terminal/shell_view.h"
@@ -167,6 +168,7 @@ private Q_SLOTS:
         QDropEvent drop({20, 20}, Qt::CopyAction, &data, Qt::LeftButton, {});
         QApplication::sendEvent(terminal(), &enter);
         QApplication::sendEvent(terminal(), &drop);
+        QTRY_VERIFY_WITH_TIMEOUT(now().undoText.contains("copy a file"), waitMs);
         type("cat pod.yaml");
         QTRY_VERIFY_WITH_TIMEOUT(output().contains("from outside"), waitMs);
         QVERIFY(std::ranges::any_of(stage_.now().edits, [](const app::EditInfo& edit) {
@@ -209,4 +211,3 @@ private Q_SLOTS:
 
 MAQUETA_TEST(DockTest)
 #include "dock_test.moc"
-#include "views/files/file_editor.h"

@@ -35,11 +35,12 @@ void ContainerService::closeShell(const QString& id) {
     });
 }
 
-void ContainerService::copyToShell(const QString& id,
-                                   std::vector<cluster::CommandOutput::File> files) {
-    thread_.change([this, id, files = std::move(files)](Player& player) {
-        if (const auto shell = shells_.find(id); shell != shells_.end())
-            thread_.tell(shell->second.copyIn(player, files));
+void ContainerService::copyToShell(const QString& id, std::vector<FileToWrite> files,
+                                   Existing existing) {
+    thread_.change([this, id, existing, files = std::move(files)](Player& player) {
+        const auto shell = shells_.find(id);
+        Q_EMIT copied(id, shell == shells_.end() ? CopyResult()
+                                                 : shell->second.copyIn(player, files, existing));
     });
 }
 

@@ -18,7 +18,7 @@ public:
     void typeInShell(const QString& id, const QByteArray& keys);
     void resizeShell(const QString& id, int columns);
     void closeShell(const QString& id);
-    void copyToShell(const QString& id, std::vector<cluster::CommandOutput::File> files);
+    void copyToShell(const QString& id, std::vector<FileToWrite> files, Existing existing);
     // Writes for an editor, also when its command has ended. editWritten() answers with the ticket.
     void writeEdited(quint64 ticket, const EditedFile& file, const views::EditorWrite& write);
     void endEdit(const EditedFile& file); // Lets its command go on.
@@ -27,6 +27,7 @@ public:
 
 Q_SIGNALS:
     void shellShown(const maqueta::app::ShellScreen& screen);
+    void copied(const QString& id, const maqueta::app::CopyResult& result);
     void editWanted(const maqueta::app::EditedFile& file);
     void editWritten(quint64 ticket, bool ok, const QString& why);
     void filesRead(const maqueta::views::FileFacts& facts);

@@ -191,37 +191,35 @@ base::Status ContainerShell::enter(Player& player, base::LineEditor::Typed typed
                                                  : Then::Nothing);
 }
 
-Reply ContainerShell::copyIn(Player& player,
-                             const std::vector<cluster::CommandOutput::File>& files) {
+CopyResult ContainerShell::copyIn(Player& player, std::vector<FileToWrite> files,
+                                  Existing existing) {
     const cluster::World world = worldWithShell(player);
     const shell::Sandbox* sandbox = placeIn(world).sandbox;
-    if (!sandbox) return {false, whyOver(world)};
-    const std::string id = cluster::sessionIdOf(request_.id.toStdString()),
-                      folder = sandbox->workingDirOf(id);
-    cluster::ExecInContainer copy = opening();
+    if (!sandbox) return {.refusal = whyOver(world)};
+
+    const std::string id = cluster::sessionIdOf(request_.id.toStdString());
+    const std::string folder = sandbox->workingDirOf(id);
+    views::ObjectReference pod = request_.pod;
     if (const base::Text machine = sandbox->loginOf(id).machine; !machine.empty())
-        copy.pod = std::string(cluster::machinePrefix) + machine.str();
-    copy.tty = copy.inWindow = false;
-    copy.session = "copy";
-    std::vector<cluster::Intervention> acts;
-    for (const auto& [name, content] : files) {
-        copy.command = {"sh", "-c", R"(mkdir -p "${0%/*}/" && cat > "$0")",
-                        shell::pathIn(folder, name)};
-        acts.emplace_back(copy);
-        acts.emplace_back(
-            cluster::WriteToContainer{.ns = copy.ns,
-                                      .pod = copy.pod,
-                                      .session = copy.session,
-                                      .bytes = content,
-                                      .then = cluster::WriteToContainer::Then::EndInput});
-    }
-    const Reply reply = player.actions().actTogether(std::move(acts), player.displayed());
-    return reply.ok
-               ? Reply{true, tr("Copied to %1: %2")
-                                 .arg(views::toQString(folder),
-                                      views::toQString(files.front().path) +
-                                          (files.size() > 1 ? QStringLiteral(", …") : QString()))}
-               : reply;
+        pod.name = views::toQString(std::string(cluster::machinePrefix) + machine.str());
+    const ContainerLook look(world, pod, request_.container);
+    if (!look.files()) return {.refusal = look.whyNotRunning()};
+
+    CopyResult result{.folder = views::toQString(folder)};
+    for (FileToWrite& file : files) file.path = shell::pathIn(folder, file.path);
+    std::erase_if(files, [&](const FileToWrite& file) {
+        const auto there = look.files()->read(file.path);
+        if (!there) return false;
+        if (*there == file.content) return true;
+        result.differing << views::toQString(file.path);
+        return existing == Existing::Keep;
+    });
+    if (existing == Existing::Ask && !result.differing.isEmpty()) return result;
+
+    const Reply reply = FileWriter(pod, request_.container, files).write(player);
+    (reply.ok ? result.remark : result.refusal) = reply.text;
+    if (reply.ok) result.written = int(files.size());
+    return result;
 }
 
 void ContainerShell::clusterGoes() {

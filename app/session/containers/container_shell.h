@@ -11,6 +11,7 @@
 
 #include "app/playback/player.h"
 #include "app/server/handler/jump_detector.h"
+#include "app/session/containers/file_writer.h"
 #include "app/session/containers/shell_screen.h"
 #include "app/session/terminal/external_commands.h"
 #include "base/terminal/line_editor.h"
@@ -30,7 +31,7 @@ public:
 
     Reply type(Player& player, std::string_view keys);
     // Paths are relative to the shell's folder.
-    Reply copyIn(Player& player, const std::vector<cluster::CommandOutput::File>& files);
+    CopyResult copyIn(Player& player, std::vector<FileToWrite> files, Existing existing);
     void setColumns(int columns);
     void hangUp(Player& player);
     void forget() { drawn_ = false; } // The screen is drawn anew.

@@ -4,6 +4,7 @@
 #include "views/canvas/object_reference.h"
 
 #include <QByteArray>
+#include <QStringList>
 
 namespace maqueta::app {
 
@@ -29,6 +30,17 @@ struct EditedFile {
     QString text = {};
     QString folder = {}; // in which the editor was started
     friend bool operator==(const EditedFile&, const EditedFile&) = default;
+};
+
+// What to do when a copy meets a file with other contents.
+enum class Existing : quint8 { Ask, Keep, Replace };
+
+struct CopyResult {
+    QString folder = {};
+    QStringList differing = {}; // If Existing::Ask finds any, nothing is written.
+    int written = 0;
+    QString refusal = {};
+    QString remark = {}; // Such as that a branch has begun.
 };
 
 } // namespace maqueta::app

@@ -22,11 +22,13 @@ std::vector<Action> MenuTable::rows() {
     return {
         menu("bar", {}, "file edit view cluster lessons help"),
         menu("file", tr("&File"),
-             "new open openFolder recent openCluster - save saveAs export saveBack saveManifests - "
+             "new open openFolder recent openCluster copyIn - save saveAs export saveBack "
+             "saveManifests - "
              "preferences quit"),
         menu("new", tr("New"), "newShop newBlog newEmpty newCourse - powerOn - version"),
         menu("version", tr("Kubernetes version"), "versions"),
         menu("powerOn", tr("From power-on"), "newUsual newSmall newLarge newWide newExternalEtcd"),
+        menu("copyIn", tr("Copy in"), "copyFolderIn copyFilesIn"),
         menu("recent", tr("Open recent"), "recentFiles"),
         menu("edit", tr("&Edit"),
              "undo redo history - copy copyPicture selectAll delete - editSelected annotate "

@@ -13,6 +13,7 @@
 #include "views/inspector/inspector.h"
 #include "views/style/as_is.h"
 
+#include <QFileDialog>
 #include <QMenu>
 
 namespace maqueta::app {
@@ -73,6 +74,20 @@ std::vector<Action> ContainerCommands::actions() {
          tr("Log of a pod"),
          {Qt::CTRL | Qt::SHIFT | Qt::Key_L},
          [this] { openLog(selected()); }},
+        {"copyFilesIn",
+         tr("Files to the terminal…"),
+         {},
+         [this] {
+             copyToTerminal(
+                 QFileDialog::getOpenFileNames(workspace_.window, tr("Copy to the terminal")));
+         }},
+        {"copyFolderIn",
+         tr("A folder to the terminal…"),
+         {},
+         [this] {
+             copyToTerminal({QFileDialog::getExistingDirectory(workspace_.window,
+                                                               tr("Copy to the terminal"))});
+         }},
         {"readsCommands",
          tr("Run container commands"),
          {},
@@ -93,6 +108,12 @@ void ContainerCommands::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
     menu.addAction(kubectl(withKey(tr("Open a shell"), shellKey), cluster::ExecInContainer{}), this,
                    [=, this] { openShell(part, at); });
     menu.addAction(kubectl(tr("Files"), std::nullopt), this, [=, this] { openFiles(part); });
+}
+
+void ContainerCommands::copyToTerminal(const QStringList& paths) {
+    if (paths.value(0).isEmpty()) return;
+    dock_->showPage(DockPages::Page::Terminal);
+    dock_->terminal()->copyIn(paths);
 }
 
 bool ContainerCommands::readsCommands() const {

@@ -24,6 +24,7 @@ public:
     void retranslate() override;
 
 private:
+    void copyToTerminal(const QStringList& paths);
     bool readsCommands() const;
     void askAboutCommands();
 

@@ -1,42 +1,12 @@
 #include "app/window/containers/container_shell_page.h"
 
 #include "app/window/course/browser/path_sorter.h"
+#include "views/chrome/widgets.h"
 
-#include <QDirIterator>
 #include <QDropEvent>
 #include <QUuid>
 
 namespace maqueta::app {
-namespace {
-
-// They stay in the document, and are read on the window's thread.
-constexpr std::size_t mostDroppedFiles = 100;
-constexpr qint64 mostDroppedBytes = 4 << 20;
-
-// Returns nothing for too many, or for one that cannot be read. A folder gives all its files.
-std::vector<cluster::CommandOutput::File> readDropped(const QStringList& paths) {
-    std::vector<cluster::CommandOutput::File> files;
-    qint64 room = mostDroppedBytes;
-    const auto add = [&](const QFileInfo& info, const QDir& base) {
-        QFile file(info.filePath());
-        room -= info.size();
-        if (!info.isFile() || room < 0 || files.size() == mostDroppedFiles ||
-            !file.open(QIODevice::ReadOnly))
-            return false;
-        files.push_back({base.relativeFilePath(info.filePath()).toStdString(),
-                         file.read(info.size()).toStdString()});
-        return true;
-    };
-    for (const QString& path : paths) {
-        const QFileInfo dropped(QDir::cleanPath(path));
-        if (!dropped.isDir() && !add(dropped, dropped.dir())) return {};
-        for (QDirIterator inner(path, QDir::Files, QDirIterator::Subdirectories); inner.hasNext();)
-            if (!add(inner.nextFileInfo(), dropped.dir())) return {};
-    }
-    return files;
-}
-
-} // namespace
 
 ContainerShellPage::ContainerShellPage(Session& session, QWidget* parent)
     : QWidget(parent)
@@ -44,14 +14,22 @@ ContainerShellPage::ContainerShellPage(Session& session, QWidget* parent)
     , service_(session.service<ContainerService>())
     , rows_(new QVBoxLayout(this))
     , view_(new views::ShellView(this))
-    , bar_(new views::MessageBar("shellNotice", this)) {
+    , bar_(new views::MessageBar("shellNotice", this))
+    , copier_(new FileCopier(service_, this))
+    , copied_(views::wrappingLabel("soft", {}, this)) {
     setFocusProxy(view_);
-    setAcceptDrops(true);
+    PathSorter::leaveDropsTo(*this);
     view_->installEventFilter(this);
     rows_->setContentsMargins(0, 0, 0, 0);
     rows_->setSpacing(0);
     rows_->addWidget(view_, 1);
+    rows_->addWidget(copied_);
     rows_->addWidget(bar_);
+    copied_->setContentsMargins(12, 4, 12, 4);
+    copied_->hide();
+
+    connect(copier_, &FileCopier::told, copied_, &QLabel::setText);
+    connect(copier_, &FileCopier::told, copied_, &QLabel::show);
     connect(bar_, &views::MessageBar::accepted, this, &ContainerShellPage::anotherWanted);
     connect(view_, &views::ShellView::answered, this, &ContainerShellPage::type);
     connect(view_, &views::ShellView::resized, this,
@@ -69,6 +47,7 @@ void ContainerShellPage::open(const views::ObjectReference& pod, const QString& 
 }
 
 void ContainerShellPage::openTerminal() {
+    copied_->hide();
     request_ = {QString::fromUtf8(cluster::terminalSession)};
     service_.openShell(request_);
     service_.resizeShell(request_.id, view_->cells().width());
@@ -94,13 +73,12 @@ void ContainerShellPage::dragEnterEvent(QDragEnterEvent* event) {
 void ContainerShellPage::dropEvent(QDropEvent* event) {
     event->setDropAction(Qt::CopyAction);
     event->accept();
+    copyIn(localPathsOf(*event->mimeData()));
+}
+
+void ContainerShellPage::copyIn(const QStringList& realPaths) {
     view_->setFocus();
-    if (auto files = readDropped(localPathsOf(*event->mimeData())); !files.empty())
-        return service_.copyToShell(request_.id, std::move(files));
-    Q_EMIT session_.refused(
-        tr("Nothing was copied. A shell takes up to %1 readable files, with %2 MiB in all.")
-            .arg(mostDroppedFiles)
-            .arg(mostDroppedBytes >> 20));
+    copier_->copy(request_.id, realPaths);
 }
 
 void ContainerShellPage::showScreen(const ShellScreen& screen) {
@@ -128,6 +106,7 @@ void ContainerShellPage::type(const QByteArray& keys) {
     } else if (keys == "\x1a") { // Ctrl+Z. The model lets no process stand still.
         session_.undo();
     } else if (bar_->isHidden()) {
+        if (keys.contains('\r')) copied_->hide();
         service_.typeInShell(request_.id, keys);
     } else if (keys == "\r") {
         Q_EMIT anotherWanted();

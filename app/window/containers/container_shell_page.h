@@ -4,10 +4,12 @@
 
 #include "app/session/containers/container_service.h"
 #include "app/session/session.h"
+#include "app/window/containers/file_copier.h"
 #include "views/chrome/message_bar.h"
 #include "views/terminal/shell_view.h"
 
 #include <QBoxLayout>
+#include <QLabel>
 
 namespace maqueta::app {
 
@@ -21,6 +23,7 @@ public:
     void open(const views::ObjectReference& pod, const QString& container);
     void openTerminal(); // of the cluster that is open now
     const ShellRequest& request() const { return request_; }
+    void copyIn(const QStringList& realPaths);
 
 Q_SIGNALS:
     void anotherWanted();
@@ -40,6 +43,8 @@ private:
     QBoxLayout* rows_;
     views::ShellView* view_;
     views::MessageBar* bar_;
+    FileCopier* copier_;
+    QLabel* copied_; // Shown until the next line.
 };
 
 } // namespace maqueta::app

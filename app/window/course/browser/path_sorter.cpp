@@ -5,7 +5,6 @@
 #include "app/platform/files.h"
 #include "base/bytes/encoding.h"
 #include "base/saved_json.h"
-#include "views/lessons/results/results_page.h"
 
 #include <QApplication>
 #include <QDir>
@@ -18,6 +17,13 @@ namespace maqueta::app {
 namespace {
 
 enum class PathsHold : std::uint8_t { Others, Lesson, Course, HandIns };
+
+constexpr const char* ownDropsProperty = "takesOwnDrops";
+
+bool takesOwnDrops(const QWidget* widget) {
+    return widget &&
+           (widget->property(ownDropsProperty).toBool() || takesOwnDrops(widget->parentWidget()));
+}
 
 bool isZipFile(const QString& path) {
     QFile file(path);
@@ -94,6 +100,11 @@ PathSorter::PathSorter(QWidget* window) : QObject(window), window_(window) {
     });
 }
 
+void PathSorter::leaveDropsTo(QWidget& widget) {
+    widget.setAcceptDrops(true);
+    widget.setProperty(ownDropsProperty, true);
+}
+
 void PathSorter::open(const QStringList& paths) {
     if (paths.isEmpty()) return;
     const QFileInfo first(paths.constFirst());
@@ -128,8 +139,7 @@ bool PathSorter::eventFilter(QObject* watched, QEvent* event) {
     if (type != QEvent::DragEnter && type != QEvent::DragMove && type != QEvent::Drop) return false;
     const auto* widget = qobject_cast<QWidget*>(watched);
     if (!widget || widget->window() != window_) return false;
-    // The results add what is dropped on them to the class that they show.
-    if (qobject_cast<const views::ResultsPage*>(widget)) return false;
+    if (takesOwnDrops(widget)) return false;
     auto* drag = static_cast<QDropEvent*>(event);
     const QStringList paths = localPathsOf(*drag->mimeData());
     if (paths.isEmpty()) return false;

@@ -35,6 +35,8 @@ public:
     // Takes files that are dropped on the window, unless a view has its own use for them, and those
     // that macOS hands over after a double click or a drop on the Dock.
     explicit PathSorter(QWidget* window);
+    // That widget gets every drop on itself, also of folders and of several files.
+    static void leaveDropsTo(QWidget& widget);
 
     // One of the signals follows: at once for one file, and later for several, a zip or a folder.
     void open(const QStringList& paths);

@@ -71,7 +71,7 @@ void ResultsConnections::makePage() {
     page_ = new ResultsPage(replay_, workspace_.window);
     replay_->addButton(page_->panel().firstErrorButton());
     workspace_.layout->addPage(page_);
-    page_->setAcceptDrops(true);
+    PathSorter::leaveDropsTo(*page_);
     page_->installEventFilter(this);
     connect(workspace_.layout, &WindowLayout::lookChanged, page_, [this] { showLook(); });
     connect(page_, &ResultsPage::boardWanted, workspace_.layout, &WindowLayout::showBoard);
