@@ -8314,6 +8314,10 @@
         <source>kubectl fetches only an address that you have typed in full, and not %1.</source>
         <translation>kubectl solo descarga una dirección que hayas escrito entera, y no %1.</translation>
     </message>
+    <message>
+        <source>This terminal reads no %1 file. Use the shell&apos;s alias instead.</source>
+        <translation>Este terminal no lee ningún archivo %1. Usa en su lugar el alias de la shell.</translation>
+    </message>
 </context>
 <context>
     <name>Locale</name>

@@ -313,6 +313,20 @@ private Q_SLOTS:
                     .contains("etcd has several members"));
         QVERIFY(run(all.arg("/tmp/etcd.yaml /etc/kubernetes/manifests")).contains("etcd is split"));
     }
+
+    void aBindingKeepsItsUser() {
+        QVERIFY(run("kubectl create rolebinding readers --clusterrole=view --user=ana")
+                    .endsWith("created"));
+        run("kubectl -n default set subject rolebinding readers --user luis");
+        QCOMPARE(run("kubectl get rolebinding readers -o jsonpath={.subjects[*].name}; echo"),
+                 "ana luis");
+    }
+
+    void aShellReadsTheEditorsVariable() {
+        run("kubectl create cm profile --from-literal k=old");
+        run(R"(KUBE_EDITOR="sed -i 's/k: old/k: new/'" kubectl edit cm profile)");
+        QCOMPARE(run(R"(kubectl get cm profile --template '{{.data.k}}{{"\n"}}')"), "new");
+    }
 };
 
 MAQUETA_TEST(TerminalTest)

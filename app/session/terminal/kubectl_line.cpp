@@ -5,6 +5,8 @@
 
 #include <QCoreApplication>
 
+#include <array>
+
 namespace maqueta::app {
 namespace {
 
@@ -21,7 +23,21 @@ constexpr std::string_view refusedFlags =
 constexpr std::string_view globalSwitches =
     "-h --help --disable-compression --insecure-skip-tls-verify --match-server-version "
     "--warnings-as-errors";
-constexpr std::string_view lettersWithValue = "ceflkLnopsv";
+constexpr std::string_view lettersWithValue = "ceflkLnoprsv";
+
+// A command's own flag hides the general one of the same name, and so means something else.
+struct OwnFlags {
+    std::string_view command;
+    std::string_view subcommands; // Empty means any.
+    std::string_view flags;
+};
+constexpr std::array ownFlags{
+    OwnFlags{"create", "rolebinding clusterrolebinding", "user"},
+    OwnFlags{"set", "subject", "user"},
+    OwnFlags{"debug", "", "profile"},
+    OwnFlags{"config", "", "context cluster user server"},
+};
+
 // It changes nothing. kubectl looks for a plugin only in the words before the first flag, and a
 // flag that lacks its value takes this instead of a following "--".
 constexpr const char* idleFlag = "--match-server-version=false";
@@ -38,6 +54,13 @@ std::size_t placeOfCommand(const Words& words) {
             (words[at].starts_with("--") || words[at].size() == 2))
             ++at;
     return at;
+}
+
+// After such a format, --template names a file.
+bool isFileFormat(const std::string& word) {
+    const std::string lower = base::lowerCase(word);
+    return lower.ends_with("template-file") || lower.ends_with("templatefile") ||
+           lower.ends_with("jsonpath-file") || lower.ends_with("columns-file");
 }
 
 struct KubectlFlag {
@@ -74,18 +97,7 @@ public:
         : words_(std::move(words)), workingDir_(workingDir), typed_(typed) {}
 
     base::Result<KubectlLine> confine() {
-        if (const std::size_t at = placeOfCommand(words_); at < words_.size()) {
-            line_.command = words_[at];
-            words_.erase(words_.begin() + std::ptrdiff_t(at));
-            line_.args = {line_.command, idleFlag};
-        }
-        if (line_.command == "--" || !std::ranges::all_of(line_.command, [](char c) {
-                return base::isLower(c) || c == '-';
-            }))
-            refuse(tr("kubectl has no command “%1”."), line_.command);
-        if (line_.command == "proxy")
-            refuse(tr("kubectl %1 does not work in this terminal. Try: kubectl get --raw /api"),
-                   line_.command);
+        takeCommand();
         if (!isPortablePath(workingDir_)) refusePath(workingDir_);
         line_.kustomizes = line_.command == "kustomize";
         bool flagsEnded = false;
@@ -114,6 +126,35 @@ private:
             path);
     }
 
+    void takeCommand() {
+        if (const std::size_t at = placeOfCommand(words_); at < words_.size()) {
+            line_.command = words_[at];
+            words_.erase(words_.begin() + std::ptrdiff_t(at));
+            line_.args = {line_.command, idleFlag};
+        }
+        if (const std::size_t at = placeOfCommand(words_); at < words_.size())
+            subcommand_ = words_[at];
+
+        if (line_.command == "--" || !std::ranges::all_of(line_.command, [](char c) {
+                return base::isLower(c) || c == '-';
+            }))
+            refuse(tr("kubectl has no command “%1”."), line_.command);
+        if (line_.command == "proxy")
+            refuse(tr("kubectl %1 does not work in this terminal. Try: kubectl get --raw /api"),
+                   line_.command);
+        if (line_.command == "kuberc" || (line_.command == "alpha" && subcommand_ == "kuberc"))
+            refuse(tr("This terminal reads no %1 file. Use the shell's alias instead."), "kuberc");
+    }
+
+    bool isOwnFlag(const std::string& name) const {
+        return std::ranges::any_of(ownFlags, [&](const OwnFlags& own) {
+            const bool isOfCommand =
+                own.command == line_.command &&
+                (own.subcommands.empty() || base::isListed(subcommand_, own.subcommands));
+            return isOfCommand && base::isListed(name, own.flags);
+        });
+    }
+
     void takeOperand(const std::string& word) {
         const bool isPath =
             line_.command == "kustomize" || (line_.command == "cp" && !base::contains(word, ':'));
@@ -122,12 +163,7 @@ private:
 
     bool matters(const std::string& name) const {
         if (name == "filename" && line_.command == "logs") return false; // Its -f is --follow.
-        if (name == "template") // It names a file after -o go-template-file.
-            return std::ranges::any_of(
-                words_, [](const std::string& word) { return word.ends_with("file"); });
-        // To `kubectl config` the others are values that it stores.
-        if (line_.command == "config" && base::isListed(name, connectionFlags))
-            return name == "kubeconfig";
+        if (name == "template") return std::ranges::any_of(words_, isFileFormat);
         return name == "output" || base::isListed(name, pathFlags) ||
                base::isListed(name, connectionFlags);
     }
@@ -140,6 +176,7 @@ private:
             return takeFlag('-' + word.substr(switches));
         }
         KubectlFlag flag = flagIn(word);
+        if (isOwnFlag(flag.name)) return line_.args.push_back(word);
         if (base::isListed(flag.name, refusedFlags))
             return refuse(
                 tr("%1 would reach your real computer, so this terminal does not take it."),
@@ -194,6 +231,7 @@ private:
     }
 
     Words words_;
+    std::string subcommand_; // The first operand, whatever it means.
     const std::string& workingDir_;
     std::string_view typed_;
     std::size_t next_ = 0;

@@ -13,7 +13,7 @@ namespace {
 // All of it stays in the document.
 constexpr std::size_t mostOutputBytes = 8 << 20, mostOutputPieces = 2000;
 
-constexpr const char* editScript = R"(${KUBE_EDITOR:-${EDITOR:-vi}} "$0")";
+constexpr const char* editScript = R"(eval "${KUBE_EDITOR:-${EDITOR:-vi}}" '"$0"')";
 constexpr const char* diffScript =
     R"(status=0; for name in $(ls "$1"); do diff -u "$0/$name" "$1/$name" || status=1; done; )"
     R"(rm -r "$0" "$1"; exit $status)";
