@@ -7,7 +7,9 @@
 #include "base/result.h"
 
 #include <chrono>
+#include <cstdint>
 #include <functional>
+#include <memory>
 #include <stop_token>
 #include <string>
 #include <vector>
@@ -42,5 +44,9 @@ struct ChildOptions {
 base::Result<ChildOutput> runChild(const std::vector<std::string>& words,
                                    std::chrono::milliseconds most, std::stop_token stop = {},
                                    const ChildOptions& options = {});
+
+// While the result lives, that process ends when this program does, even if this one is killed. Its
+// folder is then removed too, except on Windows. Returns null when the system cannot arrange it.
+std::shared_ptr<void> endWithThisProgram(std::int64_t process, const std::string& folder);
 
 } // namespace maqueta::platform

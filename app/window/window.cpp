@@ -4,6 +4,7 @@
 #include "app/console/commands.h"
 #include "app/platform/desktop.h"
 #include "app/platform/process.h"
+#include "app/session/terminal/kubectl_folder.h"
 #include "app/window/actions/typed_keys.h"
 #include "app/window/course/browser/path_sorter.h"
 #include "app/window/files/file_commands.h"
@@ -78,6 +79,7 @@ int windowCommand(const std::vector<std::string>& words) {
     argv.push_back(nullptr);
     GuardedApplication application(argc, argv.data());
     dress(application);
+    KubectlFolder::removeAbandoned();
     Preferences preferences;
     preferences.applyLanguage();
     MainWindow window(preferences, several ? QString() : paths.value(0),

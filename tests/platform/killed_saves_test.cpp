@@ -1,10 +1,12 @@
 // A program that saves again and again and is killed at any moment, on a disk that is full now and
 // then: what it said was saved is there, whole, and nothing older.
+#include "app/platform/child.h"
 #include "app/storage/document_file.h"
 #include "platform/small_disk.h"
 #include "test_program.h"
 
 #include <QElapsedTimer>
+#include <QProcess>
 #include <QRandomGenerator>
 #include <QTemporaryDir>
 #include <QTest>
@@ -117,6 +119,24 @@ private Q_SLOTS:
         const std::size_t large = document::fileText(numbered(3)).size();
         QVERIFY(large > smallDisk / 2 && large < smallDisk - 12'000);
         killOften(disk + "/work.maqueta", 250);
+    }
+
+    void aKilledProgramTakesItsChildAndItsFolderAlong() {
+        const QTemporaryDir folder;
+        QProcess child;
+        child.start("sleep", {"600"});
+        QVERIFY(child.waitForStarted(maqueta::tests::waitMs));
+
+        const pid_t program = ::fork();
+        if (program == 0) {
+            const auto watched = maqueta::platform::endWithThisProgram(child.processId(),
+                                                                       folder.path().toStdString());
+            ::raise(SIGKILL);
+        }
+
+        QCOMPARE(::waitpid(program, nullptr, 0), program);
+        QVERIFY(child.waitForFinished(maqueta::tests::waitMs));
+        QTRY_VERIFY_WITH_TIMEOUT(!QFileInfo::exists(folder.path()), maqueta::tests::waitMs);
     }
 };
 

@@ -327,6 +327,20 @@ private Q_SLOTS:
         run(R"(KUBE_EDITOR="sed -i 's/k: old/k: new/'" kubectl edit cm profile)");
         QCOMPARE(run(R"(kubectl get cm profile --template '{{.data.k}}{{"\n"}}')"), "new");
     }
+
+    void onlyAnAbandonedFolderIsRemoved() {
+        const app::KubectlFolder used;
+        QString abandoned;
+        {
+            app::KubectlFolder left;
+            left.setAutoRemove(false);
+            abandoned = left.path();
+            QVERIFY(QDir(abandoned).mkdir("root") && QDir(used.path()).mkdir("root"));
+        }
+
+        app::KubectlFolder::removeAbandoned();
+        QVERIFY(!QFileInfo::exists(abandoned) && QFileInfo::exists(used.path()));
+    }
 };
 
 MAQUETA_TEST(TerminalTest)

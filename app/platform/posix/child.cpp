@@ -83,6 +83,8 @@ public:
     Setup(const Setup&) = delete;
     Setup& operator=(const Setup&) = delete;
 
+    void readFrom(int input) { posix_spawn_file_actions_adddup2(&files_, input, 0); }
+
     int spawn(pid_t& child, const std::vector<std::string>& words) const {
         std::vector<char*> arguments;
         for (const std::string& word : words) arguments.push_back(const_cast<char*>(word.c_str()));
@@ -186,6 +188,34 @@ base::Result<ChildOutput> runChild(const std::vector<std::string>& words,
     replaceChildGroup(child, 0);
     awaitEnd(child, result);
     return result;
+}
+
+// A shell waits at a pipe that nobody writes to. The system closes it however this program ends.
+std::shared_ptr<void> endWithThisProgram(std::int64_t process, const std::string& folder) {
+    constexpr const char* script = R"(read line; kill -KILL "$0"; rm -rf -- "$1")";
+    std::array<int, 2> ends{};
+    if (process <= 0 || !native::openPipe(ends)) return nullptr;
+
+    const int nowhere = ::open("/dev/null", O_WRONLY | O_CLOEXEC);
+    Setup setup(nowhere, nowhere, false);
+    setup.readFrom(ends[0]);
+    pid_t watcher = 0;
+    const int failed =
+        setup.spawn(watcher, {"/bin/sh", "-c", script, std::to_string(process), folder});
+    ::close(ends[0]);
+    if (nowhere >= 0) ::close(nowhere);
+    if (failed != 0) {
+        ::close(ends[1]);
+        return nullptr;
+    }
+
+    return std::shared_ptr<int>(new int(ends[1]), [watcher](const int* writeEnd) {
+        ChildOutput unused;
+        ::kill(watcher, SIGKILL);
+        awaitEnd(watcher, unused);
+        ::close(*writeEnd);
+        delete writeEnd;
+    });
 }
 
 } // namespace maqueta::platform

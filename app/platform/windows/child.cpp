@@ -140,4 +140,14 @@ base::Result<ChildOutput> runChild(const std::vector<std::string>& words,
     return result;
 }
 
+std::shared_ptr<void> endWithThisProgram(std::int64_t process, const std::string&) {
+    const Handle child = owned(
+        ::OpenProcess(PROCESS_SET_QUOTA | PROCESS_TERMINATE, FALSE, static_cast<DWORD>(process)));
+    Handle job = owned(::CreateJobObjectW(nullptr, nullptr));
+    if (!child || !job || !::AssignProcessToJobObject(job.get(), child.get())) return nullptr;
+
+    endJobOnClose(job.get(), true);
+    return job;
+}
+
 } // namespace maqueta::platform

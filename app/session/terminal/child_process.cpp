@@ -1,5 +1,7 @@
 #include "app/session/terminal/child_process.h"
 
+#include "app/platform/child.h"
+
 #include <QDeadlineTimer>
 #include <QProcess>
 
@@ -37,8 +39,12 @@ void ChildProcess::run(const Start& start, const std::function<void()>& wake) {
     if (start.joinsOutputs) process.setProcessChannelMode(QProcess::MergedChannels);
     process.start(start.program, start.args);
     Output gathered;
-    if (!process.waitForStarted())
+    std::shared_ptr<void> watched;
+    if (process.waitForStarted())
+        watched = platform::endWithThisProgram(process.processId(), start.ownFolder.toStdString());
+    else
         gathered = {{}, process.errorString().toStdString() + '\n', cannotStart};
+
     QDeadlineTimer due(gathering);
     while (!QThread::currentThread()->isInterruptionRequested()) {
         if (gathered.out.empty() && gathered.err.empty()) due.setRemainingTime(gathering);

@@ -20,6 +20,7 @@ public:
         QString workingDir;
         QProcessEnvironment environment;
         bool joinsOutputs = false; // Errors then keep their place among the other lines.
+        QString ownFolder = {};    // Removed if this program is killed meanwhile.
     };
     struct Output {
         std::string out, err;

@@ -97,7 +97,8 @@ base::Status KubectlRun::start(const shell::ExternalCommand& command, const Sett
                QStringList{QString::fromStdString(*completes)};
     child_ = std::make_unique<ChildProcess>(
         ChildProcess::Start{program, args, files_->realPath(command.workingDir),
-                            environmentFor(*line, *kubeconfig), command.printsToTerminal},
+                            environmentFor(*line, *kubeconfig), command.printsToTerminal,
+                            folder_.path()},
         setting.wake);
     return {};
 }

@@ -8,10 +8,10 @@
 #include "app/session/terminal/child_process.h"
 #include "app/session/terminal/copied_files.h"
 #include "app/session/terminal/kubectl_config.h"
+#include "app/session/terminal/kubectl_folder.h"
 
 #include <QCoreApplication>
 #include <QDeadlineTimer>
-#include <QTemporaryDir>
 
 namespace maqueta::app {
 
@@ -56,7 +56,7 @@ private:
     std::string asSimulated(const std::string& text) const;
 
     QDeadlineTimer quick_{std::chrono::seconds(3)};
-    QTemporaryDir folder_;
+    KubectlFolder folder_;
     std::optional<CopiedFiles> files_;
     std::vector<std::pair<std::string, std::string>> spellings_; // real, and simulated
     std::string notes_;                                          // to print before its first output
