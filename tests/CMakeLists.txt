@@ -254,6 +254,7 @@ list(FILTER storm_sources EXCLUDE REGEX "main\\.cpp$")
 add_library(storm_kit STATIC ${storm_sources})
 target_link_libraries(storm_kit PUBLIC maqueta_simulation_usage)
 maqueta_kit(storm_kit hot)
+target_link_libraries(diagram_tests PRIVATE storm_kit) # for its topologies
 add_executable(storm storm/main.cpp)
 maqueta_kit(storm cold)
 maqueta_memory(storm)

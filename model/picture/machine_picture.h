@@ -37,6 +37,7 @@ struct MachinePicture {
     std::int64_t usedMemory = 0;
     std::int64_t allocatableCpuMilli = 0;
     std::int64_t allocatableMemory = 0;
+    enum class Proxy : std::uint8_t { NotInstalled, Stopped, Runs } proxy = Proxy::NotInstalled;
     std::int32_t services = 0; // Services that its kube-proxy knows.
     bool dns = false;          // a pod of the cluster's DNS answers there
     sim::Time lastRenewal;     // of its node Lease, as the store has it

@@ -4,6 +4,7 @@
 
 #include "api/kinds/pod.h"
 #include "api/names.h"
+#include "machines/containers/kube_proxy.h"
 #include "visits/day_curve.h"
 
 #include <algorithm>
@@ -187,7 +188,7 @@ void Visits::lookAtNodes() {
         const Machine& m = w_.machine(id);
         if (!m.spec.servesPods()) continue;
         const bool reached = w_.linked(outsideOf(w_, id), id);
-        if (reached && proxyRuns(id)) {
+        if (reached && kubeProxyRuns(w_, id)) {
             state().stale.erase(id.value);
             continue;
         }
@@ -195,15 +196,6 @@ void Visits::lookAtNodes() {
             state().stale.try_emplace(id.value, StaleNode{seen().known}).first->second.silentSince;
         since = reached ? sim::Time::never() : std::min(since, now());
     }
-}
-
-bool Visits::proxyRuns(network::MachineId machine) const {
-    if (!w_.configuration().apiServer.addOns) return true; // it is no pod
-    const auto& pods = w_.runtime(machine).pods();
-    return std::any_of(pods.begin(), pods.end(), [&](const auto& pod) {
-        return pod->workload == "kube-proxy" && pod->ns == api::names::systemNamespace &&
-               pod->anyRunning(w_.localTime(machine));
-    });
 }
 
 // The rules of all nodes that can be reached are the same: kube-proxy hears of a change within a

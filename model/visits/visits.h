@@ -82,7 +82,6 @@ private:
                                      const node::ContainerRecord& server);
     void readRules();
     void lookAtNodes();
-    bool proxyRuns(network::MachineId machine) const;
     void charge();
     void writeLogs();
     ServingPodRef servingPod(const traffic::End& end) const; // Null when the end is no pod.

@@ -1066,10 +1066,6 @@
         <translation>los kubelets vigilan e informan</translation>
     </message>
     <message>
-        <source>pods</source>
-        <translation>pods</translation>
-    </message>
-    <message>
         <source>{n} more workers</source>
         <translation>{n} workers más</translation>
     </message>
@@ -1372,6 +1368,14 @@
     <message>
         <source>calls {parts}</source>
         <translation>llama a {parts}</translation>
+    </message>
+    <message>
+        <source>etcd has no majority: it needs {needed} of {members} members</source>
+        <translation>etcd no tiene mayoría: necesita {needed} de {members} miembros</translation>
+    </message>
+    <message>
+        <source>container runtime</source>
+        <translation>container runtime</translation>
     </message>
 </context>
 <context>

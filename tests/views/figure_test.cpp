@@ -310,6 +310,7 @@ private Q_SLOTS:
         QFETCH(int, etcd);
         tests::Stage stage(cluster::makeTopology(planes, workers, etcd));
         stage.story().boot();
+        stage.run(sim::seconds(20));
         stage.act(cluster::PowerOff{"worker-2"});
         stage.run(sim::seconds(1));
         const views::FigureOptions wanted{.kind = views::Figure::Architecture};
@@ -326,7 +327,8 @@ private Q_SLOTS:
                                                   {"etcd>etcd", (etcd > 0 ? etcd : planes) - 1},
                                                   {"kubectl>load balancer", 1},
                                                   {"kubelet>load balancer", kubelets},
-                                                  {"kubelet>pods", kubelets},
+                                                  {"kubelet>container runtime", kubelets},
+                                                  {"kube-proxy>load balancer", kubelets},
                                                   {"load balancer>API server", planes}};
         QVERIFY(arrows == expected);
     }

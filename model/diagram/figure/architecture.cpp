@@ -31,7 +31,14 @@ public:
         storeTrack_ = y - belowMembers / 2;
         y = addRow(cluster::Role::ControlPlane, y);
         addStoreArrows(top - 11);
-        y = addBalancer(y);
+        addLostMajority(top);
+
+        planesBottom_ = y;
+        const Box pill{width_ / 2 - 62, y + (low_ ? 19 : 27), 124, 24};
+        addEntry(pill);
+        addClient(pill);
+
+        y = pill.bottom() + (low_ ? 10 : 12);
         if (!low_) addNetwork(y);
         addWorkers(low_ ? y : y + 22);
     }
@@ -41,6 +48,7 @@ private:
     using Mark = Element::Mark;
     using Kind = cluster::ProcessKind;
     static constexpr double gap = 9, narrowestCard = 126, wideCard = 205;
+    static constexpr double aboveRuntime = 52, runtimeTitle = 16; // On a worker's card.
 
     struct Drawn {
         const cluster::ProcessPicture* process = nullptr;
@@ -50,6 +58,7 @@ private:
 
     const Box& boxOf(const Drawn& drawn) { return sketch_[drawn.element].box; }
     bool talks(const Drawn& from, const Drawn& to) const {
+        if (!from.process || !to.process) return false;
         return from.process->running && !from.process->paused &&
                story::reaches(now_, from.process->machine, *to.process);
     }
@@ -112,7 +121,7 @@ private:
                                          wide ? at(12 + half, card.h - 78, half, 35)
                                               : at(19, card.h - 79, card.w - 45, 35));
         for (const Drawn& client : {scheduler, manager}) {
-            if (!client.process || !server.process || !talks(client, server)) continue;
+            if (!talks(client, server)) continue;
             const Box from = boxOf(client);
             const double y = boxOf(server).y;
             if (wide || client.element == manager.element)
@@ -131,7 +140,9 @@ private:
         const std::vector<std::uint32_t>& machines = roles_[role];
         const auto count = double(machines.size());
         const double w = std::min(widestCard, (width_ + gap) / count - gap);
-        const bool stacked = now_.etcdRole == role;
+        const bool stacked = std::ranges::any_of(machines, [&](std::uint32_t machine) {
+            return now_.processOn(&now_.machines[machine], Kind::Etcd) != nullptr;
+        });
         const double h = role == cluster::Role::Etcd ? 47
                          : w >= wideCard             ? (stacked ? 124 : 107)
                          : stacked                   ? 174
@@ -179,41 +190,76 @@ private:
                               Tint::Lead);
                 copies = true;
             }
-        if (copies)
+        if (copies && !hasLostMajority())
             sketch_.remark({(drawn_[Kind::Etcd].front().lane + drawn_[Kind::Etcd].back().lane) / 2,
                             track - 10},
                            sketch_.say({MAQUETA_TEXT("Board", "the leader copies every change")}),
                            tinted(figurePlain, Tint::Lead), Label::Align::Middle);
     }
 
-    // Returns the top of the virtual network.
-    double addBalancer(double y) {
-        const Box pill{width_ / 2 - 62, y + (low_ ? 22 : 27), 124, 24};
-        for (const std::uint32_t machine : roles_[cluster::Role::LoadBalancer])
-            balancer_ = addProcess(machine, Kind::LoadBalancer, pill);
-        if (!balancer_.process) return pill.bottom();
+    // It takes the place of the words on the leader's copies.
+    void addLostMajority(double top) {
+        if (!hasLostMajority()) return;
+        const base::Sentence lost{
+            MAQUETA_TEXT("Board", "etcd has no majority: it needs {needed} of {members} members"),
+            {{"needed", std::to_string(now_.etcdQuorum)},
+             {"members", std::to_string(now_.etcdMembers)}}};
+        sketch_.remark({width_ / 2, top - 21}, sketch_.say(lost), tinted(figureBold, Tint::Failed),
+                       Label::Align::Middle);
+    }
+
+    bool hasLostMajority() const {
+        return now_.etcdMembers > 1 && story::largestSide(now_) < now_.etcdQuorum;
+    }
+    bool hasBalancer() const {
+        return entry_.process && entry_.process->kind == Kind::LoadBalancer;
+    }
+    double fanTrack() const { return planesBottom_ + (low_ ? 10 : 15); }
+
+    // Clients know one address: that of the first load balancer, or else of the first API server.
+    void addEntry(const Box& pill) {
+        const std::vector<std::uint32_t>& balancers = roles_[cluster::Role::LoadBalancer];
+        const std::vector<Drawn>& servers = drawn_[Kind::ApiServer];
+        if (balancers.empty()) {
+            if (!servers.empty()) entry_ = servers.front();
+            return;
+        }
+
+        entry_ = addProcess(balancers.front(), Kind::LoadBalancer, pill);
+        for (const Drawn& server : servers)
+            if (talks(entry_, server))
+                sketch_.arrow(entry_.element, server.element,
+                              wayUpTo(server, {{pill.centre().x, pill.y}}));
+    }
+
+    // Continues a line that is below the control planes.
+    std::vector<Point> wayUpTo(const Drawn& process, std::vector<Point> way) {
+        const Box to = boxOf(process);
+        const double from = way.back().x;
+        const bool isStraight = std::abs(to.centre().x - from) < to.w / 2 - 10;
+        const double x = isStraight ? from : to.centre().x;
+
+        if (!isStraight) way.insert(way.end(), {{from, fanTrack()}, {x, fanTrack()}});
+        way.push_back({x, to.bottom()});
+        return way;
+    }
+
+    void addClient(const Box& pill) {
         const Point middle = pill.centre();
-        for (const Drawn& server : drawn_[Kind::ApiServer])
-            if (const Box to = boxOf(server); talks(balancer_, server)) {
-                const double x = std::abs(to.centre().x - middle.x) < 1 ? middle.x : to.centre().x;
-                sketch_.arrow(
-                    balancer_.element, server.element,
-                    {{middle.x, pill.y}, {middle.x, y + 15}, {x, y + 15}, {x, to.bottom()}});
-            }
         const Box you{0, pill.y, 80, pill.h};
         const Drawn client{
             base::findBy(now_.processes, &cluster::ProcessPicture::kind, Kind::Client),
             sketch_.box(Form::Visitors, you, "kubectl")};
         sketch_.icon(client.element, {12, middle.y}, "Visitors");
         sketch_.write(client.element, {27, middle.y}, "kubectl", figureBold);
-        if (client.process && story::reaches(now_, client.process->machine, *balancer_.process)) {
-            sketch_.arrow(client.element, balancer_.element,
-                          {{you.right(), middle.y}, {pill.x, middle.y}});
-            sketch_.remark({(you.right() + pill.x) / 2, middle.y - 10},
-                           sketch_.say({MAQUETA_TEXT("Board", "sends requests")}), figureSoft,
-                           Label::Align::Middle);
-        }
-        return pill.bottom() + 12;
+        if (!talks(client, entry_)) return;
+
+        std::vector<Point> way{{you.right(), middle.y}, {pill.x, middle.y}};
+        if (!hasBalancer()) way = wayUpTo(entry_, way);
+        sketch_.arrow(client.element, entry_.element, way);
+        sketch_.remark({(you.right() + pill.x) / 2, middle.y - 10},
+                       sketch_.say({MAQUETA_TEXT("Board", "sends requests")}), figureSoft,
+                       Label::Align::Middle);
     }
 
     void addNetwork(double y) {
@@ -226,39 +272,73 @@ private:
                       Label::Align::Right);
     }
 
-    // The kubelets' arrows run at the height `track`.
+    // The workers' arrows run at the height `track`.
     void addWorkers(double track) {
-        constexpr std::size_t mostCards = 5;
-        constexpr double widestCard = 210;
+        constexpr double narrowestWorker = 138, widestCard = 210;
+        constexpr double usualRoom = 42, highestRoom = 200, lowRoom = 22;
+        const auto places =
+            std::min<std::size_t>(5, std::size_t((width_ + gap) / (narrowestWorker + gap)));
         std::vector<std::uint32_t> workers = roles_[cluster::Role::Worker];
-        const std::size_t rest = keepWorkers(now_, workers, mostCards);
+        const std::size_t rest = keepWorkers(now_, workers, places);
+        if (workers.empty()) return;
+
         const auto count = double(workers.size() + (rest > 0 ? 1 : 0));
         const double w = std::min(widestCard, (width_ + gap) / count - gap);
-        constexpr double usualRoom = 42, highestRoom = 200;
         const double forNames = heightOfNamedPods(now_, workers, w - 10);
         const bool named = !low_ && forNames <= (fills_ ? usualRoom : highestRoom);
-        const double head = low_ ? 37 : 41, high = low_ ? 22 : named ? forNames : usualRoom;
-        Box card{(width_ - count * (w + gap) + gap) / 2, track + (low_ ? 13 : 17), w,
-                 head + high + 4};
+        double forPods = low_ ? lowRoom : usualRoom;
+        if (named) forPods = forNames;
+
+        workerTrack_ = track;
+        Box card{(width_ - count * (w + gap) + gap) / 2, track + (low_ ? 11 : 17), w,
+                 aboveRuntime + runtimeTitle + forPods + 4};
         for (const std::uint32_t machine : workers) {
-            sketchMachine(sketch_, now_, machine, card, w - 65);
-            const Box ear{card.right() - 57, card.y + 6, 53, 21},
-                room{card.x + 5, card.y + head, w - 10, high};
-            const Drawn kubelet = addProcess(machine, Kind::Kubelet, ear);
-            const std::size_t pods = sketch_.box(
-                Form::Card, room, sketch_.say({MAQUETA_TEXT("Board", "pods")}), Mark::Pale);
-            const double x = ear.centre().x,
-                         middle = std::abs(x - width_ / 2) < 12 ? x : width_ / 2;
-            if (kubelet.process && kubelet.process->running)
-                sketch_.arrow(kubelet.element, pods, {{x, ear.bottom()}, {x, room.y}});
-            if (kubelet.process && balancer_.process && talks(kubelet, balancer_))
-                sketch_.arrow(
-                    kubelet.element, balancer_.element,
-                    {{x, ear.y}, {x, track}, {middle, track}, {middle, boxOf(balancer_).bottom()}});
-            sketchPods(sketch_, now_, machine, room, named);
+            addWorker(machine, card, named);
             card.x += w + gap;
         }
         if (rest > 0) sketchOtherWorkers(sketch_, rest, card);
+    }
+
+    void addWorker(std::uint32_t machine, const Box& card, bool namesPods) {
+        sketchMachine(sketch_, now_, machine, card, card.w - 73);
+        const Box ear{card.right() - 57, card.y + 6, 53, 21};
+        const Drawn kubelet = addProcess(machine, Kind::Kubelet, ear);
+        if (talks(kubelet, entry_)) addArrowToEntry(kubelet.element, {ear.centre().x, ear.y});
+        addProxy(machine, {card.right() - 121, card.y + 30, 82, 19}, ear.x - 5);
+
+        const bool on = now_.machines[machine].on;
+        const Box box{card.x + 5, card.y + aboveRuntime, card.w - 10, card.h - aboveRuntime - 4};
+        const std::string title = sketch_.say({MAQUETA_TEXT("Board", "container runtime")});
+        const std::size_t runtime =
+            sketch_.box(Form::Card, box, title, on ? Mark::Pale : Mark::Off);
+        sketch_.write(runtime, {box.centre().x, box.y + 9}, title, figureSoft,
+                      Label::Align::Middle);
+        if (kubelet.process && kubelet.process->running && !kubelet.process->paused)
+            sketch_.arrow(kubelet.element, runtime,
+                          {{ear.centre().x, ear.bottom()}, {ear.centre().x, box.y}});
+
+        sketchPods(sketch_, now_, machine,
+                   {box.x, box.y + runtimeTitle, box.w, box.h - runtimeTitle}, namesPods);
+    }
+
+    // It watches Services at the API server. Its arrow leaves at `x`.
+    void addProxy(std::uint32_t machine, const Box& box, double x) {
+        using Proxy = cluster::MachinePicture::Proxy;
+        if (now_.machines[machine].proxy == Proxy::NotInstalled) return;
+
+        const bool runs = now_.machines[machine].proxy == Proxy::Runs;
+        const std::size_t proxy =
+            sketch_.box(Form::Card, box, "kube-proxy", runs ? Mark::None : Mark::Off);
+        sketch_.name(proxy, runs ? figureBold : figureSoft);
+        if (!runs) return sketch_.explain("Off", MAQUETA_TEXT("Board", "does not run"));
+
+        if (entry_.process && story::reaches(now_, machine, *entry_.process))
+            addArrowToEntry(proxy, {x, box.y});
+    }
+
+    void addArrowToEntry(std::size_t element, Point from) {
+        sketch_.arrow(element, entry_.element,
+                      wayUpTo(entry_, {from, {from.x, workerTrack_}, {width_ / 2, workerTrack_}}));
     }
 
     const cluster::Picture& now_;
@@ -268,7 +348,9 @@ private:
     double storeTrack_ = 0; // Arrows to an external etcd run at this height.
     std::map<cluster::Role, std::vector<std::uint32_t>> roles_;
     std::map<Kind, std::vector<Drawn>> drawn_;
-    Drawn balancer_;
+    double planesBottom_ = 0;
+    double workerTrack_ = 0;
+    Drawn entry_; // Where the requests of kubectl and of the workers go.
 };
 
 } // namespace

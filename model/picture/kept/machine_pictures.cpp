@@ -5,6 +5,7 @@
 #include "api/view/cluster_view.h"
 #include "api/walk.h"
 #include "cluster/world.h"
+#include "machines/containers/kube_proxy.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -99,12 +100,19 @@ void MachinePictures::list(const World& world, const store::Table& table) {
 
 void MachinePictures::paint(const World& world, const store::Table& table, Picture& picture) {
     if (!hasSameMachines(world) || !hasSameNodes(table)) list(world, table);
+    const bool hasProxy = !world.configuration().apiServer.addOns ||
+                          api::ClusterView(table).find(api::Kind::DaemonSet,
+                                                       api::names::systemNamespace, "kube-proxy");
     for (MachinePicture& out : machines_) {
         if (!out.exists) continue;
         const World::Machine& m = world.machine(out.id);
         out.on = m.on;
         out.plugged = world.plugged(out.id);
         out.leaving = m.parting == World::Parting::MachineGoes;
+
+        using Proxy = MachinePicture::Proxy;
+        out.proxy = hasProxy ? Proxy::Stopped : Proxy::NotInstalled;
+        if (hasProxy && m.on && kubeProxyRuns(world, out.id)) out.proxy = Proxy::Runs;
     }
     api::forEachChanged(table_, table, api::Kind::Node, [&](const auto* was, const auto* is) {
         const auto* node = api::objectCast<api::Node>(is);
