@@ -1377,6 +1377,10 @@
         <source>container runtime</source>
         <translation>container runtime</translation>
     </message>
+    <message>
+        <source>About {name}</source>
+        <translation>Sobre {name}</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>
@@ -4318,6 +4322,10 @@
     <message>
         <source>Sheet for the class</source>
         <translation>Hoja para la clase</translation>
+    </message>
+    <message>
+        <source>A storyboard does not show your notes.</source>
+        <translation>Un storyboard no muestra tus notas.</translation>
     </message>
 </context>
 <context>

@@ -370,6 +370,33 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
         QCOMPARE(ending.out, QString());
         QVERIFY(!QFile::exists(folder_.filePath("a.png")));
     }
+
+    void aNoteOnWhatIsNotDrawnIsInEveryFormat() {
+        write("oven.yaml",
+              "{apiVersion: v1, kind: ConfigMap, metadata: {name: menu}}\n---\n"
+              "{apiVersion: v1, kind: Pod, metadata: {name: oven}, spec: {containers: [{name: a, "
+              "image: nginx, envFrom: [{configMapRef: {name: menu}}]}]}}");
+        QCOMPARE(
+            start({"run", "--apply", "oven.yaml", "--for", "40s", "--out", "oven.maqueta"}).status,
+            0);
+        write("oven.maqueta", read("oven.maqueta").replace(R"("notes": [])", R"("notes": [
+            {"id": 1, "kind": "text", "subject": "application", "text": "Nightly",
+             "from": {"thing": "ConfigMap/default/menu"}, "to": {}},
+            {"id": 2, "kind": "text", "subject": "control-plane", "text": "Nightly",
+             "from": {"thing": "Pod/default/oven"}, "to": {}}])"));
+
+        for (const QString subject : {"application", "architecture"})
+            for (const QString file :
+                 {"oven.svg", "oven.drawio", "oven.mmd", "oven.dot", "oven.json"}) {
+                if (subject == "architecture" && !file.endsWith("svg") && !file.endsWith("drawio"))
+                    continue;
+                QCOMPARE(
+                    start({"export", "oven.maqueta", "--subject", subject, "--to", file}).status,
+                    0);
+                QVERIFY2(read(file).contains("Nightly") && !read(file).contains("not in the"),
+                         qPrintable(subject + ' ' + file));
+            }
+    }
 };
 
 MAQUETA_TEST(ExportCommandTest)

@@ -1,6 +1,7 @@
 // Notes hold on to their things in every layout, and cover nothing on paper.
 #include "application/graph.h"
 #include "diagram/notes/hold_note.h"
+#include "diagram/notes/stand_ins.h"
 #include "diagram/notes/wrap_text.h"
 #include "test_program.h"
 
@@ -139,13 +140,22 @@ private Q_SLOTS:
         QVERIFY(placed.back().number > 0); // It stands far away.
     }
 
-    void aNoteGoesToThePageThatHasItsThing() {
+    void aNoteGoesToTheNearestThingThatIsDrawn() {
+        const application::ObjectId db{"StatefulSet", "data", "db"},
+            claim{"PersistentVolumeClaim", "data", "db"}, volume{"PersistentVolume", "", "disk"};
         diagram::Things things = row();
-        things.graph = std::make_shared<const application::Graph>(
-            application::Graph{.nodes = {{.id = {"Service", "data", "db"}}}});
-        Note note = made(Kind::Text, {"A"}, "It is slow.");
-        note.from.thing = "Service/data/db";
-        QVERIFY(place({note}, things, true).empty());
+        things.all[2].name = db.text();
+        things.graph = std::make_shared<const application::Graph>(application::Graph{
+            .edges = {{.from = db, .to = claim}, {.from = claim, .to = volume}}});
+        Note note = made(Kind::Text, {"C"}, "It is slow.");
+        const Point besideIt = placeOne(note).from;
+
+        note.from.thing = volume.text();
+        note.from.last = {};
+        diagram::addStandIns(things, {}, {note});
+        QVERIFY(place({note}, things, true).at(0).from == besideIt);
+        QCOMPARE(place({note}, things, true).at(0).remark, "About PersistentVolume disk");
+
         note.from.thing = "Service/data/gone";
         QVERIFY(place({note}, things, true).at(0).sheet.y >= things.room.bottom());
     }

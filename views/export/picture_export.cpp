@@ -116,15 +116,15 @@ Encoded renderPng(const Frame& frame, const PictureOptions& options, const Progr
 diagram::Outline renderOutline(const Frame& frame, const PictureOptions& asked) {
     if (!frame.picture) return {};
     const PictureOptions options = fittedToSlide(frame, asked);
-    if (options.isOwnFigure())
-        return diagram::outlineOf(ownFigure(figureFrame(frame, options), *options.figure),
-                                  {.only = {}, .local = {}, .glyph = glyphPathData});
     Frame shown = frame;
     if (options.figure)
         shown = figureFrame(frame, options);
     else
         shown.layout = std::make_shared<const diagram::LayoutOptions>(screenLayout(frame, options));
-    const diagram::Layout layout = frameLayout(shown);
+    const diagram::Layout layout = options.isOwnFigure()
+                                       ? diagram::layoutAround(ownFigure(shown, *options.figure),
+                                                               *shown.picture, shown.options())
+                                       : frameLayout(shown);
     diagram::OutlineOptions wanted{.only = {},
                                    .local = outlinePattern,
                                    .layout = shown.options(),
@@ -176,6 +176,9 @@ QString addDocument(QByteArray& bytes, PictureFormat format, const std::string& 
 }
 
 QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFormat format) {
+    if (options.figure && options.figure->kind == Figure::Storyboard &&
+        !frame.options().notes.empty())
+        return ExportText::tr("A storyboard does not show your notes.");
     if (infoOf(format).nature == Nature::Objects || !frame.picture || options.isOwnFigure())
         return {};
     if (options.isPaperBoard()) {

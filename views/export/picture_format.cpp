@@ -55,7 +55,8 @@ Encoded encodeBoard(const ExportSource& source, const PictureOptions& options, c
         return {.why = ExportText::tr("JSON describes only the print layout of the application")};
     const diagram::Layout layout = frameLayout(figureFrame(source.frame, options));
     const diagram::Board& board = *layout.as<diagram::ApplicationLayout>()->board;
-    return {QByteArray::fromStdString(diagram::writeJson(board, modelText))};
+    return {QByteArray::fromStdString(
+        diagram::writeJson(board, modelText, source.frame.options().notes))};
 }
 
 Encoded encodeObjects(const ExportSource& source, const PictureOptions&, const Progress&) {

@@ -103,6 +103,7 @@ struct Element {
     bool joined = false; // A Service's box lies on its workload's box; a fence is open at the top.
     bool folded = false; // Folded away; shares the box of the element that stands for it.
     Mark mark = Mark::None;
+    std::string thing = {}; // What notes call an element without an id; see Anchor.
 };
 
 inline constexpr double quotaBarWidth = 56;

@@ -125,8 +125,6 @@ struct OutlineOptions {
 Outline outlineOf(const cluster::Picture& picture, const Layout& layout,
                   const OutlineOptions& options = {});
 
-Outline outlineOf(const Board& figure, const OutlineOptions& options);
-
 // Makes a text safe for a file: invalid UTF-8 and unprintable characters become U+FFFD, line breaks
 // become spaces.
 std::string plainText(std::string_view text);

@@ -302,11 +302,4 @@ void outlineBoard(OutlineDraft& draft, const Board& board, const OutlineOptions&
     BoardOutliner(draft, board, options).run();
 }
 
-Outline outlineOf(const Board& figure, const OutlineOptions& options) {
-    OutlineDraft draft;
-    draft.outline.bounds = figure.bounds;
-    outlineBoard(draft, figure, options);
-    return std::move(draft.outline);
-}
-
 } // namespace maqueta::diagram

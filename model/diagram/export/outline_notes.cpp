@@ -2,11 +2,16 @@
 #include "diagram/export/outline_draft.h"
 #include "diagram/notes/placed_note.h"
 
+#include <set>
+
 namespace maqueta::diagram {
 namespace {
 
-std::optional<std::size_t> shapeOfThing(const OutlineDraft& draft, const std::string& thing) {
+std::optional<std::size_t> shapeOfThing(const OutlineDraft& draft, const PlacedNote& placed,
+                                        std::string thing) {
     if (thing.empty()) return std::nullopt;
+    if (placed.standIns.contains(thing)) thing = placed.standIns.at(thing);
+
     constexpr std::string_view visitors = "Visitors/";
     if (const auto onBoard = draft.find(thing)) return onBoard;
     if (thing.starts_with(visitors))
@@ -24,7 +29,7 @@ std::string idOfPiece(const PlacedNote& placed) {
 // An end that does not lie on a thing gets a shape without a size, which moves with its thing.
 std::size_t endOfNote(OutlineDraft& draft, const PlacedNote& placed, const Anchor& anchor,
                       Point at) {
-    const std::optional<std::size_t> shape = shapeOfThing(draft, anchor.thing);
+    const std::optional<std::size_t> shape = shapeOfThing(draft, placed, anchor.thing);
     if (shape && anchor.offset == Point{}) return *shape;
     return draft.add(Shape{.id = idOfPiece(placed) + "/end",
                            .kind = ShapeKind::Words,
@@ -39,7 +44,8 @@ void addShapesOfNote(OutlineDraft& draft, const PlacedNote& placed) {
     // A shape moves with its parent.
     std::optional<std::size_t> parent;
     if (note.kind != Note::Kind::Arrow && note.around.size() < 2)
-        parent = shapeOfThing(draft, note.around.empty() ? note.from.thing : note.around.front());
+        parent = shapeOfThing(draft, placed,
+                              note.around.empty() ? note.from.thing : note.around.front());
     if (!placed.frame.empty())
         parent = draft.add(Shape{.id = idOfPiece(placed) + "/frame",
                                  .kind = ShapeKind::NoteFrame,
@@ -79,6 +85,29 @@ void addLinesOfNote(OutlineDraft& draft, const PlacedNote& placed) {
                  .shown = Shown::WherePlaced});
 }
 
+// Mermaid and DOT place everything by themselves, so there a line ties the words to their things.
+void addUnplacedNote(OutlineDraft& draft, const PlacedNote& placed) {
+    if (placed.note.text.empty() || placed.piece > 0) return;
+    const std::string id = thingOf(placed.note) + "/words";
+    const std::size_t words = draft.add(Shape{.id = id,
+                                              .kind = ShapeKind::NoteSheet,
+                                              .name = placed.note.text,
+                                              .detail = placed.remark,
+                                              .shown = Shown::WhereUnplaced});
+
+    std::set<std::size_t> tied;
+    for (const std::string& thing : thingsHeldBy(placed.note)) {
+        const std::optional<std::size_t> shape = shapeOfThing(draft, placed, thing);
+        const bool isShown = shape && draft.outline.shapes[*shape].shown != Shown::WherePlaced;
+        if (!isShown || !tied.insert(*shape).second) continue;
+        draft.add(Line{.id = id + '/' + std::to_string(tied.size()),
+                       .from = words,
+                       .to = *shape,
+                       .kind = LineKind::Tie,
+                       .shown = Shown::WhereUnplaced});
+    }
+}
+
 } // namespace
 
 void outlineNotes(OutlineDraft& draft, const cluster::Picture& picture, const Layout& layout,
@@ -86,6 +115,7 @@ void outlineNotes(OutlineDraft& draft, const cluster::Picture& picture, const La
     const std::vector<PlacedNote> notes = placeNotes(picture, layout, options);
     for (const PlacedNote& placed : notes) addShapesOfNote(draft, placed);
     for (const PlacedNote& placed : notes) addLinesOfNote(draft, placed);
+    for (const PlacedNote& placed : notes) addUnplacedNote(draft, placed);
 }
 
 } // namespace maqueta::diagram

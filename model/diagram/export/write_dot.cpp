@@ -29,6 +29,7 @@ const char* dotLookOf(ShapeKind kind) {
     case ShapeKind::Queue: return ", shape=box3d, style=solid";
     case ShapeKind::Entry:
     case ShapeKind::Ingress: return ", shape=house, style=solid";
+    case ShapeKind::NoteSheet:
     case ShapeKind::Sheet: return ", shape=note, style=solid";
     case ShapeKind::Store:
     case ShapeKind::Claim:

@@ -1,5 +1,6 @@
 #include "base/strings.h"
 #include "diagram/export/write_text.h"
+#include "diagram/notes/placed_note.h"
 
 #include <cmath>
 #include <set>
@@ -68,9 +69,19 @@ std::string jsonListOf(const char* name, const std::vector<OrderedJson>& items) 
     return text + (items.empty() ? "]" : "\n  ]");
 }
 
+// A further member, or nothing.
+std::string jsonNotesOf(const std::vector<Note>& notes) {
+    std::vector<OrderedJson> items;
+    for (const Note& note : notes)
+        if (note.subject == cluster::Subject::Application && !note.text.empty())
+            items.push_back({{"text", note.text}, {"about", thingsHeldBy(note)}});
+    return items.empty() ? "" : ",\n" + jsonListOf("notes", items);
+}
+
 } // namespace
 
-std::string writeJson(const Board& board, const LocalPattern& local) {
+std::string writeJson(const Board& board, const LocalPattern& local,
+                      const std::vector<Note>& notes) {
     const application::Graph& graph = *board.graph;
     const std::map<application::ObjectId, Box> boxes = boxesOn(board);
     std::vector<OrderedJson> nodes, edges, problems, leftOut;
@@ -100,7 +111,8 @@ std::string writeJson(const Board& board, const LocalPattern& local) {
     leftOut.reserve(graph.leftOut.size());
     for (const application::ObjectId& id : graph.leftOut) leftOut.emplace_back(id.text());
     return "{\n" + jsonListOf("nodes", nodes) + ",\n" + jsonListOf("edges", edges) + ",\n" +
-           jsonListOf("problems", problems) + ",\n" + jsonListOf("left_out", leftOut) + "\n}\n";
+           jsonListOf("problems", problems) + ",\n" + jsonListOf("left_out", leftOut) +
+           jsonNotesOf(notes) + "\n}\n";
 }
 
 } // namespace maqueta::diagram

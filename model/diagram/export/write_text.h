@@ -20,7 +20,8 @@ std::string writeDot(const Outline& outline);
 
 // Returns the objects of a board with their boxes, its edges, its problems and what is left out.
 // Namespaces and policies have no box, because they surround others.
-std::string writeJson(const Board& board, const LocalPattern& local = {});
+std::string writeJson(const Board& board, const LocalPattern& local = {},
+                      const std::vector<Note>& notes = {});
 
 // All formats draw the line around a shape in this colour.
 constexpr const char* colourOf(ShapeState state) {

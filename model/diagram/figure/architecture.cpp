@@ -77,6 +77,11 @@ private:
         const std::string name = kind == Kind::Etcd ? "etcd" : sketch_.say(story::nameOf(kind));
         const std::size_t made =
             sketch_.box(kind == Kind::Etcd ? Form::Store : Form::Card, box, name, mark);
+        const std::string& host = now_.machines[machine].spec.name;
+        sketch_[made].thing = kind == Kind::LoadBalancer
+                                  ? "Machine/" + host
+                                  : "Process/" + host + '/' + std::string(text(kind));
+
         const Label::Style style =
             mark == Mark::Off || mark == Mark::Pale
                 ? figureSoft
@@ -252,6 +257,9 @@ private:
             sketch_.box(Form::Visitors, you, "kubectl")};
         sketch_.icon(client.element, {12, middle.y}, "Visitors");
         sketch_.write(client.element, {27, middle.y}, "kubectl", figureBold);
+        if (client.process)
+            sketch_[client.element].thing =
+                "Machine/" + now_.machines[client.process->machine].spec.name;
         if (!talks(client, entry_)) return;
 
         std::vector<Point> way{{you.right(), middle.y}, {pill.x, middle.y}};
@@ -266,6 +274,7 @@ private:
         const std::size_t network =
             sketch_.box(Form::Frame, {0, y, width_, 29},
                         sketch_.say({MAQUETA_TEXT("Board", "Virtual network")}), Mark::Row);
+        sketch_[network].thing = "Network";
         sketch_.write(network, {11, y + 11}, sketch_[network].name, figureBold);
         sketch_.write(network, {width_ - 11, y + 11},
                       sketch_.say({MAQUETA_TEXT("Board", "kubelets watch and report")}), figureSoft,

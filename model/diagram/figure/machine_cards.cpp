@@ -119,6 +119,7 @@ void sketchMachine(Sketch& sketch, const cluster::Picture& now, std::uint32_t ma
     const bool failed = hasFailed(now, now.machines[machine]);
     const std::size_t card =
         sketch.box(Element::Form::Frame, box, name, failed ? Mark::Failed : Mark::Row);
+    sketch[card].thing = "Machine/" + name;
     sketch.write(card, box.corner() + Point{8, 17}, shortened(name, figureBold, roomForName),
                  figureBold);
     if (state.empty()) return;

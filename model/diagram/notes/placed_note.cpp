@@ -37,27 +37,18 @@ public:
         };
         for (const int turn : {0, 1, 2, 3})
             for (const Note& note : options_.notes)
-                if (note.subject == options_.subject && turnOf(note) == turn &&
-                    !onAnotherPage(note))
-                    place(note);
+                if (note.subject == options_.subject && turnOf(note) == turn) place(note);
         return std::move(placed_);
     }
 
 private:
-    // A page may show a part of the application. A note goes where one of its things is.
-    bool onAnotherPage(const Note& note) const {
-        if (!page_) return false;
-        const std::vector<std::string> names = thingsHeldBy(note);
-        return things_.boxOf(names).empty() &&
-               std::ranges::any_of(things_.graph->nodes, [&](const application::Node& node) {
-                   return base::isAmong(node.id.text(), names);
-               });
-    }
-
     void place(const Note& note) {
         PlacedNote placed{
             .note = note, .from = things_.pointOf(note.from), .to = things_.pointOf(note.to)};
+        for (const std::string& name : thingsHeldBy(note))
+            if (things_.standIns.contains(name)) placed.standIns[name] = things_.standIns.at(name);
         write(placed);
+
         // A page has other places than the window, so what holds on to nothing goes below.
         const bool held = note.kind == Note::Kind::Arrow
                               ? things_.find(note.from.thing) && things_.find(note.to.thing)
@@ -81,6 +72,15 @@ private:
             const base::Sentence away{MAQUETA_TEXT("Board", "{name} is not in the diagram."),
                                       {{"name", name.substr(name.rfind('/') + 1)}}};
             return localText(away, options_.local);
+        }
+
+        for (const std::string& name : thingsHeldBy(note)) {
+            if (note.text.empty() || !things_.standIns.contains(name)) continue;
+            const std::string kind =
+                name.starts_with("Process/") ? "" : name.substr(0, name.find('/')) + ' ';
+            return localText({MAQUETA_TEXT("Board", "About {name}"),
+                              {{"name", kind + name.substr(name.rfind('/') + 1)}}},
+                             options_.local);
         }
         return {};
     }
@@ -153,9 +153,12 @@ private:
             placed.from = note.from.last;
             placed.to = note.to.last;
         }
-        const std::vector<Box> pieces = page_ && !all.empty()
-                                            ? piecesOf(note.around)
-                                            : std::vector{boxBetween(placed.from, placed.to)};
+
+        // The corners were measured beside another box, so on a page the frame surrounds the
+        // stand-in.
+        const bool surrounds = page_ && (!all.empty() || !placed.standIns.empty());
+        const std::vector<Box> pieces = surrounds ? piecesOf(thingsHeldBy(note))
+                                                  : std::vector{boxBetween(placed.from, placed.to)};
         for (const Box& box : pieces) {
             placed.frame = box;
             finish(placed, {box.x, box.y - placed.sheet.h}, box);
@@ -286,7 +289,7 @@ std::vector<PlacedNote> placeNotes(Things things, const LayoutOptions& options, 
 std::vector<PlacedNote> placeNotes(const cluster::Picture& picture, const Layout& layout,
                                    const LayoutOptions& options, double px) {
     if (!base::findBy(options.notes, &Note::subject, options.subject)) return {};
-    Things things = thingsOf(picture, layout);
+    Things things = thingsOf(picture, layout, options.notes);
     things.room.w = std::max(things.room.w, options.pageWidth); // A figure may be narrow.
     return placeNotes(std::move(things), options, px);
 }
@@ -301,7 +304,8 @@ void makeRoomForNotes(const cluster::Picture& picture, const LayoutOptions& opti
     for (const PlacedNote& note :
          placeNotes(picture, layout, options, page ? noteWords : largeWords))
         all = united(all, grown(note.bounds(), margin));
-    if (page && !all.empty()) all = {layout.bounds.x, all.y, layout.bounds.w, all.h};
+    // The page has a margin of its own at its sides.
+    if (page && !all.empty()) all = {all.x + margin, all.y, all.w - 2 * margin, all.h};
     if (!legend.empty() && !all.empty() && all.bottom() > legend.y) {
         layout.bounds.h += all.bottom() - legend.y;
         legend.y = all.bottom();

@@ -2,8 +2,8 @@
 // drawn exports and draw.io all read it.
 //
 // In the window a note stays where the user put it. A page lays the application out anew, so there
-// a text that is attached to nothing goes below the diagram. A page does not name the application's
-// pods, so a note on a pod is attached to its workload. Arrows stay straight and may cross boxes.
+// a text that is attached to nothing goes below the diagram. No note is ever left out
+// (stand_ins.h). Arrows stay straight and may cross boxes.
 #pragma once
 
 #include "diagram/layout/layout.h"
@@ -34,6 +34,7 @@ struct PlacedNote {
     Road leader = {};                    // From a distant sheet to what its text is about.
     // Where the leader would be long or cross something, its two ends show this number instead.
     int number = 0;
+    std::map<std::string, std::string> standIns = {}; // Those of Things that it holds on to.
 
     Box bounds() const;
 };

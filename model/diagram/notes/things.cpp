@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "diagram/board/board.h"
 #include "diagram/layout/layout.h"
+#include "diagram/notes/stand_ins.h"
 
 #include <algorithm>
 
@@ -16,6 +17,29 @@ void keepRoadInSight(const Road& road, Things& things) {
         things.others.push_back(boxBetween(road.points[i - 1], road.points[i]));
 }
 
+// Pods are no things of a board: paper does not name them, so a note holds on to their card.
+Things thingsOnBoard(const Board& board) {
+    using Form = Element::Form;
+    Things things{.room = board.bounds, .graph = board.graph};
+    std::vector<Thing> lines; // Added last, so an object's own box is found first.
+    for (const Element& element : board.elements) {
+        const Box& box = element.box;
+        const std::string name = element.id.empty() ? element.thing : element.id.text();
+        const bool nameless = name.empty() || element.form == Form::Dangling ||
+                              element.form == Form::Button || element.form == Form::Gate ||
+                              element.form == Form::Pod;
+        if (element.form == Form::Frame)
+            things.others.push_back({box.x, box.y, box.w, titleOfSurround * board.larger});
+        const bool surrounds = element.form == Form::Frame || element.form == Form::Fence;
+        if (!nameless && !box.empty())
+            (element.form == Form::Line ? lines : things.all).push_back({name, box, surrounds});
+        if (element.form != Form::Frame && (nameless || surrounds)) things.others.push_back(box);
+    }
+    things.all.insert(things.all.end(), lines.begin(), lines.end());
+    for (const Connector& connector : board.connectors) keepRoadInSight(connector.road, things);
+    return things;
+}
+
 class ThingCollector {
 public:
     ThingCollector(const cluster::Picture& picture, const Layout& layout)
@@ -23,7 +47,7 @@ public:
 
     Things run() {
         if (const auto* shown = layout_.as<ApplicationLayout>(); shown && shown->board)
-            things_ = thingsOf(*shown->board);
+            things_ = thingsOnBoard(*shown->board);
         else
             things_.room = layout_.bounds;
         machines();
@@ -89,34 +113,15 @@ private:
 
 } // namespace
 
-Things thingsOf(const cluster::Picture& picture, const Layout& layout) {
-    return ThingCollector(picture, layout).run();
-}
-
-// Pods are no things of a board: paper does not name them, so a note holds on to their card.
-Things thingsOf(const Board& board) {
-    using Form = Element::Form;
-    Things things{.room = board.bounds, .graph = board.graph};
-    std::vector<Thing> lines; // Added last, so an object's own box is found first.
-    for (const Element& element : board.elements) {
-        const Box& box = element.box;
-        const bool nameless = element.id.empty() || element.form == Form::Dangling ||
-                              element.form == Form::Button || element.form == Form::Gate ||
-                              element.form == Form::Pod;
-        if (element.form == Form::Frame)
-            things.others.push_back({box.x, box.y, box.w, titleOfSurround * board.larger});
-        const bool surrounds = element.form == Form::Frame || element.form == Form::Fence;
-        if (!nameless && !box.empty())
-            (element.form == Form::Line ? lines : things.all)
-                .push_back({element.id.text(), box, surrounds});
-        if (element.form != Form::Frame && (nameless || surrounds)) things.others.push_back(box);
-    }
-    things.all.insert(things.all.end(), lines.begin(), lines.end());
-    for (const Connector& connector : board.connectors) keepRoadInSight(connector.road, things);
+Things thingsOf(const cluster::Picture& picture, const Layout& layout,
+                const std::vector<Note>& notes) {
+    Things things = ThingCollector(picture, layout).run();
+    addStandIns(things, picture, notes);
     return things;
 }
 
 const Thing* Things::find(std::string_view name) const {
+    if (const auto standIn = standIns.find(name); standIn != standIns.end()) name = standIn->second;
     return base::findBy(all, &Thing::name, name);
 }
 
@@ -173,7 +178,8 @@ Anchor Things::anchorAt(Point point, std::string_view thing) const {
     if (!held) return {.offset = point, .last = point};
     const Box& box = held->box;
     const Point on = nearestIn(box, point);
-    return {held->name, point - on, point, {(on.x - box.x) / box.w, (on.y - box.y) / box.h}};
+    return {
+        std::string(thing), point - on, point, {(on.x - box.x) / box.w, (on.y - box.y) / box.h}};
 }
 
 Point Things::pointOf(const Anchor& anchor) const {

@@ -5,6 +5,7 @@
 
 #include "diagram/notes/note.h"
 
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -33,8 +34,10 @@ struct Things {
     std::vector<Box> others = {}; // Unnamed text and lines that notes should not cover.
     Box room = {};                // The diagram's bounds without its notes.
     std::shared_ptr<const application::Graph> graph = {}; // Application view only.
+    // For each thing that a note holds and that is not drawn, the nearest one that is.
+    std::map<std::string, std::string, std::less<>> standIns = {};
 
-    // Null when there is none.
+    // Returns the thing, or its stand-in, or null.
     const Thing* find(std::string_view name) const;
     const Thing* at(Point point) const; // The smallest thing there.
     const Thing* nearest(Point point, double reach) const;
@@ -50,7 +53,8 @@ struct Things {
     Box freePlace(const Box& wanted) const;
 };
 
-Things thingsOf(const cluster::Picture& picture, const Layout& layout);
-Things thingsOf(const Board& board);
+// They have the stand-ins that these notes need.
+Things thingsOf(const cluster::Picture& picture, const Layout& layout,
+                const std::vector<Note>& notes);
 
 } // namespace maqueta::diagram

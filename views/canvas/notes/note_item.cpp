@@ -124,7 +124,8 @@ QString NoteItem::spoken() const {
 // A picture of some parts has the notes that hold on to one of them.
 bool NoteItem::shown() const {
     if (PartItem::shown()) return true;
-    const diagram::Things things = diagram::thingsOf(canvas().picture(), canvas().layout());
+    const diagram::Things things =
+        diagram::thingsOf(canvas().picture(), canvas().layout(), {note_.note});
     const QRectF held = toQt(things.boxOf(diagram::thingsHeldBy(note_.note)));
     return std::ranges::any_of(canvas().walk(), [&](const Part& part) {
         return part.kind != Part::Kind::Note && canvas().shows(part) &&

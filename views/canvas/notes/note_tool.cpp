@@ -64,7 +64,8 @@ std::optional<diagram::PlacedNote> NoteTool::placed(const Part& part) const {
 
 // Only an arrow can hold on to a text.
 diagram::Things NoteTool::thingsFor(diagram::Note::Kind kind) const {
-    diagram::Things things = diagram::thingsOf(scene().picture(), scene().layout());
+    diagram::Things things =
+        diagram::thingsOf(scene().picture(), scene().layout(), scene().frame().options().notes);
     std::erase(things.others, scene().layout().legend); // It gives way to notes.
     for (const QGraphicsItem* item : scene().items()) {
         const auto* other = dynamic_cast<const NoteItem*>(item);

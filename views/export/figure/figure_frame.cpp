@@ -80,7 +80,7 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
         graph = share(application::restricted(*graph, figure.namespaces));
 
     auto layout = std::make_shared<diagram::LayoutOptions>();
-    layout->notes = frame.options().notes;
+    if (figure.kind != Figure::Storyboard) layout->notes = frame.options().notes;
     layout->groupBy = figure.groupBy.value_or(frame.options().groupBy);
     if (!figure.groupBy && !figure.sideFile.members.empty())
         layout->groupBy = application::sideGroupLabel;

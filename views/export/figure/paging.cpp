@@ -6,6 +6,7 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/application/board_painter.h"
 #include "views/canvas/legend/signs_seen.h"
+#include "views/canvas/notes/note_item.h"
 #include "views/canvas/words.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/figure/figure_page.h"
@@ -101,6 +102,8 @@ public:
         } else {
             const auto scene = sceneOf(frame_);
             board_ = scene->board();
+            standIns_ = diagram::thingsOf(*frame_.picture, scene->layout(), frame_.options().notes)
+                            .standIns;
             words_ = figureWords(frame_, board_, *options_.figure);
             auto whole = pageOf(scene, words_);
             if (!board_ || !options_.figure->splits() || excessOf(*whole, page_.height) <= 1 ||
@@ -128,15 +131,20 @@ private:
     }
 
     void addOwnFigure() {
-        const auto board =
-            std::make_shared<const diagram::Board>(ownFigure(frame_, *options_.figure));
-        const auto draw = [board, look = look_](QPainter& painter, const Progress&) {
+        const cluster::Picture& picture = *frame_.picture;
+        const diagram::Layout layout =
+            diagram::layoutAround(ownFigure(frame_, *options_.figure), picture, frame_.options());
+        const auto board = layout.as<diagram::ApplicationLayout>()->board;
+        const auto notes = diagram::placeNotes(picture, layout, frame_.options());
+
+        const auto draw = [board, notes, look = look_](QPainter& painter, const Progress&) {
             Drawing d(painter, look);
             paintBoard(d, *board);
+            for (const diagram::PlacedNote& note : notes) drawNote(d, note);
             return true;
         };
         pages_.push_back(std::make_unique<FigurePage>(
-            look_, withSignsOf(*board, {toQt(board->bounds), {}, draw}),
+            look_, withSignsOf(*board, {toQt(layout.bounds), {}, draw}),
             figureWords(frame_, board.get(), *options_.figure), options_));
     }
 
@@ -176,12 +184,25 @@ private:
         pages_.push_back(pageOf(sceneOf(frame), words));
     }
 
+    // An object with a note goes to the page of its stand-in.
+    void addNotedObjects(Ids& unit) const {
+        if (standIns_.empty()) return;
+        for (const application::Node& node : board_->graph->nodes) {
+            const auto standIn = standIns_.find(node.id.text());
+            if (standIn != standIns_.end() &&
+                std::ranges::count(unit, standIn->second, &application::ObjectId::text) > 0)
+                unit.insert(node.id);
+        }
+    }
+
     // Returns false when the application is better left on one page.
     bool part(const diagram::Board& board, const FigurePage& whole) {
         std::vector<Ids> ofUnit(board.units.size());
         for (const diagram::Element& element : board.elements)
             if (element.unit && board.graph->find(element.id))
                 ofUnit[*element.unit].insert(element.id);
+        for (Ids& unit : ofUnit) addNotedObjects(unit);
+
         std::vector<std::pair<std::string, std::vector<Ids>>> groups;
         for (const std::size_t unit : unitsInCallOrder(board)) {
             if (ofUnit[unit].empty()) continue;
@@ -191,7 +212,8 @@ private:
             group->second.push_back(ofUnit[unit]);
         }
         if (groups.empty() || (groups.size() == 1 && excessOf(whole, tallest()) <= 1)) return false;
-        for (const application::Node& node : board.graph->nodes) things_.insert(node.id.text());
+        for (const Ids& unit : ofUnit)
+            for (const application::ObjectId& id : unit) things_.insert(id.text());
         if (groups.size() > 1) addOverview();
         // The key of a group has its name behind a slash.
         for (const auto& [key, units] : groups)
@@ -273,7 +295,8 @@ private:
     const diagram::Board* board_ = nullptr; // Of the whole application, while run() lasts.
     FigureWords words_;
     const Look look_;
-    std::set<std::string> things_; // Notes name the objects of the graph by these texts.
+    std::set<std::string> things_; // The objects that have a page, as notes name them.
+    decltype(diagram::Things::standIns) standIns_;
     std::vector<std::unique_ptr<FigurePage>> pages_;
     bool groundNotesPlaced_ = false;
     bool cancelled_ = false;
