@@ -8,13 +8,17 @@
 namespace maqueta::diagram {
 namespace {
 
+// What a low page does without. Each also has the savings of the one before it.
+enum class Saving : std::uint8_t { Nothing, PodNames, NetworkBand };
+
 class Architect {
 public:
-    // A `low` figure does without the band of the network, and without the names of pods.
-    Architect(const cluster::Picture& picture, const LayoutOptions& options, bool low, Board& board)
+    Architect(const cluster::Picture& picture, const LayoutOptions& options, Saving saving,
+              Board& board)
         : now_(picture)
         , sketch_(board, options)
-        , low_(low)
+        , low_(saving != Saving::Nothing)
+        , hasBand_(saving != Saving::NetworkBand)
         , fills_(options.fillsPage)
         , width_(options.pageWidth) {
         for (std::uint32_t m = 0; m < picture.machines.size(); ++m)
@@ -38,9 +42,10 @@ public:
         addEntry(pill);
         addClient(pill);
 
-        y = pill.bottom() + (low_ ? 10 : 12);
-        if (!low_) addNetwork(y);
-        addWorkers(low_ ? y : y + 22);
+        if (!hasBand_) return addWorkers(pill.bottom() + 12);
+        y = pill.bottom() + (low_ ? 5 : 12);
+        addNetwork(y);
+        addWorkers(y + 22);
     }
 
 private:
@@ -352,7 +357,7 @@ private:
 
     const cluster::Picture& now_;
     Sketch sketch_;
-    bool low_, fills_;
+    bool low_, hasBand_, fills_;
     double width_;
     double storeTrack_ = 0; // Arrows to an external etcd run at this height.
     std::map<cluster::Role, std::vector<std::uint32_t>> roles_;
@@ -365,16 +370,18 @@ private:
 } // namespace
 
 Board architectureOf(const cluster::Picture& picture, const LayoutOptions& options) {
-    Board board;
-    Architect(picture, options, false, board).run();
     // The page leaves room for one line of the legend.
     constexpr std::size_t signsInLine = 3;
     constexpr double legendLine = 22;
-    const double height = board.bounds.h + (board.signs.size() > signsInLine ? legendLine : 0);
-    if (options.pageHeight <= 0 || height <= options.pageHeight) return board;
-    Board low;
-    Architect(picture, options, true, low).run();
-    return low;
+
+    Board board;
+    for (const Saving saving : {Saving::Nothing, Saving::PodNames, Saving::NetworkBand}) {
+        board = {};
+        Architect(picture, options, saving, board).run();
+        const double height = board.bounds.h + (board.signs.size() > signsInLine ? legendLine : 0);
+        if (options.pageHeight <= 0 || height <= options.pageHeight) break;
+    }
+    return board;
 }
 
 } // namespace maqueta::diagram
