@@ -105,6 +105,14 @@ private Q_SLOTS:
                                             .sandbox->session(cluster::sessionIdOf("terminal"));
         QVERIFY(session && base::contains(session->output.text(), "I am in /etc"));
     }
+
+    // Its run begins at a save point with `openShells`.
+    void aSampleThatWasUpgradedOnceStillPlays() {
+        const QString sample = QString::fromStdString(tests::documentPath("open-shell.maqueta"));
+        const tests::Ending run = start({"run", sample, "--for", "2m"});
+        QVERIFY2(run.out.contains("NotReady (its kubelet does not run)"),
+                 qPrintable(run.out + run.errors));
+    }
 };
 
 MAQUETA_TEST(OpenShellsTest)
