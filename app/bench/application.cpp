@@ -67,6 +67,58 @@ std::optional<Figure> layoutOfWorkloads(int workloads) {
                   {{"graph_ms", medianMs([&] { application::graphOf(manifests); })}}};
 }
 
+std::optional<Figure> exportOf(const std::vector<base::Json>& objects, const char* page, Lab& lab) {
+    const platform::TemporaryFolder folder;
+    lab.error = "the application could not be exported";
+    if (!folder.isValid()) return {};
+    const std::string manifests = folder.filePath("application.yaml");
+    {
+        std::ofstream file(manifests, std::ios::binary);
+        for (const base::Json& object : objects) file << "---\n" << object.dump() << '\n';
+    }
+    const auto seconds = medianOfFive([&]() -> std::optional<double> {
+        const auto run = platform::runChild({platform::ownProgram().string(), "export", "--apply",
+                                             manifests, "--subject", "application", "--page", page,
+                                             "--to", folder.filePath("application.svg")},
+                                            std::chrono::minutes(1));
+        if (run && run->status != 0) std::fputs(run->errors.c_str(), stderr);
+        return run && run->status == 0 ? std::optional(run->seconds) : std::nullopt;
+    });
+    if (!seconds) return {};
+    lab.error.clear();
+    return Figure{*seconds, "s"};
+}
+
+std::optional<Figure> slowerExportOf(const std::vector<base::Json>& objects, Lab& lab) {
+    const std::optional<Figure> page = exportOf(objects, "a4", lab);
+    const std::optional<Figure> slide = page ? exportOf(objects, "slide", lab) : std::nullopt;
+    if (!slide) return {};
+    return page->value > slide->value ? page : slide;
+}
+
+// It has one namespace, so no group can be folded. Each workload calls any of the later ones.
+std::vector<base::Json> flatApplication(int workloads, int callsOfEach, int nodePorts) {
+    sim::Rng rng(1);
+    std::vector<base::Json> objects = seededApplication(workloads);
+    std::erase_if(objects, [](const base::Json& object) { return object["kind"] == "Namespace"; });
+
+    int next = 0;
+    for (base::Json& object : objects) {
+        object["metadata"].erase("namespace");
+        if (object["kind"] == "Service" && next < nodePorts) object["spec"]["type"] = "NodePort";
+        if (object["kind"] != "Deployment") continue;
+
+        ++next;
+        base::Json& variables = object["spec"]["template"]["spec"]["containers"][0]["env"];
+        variables.clear();
+        for (int call = 0; call < callsOfEach && next < workloads; ++call)
+            variables.push_back(
+                {{"name", "ADDRESS_" + std::to_string(call)},
+                 {"value", "service-" + std::to_string(rng.between(next, workloads - 1)) + ":80"}});
+    }
+    return objects;
+}
+
 } // namespace
 
 std::vector<base::Json> seededApplication(int workloads) {
@@ -127,26 +179,15 @@ std::optional<Figure> outlineFull(Lab&) {
 
 // The application has as many workloads as the online boutique, which is no part of the program.
 std::optional<Figure> exportApplication(Lab& lab) {
-    const platform::TemporaryFolder folder;
-    lab.error = "the application could not be exported";
-    if (!folder.isValid()) return {};
-    const std::string manifests = folder.filePath("application.yaml");
-    {
-        std::ofstream file(manifests, std::ios::binary);
-        for (const base::Json& object : seededApplication(12))
-            file << "---\n" << object.dump() << '\n';
-    }
-    const auto seconds = medianOfFive([&]() -> std::optional<double> {
-        const auto run = platform::runChild({platform::ownProgram().string(), "export", "--apply",
-                                             manifests, "--subject", "application", "--to",
-                                             folder.filePath("application.svg")},
-                                            std::chrono::minutes(1));
-        if (run && run->status != 0) std::fputs(run->errors.c_str(), stderr);
-        return run && run->status == 0 ? std::optional(run->seconds) : std::nullopt;
-    });
-    if (!seconds) return {};
-    lab.error.clear();
-    return Figure{*seconds, "s"};
+    return exportOf(seededApplication(12), "a4", lab);
+}
+
+std::optional<Figure> exportTangle(Lab& lab) {
+    return slowerExportOf(flatApplication(30, 3, 0), lab);
+}
+
+std::optional<Figure> exportEntries(Lab& lab) {
+    return slowerExportOf(flatApplication(14, 0, 9), lab);
 }
 
 } // namespace maqueta::app

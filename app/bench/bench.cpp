@@ -88,6 +88,8 @@ These use a window of 1920x1080 pixels with software rendering:
                                       cluster and in an exercise
   rest_paused, rest_hidden            the same while paused, and while the window is hidden
   export_application                  CPU time to export 12 workloads from manifests to an SVG
+  export_tangle, export_entries       the same for 30 with three calls each, and 14 with nine
+                                      NodePorts: on A4 or as a slide, whichever is slower
 
 Exit status: 0 success, 1 failure, 2 wrong usage.
 )";

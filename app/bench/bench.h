@@ -93,6 +93,8 @@ std::optional<Figure> layout50(Lab& lab);
 std::optional<Figure> layout500(Lab& lab);
 std::optional<Figure> outlineFull(Lab& lab);
 std::optional<Figure> exportApplication(Lab& lab);
+std::optional<Figure> exportTangle(Lab& lab);
+std::optional<Figure> exportEntries(Lab& lab);
 
 // A pod is explained from a dump, and the dump is imported (dumps.cpp).
 std::optional<Figure> explain500(Lab& lab);

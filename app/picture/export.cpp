@@ -14,6 +14,7 @@
 #include "application/graph_maker.h"
 #include "base/strings.h"
 #include "diagram/board/board.h"
+#include "diagram/board/board_cache.h"
 #include "document/manifests.h"
 #include "picture/picture.h"
 #include "views/canvas/hues.h"
@@ -219,6 +220,8 @@ int writeExport(const views::ExportSource& source, ExportWish& wish,
         if (!side) return complain(side.error(), workFailed);
         wish.options.figure->sideFile = *std::move(side);
     }
+    if (wish.options.figure) wish.options.figure->boards = std::make_shared<diagram::BoardCache>();
+
     views::ExportOutcome outcome;
     if (views::infoOf(wish.format).nature == views::Nature::Film) {
         const auto played = filmPlayer(document, wish.film);

@@ -280,6 +280,8 @@ constexpr auto benches = std::to_array<Bench>({
     {"rest_paused", restPaused},
     {"rest_hidden", restHidden},
     {"export_application", exportApplication},
+    {"export_tangle", exportTangle},
+    {"export_entries", exportEntries},
     {"frame_full_p95", frameFull},
     {"select_full", selectFull},
     {"search_full", searchFull},

@@ -4325,7 +4325,7 @@
     </message>
     <message>
         <source>A storyboard does not show your notes.</source>
-        <translation>Un storyboard no muestra tus notas.</translation>
+        <translation>Las viñetas no muestran tus notas.</translation>
     </message>
 </context>
 <context>
@@ -20108,10 +20108,6 @@
 <context>
     <name>maqueta::app::ExportDialog</name>
     <message>
-        <source>Your arrangement does not fit this page, so the diagram was arranged anew.</source>
-        <translation>Tu disposición no cabe en esta página, así que el diagrama se ha reorganizado.</translation>
-    </message>
-    <message>
         <source>Legend</source>
         <translation>Leyenda</translation>
     </message>
@@ -20140,10 +20136,6 @@
         <translation>Escala</translation>
     </message>
     <message>
-        <source>Preview</source>
-        <translation>Vista previa</translation>
-    </message>
-    <message>
         <source>Export…</source>
         <translation>Exportar…</translation>
     </message>
@@ -20166,18 +20158,6 @@
     <message>
         <source>Dark</source>
         <translation>Oscuro</translation>
-    </message>
-    <message>
-        <source>%1 × %2 pixels</source>
-        <translation>%1 × %2 píxeles</translation>
-    </message>
-    <message>
-        <source>%1 lines</source>
-        <translation>%1 líneas</translation>
-    </message>
-    <message>
-        <source>There is nothing to write.</source>
-        <translation>No hay nada que escribir.</translation>
     </message>
     <message>
         <source>Length</source>
@@ -20212,20 +20192,8 @@
         <translation>Aplicación</translation>
     </message>
     <message>
-        <source>%1 × %2 mm</source>
-        <translation>%1 × %2 mm</translation>
-    </message>
-    <message>
-        <source>%1 at %2 dpi</source>
-        <translation>%1 a %2 ppp</translation>
-    </message>
-    <message>
         <source>The lesson, with its sentences</source>
         <translation>La lección, con sus frases</translation>
-    </message>
-    <message>
-        <source>The page has the whole lesson, with its questions.</source>
-        <translation>La página tiene la lección entera, con sus preguntas.</translation>
     </message>
     <message>
         <source>Transparent: no background</source>
@@ -20256,20 +20224,8 @@
         <translation>Todo el diagrama</translation>
     </message>
     <message>
-        <source>Each sentence of the playback gets a picture. The page keeps under 3 MB.</source>
-        <translation>Cada frase de la reproducción tiene su imagen. La página no pasa de 3 MB.</translation>
-    </message>
-    <message>
-        <source>Nothing that is selected is in the diagram.</source>
-        <translation>Nada de lo seleccionado está en el diagrama.</translation>
-    </message>
-    <message>
         <source>Choose…</source>
         <translation>Elegir…</translation>
-    </message>
-    <message>
-        <source>It does not fit one page. Use the overview</source>
-        <translation>No cabe en una página. Usar la vista general</translation>
     </message>
     <message>
         <source>Problems and hints</source>
@@ -20330,6 +20286,57 @@
     <message>
         <source>With Secrets, typed lines and files</source>
         <translation>Con Secrets, líneas escritas y archivos</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::ExportPreview</name>
+    <message>
+        <source>It does not fit one page. Use the overview</source>
+        <translation>No cabe en una página. Usar la vista general</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Vista previa</translation>
+    </message>
+    <message>
+        <source>Arranging the diagram…</source>
+        <translation>Organizando el diagrama…</translation>
+    </message>
+    <message>
+        <source>Your arrangement does not fit this page, so the diagram was arranged anew.</source>
+        <translation>Tu disposición no cabe en esta página, así que el diagrama se ha reorganizado.</translation>
+    </message>
+    <message>
+        <source>%1 lines</source>
+        <translation>%1 líneas</translation>
+    </message>
+    <message>
+        <source>There is nothing to write.</source>
+        <translation>No hay nada que escribir.</translation>
+    </message>
+    <message>
+        <source>Nothing that is selected is in the diagram.</source>
+        <translation>Nada de lo seleccionado está en el diagrama.</translation>
+    </message>
+    <message>
+        <source>The page has the whole lesson, with its questions.</source>
+        <translation>La página tiene la lección entera, con sus preguntas.</translation>
+    </message>
+    <message>
+        <source>Each sentence of the playback gets a picture. The page keeps under 3 MB.</source>
+        <translation>Cada frase de la reproducción tiene su imagen. La página no pasa de 3 MB.</translation>
+    </message>
+    <message>
+        <source>%1 × %2 pixels</source>
+        <translation>%1 × %2 píxeles</translation>
+    </message>
+    <message>
+        <source>%1 × %2 mm</source>
+        <translation>%1 × %2 mm</translation>
+    </message>
+    <message>
+        <source>%1 at %2 dpi</source>
+        <translation>%1 a %2 ppp</translation>
     </message>
 </context>
 <context>
@@ -21208,6 +21215,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Written to %1, without typed lines, logs and your files</source>
         <translation>Escrito en %1, sin las líneas escritas, los logs ni tus archivos</translation>
+    </message>
+    <message>
+        <source>Arranging the diagram…</source>
+        <translation>Organizando el diagrama…</translation>
     </message>
 </context>
 <context>

@@ -9,6 +9,7 @@
 #include <QFile>
 #include <QFileDialog>
 #include <QLineEdit>
+#include <QProgressBar>
 #include <QPushButton>
 #include <QScopeGuard>
 #include <QSignalSpy>
@@ -262,6 +263,32 @@ private Q_SLOTS:
             QVERIFY(QFile::remove(path));
             QTRY_VERIFY_WITH_TIMEOUT(!box(), waitMs);
         }
+    }
+
+    void aFigureIsLaidOutOnceAndOffTheWindowsThread() {
+        QTRY_VERIFY_WITH_TIMEOUT(!box(), waitMs);
+        openBox();
+        field("Format")->setCurrentIndex(field("Format")->findData(int(views::PictureFormat::Svg)));
+        field("View")->setCurrentIndex(int(cluster::Subject::Application));
+        field("What")->setCurrentText("Print layout");
+        field("Page")->setCurrentIndex(0);
+        auto* shown = box()->findChild<app::ExportPreview*>();
+        const auto returnsBeforeTheLayout = [&] {
+            shown->showExport({box()->format(), box()->options()});
+            return shown->findChild<QProgressBar*>()->isVisible();
+        };
+        QSignalSpy drawn(shown, &app::ExportPreview::titleFound);
+
+        QVERIFY(returnsBeforeTheLayout());
+        QTRY_VERIFY_WITH_TIMEOUT(!drawn.isEmpty(), waitMs);
+        QTest::keyClicks(box()->findChild<QLineEdit*>(QString(), Qt::FindDirectChildrenOnly),
+                         "A title");
+        QVERIFY(box()->title().endsWith("A title"));
+        QVERIFY(!returnsBeforeTheLayout());
+
+        field("Page")->setCurrentIndex(int(views::Page::Slide));
+        QVERIFY(returnsBeforeTheLayout());
+        box()->reject();
     }
 };
 

@@ -149,7 +149,7 @@ ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& op
         return !left;
     };
     auto [bytes, why] = infoOf(format).write(source, options, asked);
-    if (left) return {Kind::Cancelled};
+    if (!asked(1)) return {Kind::Cancelled};
     if (bytes.isEmpty() && why.isEmpty()) why = nothingChosen();
     if (!why.isEmpty())
         return {Kind::Failed, ExportText::tr("%1 is not written: %2").arg(shownPath(path), why)};

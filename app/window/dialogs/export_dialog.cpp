@@ -1,20 +1,14 @@
 #include "app/window/dialogs/export_dialog.h"
 
 #include "app/picture/design.h"
-#include "story/storyboard.h"
-#include "views/canvas/wiring/moved_places.h"
 #include "views/chrome/widgets.h"
 #include "views/export/figure/figure_frame.h"
-#include "views/export/sheets.h"
 #include "views/export/web/web_page.h"
 #include "views/style/as_is.h"
-#include "views/style/fonts.h"
 #include "views/style/texts.h"
 #include <QFileDialog>
 
-#include <QDeadlineTimer>
 #include <QLocale>
-#include <QPainter>
 #include <QPushButton>
 #include <QSignalBlocker>
 
@@ -24,14 +18,10 @@
 namespace maqueta::app {
 namespace {
 
-constexpr QSize previewSize{480, 360};
 constexpr QSize exportBoxSize{900, 620};
-constexpr int previewDelay = 60;    // ms
-constexpr int typingDelay = 400;    // ms
-constexpr int longestPreview = 200; // ms
+constexpr int previewDelay = 60; // ms
+constexpr int typingDelay = 400; // ms
 constexpr int namespaceRows = 3;
-constexpr int squareSide = 8;         // of the board that stands for "nothing"
-constexpr int mostPreviewed = 20'000; // characters of a text
 constexpr int scales[] = {1, 2, 4};
 
 QString keyOf(const char* name) {
@@ -58,7 +48,6 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     , page_(new QComboBox(this))
     , detail_(new QComboBox(this))
     , sideFileButton_(new QPushButton(tr("Choose…"), this))
-    , overview_(new QPushButton(tr("It does not fit one page. Use the overview"), this))
     , problems_(new QCheckBox(tr("Problems and hints"), this))
     , titled_(new QCheckBox(tr("With the title"), this))
     , foot_(new QCheckBox(tr("With the footer"), this))
@@ -74,11 +63,7 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     , caption_(new QCheckBox(tr("Caption below"), this))
     , document_(new QCheckBox(tr("Embed the simulation"), this))
     , secrets_(new QCheckBox(tr("With Secrets, typed lines and files"), this))
-    , size_(views::newNamed<QLabel>("soft", this))
-    , leftOut_(views::plainLabel("soft", this, true))
-    , previews_(new QStackedWidget(this))
-    , preview_(new QLabel(previews_))
-    , text_(new QPlainTextEdit(previews_)) {
+    , preview_(new ExportPreview(scene_.source, this)) {
     setObjectName("export");
     setWindowTitle(tr("Export the picture"));
     auto* all = views::newColumn(this, {20, 18, 20, 16}, 16);
@@ -110,8 +95,8 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     if (const QString lacks = views::filmsLeftOutText(); !lacks.isEmpty())
         left->addWidget(views::wrappingLabel("soft", lacks, this));
     columns->addLayout(left);
-    addPreviews();
-    columns->addLayout(views::newColumn({{previews_, 1}, size_, leftOut_, overview_}, 10), 1);
+    preview_->setLocale(QLocale(preferences.language()));
+    columns->addWidget(preview_, 1);
     all->addLayout(columns, 1);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     QPushButton* go = buttons->addButton(tr("Export…"), QDialogButtonBox::AcceptRole);
@@ -128,25 +113,17 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     for (QCheckBox* box : findChildren<QCheckBox*>())
         connect(box, &QCheckBox::toggled, this, &ExportDialog::changed);
     connect(sideFileButton_, &QPushButton::clicked, this, &ExportDialog::chooseSideFile);
-    connect(overview_, &QPushButton::clicked, this,
+    connect(this, &QDialog::finished, this, [this] {
+        later_.stop();
+        preview_->cancel();
+    });
+    connect(preview_, &ExportPreview::titleFound, title_, &QLineEdit::setPlaceholderText);
+    connect(preview_, &ExportPreview::overviewWanted, this,
             [this] { detail_->setCurrentIndex(int(application::Detail::Overview)); });
     connect(namespaces_, &QListWidget::itemChanged, this, &ExportDialog::changed);
     connect(title_, &QLineEdit::textChanged, this, [this] { later_.start(typingDelay); });
     changed();
     resize(sizeHint().expandedTo(exportBoxSize));
-}
-
-void ExportDialog::addPreviews() {
-    preview_->setMinimumSize(previewSize);
-    preview_->setAlignment(Qt::AlignCenter);
-    text_->setReadOnly(true);
-    text_->setLineWrapMode(QPlainTextEdit::NoWrap);
-    text_->setFont(views::monoFont(12));
-    text_->setTabChangesFocus(true);
-    for (QWidget* preview : std::initializer_list<QWidget*>{preview_, text_}) {
-        preview->setAccessibleName(tr("Preview"));
-        previews_->addWidget(preview);
-    }
 }
 
 void ExportDialog::addField(const QString& name, QWidget* field) {
@@ -166,10 +143,7 @@ void ExportDialog::chooseSideFile() {
     const QString path = QFileDialog::getOpenFileName(this, tr("Side file"));
     if (path.isEmpty()) return;
     auto side = loadSideFile(path.toStdString(), scene_.source->frame.application.get());
-    if (!side) {
-        leftOut_->setText(views::errorText(side.error()));
-        return leftOut_->show();
-    }
+    if (!side) return preview_->showRemark(views::errorText(side.error()));
     sideFile_ = *std::move(side);
     sideFileButton_->setText(tr("Remove %1").arg(views::menuAsIs(QFileInfo(path).fileName())));
     changed();
@@ -179,8 +153,7 @@ void ExportDialog::fill() {
     detail_->addItems({tr("Overview"), tr("Normal"), tr("Every object")});
     detail_->setCurrentIndex(int(application::Detail::Normal));
     problems_->setChecked(true);
-    for (QPushButton* button : {overview_, sideFileButton_}) button->setAutoDefault(false);
-    overview_->hide();
+    sideFileButton_->setAutoDefault(false);
     sideFileButton_->setToolTip(tr("A YAML file that adds, hides or names calls and groups"));
     for (const views::FormatInfo& info : views::pictureFormats())
         format_->addItem(views::ExportText::tr(info.says), int(info.format));
@@ -329,7 +302,8 @@ views::FigureOptions ExportDialog::figure() const {
                                 .source = scene_.name,
                                 .titled = titled_->isChecked(),
                                 .foot = foot_->isChecked(),
-                                .storyboard = scene_.source->storyboard};
+                                .storyboard = scene_.source->storyboard,
+                                .boards = preview_->boards()};
     if (what() == What::Architecture) chosen.kind = views::Figure::Architecture;
     if (what() == What::Storyboard)
         chosen.kind = views::Figure::Storyboard, chosen.page = views::Page::A4;
@@ -388,6 +362,9 @@ FilmOptions ExportDialog::film() const {
 }
 
 void ExportDialog::changed() {
+    const QObjectList besideDiagram{titled_, foot_, legend_, transparent_, document_, secrets_};
+    if (!besideDiagram.contains(sender())) preview_->forgetBoards();
+
     if (sender() == format_ || sender() == subject_) offerWhat();
     if (sender() == format_) recallForFormat();
     showRows();
@@ -440,94 +417,7 @@ void ExportDialog::resizeEvent(QResizeEvent* event) {
 }
 
 void ExportDialog::showPreview() {
-    overview_->hide();
-    leftOut_->setText(views::leftOutText(scene_.source->frame, options(), format()));
-    const views::Nature nature = views::infoOf(format()).nature;
-    if (nature == views::Nature::Drawn || nature == views::Nature::Film)
-        showPicture();
-    else
-        showText();
-    if (const views::Frame& frame = scene_.source->frame;
-        options().isPaperBoard() && views::hasMovedUnits(frame) &&
-        views::figureFrame(frame, options()).options().positions.empty())
-        leftOut_->setText(
-            (tr("Your arrangement does not fit this page, so the diagram was arranged anew.") +
-             '\n' + leftOut_->text())
-                .trimmed());
-    leftOut_->setVisible(!leftOut_->text().isEmpty());
-}
-
-// The beginning of it.
-void ExportDialog::showText() {
-    const QByteArray all = views::writeText(*scene_.source, options(), format());
-    size_->setText(tr("%1 lines").arg(QLocale(preferences_.language()).toString(all.count('\n'))));
-    text_->setPlainText(all.isEmpty() ? tr("There is nothing to write.")
-                                      : QString::fromUtf8(all.left(mostPreviewed)));
-    previews_->setCurrentWidget(text_);
-}
-
-void ExportDialog::showSize(const views::Sheets& sheets, const views::PictureOptions& shown) {
-    title_->setPlaceholderText(sheets.title());
-    if (wantsLesson())
-        return size_->setText(tr("The page has the whole lesson, with its questions."));
-    if (isWebPage())
-        return size_->setText(
-            tr("Each sentence of the playback gets a picture. The page keeps under 3 MB."));
-    if (const QSize pixels = sheets.pixels(shown.pixelRatio); !shown.figure)
-        return size_->setText(tr("%1 × %2 pixels").arg(pixels.width()).arg(pixels.height()));
-    const QSize paper = sheets.millimetres().toSize();
-    QString size = tr("%1 × %2 mm").arg(paper.width()).arg(paper.height());
-    if (views::infoOf(format()).pixels)
-        size = tr("%1 at %2 dpi").arg(size).arg(views::printDotsAnInch);
-    size_->setText(size);
-    overview_->setVisible(sheets.wantsOverview());
-    leftOut_->setText(sheets.remark()); // The figure's foot tells what is left out.
-}
-
-void ExportDialog::showPicture() {
-    previews_->setCurrentWidget(preview_);
-    const views::PictureOptions shown = options();
-    // A preview shows the first page, so it does not wait for all the others.
-    const QDeadlineTimer patience(longestPreview);
-    views::Frame frame = scene_.source->frame;
-    if (shown.film && film().fromLastAction) { // The animation opens on the cluster as it was.
-        frame.picture = scene_.source->storyboard->panels.front().picture;
-        frame.caption = {};
-        frame.step = nullptr;
-    }
-    views::Sheets sheets(frame, shown, [&](double) { return !patience.hasExpired(); });
-    if (sheets.count() == 0) {
-        size_->clear();
-        preview_->setText(tr("Nothing that is selected is in the diagram."));
-        return;
-    }
-    showSize(sheets, shown);
-    sheets.keepFirst();
-    const QSize whole = sheets.pixels(1);
-    // As it will be, made small: it keeps the proportions of the words, too.
-    const QSize room = previews_->size();
-    const double ratio = devicePixelRatioF();
-    const double part = std::min(
-        {1.0, double(room.width()) / whole.width(), double(room.height()) / whole.height()});
-    QImage image = sheets.image(part * ratio);
-    image.setDevicePixelRatio(ratio);
-    QPixmap board(image.size());
-    board.setDevicePixelRatio(ratio);
-    QPainter painter(&board);
-    const QRect all(QPoint(), image.deviceIndependentSize().toSize());
-    if (shown.transparent) {
-        const bool dark = shown.theme == views::Theme::Dark;
-        painter.fillRect(all, dark ? QColor(0x1c, 0x1c, 0x1c) : Qt::white);
-        const QColor square = dark ? QColor(0x2c, 0x2c, 0x2c) : QColor(0xe4, 0xe4, 0xe4);
-        for (int y = 0; y * squareSide < all.height(); ++y)
-            for (int x = y % 2; x * squareSide < all.width(); x += 2)
-                painter.fillRect(x * squareSide, y * squareSide, squareSide, squareSide, square);
-    }
-    painter.drawImage(QPointF(), image);
-    painter.setPen(palette().mid().color());
-    painter.drawRect(QRectF(all).adjusted(0, 0, -1, -1));
-    painter.end();
-    preview_->setPixmap(board);
+    preview_->showExport({format(), options(), wantsLesson(), film().fromLastAction});
 }
 
 } // namespace maqueta::app

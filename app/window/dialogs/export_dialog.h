@@ -5,6 +5,7 @@
 #pragma once
 
 #include "app/picture/film.h"
+#include "app/window/dialogs/export_preview.h"
 #include "app/window/preferences/preferences.h"
 #include "views/export/picture_export.h"
 #include <QPushButton>
@@ -13,19 +14,12 @@
 #include <QComboBox>
 #include <QDialog>
 #include <QFormLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
-#include <QPlainTextEdit>
 #include <QSpinBox>
-#include <QStackedWidget>
 #include <QTimer>
 
 #include <memory>
-
-namespace maqueta::views {
-class Sheets;
-}
 
 namespace maqueta::app {
 
@@ -69,7 +63,6 @@ private:
     enum class What { Everything, Selected, View, Figure, Lesson, Architecture, Storyboard };
 
     void addField(const QString& name, QWidget* field);
-    void addPreviews();
     void chooseSideFile();
     void fill();
     void recall();
@@ -83,9 +76,6 @@ private:
     void showRows();
     void offerWhat();
     void showPreview();
-    void showText();
-    void showPicture();
-    void showSize(const views::Sheets& sheets, const views::PictureOptions& shown);
 
     Preferences& preferences_;
     const ExportScene scene_;
@@ -97,7 +87,6 @@ private:
     QComboBox* page_;
     QComboBox* detail_;
     QPushButton* sideFileButton_;
-    QPushButton* overview_;
     QCheckBox* problems_;
     QCheckBox* titled_;
     QCheckBox* foot_;
@@ -113,11 +102,7 @@ private:
     QCheckBox* caption_;
     QCheckBox* document_;
     QCheckBox* secrets_; // it is not remembered: each picture needs a decision of its own
-    QLabel* size_;
-    QLabel* leftOut_; // of the picture
-    QStackedWidget* previews_;
-    QLabel* preview_;
-    QPlainTextEdit* text_;
+    ExportPreview* preview_;
     application::SideFile sideFile_;
     bool wasWebPage_ = false;
     QTimer later_; // a preview is drawn once nothing changes any more

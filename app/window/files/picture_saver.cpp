@@ -67,7 +67,24 @@ public:
         box_.setRange(0, steps);
         return result;
     }
+    // The figure's missing boards are then laid out in the background. This must outlive their use.
+    void layOutFor(views::PictureOptions& options) {
+        if (!options.figure) return;
+        auto& boards = options.figure->boards;
+        boards = std::make_shared<diagram::BoardCache>(boards ? *boards : diagram::BoardCache());
+
+        boards->worker = [this, cache = boards.get()](const diagram::BoardCache::Task& task) {
+            if (cancelled_) return;
+            const auto board = waitFor([task](lessons::Stop stop) {
+                return base::Result<diagram::Board>(task.layOut(stop));
+            });
+            cancelled_ = !board || !*board;
+            if (!cancelled_) cache->add(task.key, **board);
+        };
+    }
+    bool wasCancelled() const { return cancelled_; }
     bool operator()(double part) {
+        if (cancelled_) return false;
         if (since_.elapsed() < betweenLooks) return true;
         since_.restart();
         // Above the least it handles events, too.
@@ -79,6 +96,7 @@ private:
     Jobs& jobs_;
     QProgressDialog box_;
     QElapsedTimer since_;
+    bool cancelled_ = false; // A board is missing.
 };
 
 // Returns the player for the film of the document that the picture is of.
@@ -231,6 +249,7 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
         film.seconds = std::min(film.seconds, FilmOptions::longest);
         outcome = filmOf(source, options, film, typed->format, path, progress);
     } else {
+        progress.layOutFor(options);
         outcome = views::exportPicture(source, options, typed->format, path, platform::replaceFile,
                                        std::ref(progress));
     }
@@ -282,7 +301,12 @@ void PictureSaver::copy() {
         options.size = canvas_->size();
         options.pixelRatio = copiedPixels;
     }
+
+    ExportProgress progress(tr("Arranging the diagram…"), jobs_, workspace_.window);
+    progress.layOutFor(options);
     views::Sheets sheets(frame, options);
+    if (progress.wasCancelled()) return;
+
     auto* picture = new QMimeData;
     if (const QImage image = sheets.image(options.pixelRatio); !image.isNull())
         picture->setImageData(image);

@@ -1,6 +1,7 @@
 #include "diagram/board/board.h"
 
 #include "diagram/board/arrangement.h"
+#include "diagram/board/board_cache.h"
 #include "diagram/board/survey.h"
 #include "diagram/board/text_layout.h"
 #include "diagram/figure/application_figure.h"
@@ -226,6 +227,9 @@ private:
 
 Board boardOf(const cluster::Picture* picture, const LayoutOptions& options,
               std::shared_ptr<const application::Graph> graph, const Board* before) {
+    if (options.boards && picture && graph)
+        return options.boards->boardOf(*picture, options, graph);
+
     Board board;
     board.graph = graph ? std::move(graph) : std::make_shared<const application::Graph>();
     board.onPaper = options.pageWidth > 0;

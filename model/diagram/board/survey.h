@@ -8,6 +8,7 @@
 
 #include "application/figure/tiers.h"
 #include "application/graph.h"
+#include "diagram/layered/effort.h"
 #include "diagram/layout/layout.h"
 #include "picture/pod_table.h"
 
@@ -55,6 +56,7 @@ public:
     // Returns null where the board shows no state.
     const cluster::Picture* picture() const { return picture_; }
     const LayoutOptions& options() const { return options_; }
+    layered::Effort& effort() const { return effort_; }
     bool onPaper() const { return options_.pageWidth > 0; }
     std::string say(const base::Sentence& sentence) const {
         return localText(sentence, options_.local);
@@ -110,6 +112,7 @@ private:
     const application::Graph& graph_;
     const cluster::Picture* picture_;
     const LayoutOptions& options_;
+    mutable layered::Effort effort_{options_.stop};
     EdgeIndex from_, to_;
     cluster::PodsByWorkload pods_;
     std::map<application::ObjectId, Tally> tallies_;

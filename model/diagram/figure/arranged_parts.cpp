@@ -56,6 +56,13 @@ std::size_t bendsOf(const ArrangedParts& all) {
     return bends.size();
 }
 
+// Trying more would spend the effort on drawings that are thrown away.
+bool hasRoomOnlyForNames(const FigureParts& figure, const LayoutOptions& options) {
+    const bool crowdsSlide =
+        options.fillsPage && figure.knowsCalls && figure.parts.size() > manyBlocks;
+    return crowdsSlide || options.detail == application::Detail::Overview;
+}
+
 class PartArranger : PartBlocks {
 public:
     PartArranger(const FigureParts& figure, Says says, const Survey& survey, bool tall)
@@ -126,10 +133,15 @@ private:
             double least = 1, most = mostStretch;
             for (int round = 0; round < 6; ++round) {
                 const double size = axis == &Point::x ? now.bounds.w : now.bounds.h;
-                if (size > 0.95 * (wanted.*axis)) break;
+                if (size > 0.95 * (wanted.*axis) || survey_.effort().isSpent()) break;
                 input.stretch.*axis = std::sqrt(least * most);
                 ArrangedParts one = placed(input);
-                if (one.bounds.w > wanted.x + 0.01 || one.bounds.h > wanted.y + 0.01) {
+                const bool isTooLarge =
+                    one.bounds.w > wanted.x + 0.01 || one.bounds.h > wanted.y + 0.01;
+                const bool isHurried =
+                    survey_.effort().isShareSpent() &&
+                    layered::crossingsOf(one.routes) > layered::crossingsOf(now.routes);
+                if (isTooLarge || isHurried) {
                     most = input.stretch.*axis;
                 } else {
                     least = input.stretch.*axis;
@@ -296,6 +308,9 @@ private:
             input.tucks = true;
             found = best(input);
         }
+
+        const bool losesDetailNext = !fits(found.bounds) && says_ != Says::Names;
+        if (fills() && losesDetailNext) return found;
         if (fills()) return stretched(input, std::move(found));
         found = withAir(input, std::move(found));
         if (input.blocks.size() <= 2 * manyBlocks) widenBoxes(input, found);
@@ -328,8 +343,8 @@ ArrangedParts arrangeParts(const FigureParts& figure, Says says, const Survey& s
 ArrangedParts arrangeWithMostDetail(FigureParts& figure, const Survey& survey) {
     constexpr std::size_t fewParts = 9;
     const LayoutOptions& options = survey.options();
-    if (options.detail == application::Detail::Overview)
-        return arrangeParts(figure, Says::Names, survey);
+    if (hasRoomOnlyForNames(figure, options)) return arrangeParts(figure, Says::Names, survey);
+
     ArrangedParts out;
     if (options.fillsPage && figure.parts.size() <= fewParts)
         out = arrangeParts(figure, Says::Images, survey);
@@ -342,8 +357,10 @@ ArrangedParts arrangeWithMostDetail(FigureParts& figure, const Survey& survey) {
         if (!out.fits) out = arrangeParts(figure, Says::Names, survey);
         if (out.fits || figure.knowsCalls || !options.positions.empty()) return out;
         // The bands of a slide name as many parts as it has room for.
+        std::size_t triedParts = figure.parts.size();
         for (std::size_t most = mostInBoxes; most > 0; --most) {
             FigureParts fewer = withLonePartsFolded(figure, most, survey);
+            if (std::exchange(triedParts, fewer.parts.size()) == fewer.parts.size()) continue;
             if (ArrangedParts one = arrangeParts(fewer, Says::Names, survey); one.fits) {
                 figure = std::move(fewer);
                 return one;

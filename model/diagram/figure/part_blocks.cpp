@@ -21,7 +21,7 @@ layered::Input PartBlocks::inputOf(const std::vector<std::size_t>& parts,
                                    const std::vector<std::size_t>& calls) const {
     using Role = FigurePart::Role;
     using layered::Stands;
-    layered::Input input{.pageWidth = page_.x, .pageHeight = page_.y};
+    layered::Input input{.pageWidth = page_.x, .pageHeight = page_.y, .effort = &survey_.effort()};
     std::vector<std::size_t> blockOf(figure_.parts.size());
     for (const std::size_t p : parts) {
         const FigurePart& part = figure_.parts[p];

@@ -78,7 +78,7 @@ Cells cellsOf(const Digraph& graph, const Spacing& spacing, const Indices& ranks
 double distanceBetween(const Cell& left, const Cell& right, const Spacing& spacing);
 
 // order.cpp. Returns an order with few crossings. Each `start` finds another one.
-Indices orderOf(const Cells& cells, std::size_t start);
+Indices orderOf(const Cells& cells, std::size_t start, Effort& effort);
 
 // coordinates.cpp. Returns the x of each cell.
 std::vector<double> coordinatesOf(const Cells& cells, const Indices& order, const Digraph& graph,

@@ -15,6 +15,8 @@
 
 namespace maqueta::diagram::layered {
 
+class Effort;
+
 // Visitors and entries come first, and stores last.
 enum class Stands : std::uint8_t { First, Anywhere, Last };
 
@@ -68,9 +70,10 @@ struct Input {
     // Callers with the same targets join in one upright stem before their trunk branches. That is
     // easier to follow than a shared track, and needs more height.
     bool stems = false;
-    bool tucks = true;       // A frame of lone blocks may become narrow, to fill a free corner.
-    bool alignsTops = false; // Unconnected parts side by side begin level, instead of ending so.
-    Point stretch = {1, 1};  // Factors for the distances between blocks.
+    bool tucks = true;        // A frame of lone blocks may become narrow, to fill a free corner.
+    bool alignsTops = false;  // Unconnected parts side by side begin level, instead of ending so.
+    Point stretch = {1, 1};   // Factors for the distances between blocks.
+    Effort* effort = nullptr; // Shared by the placements of one figure. Null: this is the only one.
 
     friend bool operator==(const Input&, const Input&) = default;
 };

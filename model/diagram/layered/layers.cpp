@@ -21,18 +21,22 @@ struct Attempt {
 
 class Drawer {
 public:
-    Drawer(const Digraph& graph, const Spacing& spacing, const Indices& ranks, Lanes lanes)
-        : graph_(graph), spacing_(spacing), cells_(cellsOf(graph, spacing, ranks, lanes)) {
+    Drawer(const Digraph& graph, const Spacing& spacing, const Indices& ranks, Lanes lanes,
+           Effort& effort)
+        : graph_(graph)
+        , spacing_(spacing)
+        , effort_(effort)
+        , cells_(cellsOf(graph, spacing, ranks, lanes)) {
         // Sifting finds a local best only, so a small graph is tried from several starts.
         const std::size_t count = cells_.all.size(), work = spacing.forWindow ? 1500 : 16'000;
         const std::size_t starts =
             cells_.nets.empty() ? 1 : std::clamp<std::size_t>(work / count / count, 1, 16);
-        clearest_ = best_ = attempt(orderOf(cells_, 0));
+        clearest_ = best_ = attempt(orderOf(cells_, 0, effort_));
         // More are worth their time while lines cross.
         const auto crosses = [&] { return !spacing.forWindow && best_.crossings() > 1; };
         for (std::size_t start = 1; start < starts || (start < 3 * starts - 2 && crosses());
              ++start)
-            offer(orderOf(cells_, start));
+            if (!effort_.isShareSpent()) offer(orderOf(cells_, start, effort_));
         // Only then can a small graph's ways to share lanes be compared.
         constexpr std::size_t fewCells = 24;
         if (count <= fewCells) polish();
@@ -61,9 +65,10 @@ public:
             return best_.crossings() > 1 ||
                    (spacing_.stems && costOfDetours(best_.xs) >= costOfLastBend);
         };
-        for (std::size_t start = 0; isFlawed() && start < mostStarts; ++start) {
-            Attempt first =
-                std::exchange(best_, start == 0 ? clearest_ : attempt(orderOf(cells_, start)));
+        for (std::size_t start = 0; isFlawed() && start < mostStarts && !effort_.isShareSpent();
+             ++start) {
+            Attempt first = std::exchange(
+                best_, start == 0 ? clearest_ : attempt(orderOf(cells_, start, effort_)));
             moveEachCell();
             improve();
             if (first.cost < best_.cost) best_ = std::move(first);
@@ -199,8 +204,16 @@ private:
         return cost;
     }
 
+    // Fitted to the time that coordinates and tracks take.
+    std::size_t stepsOfAttempt() const {
+        const std::size_t size = cells_.all.size() + cells_.pins.size();
+        return size * (150 + size / 2);
+    }
+
     Attempt attempt(Indices order) const {
         constexpr double costOfExcess = 200, costOfLane = 120;
+        effort_.spend(stepsOfAttempt());
+
         Attempt made{.order = std::move(order), .xs = {}};
         made.xs = coordinatesOf(cells_, made.order, graph_, spacing_);
         made.channels = channelsOf(cells_, graph_, made.xs);
@@ -226,6 +239,8 @@ private:
     // A small gain is not worth leaving the order of the names.
     void offer(Indices order) {
         constexpr double leastGain = 20;
+        if (effort_.isShareSpent()) return;
+
         Attempt other = attempt(std::move(order));
         if (std::pair(std::round(other.crossings()), other.cost) <
             std::pair(std::round(clearest_.crossings()), clearest_.cost))
@@ -304,6 +319,7 @@ private:
 
     const Digraph& graph_;
     const Spacing& spacing_;
+    Effort& effort_;
     Cells cells_;
     Attempt best_, clearest_;
     bool polished_ = false;
@@ -311,13 +327,14 @@ private:
 };
 
 std::unique_ptr<Drawer> bestDrawer(const Digraph& graph, const Spacing& spacing,
-                                   const Indices& ranks) {
+                                   const Indices& ranks, Effort& effort) {
     constexpr std::size_t mostLanes = 30;
-    if (spacing.forWindow) return std::make_unique<Drawer>(graph, spacing, ranks, Lanes::OfCallers);
-    auto best = std::make_unique<Drawer>(graph, spacing, ranks, Lanes::MostShared);
+    if (spacing.forWindow)
+        return std::make_unique<Drawer>(graph, spacing, ranks, Lanes::OfCallers, effort);
+    auto best = std::make_unique<Drawer>(graph, spacing, ranks, Lanes::MostShared, effort);
     for (const Lanes lanes : {Lanes::OfCallers, Lanes::OfTargets, Lanes::Own}) {
-        if (best->lanes() == 0 || best->lanes() > mostLanes) break;
-        if (auto other = std::make_unique<Drawer>(graph, spacing, ranks, lanes);
+        if (best->lanes() == 0 || best->lanes() > mostLanes || effort.isShareSpent()) break;
+        if (auto other = std::make_unique<Drawer>(graph, spacing, ranks, lanes, effort);
             other->cost() < best->cost())
             best = std::move(other);
     }
@@ -327,28 +344,37 @@ std::unique_ptr<Drawer> bestDrawer(const Digraph& graph, const Spacing& spacing,
 } // namespace
 
 // Straight lanes need more width than any one layer does, so the limit may have to come down.
-Drawing drawInLayers(const Digraph& graph, const Spacing& spacing) {
+Drawing drawInLayers(const Digraph& graph, const Spacing& spacing, Effort& effort) {
     constexpr int mostTries = 9;
     constexpr double narrower = 0.87, nearly = 60;
     if (graph.vertices.empty()) return {};
+
     const Indices natural = ranksOf(graph, spacing);
     double widest = spacing.widest;
-    for (int tries = 1;; ++tries) {
-        Indices ranks = natural;
+    Indices ranks;
+    std::unique_ptr<Drawer> drawer;
+    for (int tries = 1; tries <= mostTries; ++tries) {
+        Indices next = natural;
         const bool stacks = tries > 1 && graph.groups.size() > 1;
-        if (stacks) stackGroups(graph, ranks);
-        for (int round = 0; round < 3 && wrapLayers(graph, spacing, widest, ranks);) ++round;
-        const auto drawer = bestDrawer(graph, spacing, ranks);
-        const bool last = tries == mostTries || spacing.forWindow;
-        if (last || drawer->excess() < nearly) drawer->polish();
-        if (last || drawer->excess() == 0) {
-            drawer->uncross();
-            Drawing drawing = drawer->draw();
-            drawing.wrapped = ranks != natural;
-            return drawing;
-        }
+        if (stacks) stackGroups(graph, next);
+        for (int round = 0; round < 3 && wrapLayers(graph, spacing, widest, next);) ++round;
         if (stacks || graph.groups.size() < 2) widest *= narrower;
+
+        // In a hurry it keeps to the first, the middle and the last try.
+        const bool isSkipped = effort.isSpent() && tries % (mostTries / 2) != 1;
+        if (isSkipped || next == ranks) continue;
+
+        ranks = std::move(next);
+        drawer = bestDrawer(graph, spacing, ranks, effort);
+        if (drawer->excess() < nearly) drawer->polish();
+        if (drawer->excess() == 0 || spacing.forWindow) break;
     }
+
+    drawer->polish();
+    drawer->uncross();
+    Drawing drawing = drawer->draw();
+    drawing.wrapped = ranks != natural;
+    return drawing;
 }
 
 } // namespace maqueta::diagram::layered

@@ -4,6 +4,7 @@
 // mirror the boxes at the diagonal.
 #pragma once
 
+#include "diagram/layered/effort.h"
 #include "diagram/layered/layered.h"
 
 #include <limits>
@@ -75,8 +76,8 @@ struct Drawing {
 };
 
 // Everything lies right of and below the origin. It may be wider than `widest`, if no wrap helps.
-Drawing drawInLayers(const Digraph& graph, const Spacing& spacing);
+Drawing drawInLayers(const Digraph& graph, const Spacing& spacing, Effort& effort);
 // Draws each connected part of the input in layers, and packs the parts on the page.
-Placement placeOnPage(const Input& input);
+Placement placeOnPage(Input input);
 
 } // namespace maqueta::diagram::layered

@@ -14,9 +14,13 @@ public:
         begin(start);
     }
 
-    Indices run() {
-        constexpr std::size_t mostRounds = 4, manyCells = 150;
+    Indices run(Effort& effort) {
+        constexpr std::size_t mostRounds = 4, manyCells = 150, stepsOfSwap = 5;
         for (std::size_t round = order_.size() > manyCells ? 1 : mostRounds; round > 0; --round) {
+            const std::size_t steps = stepsOfSwap * order_.size() * order_.size();
+            if (effort.isSpent() && order_.size() > manyCells) break;
+            effort.spend(steps);
+
             double gain = siftAmong(0, order_.size(), true);
             for (std::size_t side = cells_.vertices; isSide(side); side += 2)
                 gain += siftAmong(place_[side] + 1, place_[side + 1], false);
@@ -149,8 +153,8 @@ private:
 
 } // namespace
 
-Indices orderOf(const Cells& cells, std::size_t start) {
-    return Sifter(cells, start).run();
+Indices orderOf(const Cells& cells, std::size_t start, Effort& effort) {
+    return Sifter(cells, start).run(effort);
 }
 
 } // namespace maqueta::diagram::layered

@@ -141,9 +141,9 @@ DrawnPart drawn(const Input& input, DrawnPart part, double width) {
     if (!across) spacing.fill = width - (graph.groups.empty() ? 0 : 2 * besideFrame + linePitch);
     if (!part.links.empty()) spacing.stretch = stretch;
     spacing.stems = input.stems && !across;
-    Drawing& drawing = part.drawing = drawInLayers(graph, spacing);
+    Drawing& drawing = part.drawing = drawInLayers(graph, spacing, *input.effort);
     if (!across && makeRoomForTitles(input, part, graph))
-        if (Drawing wider = drawInLayers(graph, spacing); boundsOf(wider).w <= width)
+        if (Drawing wider = drawInLayers(graph, spacing, *input.effort); boundsOf(wider).w <= width)
             drawing = std::move(wider);
     if (across) {
         for (auto* boxes : {&drawing.boxes, &drawing.frames})
@@ -269,7 +269,12 @@ private:
 
 } // namespace
 
-Placement placeOnPage(const Input& input) {
+Placement placeOnPage(Input input) {
+    Effort own(nullptr);
+    if (input.effort)
+        input.effort->beginPlacement();
+    else
+        input.effort = &own;
     return PagePacker(input).run();
 }
 

@@ -52,11 +52,14 @@ std::vector<Box> arrangeInColumns(Digraph graph) {
     std::ranges::sort(graph.arcs);
     const double even = std::sqrt(area / boardAspect);
     // Sizes and gaps are whole steps of the grid, so rounding brings no two closer than a step.
-    std::vector<Box> boxes = drawInLayers(graph, {.between = gridStep,
-                                                  .leastChannel = columnGap,
-                                                  .widest = std::max(sixCards, 1.2 * even),
-                                                  .fill = even,
-                                                  .forWindow = true})
+    Effort effort(nullptr);
+    std::vector<Box> boxes = drawInLayers(graph,
+                                          {.between = gridStep,
+                                           .leastChannel = columnGap,
+                                           .widest = std::max(sixCards, 1.2 * even),
+                                           .fill = even,
+                                           .forWindow = true},
+                                          effort)
                                  .boxes;
     for (Box& box : boxes) box = {upToGrid(box.y), std::floor(box.x / gridStep + 0.5) * gridStep};
     closeGaps(graph, boxes);

@@ -17,6 +17,7 @@
 #include "picture/picture.h"
 #include "picture/subject.h"
 
+#include <atomic>
 #include <functional>
 #include <map>
 #include <memory>
@@ -32,6 +33,8 @@ struct Graph;
 }
 
 namespace maqueta::diagram {
+
+class BoardCache;
 
 struct WhatIfMarks;
 
@@ -70,6 +73,8 @@ struct LayoutOptions {
     application::Detail detail = application::Detail::Normal; // Of a page.
     bool troubles = true; // Cards say why their pods do not run.
     std::function<int(const std::string& ns, const std::string& workload)> hueOf;
+    std::shared_ptr<BoardCache> boards;      // If set, boardOf() asks it.
+    const std::atomic<bool>* stop = nullptr; // Once set, a figure is finished without any search.
 };
 
 // Where a cut of the network is seen: a gap in the network between the two sides, or where they do

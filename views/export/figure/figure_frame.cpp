@@ -105,6 +105,7 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
     layout->pageHeight = figure.splits() && !page.filled ? 0 : room.y;
     layout->legend = false; // The figure has its own.
     layout->subject = options.subject;
+    layout->boards = figure.boards;
     layout->onPaper = true;
     layout->local = modelText;
 

@@ -15,6 +15,10 @@ namespace maqueta::story {
 struct Storyboard;
 }
 
+namespace maqueta::diagram {
+class BoardCache;
+}
+
 namespace maqueta::views {
 
 // All pages have this scale, at which the smallest text of 13 units is 8.2 pt.
@@ -69,6 +73,7 @@ struct FigureOptions {
     application::SideFile sideFile = {};
     bool split = false; // What is higher than the page gets several.
     bool hues = true;   // Each workload has its own, as in the window. Otherwise all pods are blue.
+    std::shared_ptr<diagram::BoardCache> boards = {}; // Without it, each use lays the figure out.
 
     bool splits() const { return split || detail == application::Detail::Full; }
 };
