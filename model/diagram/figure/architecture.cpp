@@ -9,7 +9,7 @@ namespace maqueta::diagram {
 namespace {
 
 // What a low page does without. Each also has the savings of the one before it.
-enum class Saving : std::uint8_t { Nothing, PodNames, NetworkBand };
+enum class Saving : std::uint8_t { Nothing, PodNames, NetworkBand, ProxyAndRuntime };
 
 class Architect {
 public:
@@ -18,7 +18,8 @@ public:
         : now_(picture)
         , sketch_(board, options)
         , low_(saving != Saving::Nothing)
-        , hasBand_(saving != Saving::NetworkBand)
+        , hasBand_(saving < Saving::NetworkBand)
+        , hasAllParts_(saving < Saving::ProxyAndRuntime)
         , fills_(options.fillsPage)
         , width_(options.pageWidth) {
         for (std::uint32_t m = 0; m < picture.machines.size(); ++m)
@@ -53,7 +54,6 @@ private:
     using Mark = Element::Mark;
     using Kind = cluster::ProcessKind;
     static constexpr double gap = 9, narrowestCard = 126, wideCard = 205;
-    static constexpr double aboveRuntime = 52, runtimeTitle = 16; // On a worker's card.
 
     struct Drawn {
         const cluster::ProcessPicture* process = nullptr;
@@ -305,7 +305,7 @@ private:
 
         workerTrack_ = track;
         Box card{(width_ - count * (w + gap) + gap) / 2, track + (low_ ? 11 : 17), w,
-                 aboveRuntime + runtimeTitle + forPods + 4};
+                 aboveRuntime_ + runtimeTitle_ + forPods + 4};
         for (const std::uint32_t machine : workers) {
             addWorker(machine, card, named);
             card.x += w + gap;
@@ -318,21 +318,22 @@ private:
         const Box ear{card.right() - 57, card.y + 6, 53, 21};
         const Drawn kubelet = addProcess(machine, Kind::Kubelet, ear);
         if (talks(kubelet, entry_)) addArrowToEntry(kubelet.element, {ear.centre().x, ear.y});
-        addProxy(machine, {card.right() - 121, card.y + 30, 82, 19}, ear.x - 5);
+        if (hasAllParts_) addProxy(machine, {card.right() - 121, card.y + 30, 82, 19}, ear.x - 5);
 
         const bool on = now_.machines[machine].on;
-        const Box box{card.x + 5, card.y + aboveRuntime, card.w - 10, card.h - aboveRuntime - 4};
+        const Box box{card.x + 5, card.y + aboveRuntime_, card.w - 10, card.h - aboveRuntime_ - 4};
         const std::string title = sketch_.say({MAQUETA_TEXT("Board", "container runtime")});
         const std::size_t runtime =
             sketch_.box(Form::Card, box, title, on ? Mark::Pale : Mark::Off);
-        sketch_.write(runtime, {box.centre().x, box.y + 9}, title, figureSoft,
-                      Label::Align::Middle);
+        if (hasAllParts_)
+            sketch_.write(runtime, {box.centre().x, box.y + 9}, title, figureSoft,
+                          Label::Align::Middle);
         if (kubelet.process && kubelet.process->running && !kubelet.process->paused)
             sketch_.arrow(kubelet.element, runtime,
                           {{ear.centre().x, ear.bottom()}, {ear.centre().x, box.y}});
 
         sketchPods(sketch_, now_, machine,
-                   {box.x, box.y + runtimeTitle, box.w, box.h - runtimeTitle}, namesPods);
+                   {box.x, box.y + runtimeTitle_, box.w, box.h - runtimeTitle_}, namesPods);
     }
 
     // It watches Services at the API server. Its arrow leaves at `x`.
@@ -357,7 +358,9 @@ private:
 
     const cluster::Picture& now_;
     Sketch sketch_;
-    bool low_, hasBand_, fills_;
+    bool low_, hasBand_, hasAllParts_, fills_;
+    double aboveRuntime_ = hasAllParts_ ? 52 : 37; // On a worker's card.
+    double runtimeTitle_ = hasAllParts_ ? 16 : 0;
     double width_;
     double storeTrack_ = 0; // Arrows to an external etcd run at this height.
     std::map<cluster::Role, std::vector<std::uint32_t>> roles_;
@@ -375,7 +378,8 @@ Board architectureOf(const cluster::Picture& picture, const LayoutOptions& optio
     constexpr double legendLine = 22;
 
     Board board;
-    for (const Saving saving : {Saving::Nothing, Saving::PodNames, Saving::NetworkBand}) {
+    for (const Saving saving :
+         {Saving::Nothing, Saving::PodNames, Saving::NetworkBand, Saving::ProxyAndRuntime}) {
         board = {};
         Architect(picture, options, saving, board).run();
         const double height = board.bounds.h + (board.signs.size() > signsInLine ? legendLine : 0);
