@@ -397,6 +397,29 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
                          qPrintable(subject + ' ' + file));
             }
     }
+
+    void notesWithoutAFreePlaceStayOnThePage() {
+        QCOMPARE(start({"run", "--apply", "example:shop", "--for", "40s", "--out", "full.maqueta"})
+                     .status,
+                 0);
+        QByteArrayList notes;
+        for (int id = 1; id <= 8; ++id)
+            notes << QByteArray(R"({"kind": "text", "subject": "workloads", "id": ID, "to": {},
+                "text": "Nightly, and long enough for a second line",
+                "from": {"thing": "Machine/worker-1"}})")
+                         .replace("ID", QByteArray::number(id));
+        write("full.maqueta",
+              read("full.maqueta")
+                  .replace(R"("notes": [])", R"("notes": [)" + notes.join(',') + ']'));
+
+        const QStringList words{"export", "full.maqueta", "--subject", "workloads", "--to"};
+        QCOMPARE(start(words + QStringList{"full.svg", "--page", "a4"}).status, 0);
+        QCOMPARE(read("full.svg").count("Nightly"), 8);
+        QCOMPARE(start(words + QStringList{"screen.svg"}).status, 0);
+        QCOMPARE(read("screen.svg").count("Nightly"), 8);
+        QCOMPARE(start(words + QStringList{"one.dot", "--only", "worker-1"}).status, 0);
+        QCOMPARE(read("one.dot").count("Nightly"), 8);
+    }
 };
 
 MAQUETA_TEST(ExportCommandTest)

@@ -491,7 +491,8 @@ private Q_SLOTS:
             QCOMPARE(cells["Note/1"].parent, cell);
             QVERIFY(hasArrow(cells, "Note/1", cell));
             QCOMPARE(cells["Note/3/frame"].parent, cell);
-            QVERIFY(diagram::writeDot(outline).find("Note/") == std::string::npos);
+            const QString dot = QString::fromStdString(diagram::writeDot(outline));
+            QVERIFY(dot.contains("Look <here>") && !dot.contains("Note/3"));
         }
     }
 

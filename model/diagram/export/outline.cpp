@@ -41,7 +41,7 @@ public:
             outlineBoard(draft_, *shown->board, options_);
         else
             machines();
-        if (only_.empty()) outlineNotes(draft_, picture_, layout_, options_.layout);
+        outlineNotes(draft_, picture_, layout_, options_);
         return std::move(draft_.outline);
     }
 

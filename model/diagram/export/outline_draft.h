@@ -31,7 +31,7 @@ void outlineBoard(OutlineDraft& draft, const Board& board, const OutlineOptions&
 void outlineStructure(OutlineDraft& draft, const cluster::Picture& picture,
                       const OutlineOptions& options);
 void outlineNotes(OutlineDraft& draft, const cluster::Picture& picture, const Layout& layout,
-                  const LayoutOptions& options);
+                  const OutlineOptions& options);
 
 // Returns the shape of a workload, a Service or an Ingress outside the Application view.
 Shape plateShape(const application::ObjectId& id, const Box& box);

@@ -111,8 +111,15 @@ void addUnplacedNote(OutlineDraft& draft, const PlacedNote& placed) {
 } // namespace
 
 void outlineNotes(OutlineDraft& draft, const cluster::Picture& picture, const Layout& layout,
-                  const LayoutOptions& options) {
-    const std::vector<PlacedNote> notes = placeNotes(picture, layout, options);
+                  const OutlineOptions& options) {
+    std::vector<PlacedNote> notes = placeNotes(picture, layout, options.layout);
+    const auto isAboutOthers = [&](const PlacedNote& placed) {
+        return std::ranges::none_of(thingsHeldBy(placed.note), [&](const std::string& thing) {
+            return shapeOfThing(draft, placed, thing).has_value();
+        });
+    };
+    if (!options.only.empty()) std::erase_if(notes, isAboutOthers);
+
     for (const PlacedNote& placed : notes) addShapesOfNote(draft, placed);
     for (const PlacedNote& placed : notes) addLinesOfNote(draft, placed);
     for (const PlacedNote& placed : notes) addUnplacedNote(draft, placed);

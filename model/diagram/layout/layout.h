@@ -101,7 +101,8 @@ struct Layout {
 
     Fit fit;
     Stretch stretch;
-    Box bounds; // Holds everything, with a margin.
+    Box bounds;             // Holds everything, with a margin.
+    Box boundsWithoutNotes; // Empty unless notes have widened them.
     Box highway;
     double machineLane = 0; // The y of the lane of node addresses.
     double podLane = 0;     // The y of the overlay's lane.

@@ -304,6 +304,8 @@ void makeRoomForNotes(const cluster::Picture& picture, const LayoutOptions& opti
     for (const PlacedNote& note :
          placeNotes(picture, layout, options, page ? noteWords : largeWords))
         all = united(all, grown(note.bounds(), margin));
+    if (!all.empty()) layout.boundsWithoutNotes = layout.bounds;
+
     // The page has a margin of its own at its sides.
     if (page && !all.empty()) all = {all.x + margin, all.y, all.w - 2 * margin, all.h};
     if (!legend.empty() && !all.empty() && all.bottom() > legend.y) {

@@ -49,7 +49,8 @@ public:
         if (const auto* shown = layout_.as<ApplicationLayout>(); shown && shown->board)
             things_ = thingsOnBoard(*shown->board);
         else
-            things_.room = layout_.bounds;
+            things_.room =
+                layout_.boundsWithoutNotes.empty() ? layout_.bounds : layout_.boundsWithoutNotes;
         machines();
         add("Network", layout_.highway);
         if (const Tray* tray = layout_.tray()) {

@@ -160,6 +160,7 @@ private:
         const diagram::Board* board = scene->board();
         FigureDrawing drawing;
         drawing.bounds = toQt(scene->layout().bounds);
+        drawing.bounds.setBottom(scene->extent().bottom()); // with the notes as they are drawn
         if (board && board->isFigure)
             drawing = withSignsOf(*board, std::move(drawing));
         else
