@@ -52,6 +52,23 @@ private:
     std::map<std::string, int> submissionsIn_;
 };
 
+// Canvas gives each upload its own number. A teacher's names, such as lab_1_20261231_ana, share
+// theirs, and all begin alike. Among several students a shared number is only a copy.
+bool areOfCanvas(const std::vector<std::string>& uploads) {
+    std::set<std::string> paths(uploads.begin(), uploads.end());
+    paths.erase("");
+
+    std::set<std::string> names;
+    std::map<std::uint64_t, std::string> nameOfNumber;
+    for (const std::string& path : paths) {
+        const Student student = studentOfUpload(path);
+        names.insert(student.name);
+        if (nameOfNumber.try_emplace(student.upload, student.name).first->second != student.name)
+            return false;
+    }
+    return names.size() > 1 || nameOfNumber.size() == paths.size();
+}
+
 } // namespace
 
 void nameStudents(std::vector<HandInFile>& files) {
@@ -59,12 +76,7 @@ void nameStudents(std::vector<HandInFile>& files) {
     std::vector<std::string> uploads;
     for (const HandInFile& file : files) uploads.push_back(canvas.uploadOf(file));
 
-    // Canvas gives each upload its own number. Names such as lab_1_20261231_ana share theirs.
-    std::map<std::uint64_t, std::set<std::string>> namesOfNumber;
-    for (const std::string& path : uploads)
-        namesOfNumber[studentOfUpload(path).upload].insert(path.substr(path.rfind('/') + 1));
-    const bool isCanvas = std::ranges::all_of(
-        namesOfNumber, [](const auto& each) { return each.second.size() == 1; });
+    const bool isCanvas = areOfCanvas(uploads);
 
     for (std::size_t i = 0; i < files.size(); ++i) {
         const bool isUpload = isCanvas && !uploads[i].empty();

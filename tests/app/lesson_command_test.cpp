@@ -117,6 +117,7 @@ private Q_SLOTS:
         submit("curso_2026_2027_k8s/two.maqueta", "Seat Two", false);
         submit("lab_3_2026_canvas/seatone_501_90001_w.maqueta", "Seat One", true);
         submit("lab_3_2026_canvas/seattwo_502_90002_w.maqueta", "Seat Two", false);
+        submit("lab_3_2026_canvas/seattwo_502_90002_w (1).maqueta", "Seat Two", false);
         for (const QString name : {"curso_2026_2027_k8s", "lab_3_2026_canvas"})
             QCOMPARE(QProcess::execute("tar", {"-cf", folder_.filePath(name + ".tar"), "-C",
                                                folder_.path(), name}),
