@@ -67,7 +67,8 @@ base::Result<history::Journal> fromSavedStates(const history::Journal& journal,
     std::vector<history::Branch> ends;
     for (std::uint32_t i = 0; i < branches.size(); ++i) {
         history::Branch& branch = branches[i];
-        if (branch.ended) {
+        const bool wasRewound = branch.ended != nullptr;
+        if (wasRewound) {
             auto end = itsEnd(branch, i, reason);
             if (!end) return damagedSavedState();
             ends.push_back(*std::move(end));
@@ -80,7 +81,7 @@ base::Result<history::Journal> fromSavedStates(const history::Journal& journal,
         if (!begin) return damagedSavedState();
         // A picture has no typed lines, and a preview exists to avoid a replay.
         if (reason != BeginReason::WithoutSecrets && reason != BeginReason::Preview)
-            begin->openShells = history::shellsStillUsed(journal.path(i), begin->acts);
+            begin->openShells = history::shellsStillUsed(journal.path(i), begin->acts, wasRewound);
         branch.begin = begin;
     }
     std::move(ends.begin(), ends.end(), std::back_inserter(branches));

@@ -47,13 +47,16 @@ void reopenInPod(const Act& opening, const cluster::PodPlace& repeated, cluster:
 
 } // namespace
 
-std::vector<std::uint64_t> shellsStillUsed(const std::vector<const Act*>& path, std::size_t done) {
+std::vector<std::uint64_t> shellsStillUsed(const std::vector<const Act*>& path, std::size_t done,
+                                           bool goesOn) {
     std::map<ShellName, std::size_t> openedAt; // index into the path
     std::set<std::uint64_t> used;
 
     for (std::size_t i = 0; i < path.size(); ++i) {
-        if (const auto* exec = std::get_if<cluster::ExecInContainer>(&path[i]->what))
+        if (const auto* exec = std::get_if<cluster::ExecInContainer>(&path[i]->what)) {
             openedAt[{exec->pod, sessionOpenedBy(*path[i])}] = i;
+            if (goesOn && exec->inWindow && i < done) used.insert(path[i]->number);
+        }
         if (i < done) continue;
 
         const auto opened = openedAt.find(shellUsedBy(path[i]->what));

@@ -9,8 +9,10 @@
 namespace maqueta::history {
 
 // Returns the numbers of those among the first `done` actions that opened a shell which a later
-// action uses.
-std::vector<std::uint64_t> shellsStillUsed(const std::vector<const Act*>& path, std::size_t done);
+// action uses. If the run `goesOn` from there, a command may still be at work in a shell of the
+// window, so those count too.
+std::vector<std::uint64_t> shellsStillUsed(const std::vector<const Act*>& path, std::size_t done,
+                                           bool goesOn);
 
 // Opens SavePoint::openShells in `resumed`. `scratch` is the same cluster at power-on. A shell in a
 // pod gets only its folder back, because the pod's other processes must stay as they are.

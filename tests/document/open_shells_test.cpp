@@ -78,6 +78,15 @@ private Q_SLOTS:
         QVERIFY(!cluster::pictureOf(world).machine("worker-1")->ready);
     }
 
+    void aCommandThatIsUnderWayEnds() {
+        openShell("node/kubectl");
+        type("sleep 15; echo woke > log");
+        demonstrationBegins();
+        story_->run(sim::seconds(30));
+
+        QCOMPARE(fileOn(playedAfterUpgrade(), "kubectl", "/root/log"), "woke\n");
+    }
+
     void eachOutputFindsItsCommand() {
         openShell("node/kubectl");
         type("node=$(kubectl get nodes -o name)");
