@@ -132,7 +132,8 @@ std::string secretsNotice(const views::ExportSource& source, bool included,
     if (source.hasSecrets) parts.emplace_back("the values of Secrets, the files of pods");
     if (source.hasTyping) parts.emplace_back("the lines typed in the terminal and other shells");
     const std::string all = base::joined(parts, ", ") + ", logs and your own files on machines";
-    if (!included) return "The picture leaves out " + all + "; --with-secrets keeps them.";
+    const char* stays = source.hasSecrets ? "" : " Files in pods stay.";
+    if (!included) return "The picture leaves out " + all + "; --with-secrets keeps them." + stays;
 
     // A picture that was made of a picture cannot hold what that one had left out.
     const history::SavePoint* begin = journal.begin();

@@ -40,7 +40,11 @@ bool isStaticPodManifest(std::string_view path, const shell::File& file) {
         path.substr(path.rfind('/') + 1),
         "etcd.yaml kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml");
     if (!isOfControlPlane && shell::folderOf(path) != node::manifestsFolder) return false;
-    return !RE2::PartialMatch(file.content.read(), secret);
+
+    // A broken manifest stays, because mending it may be the exercise.
+    const std::string text = file.content.read();
+    const bool isOfPod = base::contains(text, "Pod") || base::contains(text, "containers");
+    return isOfPod && !RE2::PartialMatch(text, secret);
 }
 
 bool isNeededByCluster(std::string_view path, const shell::File& file) {

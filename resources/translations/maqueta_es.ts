@@ -21213,12 +21213,12 @@ GPL-3.0-or-later</translation>
         <translation>Escrito en %1, sin los valores de los Secrets, las líneas escritas, los logs, tus archivos ni los de los pods</translation>
     </message>
     <message>
-        <source>Written to %1, without typed lines, logs and your files</source>
-        <translation>Escrito en %1, sin las líneas escritas, los logs ni tus archivos</translation>
-    </message>
-    <message>
         <source>Arranging the diagram…</source>
         <translation>Organizando el diagrama…</translation>
+    </message>
+    <message>
+        <source>Written to %1, without typed lines, logs and your files. Files in pods stay</source>
+        <translation>Escrito en %1, sin las líneas escritas, los logs ni tus archivos. Los archivos de los pods se quedan</translation>
     </message>
 </context>
 <context>
