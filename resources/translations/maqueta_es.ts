@@ -23790,10 +23790,6 @@ GPL-3.0-or-later</translation>
         <translation>Escribe sin más. Ctrl+S guarda y cierra, igual que Escape con :wq e Intro.</translation>
     </message>
     <message>
-        <source>kubectl edit has ended, but your text is kept. Save it, and run: kubectl apply -f %1</source>
-        <translation>kubectl edit ha terminado, pero tu texto se conserva. Guárdalo y ejecuta: kubectl apply -f %1</translation>
-    </message>
-    <message>
         <source>Its command has ended, but your text is kept. Ctrl+S writes it at the shown moment.</source>
         <translation>Su comando ha terminado, pero tu texto se conserva. Ctrl+S lo escribe en el momento mostrado.</translation>
     </message>
@@ -23808,6 +23804,14 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Text of the file</source>
         <translation>Texto del archivo</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Guardar</translation>
+    </message>
+    <message>
+        <source>kubectl edit has ended, but your text is kept. Once it is saved, this applies it: %1</source>
+        <translation>kubectl edit ha terminado, pero tu texto se conserva. Una vez guardado, esto lo aplica: %1</translation>
     </message>
 </context>
 <context>

@@ -29,6 +29,7 @@ FileEditor::FileEditor(const QString& path, const QString& machine, const QStrin
     text_->installEventFilter(this);
     text_->setFont(monoLetters());
     text_->setMinimumHeight(24);
+    remark_->setTextInteractionFlags(Qt::TextSelectableByMouse);
 
     auto* head = newRow({{title_, 1}, discard_, save_});
     head->setSpacing(6);
@@ -72,6 +73,8 @@ void FileEditor::showWritten(bool ok, const QString& why) {
     if (ok && done.write.path == path_) saved_ = done.write.text;
     answer_ = ok ? tr("%1 is written.").arg(done.write.path) : why;
     showState();
+
+    if (isLeftOfKubectlEdit()) return; // Its advice is needed now.
     if (ok && done.closes && text() == done.write.text) Q_EMIT closed();
 }
 
@@ -148,23 +151,32 @@ QString FileEditor::pathNamed(QString name) const {
     return QDir::cleanPath(name);
 }
 
+bool FileEditor::isLeftOfKubectlEdit() const {
+    return !commandFolder_ && path_.startsWith("/tmp/kubectl-edit-");
+}
+
 QString FileEditor::remark() const {
     if (viCommand_ && !viCommand_->isEmpty()) return *viCommand_;
+    if (isLeftOfKubectlEdit()) {
+        // After a jump in time, every earlier resourceVersion has expired.
+        const QString command = "grep -v resourceVersion: " + path_ + " | kubectl apply -f -";
+        return answer_ + ' ' +
+               tr("kubectl edit has ended, but your text is kept. Once it is saved, this applies "
+                  "it: %1")
+                   .arg(command);
+    }
+
     if (!answer_.isEmpty()) return answer_;
     if (commandFolder_)
         return tr("Just type. Ctrl+S saves and closes, and so does Escape with :wq and Enter.");
-    if (path_.startsWith("/tmp/kubectl-edit-"))
-        return tr("kubectl edit has ended, but your text is kept. Save it, and run: kubectl apply "
-                  "-f %1")
-            .arg(path_);
     return tr(
         "Its command has ended, but your text is kept. Ctrl+S writes it at the shown moment.");
 }
 
 void FileEditor::showState() {
     title_->setText(path_ + " · " + machine_);
-    remark_->setText(remark());
-    save_->setText(tr("Save and close"));
+    remark_->setText(remark().trimmed());
+    save_->setText(isLeftOfKubectlEdit() ? tr("Save") : tr("Save and close"));
     discard_->setText(tr("Close without saving"));
     text_->setAccessibleName(tr("Text of the file"));
 }

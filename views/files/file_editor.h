@@ -50,6 +50,7 @@ private:
     void runCommand(const QString& line);
     QString pathNamed(QString name) const;
     void write(const QString& path, bool replaces, bool closes);
+    bool isLeftOfKubectlEdit() const;
     QString remark() const;
     void showState();
 

@@ -1,5 +1,6 @@
 #include "app/window/containers/file_editors.h"
 
+#include "app/window/containers/container_shell_page.h"
 #include "app/window/files/document_files.h"
 #include "app/window/panels/dock_pages.h"
 #include "views/canvas/object_ids.h"
@@ -63,7 +64,7 @@ FileEditors::Tab& FileEditors::addTab(const EditedFile& file) {
             });
 
     dock_->addPassingPage(page);
-    tabs_[id] = {file, page};
+    tabs_[id] = {file, page, dock_->terminal()};
     retranslate();
     return tabs_.at(id);
 }
