@@ -74,7 +74,9 @@ public:
             for (const CallEdge& call : band->callEdges) keepRoadInSight(call.road, things_);
         }
         for (const MoreNote& more : layout_.more) things_.others.push_back(more.box);
-        things_.others.insert(things_.others.end(), {layout_.addWorker, layout_.legend});
+        things_.others.push_back(layout_.addWorker);
+        // A legend that has given way to the notes must not push them further.
+        if (layout_.boundsWithoutNotes.empty()) things_.others.push_back(layout_.legend);
         return std::move(things_);
     }
 
