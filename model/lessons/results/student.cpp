@@ -46,7 +46,10 @@ bool Student::answersTo(std::string_view typed) const {
 }
 
 bool Student::isConfirmedBy(std::string_view typed) const {
-    return !plainWordsOf(typed).empty() && answersTo(typed);
+    const std::size_t words = plainWordsOf(typed).size();
+    // A Moodle group may be named after its members.
+    const bool isOnlyAPart = platform == Platform::Moodle && words < plainWordsOf(name).size();
+    return words > 0 && !isOnlyAPart && answersTo(typed);
 }
 
 Student studentOfFolders(const std::string& path) {
