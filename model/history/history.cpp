@@ -135,7 +135,10 @@ void History::advance(sim::Time until, const std::atomic<bool>* stop, cluster::O
         if (!actDue) break;
         if (act->ofOtherModel) fit(*act, world_);
         // Accepted once, in exactly this world, unless the document says something else.
-        if (const base::Status status = world_.apply(act->what, act->number, recorder); !status)
+        const base::Status status = world_.apply(act->what, act->number, recorder);
+        // A shared document has its typed lines emptied, so nothing is lost with them.
+        const auto* line = std::get_if<cluster::WriteToContainer>(&act->what);
+        if (!status && !(line && line->bytes.empty()))
             refused_.try_emplace(act->number, leftOut(*act, status.error()));
         ++done_;
     }
