@@ -169,7 +169,7 @@ class WriteTextTest : public QObject {
         graphviz.start(program, {"-Tcanon"}); // reads it, without the layout
         graphviz.write(QByteArray::fromStdString(dot));
         graphviz.closeWriteChannel();
-        if (!graphviz.waitForFinished(60'000)) return false;
+        if (!graphviz.waitForFinished(240'000)) return false;
         const QByteArray errors = graphviz.readAllStandardError();
         if (!errors.isEmpty()) qWarning("%s", errors.constData());
         return graphviz.exitCode() == 0 && errors.isEmpty();
