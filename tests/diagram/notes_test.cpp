@@ -152,7 +152,7 @@ private Q_SLOTS:
 
         note.from.thing = volume.text();
         note.from.last = {};
-        diagram::addStandIns(things, {}, {note});
+        diagram::addStandIns(things, {}, things.graph.get(), {note});
         QVERIFY(place({note}, things, true).at(0).from == besideIt);
         QCOMPARE(place({note}, things, true).at(0).remark, "About PersistentVolume disk");
 

@@ -59,6 +59,7 @@ Layout layoutOf(const Picture& picture, const LayoutOptions& options,
     frame.graph = graph.get();
     layOut(frame);
     Layout layout = std::move(frame.layout);
+    layout.graph = graph;
     makeRoomForNotes(picture, options, layout);
     return layout;
 }

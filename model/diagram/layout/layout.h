@@ -101,7 +101,9 @@ struct Layout {
 
     Fit fit;
     Stretch stretch;
-    Box bounds;             // Holds everything, with a margin.
+    Box bounds; // Holds everything, with a margin.
+    // Tells a note which drawn thing is nearest to its object. It may be null.
+    std::shared_ptr<const application::Graph> graph;
     Box boundsWithoutNotes; // Empty unless notes have widened them.
     Box highway;
     double machineLane = 0; // The y of the lane of node addresses.

@@ -54,7 +54,7 @@ ThingNames relativesInPicture(const cluster::Picture& picture, const application
 }
 
 std::string nearestDrawn(const Things& things, const cluster::Picture& picture,
-                         const std::string& name) {
+                         const application::Graph* graph, const std::string& name) {
     std::deque<std::string> open{name};
     std::set<std::string> seen{name};
 
@@ -63,8 +63,7 @@ std::string nearestDrawn(const Things& things, const cluster::Picture& picture,
 
         const application::ObjectId id = idOfThing(open.front());
         ThingNames relatives = relativesInPicture(picture, id);
-        if (things.graph)
-            std::ranges::move(relativesInGraph(*things.graph, id), std::back_inserter(relatives));
+        if (graph) std::ranges::move(relativesInGraph(*graph, id), std::back_inserter(relatives));
         for (const std::string& relative : relatives)
             if (seen.insert(relative).second) open.push_back(relative);
     }
@@ -73,11 +72,12 @@ std::string nearestDrawn(const Things& things, const cluster::Picture& picture,
 
 } // namespace
 
-void addStandIns(Things& things, const cluster::Picture& picture, const std::vector<Note>& notes) {
+void addStandIns(Things& things, const cluster::Picture& picture, const application::Graph* graph,
+                 const std::vector<Note>& notes) {
     for (const Note& note : notes)
         for (const std::string& name : thingsHeldBy(note)) {
             if (things.find(name)) continue;
-            if (std::string drawn = nearestDrawn(things, picture, name); !drawn.empty())
+            if (std::string drawn = nearestDrawn(things, picture, graph, name); !drawn.empty())
                 things.standIns[name] = std::move(drawn);
         }
 }

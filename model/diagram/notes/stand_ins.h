@@ -9,6 +9,7 @@
 namespace maqueta::diagram {
 
 // A thing that is gone, or that is related to nothing drawn, gets none.
-void addStandIns(Things& things, const cluster::Picture& picture, const std::vector<Note>& notes);
+void addStandIns(Things& things, const cluster::Picture& picture, const application::Graph* graph,
+                 const std::vector<Note>& notes);
 
 } // namespace maqueta::diagram

@@ -119,7 +119,7 @@ private:
 Things thingsOf(const cluster::Picture& picture, const Layout& layout,
                 const std::vector<Note>& notes) {
     Things things = ThingCollector(picture, layout).run();
-    addStandIns(things, picture, notes);
+    addStandIns(things, picture, (things.graph ? things.graph : layout.graph).get(), notes);
     return things;
 }
 
