@@ -1,7 +1,6 @@
 #include "app/playback/narrator.h"
 
 #include "story/conclusion.h"
-#include "story/obstacles.h"
 #include "views/canvas/words.h"
 
 namespace maqueta::app {
@@ -50,8 +49,9 @@ views::Caption Narrator::symptomsOf(const cluster::Picture& picture) {
         return machine.exists && (!machine.on || !machine.plugged);
     };
     if (visits.perSecond == 0 || (others > 0 && visits.answeredOfThousand == 1000))
-        return {story::storeObstacle(picture) ? tr("Nothing in the cluster can change now.")
-                : others > 0                  ? tr("Not every pod is ready.")
+        return {picture.health.writes != cluster::Writes::Confirmed
+                    ? tr("Nothing in the cluster can change now.")
+                : others > 0                                   ? tr("Not every pod is ready.")
                 : std::ranges::any_of(picture.machines, isOut) ? tr("Not every machine works.")
                                                                : tr("The cluster runs."),
                 tr("Pods that are ready: %1 of %2.").arg(pods.running).arg(pods.running + others)};

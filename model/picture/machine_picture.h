@@ -3,6 +3,7 @@
 
 #include "acts/topology.h"
 #include "network/address.h"
+#include "picture/health.h"
 #include "picture/labels_picture.h"
 #include "sim/time.h"
 
@@ -48,6 +49,7 @@ struct MachinePicture {
     std::int64_t allocatableDevices = 0;
     LabelsPicture labels;
     std::string nodeGroup; // Its group for the cluster autoscaler.
+    MachineHealth health;
 
     std::string status() const; // as kubectl lists it: "Ready,SchedulingDisabled"
 };

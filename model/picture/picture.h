@@ -43,6 +43,7 @@ struct ProcessPicture {
     // It believes that it leads, and is right: its term is the newest, or the Lease names it.
     bool leads = false;
     bool believes = false; // it acts as the leader, whatever the others or the Lease say by now
+    bool works() const { return running && !paused; }
     bool mistaken() const { return believes && !leads; }
     // Of a client of the API that waits before it asks again: what is left of the wait, its length,
     // and how often it has asked again by then.
@@ -157,6 +158,7 @@ struct Picture {
     std::string schedulerHolder; // machine, empty = nobody
     std::string controllerManagerHolder;
     bool restoring = false;
+    Health health;
     Timeouts timeouts;
     QueuePicture queue; // of the scheduler in charge
     // Indices of the machines, by name; where it does not fit them they are looked through.

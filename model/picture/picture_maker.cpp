@@ -11,6 +11,7 @@
 #include "cluster/world.h"
 #include "controllers/autoscaling/node_groups.h"
 #include "controllers/controller_manager.h"
+#include "picture/health_maker.h"
 #include "picture/traffic_picture_maker.h"
 #include "picture/workload_picture_maker.h"
 #include "scheduler/scheduler.h"
@@ -46,6 +47,7 @@ public:
         paintTraffic(signs, known->rules, *w_.traffic(), picture_);
         kept();
         faults();
+        paintHealth(w_, picture_);
         picture_.queue = queueOf(w_);
         picture_.drains = drainsOf(w_);
         return std::move(picture_);

@@ -59,9 +59,7 @@ bool areCutApart(const Picture& now, std::uint32_t one, std::uint32_t other) {
 bool leaderReaches(const Picture& now, const ProcessPicture& member) {
     if (now.etcdLeader < 0 || !member.running) return false;
     const std::uint32_t from = now.processes[static_cast<std::size_t>(now.etcdLeader)].machine;
-    const std::uint32_t to = member.machine;
-    if (from == to) return true;
-    return now.machines[from].plugged && now.machines[to].plugged && !areCutApart(now, from, to);
+    return now.health.linked(now.machines[from].id, now.machines[member.machine].id);
 }
 
 std::size_t inTouch(const Picture& now) {

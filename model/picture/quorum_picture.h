@@ -10,7 +10,7 @@ Quorum quorumOf(const Picture& now);
 // Whether a cut of the network lies between two of Picture::machines, in either direction.
 bool areCutApart(const Picture& now, std::uint32_t one, std::uint32_t other);
 // Whether that member of etcd could acknowledge what the leader sends, as it is and not as the
-// leader believes: it runs, both have a cable, and no cut lies between them in either direction.
+// leader believes: it runs, and their link is whole.
 // Without a leader nobody is reached.
 bool leaderReaches(const Picture& now, const ProcessPicture& member);
 // The voting members that the leader reaches; without one, those that run and were

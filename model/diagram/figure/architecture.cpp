@@ -2,7 +2,6 @@
 
 #include "base/strings.h"
 #include "diagram/figure/machine_cards.h"
-#include "story/obstacles.h"
 #include "story/words.h"
 
 namespace maqueta::diagram {
@@ -62,10 +61,13 @@ private:
     };
 
     const Box& boxOf(const Drawn& drawn) { return sketch_[drawn.element].box; }
+    bool reaches(std::uint32_t machine, const cluster::ProcessPicture& to) const {
+        return to.works() &&
+               now_.health.linked(now_.machines[machine].id, now_.machines[to.machine].id);
+    }
     bool talks(const Drawn& from, const Drawn& to) const {
         if (!from.process || !to.process) return false;
-        return from.process->running && !from.process->paused &&
-               story::reaches(now_, from.process->machine, *to.process);
+        return from.process->works() && reaches(from.process->machine, *to.process);
     }
 
     // Its process is null where the machine has none of that kind.
@@ -219,7 +221,7 @@ private:
     }
 
     bool hasLostMajority() const {
-        return now_.etcdMembers > 1 && story::largestSide(now_) < now_.etcdQuorum;
+        return now_.etcdMembers > 1 && now_.health.membersInTouch < now_.etcdQuorum;
     }
     bool hasBalancer() const {
         return entry_.process && entry_.process->kind == Kind::LoadBalancer;
@@ -347,8 +349,7 @@ private:
         sketch_.name(proxy, runs ? figureBold : figureSoft);
         if (!runs) return sketch_.explain("Off", MAQUETA_TEXT("Board", "does not run"));
 
-        if (entry_.process && story::reaches(now_, machine, *entry_.process))
-            addArrowToEntry(proxy, {x, box.y});
+        if (entry_.process && reaches(machine, *entry_.process)) addArrowToEntry(proxy, {x, box.y});
     }
 
     void addArrowToEntry(std::size_t element, Point from) {

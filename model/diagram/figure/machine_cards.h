@@ -6,10 +6,10 @@
 
 namespace maqueta::diagram {
 
-// Returns "off", "no cable", "cut off" on the smaller side of a split, "NotReady" or "cordoned", or
+// Returns "off", "no cable", "cut off", "NotReady" or "cordoned", or
 // nothing for a machine that is well.
-base::Sentence unusualStateOf(const cluster::Picture& now, const cluster::MachinePicture& machine);
-bool hasFailed(const cluster::Picture& now, const cluster::MachinePicture& machine);
+base::Sentence unusualStateOf(const cluster::MachinePicture& machine);
+bool hasFailed(const cluster::MachinePicture& machine);
 
 // Draws its frame and name, and an unusual state on its upper edge.
 void sketchMachine(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine,

@@ -32,7 +32,7 @@ std::string lookOf(const cluster::Picture& now, const std::string& name) {
     for (const std::uint32_t pod :
          cluster::podTableOf(now)->on(std::size_t(machine - now.machines.data())))
         pods.insert(now.pods[pod].name + (now.pods[pod].running ? '+' : '-'));
-    return ' ' + unusualStateOf(now, *machine).text() + base::joined(pods, "");
+    return ' ' + unusualStateOf(*machine).text() + base::joined(pods, "");
 }
 
 bool hasSnapshot(const story::Story& told) {
@@ -151,7 +151,7 @@ private:
     std::string stateOf(const cluster::MachinePicture& machine) const {
         const bool marked = panel_.step && panel_.step->milestone == story::Milestone::NodeLost &&
                             cluster::objectName(*panel_.step->beat) == machine.spec.name;
-        return marked ? "NotReady" : sketch_.say(unusualStateOf(now_, machine));
+        return marked ? "NotReady" : sketch_.say(unusualStateOf(machine));
     }
     // Its step copies the records into a snapshot, or back.
     bool copies() const {
@@ -176,9 +176,9 @@ private:
         const cluster::MachinePicture* machine = now_.machine(name);
         const cluster::MachinePicture* earlier = before_ ? before_->machine(name) : nullptr;
         const std::string state = machine ? stateOf(*machine) : "";
-        const bool news = !before_ || !earlier || !machine ||
-                          sketch_.say(unusualStateOf(*before_, *earlier)) != state;
-        const bool failed = machine && hasFailed(now_, *machine);
+        const bool news =
+            !before_ || !earlier || !machine || sketch_.say(unusualStateOf(*earlier)) != state;
+        const bool failed = machine && hasFailed(*machine);
         const Mark mark = failed ? (news ? Mark::Failed : Mark::Off)
                           : !machine || (before_ && !news && !changed) ? Mark::Pale
                           : before_                                    ? Mark::Lead

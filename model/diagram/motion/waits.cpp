@@ -1,7 +1,6 @@
 #include "diagram/motion/waits.h"
 
 #include "base/strings.h"
-#include "picture/quorum_picture.h"
 #include "trace/beat_object.h"
 
 #include <algorithm>
@@ -18,27 +17,10 @@ bool endsPods(const cluster::Beat& beat) {
 
 } // namespace
 
-// An election is no obstacle: a majority has a leader again within seconds.
 bool canEnd(Wait::Kind kind, const cluster::Picture& picture) {
-    using cluster::ProcessKind;
-    if (std::any_of(picture.faults.begin(), picture.faults.end(),
-                    [](const auto& fault) { return fault.kind == cluster::FaultKind::FullStore; }))
-        return false;
-    std::vector<std::uint32_t> voters; // their machines
-    bool server = false;
-    bool manager = kind == Wait::Kind::LeaderLease;
-    for (const cluster::ProcessPicture& p : picture.processes) {
-        if (!p.running || p.paused || !picture.machines[p.machine].plugged) continue;
-        if (p.membership == cluster::Membership::Voter) voters.push_back(p.machine);
-        server = server || p.kind == ProcessKind::ApiServer;
-        manager = manager || p.kind == ProcessKind::ControllerManager;
-    }
-    return server && manager && std::any_of(voters.begin(), voters.end(), [&](std::uint32_t one) {
-               const auto reached = std::count_if(voters.begin(), voters.end(), [&](auto other) {
-                   return !areCutApart(picture, one, other);
-               });
-               return static_cast<std::size_t>(reached) >= picture.etcdQuorum;
-           });
+    const cluster::Health& health = picture.health;
+    return health.storeWorks() &&
+           (kind == Wait::Kind::LeaderLease || health.controllerManager.hasStandby);
 }
 
 void Waits::open(Wait::Kind kind, std::string_view subject, sim::Time from, sim::Duration length) {

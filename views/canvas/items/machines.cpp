@@ -18,16 +18,11 @@
 namespace maqueta::views {
 namespace {
 
-// A kubelet renews its Lease every 10 s; what is older than that and a little is no news.
-constexpr sim::Duration newsLate = sim::seconds(13);
-// A kubelet may miss renewals while the load balancer looks for another API server.
-constexpr sim::Duration apiLate = sim::seconds(35);
-
 // Since its last renewal, as the API knows it; nothing when it never was.
 std::optional<sim::Duration> silenceOf(const cluster::Picture& picture,
                                        const cluster::MachinePicture& machine) {
-    if (machine.lastRenewal == sim::Time{}) return {};
-    return picture.now - machine.lastRenewal;
+    if (!machine.health.heard) return {};
+    return picture.now - *machine.health.heard;
 }
 
 } // namespace
@@ -81,7 +76,7 @@ bool MachineItem::isStarting() const {
 
 QString MachineItem::saysReady() const {
     const auto silence = silenceOf(canvas().picture(), machine());
-    if (!silence || *silence < newsLate) return CanvasText::tr("the API says Ready");
+    if (!silence || *silence < cluster::heartbeatLate) return CanvasText::tr("the API says Ready");
     return CanvasText::tr("the API still says Ready, %1 s after its last heartbeat")
         .arg(silence->wholeSeconds());
 }
@@ -157,23 +152,16 @@ QString MachineItem::badge(Tone& tone, bool brief) const {
     }
     const std::optional<sim::Duration> silence = silenceOf(canvas().picture(), m);
     tone = Tone::InkSoft; // what the API still says, and how old that is
-    if (m.on && m.plugged && silence.value_or(sim::Duration{}) < newsLate) return {};
+    if (m.on && m.plugged && silence.value_or(sim::Duration{}) < cluster::heartbeatLate) return {};
     if (waitStandsForBadge(canvas(), index())) return {};
-    const auto* kubelet = findKubelet();
     // An API server answers while etcd is full, but stores no heartbeat.
-    const bool refused = base::findBy(canvas().picture().faults, &cluster::FaultPicture::kind,
-                                      std::optional(cluster::FaultKind::FullStore));
-    const bool unanswered =
-        m.on && m.plugged && kubelet && kubelet->running && !kubelet->paused && !refused;
-    // A restore brings back old Leases, which say nothing of the kubelets until these renew them.
-    const auto& told = canvas().frame().story;
-    const bool restored =
-        canvas().picture().restoring || (told && told->goal == story::Goal::Restore &&
-                                         canvas().picture().now - told->action->at < apiLate);
-    if (unanswered && (restored || silence < apiLate)) return {};
+    const bool refused = canvas().picture().health.writes == cluster::Writes::Full;
+    const bool unanswered = m.health.heartbeats != cluster::Heartbeats::Stopped && !refused;
+    if (unanswered && (canvas().picture().restoring || silence < cluster::heartbeatMissing))
+        return {};
     const bool mayBeRestored = std::ranges::any_of(
         canvas().picture().snapshots, [&](const auto& one) { return m.lastRenewal <= one.taken; });
-    if (!silence || brief || mayBeRestored || *silence < newsLate)
+    if (!silence || brief || mayBeRestored || *silence < cluster::heartbeatLate)
         return unanswered ? CanvasText::tr("no API") : CanvasText::tr("silent");
     return (unanswered ? CanvasText::tr("no API for %1 s") : CanvasText::tr("silent for %1 s"))
         .arg(silence->wholeSeconds());
