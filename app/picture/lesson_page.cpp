@@ -74,7 +74,7 @@ private:
             player_.seek(beat.at - sim::nanoseconds(1));
         WebStep& step = add(ExportText::tr("Question"));
         step.frame.asks = true;
-        step.frame.verdicts = false;
+        step.frame.choice = nullptr;
         step.frame.transits = nullptr;
         step.bold = inLanguage(beat.question->text);
         step.question.emplace().why = inLanguage(beat.question->why);

@@ -1,5 +1,7 @@
 #include "app/playback/moment_maker.h"
 
+#include "views/canvas/words.h"
+
 #include <algorithm>
 
 namespace maqueta::app {
@@ -7,12 +9,6 @@ namespace {
 
 constexpr double trailMs = 3000;        // of messages behind the picture
 constexpr double shortCaptionsFrom = 2; // times speed
-
-bool isAboutScheduling(const diagram::Director::Told* told) {
-    using enum cluster::BeatKind;
-    return told && (told->beat.kind == NodesFiltered || told->beat.kind == NodesScored ||
-                    told->beat.kind == PodDecided || told->beat.kind == PodScheduled);
-}
 
 } // namespace
 
@@ -41,11 +37,20 @@ void MomentMaker::tell(Moment& moment) {
     // A lesson's sentence has the arrow of the story, where that tells the same beat.
     if (told && told->step && !frame.focus.isEmpty() && !lesson_->questionCaption(told))
         frame.step = told->step;
-    const bool schedules = isAboutScheduling(told) && (frame.step || told->cue >= 0);
-    frame.verdicts = schedules || (lesson_ && !lesson_->isLeft() && frame.focus.isEmpty());
     frame.messages = frame.teaches = lesson_ && !lesson_->isLeft();
-    frame.verdicts = frame.verdicts && !frame.asks;
-    if (schedules) frame.toldPod = told->beat.object;
+    if (told && !frame.asks && says() != Narrator::Says::NoCauses) addChoice(frame, *told);
+}
+
+void MomentMaker::addChoice(views::Frame& frame, const diagram::Director::Told& told) {
+    if (frame.step)
+        frame.choice = choice_.of(*frame.step->beat, history_, *frame.picture);
+    else if (told.cue >= 0)
+        frame.choice = choice_.of(told.beat, history_, *frame.picture);
+
+    const bool givesReasons = told.cue < 0 && says() == Narrator::Says::All;
+    if (givesReasons && frame.choice && !frame.choice->why.empty())
+        frame.caption.rest = views::sentenceText(frame.choice->why) + ' ' +
+                             tr("The Scheduler only writes the record.");
 }
 
 views::Caption MomentMaker::captionOf(const diagram::Director::Told* told) const {
@@ -99,7 +104,10 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     frame.layout = editor_.layout();
     frame.settled = playhead_.rests();
     frame.speed = playhead_.pacing_ == diagram::Pacing::Story ? playhead_.rate_ : 1;
-    if (std::exchange(listsOfReshoot_, playhead_.reshoots_) != playhead_.reshoots_) lists_.forget();
+    if (std::exchange(listsOfReshoot_, playhead_.reshoots_) != playhead_.reshoots_) {
+        lists_.forget();
+        choice_.forget();
+    }
     lists_.put(*out, history_, lookahead_, playhead_.rests(),
                [this](const diagram::Director::Told& one) { return captionOf(&one); });
     out->shown = playhead_.shown();

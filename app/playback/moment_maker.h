@@ -4,6 +4,7 @@
 #include "app/playback/lessons/lesson_run.h"
 #include "app/playback/narrator.h"
 #include "app/playback/shared_lists.h"
+#include "app/playback/told_choice.h"
 #include "application/graph_maker.h"
 #include "picture/picture_maker.h"
 
@@ -31,6 +32,7 @@ public:
 private:
     sim::Time trailBegin() const;
     void tell(Moment& moment);
+    void addChoice(views::Frame& frame, const diagram::Director::Told& told);
     Narrator::Says says() const;
     views::Caption captionOf(const diagram::Director::Told* told) const;
 
@@ -47,6 +49,7 @@ private:
     application::GraphMaker graphs_;
     SharedLists lists_;
     Narrator narrator_;
+    ToldChoice choice_;
     std::uint64_t listsOfReshoot_ = 0;
 };
 

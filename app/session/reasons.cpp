@@ -52,12 +52,6 @@ public:
     }
 };
 
-std::int64_t points(const NodeVerdict& node, const std::string& plugin) {
-    for (const ScorePart& p : node.parts)
-        if (p.plugin == plugin) return p.points();
-    return 0;
-}
-
 views::Part podPart(const std::string& victim) {
     const std::size_t slash = victim.find('/');
     return views::objectPart("Pod", victim.substr(0, slash), victim.substr(slash + 1));
@@ -114,11 +108,7 @@ QString sentenceFor(const Verdict& verdict, const std::vector<std::string>& deci
     if (first.total == second.total) {
         sentence = ReasonsText::tr("Several nodes have the most points; chance chose among them.");
     } else {
-        const auto most =
-            std::ranges::max_element(decisive, [&](const std::string& a, const std::string& b) {
-                return points(first, a) - points(second, a) < points(first, b) - points(second, b);
-            });
-        if (most != decisive.end()) sentence = ReasonsText::decisive(*most);
+        sentence = ReasonsText::decisive(first.advantageOver(second));
     }
     QStringList equal;
     for (const ScorePart& p : first.parts)

@@ -2608,6 +2608,209 @@
     </message>
 </context>
 <context>
+    <name>Choice</name>
+    <message>
+        <source>picked</source>
+        <translation>elegido</translation>
+    </message>
+    <message>
+        <source>ruled out</source>
+        <translation>descartado</translation>
+    </message>
+    <message>
+        <source>keeping copies apart</source>
+        <translation>separar las copias</translation>
+    </message>
+    <message>
+        <source>has {n} {name} {n|pod|pods}</source>
+        <translation>tiene {n} {n|pod|pods} de {name}</translation>
+    </message>
+    <message>
+        <source>has the most room</source>
+        <translation>tiene más sitio</translation>
+    </message>
+    <message>
+        <source>has less room</source>
+        <translation>tiene menos sitio</translation>
+    </message>
+    <message>
+        <source>the room that is not requested yet</source>
+        <translation>el sitio aún sin reservar</translation>
+    </message>
+    <message>
+        <source>spreads {name} better</source>
+        <translation>reparte mejor {name}</translation>
+    </message>
+    <message>
+        <source>spreads {name} worse</source>
+        <translation>reparte peor {name}</translation>
+    </message>
+    <message>
+        <source>is better balanced</source>
+        <translation>está más equilibrado</translation>
+    </message>
+    <message>
+        <source>is less balanced</source>
+        <translation>está menos equilibrado</translation>
+    </message>
+    <message>
+        <source>the balance of CPU and memory</source>
+        <translation>el equilibrio entre CPU y memoria</translation>
+    </message>
+    <message>
+        <source>has fewer taints</source>
+        <translation>tiene menos taints</translation>
+    </message>
+    <message>
+        <source>has more taints</source>
+        <translation>tiene más taints</translation>
+    </message>
+    <message>
+        <source>avoiding a taint</source>
+        <translation>evitar un taint</translation>
+    </message>
+    <message>
+        <source>is preferred</source>
+        <translation>es el preferido</translation>
+    </message>
+    <message>
+        <source>is less preferred</source>
+        <translation>se prefiere menos</translation>
+    </message>
+    <message>
+        <source>the pod&apos;s node affinity</source>
+        <translation>la afinidad de nodo del pod</translation>
+    </message>
+    <message>
+        <source>has better neighbours</source>
+        <translation>tiene mejores vecinos</translation>
+    </message>
+    <message>
+        <source>has worse neighbours</source>
+        <translation>tiene peores vecinos</translation>
+    </message>
+    <message>
+        <source>the affinity between pods</source>
+        <translation>la afinidad entre pods</translation>
+    </message>
+    <message>
+        <source>has the image</source>
+        <translation>tiene la imagen</translation>
+    </message>
+    <message>
+        <source>lacks the image</source>
+        <translation>no tiene la imagen</translation>
+    </message>
+    <message>
+        <source>having the image already</source>
+        <translation>tener ya la imagen</translation>
+    </message>
+    <message>
+        <source>has a better load</source>
+        <translation>tiene mejor carga</translation>
+    </message>
+    <message>
+        <source>has a worse load</source>
+        <translation>tiene peor carga</translation>
+    </message>
+    <message>
+        <source>the measured load</source>
+        <translation>la carga medida</translation>
+    </message>
+    <message>
+        <source>had no {name} pod</source>
+        <translation>no tenía pods de {name}</translation>
+    </message>
+    <message>
+        <source>had fewer {name} pods</source>
+        <translation>tenía menos de {name}</translation>
+    </message>
+    <message>
+        <source>is fuller</source>
+        <translation>está más lleno</translation>
+    </message>
+    <message>
+        <source>is emptier</source>
+        <translation>está más vacío</translation>
+    </message>
+    <message>
+        <source>filling nodes up</source>
+        <translation>llenar los nodos</translation>
+    </message>
+    <message>
+        <source>scores higher</source>
+        <translation>puntúa más</translation>
+    </message>
+    <message>
+        <source>scores lower</source>
+        <translation>puntúa menos</translation>
+    </message>
+    <message>
+        <source>the score</source>
+        <translation>la puntuación</translation>
+    </message>
+    <message>
+        <source>has more room, but</source>
+        <translation>tiene más sitio, pero</translation>
+    </message>
+    <message>
+        <source>fits, but</source>
+        <translation>sirve, pero</translation>
+    </message>
+    <message>
+        <source>may be picked</source>
+        <translation>puede ser elegido</translation>
+    </message>
+    <message>
+        <source>by chance</source>
+        <translation>por azar</translation>
+    </message>
+    <message>
+        <source>picked among equals</source>
+        <translation>elegido entre iguales</translation>
+    </message>
+    <message>
+        <source>is as good, but</source>
+        <translation>es igual de bueno, pero</translation>
+    </message>
+    <message>
+        <source>lost by chance</source>
+        <translation>pierde por azar</translation>
+    </message>
+    <message>
+        <source>is the only fit</source>
+        <translation>es el único que sirve</translation>
+    </message>
+    <message>
+        <source>picked, because it</source>
+        <translation>elegido, porque</translation>
+    </message>
+    <message>
+        <source>the best, because it</source>
+        <translation>el mejor, porque</translation>
+    </message>
+    <message>
+        <source>No other node suits this pod.</source>
+        <translation>Ningún otro nodo sirve para este pod.</translation>
+    </message>
+    <message>
+        <source>Several nodes suit it equally well, so chance decides.</source>
+        <translation>Varios nodos sirven por igual, así que decide el azar.</translation>
+    </message>
+    <message>
+        <source>{node} has more room, but here {factor} counts for more.</source>
+        <translation>{node} tiene más sitio, pero aquí pesa más {factor}.</translation>
+    </message>
+    <message>
+        <source>Among the nodes that fit, {factor} decides.</source>
+        <translation>Entre los nodos que sirven, lo decisivo es {factor}.</translation>
+    </message>
+    <message>
+        <source>ruled out:</source>
+        <translation>descartado:</translation>
+    </message>
+</context>
+<context>
     <name>ComparisonText</name>
     <message>
         <source>They have the same points in everything: chance decides.</source>
@@ -2809,18 +3012,6 @@
         <translation>Fijado a %1 (nodeName): no se pregunta al Scheduler</translation>
     </message>
     <message>
-        <source>%1 would be ruled out: %2; the Scheduler chooses another</source>
-        <translation>%1 quedaría descartado: %2; el Scheduler elige otro</translation>
-    </message>
-    <message>
-        <source>%1 has the most points, %2; the Scheduler decides</source>
-        <translation>%1 tiene más puntos que nadie, %2; decide el Scheduler</translation>
-    </message>
-    <message>
-        <source>%1 has %2 points; the Scheduler decides</source>
-        <translation>%1 tiene %2 puntos; decide el Scheduler</translation>
-    </message>
-    <message>
         <source>Cut the network here</source>
         <translation>Cortar la red aquí</translation>
     </message>
@@ -2835,18 +3026,6 @@
     <message>
         <source>new control plane</source>
         <translation>control plane nuevo</translation>
-    </message>
-    <message>
-        <source>ruled out</source>
-        <translation>descartado</translation>
-    </message>
-    <message>
-        <source>%1 points, the most</source>
-        <translation>%1 puntos, el máximo</translation>
-    </message>
-    <message>
-        <source>%1 points</source>
-        <translation>%1 puntos</translation>
     </message>
     <message>
         <source>%1 is a Node object without a machine</source>
@@ -2887,14 +3066,6 @@
     <message>
         <source>new member of etcd</source>
         <translation>miembro nuevo de etcd</translation>
-    </message>
-    <message>
-        <source>%1 shares the most points, %2: chance chooses among equals</source>
-        <translation>%1 empata con más puntos que nadie, %2: entre iguales decide el azar</translation>
-    </message>
-    <message>
-        <source>%1 points, a tie</source>
-        <translation>%1 puntos, empate</translation>
     </message>
     <message>
         <source>%1 does not run on %2</source>
@@ -3087,6 +3258,10 @@
     <message>
         <source>Click a machine to change its side (Tab, S).</source>
         <translation>Pulsa una máquina para cambiarla de lado (Tab, S).</translation>
+    </message>
+    <message>
+        <source>The Scheduler decides. %1 · %2 %3</source>
+        <translation>Decide el Scheduler. %1 · %2 %3</translation>
     </message>
 </context>
 <context>
@@ -9659,6 +9834,10 @@
         <source>move %1 workloads</source>
         <translation>mover %1 cargas</translation>
     </message>
+    <message>
+        <source>The Scheduler only writes the record.</source>
+        <translation>El Scheduler solo escribe el registro.</translation>
+    </message>
 </context>
 <context>
     <name>QShortcut</name>
@@ -13008,10 +13187,6 @@
         <translation>Puntuación</translation>
     </message>
     <message>
-        <source>The Scheduler gives each node that fits some points. The most points win.</source>
-        <translation>El Scheduler da puntos a cada nodo que sirve. Gana el que más tiene.</translation>
-    </message>
-    <message>
         <source>Filtered out</source>
         <translation>Descartado</translation>
     </message>
@@ -14042,6 +14217,10 @@
     <message>
         <source>The machine has no Node record, or is being removed.</source>
         <translation>La máquina no tiene registro de Node, o se está quitando.</translation>
+    </message>
+    <message>
+        <source>The Scheduler compares the nodes that fit. Each says what counted most.</source>
+        <translation>El Scheduler compara los nodos que sirven. Cada uno dice qué pesó más.</translation>
     </message>
 </context>
 <context>

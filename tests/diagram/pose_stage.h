@@ -92,7 +92,6 @@ struct PoseStage {
         film.add({.seq = beat.seq, .at = beat.at});
         beats.push_back(std::move(beat));
     }
-    std::string toldPod;
 
     Pose at_(double movieSeconds, bool stillLife = false, bool straight = false) {
         film.quietUntil(at(movieSeconds + 10));
@@ -105,8 +104,7 @@ struct PoseStage {
                                 .straight = straight,
                                 .stillLife = stillLife,
                                 .fades = fades,
-                                .settled = settled,
-                                .toldPod = toldPod});
+                                .settled = settled});
     }
     Point chip(std::size_t card, diagram::Chip which) const {
         return layout.controlPlanes()[card].chips[static_cast<std::size_t>(which)].centre();

@@ -12,64 +12,6 @@ using Set = PoseStage;
 class SignsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void theSchedulersWordsStandAtTheNodesUntilThePodIsOnItsWay() {
-        Set set;
-        set.happens(BeatKind::NodesFiltered, 1,
-                    {{cluster::field::ruledOut, cluster::Names{"cp-1", "worker-2"}},
-                     {cluster::field::reason, "Insufficient cpu"}},
-                    "Pod default/web-1");
-        const Pose filtered = set.at_(1.5);
-        QCOMPARE(filtered.verdicts.size(), std::size_t(1)); // on cards of workers alone
-        QCOMPARE(filtered.verdicts[0].machine, 3U);
-        QCOMPARE(filtered.verdicts[0].reason, std::string("Insufficient cpu"));
-        set.happens(BeatKind::NodesScored, 1,
-                    {{cluster::field::scores, std::vector<cluster::NodePoints>{{"worker-1", 649}}}},
-                    "Pod default/web-1");
-        const Pose scored = set.at_(2.5);
-        QCOMPARE(scored.verdicts.size(), std::size_t(2));
-        QCOMPARE(scored.verdicts[0].machine, 2U);
-        QCOMPARE(scored.verdicts[0].points, std::int64_t(649));
-        QVERIFY(scored.verdicts[0].best && !scored.verdicts[0].tied);
-        set.happens(BeatKind::PodHeard, 3, {}, "Pod default/web-1");
-        QVERIFY(set.at_(3.1).verdicts.empty());
-        // Pods in quick succession say nothing.
-        for (const char* pod : {"Pod default/a", "Pod default/b", "Pod default/c"})
-            set.happens(
-                BeatKind::NodesScored, 4,
-                {{cluster::field::scores, std::vector<cluster::NodePoints>{{"worker-1", 5}}}}, pod);
-        QVERIFY(set.at_(4.5).verdicts.empty());
-        // Where two have the most points, both have.
-        set.happens(BeatKind::NodesScored, 20,
-                    {{cluster::field::scores,
-                      std::vector<cluster::NodePoints>{{"worker-1", 7}, {"worker-2", 7}}}},
-                    "Pod default/d");
-        const Pose even = set.at_(20.5);
-        QCOMPARE(even.verdicts.size(), std::size_t(2));
-        QVERIFY(even.verdicts[0].best && even.verdicts[1].best);
-        QVERIFY(even.verdicts[0].tied && even.verdicts[1].tied);
-        // Also with one that is no worker, and never with those behind.
-        set.happens(
-            BeatKind::NodesScored, 40,
-            {{cluster::field::scores,
-              std::vector<cluster::NodePoints>{{"cp-1", 7}, {"worker-1", 7}, {"worker-2", 6}}}},
-            "Pod default/e");
-        const Pose uneven = set.at_(40.5);
-        QCOMPARE(uneven.verdicts.size(), std::size_t(2));
-        QVERIFY(uneven.verdicts[0].tied && !uneven.verdicts[1].tied);
-    }
-
-    void thePointsAreThoseOfThePodThatTheCaptionTellsOf() {
-        Set set;
-        using Points = std::vector<cluster::NodePoints>;
-        set.happens(BeatKind::NodesScored, 1, {{cluster::field::scores, Points{{"worker-1", 691}}}},
-                    "Pod default/a");
-        set.happens(BeatKind::NodesScored, 2, {{cluster::field::scores, Points{{"worker-1", 617}}}},
-                    "Pod default/b");
-        QCOMPARE(set.at_(2.5).verdicts.at(0).points, std::int64_t(617));
-        set.toldPod = "Pod default/a";
-        QCOMPARE(set.at_(2.5).verdicts.at(0).points, std::int64_t(691));
-    }
-
     void theCrownChangesHeadsWithALittleOvershoot() {
         Set set;
         set.happens(BeatKind::LeaderElected, 0.5, {{cluster::field::machine, "cp-2"}});

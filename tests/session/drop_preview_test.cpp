@@ -53,15 +53,16 @@ private Q_SLOTS:
         QVERIFY(world.apply(wire.act, 100, beats));
         world.runUntil(at(330), beats);
         QCOMPARE(int(beats.created.size()), preview.count);
-        QCOMPARE(beats.decided.empty(), preview.opinions.isEmpty());
+        QCOMPARE(beats.decided.empty(), preview.choice.nodes.empty());
         QCOMPARE(beats.decided.empty(), kind == "DaemonSet");
         if (beats.decided.empty()) return;
-        const views::DropContext said{preview};
         const cluster::Beat& first = beats.decided.front();
-        QVERIFY(said.of(QString::fromStdString(*first.field("node")))->best);
+        const auto isBest = [&](std::string_view node) {
+            return preview.choice.of(node)->rank == cluster::NodeChoice::Rank::Best;
+        };
+        QVERIFY(isBest(*first.field("node")));
         for (const auto& score : first.get(cluster::field::scores))
-            QCOMPARE(said.of(QString::fromStdString(std::string(score.node)))->points,
-                     score.points);
+            QCOMPARE(isBest(score.node), score.points == first.get(cluster::field::points));
     }
 
     void aClusterThatTakesNoWritesPromisesNoPods() {

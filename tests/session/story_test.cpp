@@ -299,14 +299,22 @@ private Q_SLOTS:
         QVERIFY(player.history().now() >= at(42.9));
     }
 
-    void thePointsOnTheNodesAreThoseOfTheCaptionsPod() {
+    void theBarsAreThoseThatTheSchedulerSaw() {
         app::Player player = running();
+        const auto before = player.moment()->frame.picture;
         act(player, scale(5));
         player.play();
         for (int i = 0; i < 2000 && !player.moment()->frame.caption.bold.contains("picks"); ++i)
             player.tick(50);
         const auto moment = player.moment();
-        QCOMPARE(moment->frame.toldPod, "Pod default/" + moment->story->followed.name);
+        QVERIFY(moment->frame.choice);
+        for (const cluster::NodeChoice& node : moment->frame.choice->nodes) {
+            QCOMPARE(node.requestedCpuMilli, before->machine(node.node)->requestedCpuMilli);
+            QCOMPARE(node.rank == cluster::NodeChoice::Rank::Best,
+                     moment->frame.caption.bold.contains(node.node.c_str()));
+        }
+        QCOMPARE(moment->frame.choice->of("worker-2")->reason.text(), "has 2 web pods");
+        QVERIFY(moment->frame.caption.rest.contains("keeping copies apart"));
     }
 
     void visitorsLoseWhatGoesToADeadPod() {

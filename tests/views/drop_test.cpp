@@ -123,28 +123,16 @@ private Q_SLOTS:
         QSignalSpy began(canvas_.get(), &CanvasView::dragBegan);
         Drag drag(surface(), "pod");
         QCOMPARE(began.size(), 1);
+        using enum cluster::NodeChoice::Rank;
         canvas_->setOpinions({1,
-                              {{.node = "worker-1", .fits = true, .points = 621, .best = true},
-                               {.node = "worker-2", .fits = true, .points = 601},
-                               {.node = "worker-3", .why = "Insufficient cpu"}}});
+                              {{{"worker-1", Best, {"the best, because it"}, {"has the most room"}},
+                                {"worker-2", Fits, {"fits, but"}, {"has less room"}},
+                                {"worker-3", RuledOut, {"ruled out:"}, {"lacks CPU"}}}}});
         drag.over(bareSpotOf("worker-3"));
-        std::vector<views::Written> all = words();
-        const auto says = [&](const QString& text) { return wordsThatSay(all, text) != nullptr; };
-        QVERIFY(says("621 points, the most"));
-        QVERIFY(says("601 points"));
-        QVERIFY(says("ruled out"));
-        QVERIFY(says("Insufficient cpu"));
-        // Where several have as many, none has the most.
-        canvas_->setOpinions(
-            {1,
-             {{.node = "worker-1", .fits = true, .points = 621, .best = true, .tied = true},
-              {.node = "worker-2", .fits = true, .points = 621, .best = true, .tied = true},
-              {.node = "worker-3", .why = "Insufficient cpu"}}});
-        drag.over(bareSpotOf("worker-2"));
-        all = words();
-        QVERIFY(says("621 points, a tie"));
-        QVERIFY(says("worker-2 shares the most points, 621"));
-        QVERIFY(!says("621 points, the most"));
+        const std::vector<views::Written> all = words();
+        for (const char* text :
+             {"has the most room", "has less room", "worker-3 · ruled out: lacks CPU"})
+            QVERIFY2(wordsThatSay(all, text), text);
     }
 
     void aControlPlaneMachineSaysWhatItMeansForEtcd() {

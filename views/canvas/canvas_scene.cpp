@@ -100,8 +100,6 @@ void CanvasScene::takePose() {
          .fades = frame_.reducedMotion,
          .settled = frame_.settled,
          .oneMover = !frame_.focus.isEmpty(),
-         .verdicts = frame_.verdicts,
-         .toldPod = frame_.toldPod,
          .step = frame_.step.get()});
     update();
 }

@@ -6,6 +6,7 @@
 #include "diagram/motion/cast.h"
 #include "diagram/motion/film.h"
 #include "picture/picture.h"
+#include "picture/words/scheduler_choice.h"
 #include "story/story.h"
 #include "trace/trace.h"
 #include "views/canvas/part.h"
@@ -47,6 +48,8 @@ struct Frame {
     // The story of the last action, and its step while the caption tells that. Each may be null.
     std::shared_ptr<const story::Story> story;
     std::shared_ptr<const story::Step> step;
+    // It is null unless the caption tells of a decision of the Scheduler.
+    std::shared_ptr<const cluster::SchedulerChoice> choice;
     QVector<Part> focus; // what to look at: everything else is dimmed; empty = everything counts
     QVector<std::pair<Part, QString>> labels = {}; // A lesson writes them beside these parts.
     std::shared_ptr<const diagram::LayoutOptions>
@@ -54,10 +57,8 @@ struct Frame {
     double speed = 1;           // above 4 hops are straight, above 8 only states change
     bool reducedMotion = false; // moves become fades
     bool settled = false;       // time stands still: what fades in or flashes is seen as it will be
-    std::string toldPod = {};   // the pod whose scheduling the caption tells, as beats name it
     bool messages = true;       // Without them, only the arrow of the step is drawn.
-    bool verdicts = true;     // of the scheduler; a lesson shows them only where it speaks of them
-    bool teaches = false;     // `focus` is what a lesson speaks of.
+    bool teaches = false;       // `focus` is what a lesson speaks of.
     bool asks = false;        // a lesson asks a question: the picture does not give the answer away
     bool requestSteps = true; // The steps of a followed request stand below the canvas.
     bool switches = true;     // An exercise may forbid switching machines off.

@@ -105,17 +105,6 @@ void drawGhost(Drawing& d, const CanvasScene& scene) {
     drawHands(d, scene);
 }
 
-void drawOpinions(Drawing& d, const CanvasScene& scene) {
-    const Marks& marks = scene.marks();
-    // Tiles have no room for them. The label at the pointer tells of the one below it.
-    if (marks.context.pinned || scene.layout().fleet) return;
-    for (const NodeOpinion& opinion : marks.context.opinions) {
-        const std::int32_t machine = scene.picture().machineIndex(opinion.node.toStdString());
-        if (machine < 0) continue;
-        drawVerdict(d, scene.upperEdgeOf(static_cast<std::uint32_t>(machine)), opinion);
-    }
-}
-
 void drawVictims(Drawing& d, const CanvasScene& scene) {
     for (const Part& victim : scene.marks().victims) {
         const QRectF box = scene.boxOf(victim);
@@ -128,30 +117,6 @@ void drawVictims(Drawing& d, const CanvasScene& scene) {
         d.dot(corner, sign, d(Tone::Panel), d(Tone::Pending), d.look().stroke(1.4));
         d.strokeAt(corner, crossGlyph(sign * 0.45), d(Tone::Pending), d.look().stroke(1.8));
     }
-}
-
-void drawVerdict(Drawing& d, const QRectF& card, const NodeOpinion& opinion) {
-    constexpr double above = 5; // the name on the card
-    if (card.width() < 100) return;
-    const Words words{.px = 12,
-                      .weight = semiBold,
-                      .ink = d(Tone::Ink),
-                      .align = Qt::AlignHCenter,
-                      .above = true};
-    QString text = opinion.tied   ? DropText::tr("%1 points, a tie").arg(opinion.points)
-                   : opinion.best ? DropText::tr("%1 points, the most").arg(opinion.points)
-                                  : DropText::tr("%1 points").arg(opinion.points);
-    if (!opinion.fits) {
-        text = DropText::tr("ruled out");
-        const QString whole = text + ": " + opinion.why;
-        if (!opinion.why.isEmpty() && d.fits(whole, words, card.width() - 40)) text = whole;
-    }
-    const double w = d.width(text, words) + 24;
-    const double h = std::max(24.0, d.look().px(12) + 10);
-    const QRectF pill(card.center().x() - w / 2, card.y() + above - h, w, h);
-    d.pill(pill, d(Tone::Panel), d(opinion.best ? Tone::Leader : Tone::Border),
-           d.look().stroke(opinion.best ? 2 : 1.2));
-    d.label(pill.center(), text, words);
 }
 
 } // namespace maqueta::views

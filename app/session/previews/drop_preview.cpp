@@ -37,18 +37,10 @@ views::NewPods previewDrop(cluster::World world, const views::Frame& frame, view
         if (!world.step(end, pods)) return {};
 
     views::NewPods preview;
-    // Each pod of a DaemonSet is made for one node, so no node gets points.
+    // Each pod of a DaemonSet is made for one node, so no nodes are compared.
     if (const auto verdict = cluster::explainPod(world, wire.made.ns, pods.names.front());
-        verdict && item.kind != "DaemonSet") {
-        const auto top = std::ranges::count(verdict->nodes, true, &cluster::NodeVerdict::top);
-        for (const cluster::NodeVerdict& node : verdict->nodes)
-            preview.opinions.append({.node = QString::fromStdString(node.node),
-                                     .fits = node.feasible,
-                                     .points = node.total,
-                                     .best = node.top,
-                                     .tied = node.top && top > 1,
-                                     .why = QString::fromStdString(node.message)});
-    }
+        verdict && !cluster::runsOnEachNode(wire.made.kind))
+        preview.choice = cluster::choiceOf(*verdict, *frame.picture, wire.made.name, {});
     world.runUntil(end, pods);
     preview.count = int(pods.names.size());
     return preview;

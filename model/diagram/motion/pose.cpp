@@ -71,7 +71,6 @@ public:
         rings();
         missedHeartbeats();
         members();
-        verdicts();
         return std::move(out_);
     }
 
@@ -319,57 +318,6 @@ private:
                                    .at = ramp.at(0.5),
                                    .count = static_cast<int>(count),
                                    .opacity = std::clamp(since / appearMs, 0.0, 1.0)});
-        }
-    }
-
-    // --- the scheduler's words
-    void verdicts() {
-        if (!m_.verdicts || m_.layout.fleet) return; // Tiles have no room for them.
-        constexpr double busyMs = 2500;
-        constexpr std::size_t busyPods = 3;
-        std::string_view pod = m_.toldPod;
-        std::vector<std::string_view> lately;
-        std::vector<const Beat*> said;
-        for (auto b = past_.rbegin(); b != past_.rend(); ++b) {
-            const double ms = age(*b);
-            if (ms > verdictMs && !m_.step) break;
-            if (b->kind == BeatKind::PodHeard && pod.empty()) return; // it is on its way
-            if (b->kind != BeatKind::NodesFiltered && b->kind != BeatKind::NodesScored) continue;
-            if (pod.empty()) pod = b->object;
-            // A pod that had to wait was judged before.
-            if (b->object == pod && (said.empty() || said.front()->at == b->at))
-                said.push_back(&*b);
-            if (ms < busyMs && !base::isAmong(b->object, lately)) lately.push_back(b->object);
-        }
-        if (lately.size() >= busyPods && !m_.step) return;
-        for (const Beat* b : said) {
-            const double ms = age(*b);
-            const double opacity =
-                m_.settled || m_.step
-                    ? 1
-                    : std::clamp(std::min(ms, verdictMs - ms) / appearMs, 0.0, 1.0);
-            const bool scored = b->kind == BeatKind::NodesScored;
-            const std::size_t first = out_.verdicts.size();
-            const auto add = [&](std::string_view node, NodeMark verdict) {
-                const WorkerCard* card = m_.layout.workerOrNone(machineIndex(node));
-                if (!card) return;
-                verdict.machine = card->machine;
-                out_.verdicts.push_back(std::move(verdict));
-            };
-            int withMost = 0; // also nodes that are no workers
-            if (scored) {
-                const auto scores = b->get(field::scores); // best first; several may have as many
-                for (const cluster::NodePoints& one : scores) {
-                    const bool best = one.points == scores.front().points;
-                    withMost += best ? 1 : 0;
-                    add(one.node, {.points = one.points, .best = best, .opacity = opacity});
-                }
-            } else {
-                for (const std::string_view node : b->get(field::ruledOut))
-                    add(node, {.reason = std::string(b->get(field::reason)), .opacity = opacity});
-            }
-            for (std::size_t i = first; i < out_.verdicts.size(); ++i)
-                out_.verdicts[i].tied = out_.verdicts[i].best && withMost > 1;
         }
     }
 

@@ -26,7 +26,6 @@ inline constexpr double flashMs = 700; // two of 350
 inline constexpr double appearMs = 250;
 inline constexpr double fadeMs = 150; // instead of a move
 inline constexpr double photoFlightMs = 900;
-inline constexpr double verdictMs = 6000; // to be read
 
 struct PoseInput {
     const cluster::Picture& picture;
@@ -40,8 +39,6 @@ struct PoseInput {
     bool fades = false;     // they do not move either: they fade at one end and at the other
     bool settled = false;   // nothing is on its way in, nothing flashes: time stands still
     bool oneMover = false;  // a lesson tells a beat: all messages but one stay in the background
-    bool verdicts = true;   // what the scheduler says of each node is shown
-    std::string_view toldPod = {}; // The verdicts are for this pod, and else for the latest one.
     const story::Step* step = nullptr; // The caption tells it.
 };
 
@@ -118,16 +115,6 @@ struct MissedHeartbeats {
     double opacity = 1;
 };
 
-// What the scheduler said of a node, for the pod that it looked at last.
-struct NodeMark {
-    std::uint32_t machine = 0;
-    std::string reason = {}; // why it is ruled out; empty = it has points
-    std::int64_t points = 0;
-    bool best = false; // none has more
-    bool tied = false; // another node has as many points: the scheduler draws one at random
-    double opacity = 1;
-};
-
 struct PhotoFlight {
     std::uint32_t snapshot = 0; // its number
     Point at;
@@ -147,7 +134,6 @@ struct Pose {
     std::optional<Ring> progress; // how long a rollout that does not get on is still waited for
     std::vector<PhotoFlight> photos;
     std::vector<MissedHeartbeats> missed;
-    std::vector<NodeMark> verdicts; // none while many pods are placed one after another
 
     // These return null for a pod or a machine that is at rest.
     const PodFlight* flightOf(std::uint32_t pod) const;

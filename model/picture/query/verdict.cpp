@@ -60,6 +60,9 @@ NodeVerdict plain(const scheduler::NodeVerdict& from) {
     node.preemptible = from.status.code == scheduler::Code::Unschedulable;
     node.total = from.total;
     node.top = from.top;
+    node.requestedCpuMilli = from.requestedCpuMilli;
+    node.requestedMemory = from.requestedMemory;
+    node.copies = from.copies;
     for (const scheduler::PluginVerdict& part : from.plugins)
         node.parts.push_back({std::string(part.plugin), part.raw, part.normalized, part.weight});
     return node;
@@ -91,6 +94,9 @@ Verdict plain(const scheduler::Explanation& from, const api::Pod& pod) {
                          if (a.feasible != b.feasible) return a.feasible;
                          return a.total > b.total;
                      });
+    verdict.cpuMilli = from.cpuMilli;
+    verdict.memory = from.memory;
+    verdict.prefersFullNodes = from.prefersFullNodes;
     verdict.feasible = from.feasible;
     verdict.scoringSkipped = from.scoringSkipped();
     verdict.gate = scheduler::preEnqueue(pod).message();
@@ -112,6 +118,19 @@ base::Ref<const api::Pod> unbound(const api::Pod& pod) {
 }
 
 } // namespace
+
+std::int64_t NodeVerdict::pointsOf(std::string_view scorer) const {
+    const ScorePart* part = base::findBy(parts, &ScorePart::plugin, scorer);
+    return part ? part->points() : 0;
+}
+
+std::string NodeVerdict::advantageOver(const NodeVerdict& other) const {
+    const auto lead = [&](const ScorePart& part) {
+        return part.points() - other.pointsOf(part.plugin);
+    };
+    const auto most = std::ranges::max_element(parts, {}, lead);
+    return most == parts.end() ? std::string() : most->plugin;
+}
 
 const NodeVerdict* Verdict::find(std::string_view wanted) const {
     return base::findBy(nodes, &NodeVerdict::node, wanted);

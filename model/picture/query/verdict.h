@@ -41,6 +41,13 @@ struct NodeVerdict {
     std::string plugin = {};
     std::string message = {};
     bool preemptible = false; // deleting pods there might help
+    // What the node had before this pod.
+    std::int64_t requestedCpuMilli = 0, requestedMemory = 0;
+    std::int64_t copies = 0; // pods of the same controller
+
+    std::int64_t pointsOf(std::string_view scorer) const;
+    // The plugin that gives it the largest lead over another feasible node.
+    std::string advantageOver(const NodeVerdict& other) const;
 };
 
 struct PreemptionPlan {
@@ -53,8 +60,10 @@ struct PreemptionPlan {
 struct Verdict {
     std::string ns;
     std::string name;
-    std::string node;          // where it is; empty = it waits
-    std::string nominatedNode; // where preemption makes room for it
+    std::string node;                      // where it is; empty = it waits
+    std::string nominatedNode;             // where preemption makes room for it
+    std::int64_t cpuMilli = 0, memory = 0; // The pod's requests.
+    bool prefersFullNodes = false;
     // The feasible ones first, best first; then the others by name.
     std::vector<NodeVerdict> nodes;
     std::size_t feasible = 0;

@@ -175,4 +175,11 @@ SchedulerRefusal plainRefusal(std::string_view message, const PodPicture& pod) {
              {{"reasons", std::move(list)}}}};
 }
 
+base::Sentence plainRejection(std::string_view reason) {
+    for (const RefusalCause& cause : refusalCauses)
+        if (base::contains(reason, cause.mark))
+            return FoundCause{&cause, reason, 1}.said(cause.among ? cause.among : cause.alone, {});
+    return base::verbatim(std::string(reason));
+}
+
 } // namespace maqueta::cluster

@@ -3,6 +3,21 @@
 #include <algorithm>
 
 namespace maqueta::scheduler {
+namespace {
+
+void noteWhatItHolds(const NodeInfo& info, const api::Pod& pod, NodeVerdict& node) {
+    node.requestedCpuMilli = info.requested.milliCpu;
+    node.requestedMemory = info.requested.memory;
+
+    const api::OwnerReference* owner = pod.meta.controller();
+    if (!owner) return;
+    node.copies = std::ranges::count_if(*info.pods, [&](const PodInfo& other) {
+        const api::OwnerReference* its = other.pod->meta.controller();
+        return its && its->uid == owner->uid;
+    });
+}
+
+} // namespace
 
 Explanation decide(const ClusterView& view, const api::Pod& pod) {
     const PodFactsRef facts = readPodFacts(pod);
@@ -10,6 +25,9 @@ Explanation decide(const ClusterView& view, const api::Pod& pod) {
                         view.nominated);
     const Search found = search(framework, view.options);
     Explanation verdict;
+    verdict.cpuMilli = facts->requests.milliCpu;
+    verdict.memory = facts->requests.memory;
+    verdict.prefersFullNodes = view.scoring != Scoring::LeastAllocated;
     verdict.feasible = found.feasible.size();
     verdict.preFilterRejected = found.preFilterRejected;
     if (found.preFilterRejected) verdict.preFilter = found.absent;
@@ -41,6 +59,8 @@ Explanation decide(const ClusterView& view, const api::Pod& pod) {
                 {view.cache.node(slot).node->meta.name, found.absent, {}, 0, false});
     std::sort(verdict.nodes.begin(), verdict.nodes.end(),
               [](const NodeVerdict& a, const NodeVerdict& b) { return a.node < b.node; });
+    for (NodeVerdict& node : verdict.nodes)
+        if (const NodeInfo* info = view.cache.find(node.node)) noteWhatItHolds(*info, pod, node);
 
     if (!found.feasible.empty()) return verdict;
     if (view.cache.nodeCount() == 0) {

@@ -32,10 +32,15 @@ struct NodeVerdict {
     std::vector<PluginVerdict> plugins; // of a feasible node; those that skipped the pod are absent
     std::int64_t total = 0;
     bool top = false; // no other has more
+    // What the node had before this pod.
+    std::int64_t requestedCpuMilli = 0, requestedMemory = 0;
+    std::int64_t copies = 0; // pods of the same controller
 };
 
 struct Explanation {
-    std::vector<NodeVerdict> nodes; // in order of name
+    std::vector<NodeVerdict> nodes;        // in order of name
+    std::int64_t cpuMilli = 0, memory = 0; // The pod's requests.
+    bool prefersFullNodes = false;
     bool preFilterRejected = false;
     Status preFilter; // when it refused the pod outright
     std::size_t feasible = 0;

@@ -164,22 +164,10 @@ DropVerdict workload(const Part& target, const cluster::Picture& picture,
         return {true, DropText::tr("Pinned to %1 (nodeName): the Scheduler is not asked")
                           .arg(target.machine)};
     }
-    const NodeOpinion* opinion = node ? context.of(target.machine) : nullptr;
-    if (opinion && !opinion->fits)
-        return {true, DropText::tr("%1 would be ruled out: %2; the Scheduler chooses another")
-                          .arg(target.machine, opinion->why)};
-    if (opinion && opinion->tied)
-        return {true, DropText::tr("%1 shares the most points, %2: chance chooses among equals")
-                          .arg(target.machine)
-                          .arg(opinion->points)};
-    if (opinion && opinion->best)
-        return {true, DropText::tr("%1 has the most points, %2; the Scheduler decides")
-                          .arg(target.machine)
-                          .arg(opinion->points)};
-    if (opinion)
-        return {true, DropText::tr("%1 has %2 points; the Scheduler decides")
-                          .arg(target.machine)
-                          .arg(opinion->points)};
+    if (const auto* choice = node ? context.choice.of(machine->spec.name) : nullptr)
+        return {true,
+                DropText::tr("The Scheduler decides. %1 · %2 %3")
+                    .arg(target.machine, sentenceText(choice->lead), sentenceText(choice->reason))};
     return {true, DropText::tr("kubectl asks the API; the Scheduler chooses the worker"), true};
 }
 

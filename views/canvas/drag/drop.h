@@ -3,6 +3,7 @@
 
 #include "application/wiring/wire.h"
 #include "picture/picture.h"
+#include "picture/words/scheduler_choice.h"
 #include "views/canvas/drag/drag_item.h"
 #include "views/canvas/part.h"
 
@@ -16,30 +17,14 @@ struct DropVerdict {
     bool ground = false; // it is not meant for one part: the whole picture takes it
 };
 
-// What the plugins of the Scheduler say of a node, for the pod that is dragged.
-struct NodeOpinion {
-    QString node;
-    bool fits = false;
-    qint64 points = 0;
-    bool best = false; // no node has more points
-    bool tied = false; // others have as many points, and chance chooses among them
-    QString why = {};  // of a node that is ruled out
-};
-
 // What the drop of a workload would bring.
 struct NewPods {
     int count = 0;
-    QVector<NodeOpinion> opinions = {}; // about the first of them
+    cluster::SchedulerChoice choice = {}; // for the first of them
 };
 
 struct DropContext : NewPods {
     bool pinned = false; // Shift is held
-
-    const NodeOpinion* of(const QString& node) const {
-        for (const NodeOpinion& opinion : opinions)
-            if (opinion.node == node) return &opinion;
-        return nullptr;
-    }
 };
 
 // Returns the object that a new one of this kind is joined to when it is dropped on the target: a

@@ -2,9 +2,9 @@
 
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/ground.h"
+#include "views/canvas/items/workers/choice_signs.h"
 #include "views/canvas/items/workloads/pod_item.h"
 #include "views/canvas/legend/message_signs.h"
-#include "views/canvas/overlay.h"
 #include "views/canvas/words.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
@@ -331,19 +331,8 @@ QPointF missedPlace(const CanvasScene& scene, const diagram::MissedHeartbeats& m
 void GlyphsItem::draw(Drawing& d) {
     drawFlights(d);
     drawRings(d);
-    // Not beside what a person drags over the nodes.
-    if (canvas().marks().context.opinions.isEmpty())
-        for (const diagram::NodeMark& verdict : canvas().pose().verdicts) {
-            d.painter().setOpacity(verdict.opacity);
-            drawVerdict(d, canvas().upperEdgeOf(verdict.machine),
-                        {.node = {},
-                         .fits = verdict.reason.empty(),
-                         .points = verdict.points,
-                         .best = verdict.best,
-                         .tied = verdict.tied,
-                         .why = toQString(verdict.reason)});
-        }
     d.painter().setOpacity(1);
+    drawChoice(d, canvas());
     drawMembers(d);
     const Look& look = d.look();
     for (const diagram::HeadGlyph& glyph : canvas().pose().glyphs) {

@@ -96,8 +96,8 @@ void PartItem::drawMarks(Drawing& d) const {
         const bool here = marks.dropTarget == part_;
         const QPainterPath shape = outline(box_, r);
         // A machine that the scheduler would rule out takes the drop, but does not invite it.
-        if (const NodeOpinion* opinion = marks.context.of(part_.machine);
-            opinion && !opinion->fits) {
+        if (const auto* choice = marks.context.choice.of(part_.machine.toStdString());
+            choice && choice->rank == cluster::NodeChoice::Rank::RuledOut) {
             if (here) d.stroke(shape, look(Tone::InkFaint), 2, {4, 3});
             return;
         }

@@ -5,6 +5,7 @@
 #include "picture/words/workload_trouble.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/request_item.h"
+#include "views/canvas/items/workers/choice_signs.h"
 #include "views/canvas/items/workers/taint_signs.h"
 #include "views/canvas/items/workers/why_words.h"
 #include "views/canvas/legend/machine_signs.h"
@@ -154,8 +155,7 @@ void WorkerItem::drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card) {
 }
 
 // The solid bar is what was promised, the needle what is used.
-void WorkerItem::drawBar(Drawing& d, const QRectF& line, const QString& name, double requested,
-                         double used) {
+void WorkerItem::drawBar(Drawing& d, const QRectF& line, const QString& name, const Load& load) {
     const Look& look = d.look();
     QRectF bar(line.x(), line.center().y() - 5, line.width(), 10);
     if (look.px(12) <= line.height()) {
@@ -170,24 +170,36 @@ void WorkerItem::drawBar(Drawing& d, const QRectF& line, const QString& name, do
             .px = 12, .weight = medium, .ink = look(Tone::Ink), .align = Qt::AlignRight};
         const QString percent = QStringLiteral("%1 %");
         bar.setRight(line.right() - 6 - d.width(percent.arg(100), number));
-        d.text({line.right(), baseline}, percent.arg(qRound(requested * 100)), number);
+        d.text({line.right(), baseline}, percent.arg(qRound(load.requested * 100)), number);
     }
     if (bar.width() < bar.height()) return;
-    drawLoadBar(d, bar, requested, used, machine().ready);
+    drawLoadBar(d, bar, load.requested, load.used, machine().ready);
+    drawNewRequest(d, bar, load.requested, load.added);
+}
+
+std::pair<WorkerItem::Load, WorkerItem::Load> WorkerItem::cpuAndMemory() const {
+    const cluster::MachinePicture& m = machine();
+    const auto ofCpu = [&](std::int64_t milli) { return share(milli, m.allocatableCpuMilli); };
+    const auto ofMemory = [&](std::int64_t bytes) { return share(bytes, m.allocatableMemory); };
+
+    const cluster::SchedulerChoice* choice = shownChoice(canvas());
+    if (const cluster::NodeChoice* seen = choice ? choice->of(m.spec.name) : nullptr)
+        return {{ofCpu(seen->requestedCpuMilli), {}, ofCpu(choice->cpuMilli)},
+                {ofMemory(seen->requestedMemory), {}, ofMemory(choice->memory)}};
+    return {{ofCpu(m.requestedCpuMilli), ofCpu(m.usedCpuMilli)},
+            {ofMemory(m.requestedMemory), ofMemory(m.usedMemory)}};
 }
 
 void WorkerItem::drawRequests(Drawing& d, const diagram::WorkerCard& card) {
-    const cluster::MachinePicture& m = machine();
     // Its pods' requests are still on record, but a class would read them as use.
-    if (!m.on) return;
-    const double cpu = share(m.requestedCpuMilli, m.allocatableCpuMilli);
-    const double memory = share(m.requestedMemory, m.allocatableMemory);
+    if (!machine().on) return;
+
+    const auto [cpu, memory] = cpuAndMemory();
     QRectF line = toQt(card.load);
     if (card.bars) {
         line.setHeight(line.height() / 2);
-        drawBar(d, line, CanvasText::tr("CPU"), cpu, share(m.usedCpuMilli, m.allocatableCpuMilli));
-        drawBar(d, line.translated(0, line.height()), CanvasText::tr("Memory"), memory,
-                share(m.usedMemory, m.allocatableMemory));
+        drawBar(d, line, CanvasText::tr("CPU"), cpu);
+        drawBar(d, line.translated(0, line.height()), CanvasText::tr("Memory"), memory);
         return;
     }
     const Words words = softWords(d);
@@ -197,8 +209,8 @@ void WorkerItem::drawRequests(Drawing& d, const diagram::WorkerCard& card) {
          {CanvasText::tr("Requested: CPU %1 % · Memory %2 %"),
           CanvasText::tr("CPU %1 % · Memory %2 %"), CanvasText::tr("CPU %1 % · Mem %2 %")}) {
         if (!d.fits(way.arg(88).arg(88), words, line.width())) continue;
-        d.label({line.x(), line.center().y()}, way.arg(qRound(cpu * 100)).arg(qRound(memory * 100)),
-                words);
+        d.label({line.x(), line.center().y()},
+                way.arg(qRound(cpu.requested * 100)).arg(qRound(memory.requested * 100)), words);
         return;
     }
 }
@@ -253,7 +265,13 @@ void WorkerItem::draw(Drawing& d) {
     d.look().paper ? drawHeaderOnPage(d, *card) : drawHeader(d, *card);
     const double px = d.look().px(12);
     if (px <= card->proxy.h) drawProxy(d, canvas(), index(), toQt(card->proxy));
-    if (!card->load.empty() && !loadCovered_ && d.look().controls) drawRequests(d, *card);
+    if (!card->load.empty() && !loadCovered_) {
+        Drawing undimmed(d.painter(), d.look());
+        if (shownChoice(canvas()))
+            drawRequests(undimmed, *card);
+        else if (d.look().controls)
+            drawRequests(d, *card);
+    }
     if (d.look().podNamesFit()) drawNotes(d, *card);
     drawTaints(d, toQt(card->taintBox), card->taints, selectedPodOf(canvas()));
     if (px <= card->more.h)

@@ -20,8 +20,14 @@ private:
     void drawFloor(Drawing& d, const QRectF& floor);
     void drawRequests(Drawing& d, const diagram::WorkerCard& card);
     void drawNotes(Drawing& d, const diagram::WorkerCard& card);
-    void drawBar(Drawing& d, const QRectF& line, const QString& name, double requested,
-                 double used);
+    // Shares of what the node has. While the Scheduler decides, `added` takes the place of `used`.
+    struct Load {
+        double requested = 0;
+        std::optional<double> used = {};
+        double added = 0;
+    };
+    std::pair<Load, Load> cpuAndMemory() const;
+    void drawBar(Drawing& d, const QRectF& line, const QString& name, const Load& load);
 
     bool loadCovered_ = false; // by the badge, in this drawing
 };

@@ -2,11 +2,11 @@
 #include "views/canvas/fleet/tile_painter.h"
 #include "views/canvas/items/fault_item.h"
 #include "views/canvas/items/machines.h"
+#include "views/canvas/items/workers/choice_signs.h"
 #include "views/canvas/items/workers/taint_signs.h"
 #include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/legend/message_signs.h"
 #include "views/canvas/legend/sign_table.h"
-#include "views/canvas/overlay.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -51,8 +51,11 @@ SignPainter badge(const QString& text, Tone tone) {
 
 SignPainter verdict(bool fits) {
     return [=](Drawing& d, QPointF at, double) {
-        const QRectF cardBelow(at.x() - 60, at.y() + 7, 120, 1);
-        drawVerdict(d, cardBelow, {.node = {}, .fits = fits, .points = 472});
+        using enum cluster::NodeChoice::Rank;
+        const base::Sentence says{fits ? MAQUETA_TEXT("Choice", "picked")
+                                       : MAQUETA_TEXT("Choice", "ruled out")};
+        drawNodeChoice(d, {at.x() - 42, at.y() - 12, 84, 24},
+                       {.node = {}, .rank = fits ? Best : RuledOut, .reason = says});
     };
 }
 
@@ -166,8 +169,7 @@ std::vector<SignGroup> MachineSigns::groups() {
          badge(CanvasText::tr("NotReady"), Tone::NotReady)},
         {tr("No Node, or leaving"), tr("The machine has no Node record, or is being removed."),
          badge(CanvasText::tr("no Node"), Tone::Pending)},
-        {tr("Score"),
-         tr("The Scheduler gives each node that fits some points. The most points win."),
+        {tr("Score"), tr("The Scheduler compares the nodes that fit. Each says what counted most."),
          verdict(true)},
         {tr("Filtered out"), tr("The pod cannot go to this node."), verdict(false)},
     };

@@ -230,7 +230,6 @@ void DropTool::drawScene(Drawing& d) const {
     if (marks.dragged == DragItem(Tool::Partition) && label_.good)
         cuts_.drawLine(d, cuts_.snapped(marks.dragAt.x()));
     drawGhost(d, scene());
-    drawOpinions(d, scene());
     AimingTool::drawScene(d);
 }
 

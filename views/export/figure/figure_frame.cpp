@@ -115,7 +115,7 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
     still.layout = layout;
     still.cast = coloured.cast;
     still.settled = true;
-    still.verdicts = false;
+    still.choice = nullptr;
     if (page.filled && !options.isOwnFigure() && !options.isPaperBoard())
         layout->pageWidth = widthThatFills(room, still);
     layout->positions = placesOnPage(frame, still, room.y);

@@ -1,0 +1,98 @@
+#include "views/canvas/items/workers/choice_signs.h"
+
+#include "views/canvas/words.h"
+#include "views/style/trace_words.h"
+
+#include <algorithm>
+
+namespace maqueta::views {
+namespace {
+
+constexpr double choiceReasonPx = 17;
+
+double twoChoiceLines(const Look& look) {
+    return 1.2 * (look.px(12) + look.px(choiceReasonPx)) + 6;
+}
+
+// Below the pods if there is room, and else on the card's upper edge.
+QRectF placeOfChoice(const Look& look, const CanvasScene& scene, const diagram::WorkerCard& card) {
+    const diagram::Box& area = card.podArea;
+    double top = std::max(area.y, card.more.bottom());
+    for (const diagram::PodSlot& slot : card.pods)
+        if (slot.at.y < area.bottom())
+            top = std::max(
+                {top, slot.at.y + slot.radius, slot.nameBox.bottom(), slot.figure.bottom()});
+
+    double bottom = area.bottom();
+    for (const diagram::TroubleNote& note : card.notes) bottom = std::min(bottom, note.box.y);
+
+    const double oneLine = look.px(12) + 10;
+    for (const double height : {twoChoiceLines(look), oneLine})
+        if (bottom - height >= top) return {area.x, bottom - height, area.w, height};
+
+    const QRectF edge = scene.upperEdgeOf(card.machine);
+    return {edge.x() + 4, edge.y() + 5 - oneLine, edge.width() - 8, oneLine};
+}
+
+} // namespace
+
+const cluster::SchedulerChoice* shownChoice(const CanvasScene& scene) {
+    // Tiles have no room for it. The label at the pointer tells of the one below it.
+    if (scene.layout().fleet) return nullptr;
+
+    const DropContext& dragged = scene.marks().context;
+    if (dragged.choice.nodes.empty()) return scene.frame().choice.get();
+    return dragged.pinned ? nullptr : &dragged.choice;
+}
+
+void drawChoice(Drawing& d, const CanvasScene& scene) {
+    constexpr double narrowest = 70;
+    const cluster::SchedulerChoice* choice = shownChoice(scene);
+    if (!choice) return;
+
+    for (const diagram::WorkerCard& card : scene.layout().workers) {
+        const auto* its = choice->of(scene.picture().machines[card.machine].spec.name);
+        const QRectF box = placeOfChoice(d.look(), scene, card);
+        if (its && box.width() >= narrowest) drawNodeChoice(d, box, *its);
+    }
+}
+
+void drawNodeChoice(Drawing& d, const QRectF& box, const cluster::NodeChoice& choice) {
+    const bool isBest = choice.rank == cluster::NodeChoice::Rank::Best;
+    const bool isOut = choice.rank == cluster::NodeChoice::Rank::RuledOut;
+    d.box(box, 7, d(isBest ? Tone::Ink : Tone::Hover), d(isOut ? Tone::Pending : Tone::Border),
+          d.look().stroke(isOut ? 2 : 1));
+
+    const QString lead = sentenceText(choice.lead), reason = sentenceText(choice.reason);
+    Words words{.px = 12,
+                .weight = semiBold,
+                .ink = d(isBest ? Tone::Panel : Tone::Ink),
+                .align = Qt::AlignHCenter,
+                .widest = box.width() - 8,
+                .above = true};
+    if (box.height() + 1 < twoChoiceLines(d.look())) {
+        const QString whole = lead + ' ' + reason;
+        d.label(box.center(), d.fits(whole, words, words.widest) ? whole : reason, words);
+        return;
+    }
+
+    Words plain = words;
+    plain.weight = regular;
+    d.label({box.center().x(), box.y() + 0.27 * box.height()}, lead, plain);
+
+    words.px = choiceReasonPx;
+    while (words.px > 12 && !d.fits(reason, words, words.widest)) words.px -= 1;
+    d.label({box.center().x(), box.y() + 0.68 * box.height()}, reason, words);
+}
+
+void drawNewRequest(Drawing& d, const QRectF& bar, double before, double added) {
+    constexpr double leastWidth = 4;
+    if (added <= 0) return;
+
+    const double from = std::min(bar.x() + bar.width() * before, bar.right() - leastWidth);
+    const double width = std::min(std::max(leastWidth, bar.width() * added), bar.right() - from);
+    d.box({from, bar.y() - 1, width, bar.height() + 2}, 2, d(Tone::Panel),
+          d(before + added > 1 ? Tone::Failed : Tone::Leader), d.look().stroke(1.8));
+}
+
+} // namespace maqueta::views
