@@ -30,7 +30,8 @@ Part SceneItems::partAt(QPointF at) const {
                     best->part().machine.toStdString())
                 continue;
             const double end = card.power.empty() ? card.box.right() - 10 : card.power.x;
-            const QRectF ear(card.ear.x - 10, card.box.y + 6, end - card.ear.x + 10, 32);
+            const QRectF inHead(card.ear.x - 10, card.box.y + 6, end - card.ear.x + 10, 32);
+            const QRectF ear = card.kubelet.empty() ? inHead : toQt(card.kubelet);
             if (ear.contains(at) && scene_.picture().machines[card.machine].ready)
                 return {.kind = Part::Kind::Process,
                         .machine = best->part().machine,

@@ -103,8 +103,9 @@ private:
                 process(card.machine, processOfChip[i], card.chips[i]);
         for (const WorkerCard& card : layout_.workers) {
             if (card.look != WorkerLook::Cards) continue;
+            const Box inHead{card.ear.x - 10, card.box.y + 6, card.box.right() - card.ear.x, 32};
             process(card.machine, ProcessKind::Kubelet,
-                    {card.ear.x - 10, card.box.y + 6, card.box.right() - card.ear.x, 32});
+                    card.kubelet.empty() ? inHead : card.kubelet);
             pods(card.pods);
         }
     }

@@ -34,16 +34,21 @@ QString briefZoneText(const QString& zone, const QStringList& all) {
 
 } // namespace
 
-// Where the head has no room for the kubelet, it covers the switch for as long as it acts.
-void WorkerItem::drawActingKubelet(Drawing& d, const diagram::WorkerCard& card, bool hasRoom) {
+void WorkerItem::drawKubeletLine(Drawing& d, const QRectF& line, bool hears) {
+    if (d.look().px(12) > line.height()) return;
+
     const QString name = QStringLiteral("kubelet");
-    const Words inverse{
-        .px = 14, .weight = semiBold, .ink = d(Tone::Panel), .align = Qt::AlignHCenter};
-    const double wide = d.width(name, inverse) + 14;
-    const double right = box().right() - 6 - (hasRoom ? diagram::switchRoom : 0);
-    const QRectF chip(right - wide, card.head.centre().y - 13, wide, 26);
-    d.box(chip, 6, d(Tone::Ink));
-    d.label(chip.center(), name, inverse);
+    const Part kubelet{.kind = Part::Kind::Process, .machine = part().machine};
+    if (canvas().spotlight().actor == kubelet) {
+        d.box(line.adjusted(0, -1, 0, 1), 6, d(Tone::Ink));
+        d.label(line.center(), name,
+                {.px = 14, .weight = semiBold, .ink = d(Tone::Panel), .align = Qt::AlignHCenter});
+        return;
+    }
+
+    const QPointF at(line.x() + 6, line.center().y());
+    drawEar(d, at, hears);
+    d.label(at + QPointF(15, 0), name, {.px = 12, .weight = medium, .ink = d(Tone::Ink)});
 }
 
 void WorkerItem::drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool hears) {
@@ -61,8 +66,6 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     const cluster::MachinePicture& m = machine();
     const double middle = card.head.centre().y;
     if (m.exists) drawSwitch(d, toQt(card.power).center());
-    const bool acts =
-        canvas().spotlight().actor == Part{.kind = Part::Kind::Process, .machine = part().machine};
     const double nameX = box().x() + diagram::nameAt;
     const QString host = toQString(diagram::hostOf(m.spec.name)), wide = withWideDigits(host);
     Words name = boldWords(d);
@@ -78,12 +81,8 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     // Where the head is too narrow, a silence takes the place of the load, which is old news.
     loadCovered_ = tone == Tone::InkSoft && !says.isEmpty() && look.px(12) + 10 <= card.load.h &&
                    (!badged || says != this->badge(tone));
-    const bool kubeletFits = card.rows.kubelet && nameX + leastName <= card.ear.x - 8;
-    if (acts) {
-        loadCovered_ = false;
-        drawActingKubelet(d, card, kubeletFits);
-        right = kubeletFits ? card.ear.x - 8 : right - 20;
-    } else if (loadCovered_) {
+    if (m.exists && !card.kubelet.empty()) drawKubeletLine(d, toQt(card.kubelet), hears);
+    if (loadCovered_) {
         drawNodeBadge(d, {card.load.right(), card.load.centre().y},
                       badgeBeside(d, card.load.w, tone), tone);
     } else if (badged) {
@@ -91,8 +90,8 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
         right -= badge;
     } else if (!says.isEmpty()) { // The outline says it, as that of a small control plane does.
         d.box(box(), corner(), {}, look(tone), look.stroke(2.4));
-    } else if (kubeletFits || (m.on && !hears)) {
-        // In other views, and where the name needs the room, only a kubelet that is ill is shown.
+    } else if (card.kubelet.empty() && m.on && !hears) {
+        // In other views only a kubelet that is ill is shown.
         drawKubelet(d, card, hears);
         right = card.ear.x - 8;
     }

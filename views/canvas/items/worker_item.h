@@ -14,7 +14,7 @@ protected:
 
 private:
     void drawHeader(Drawing& d, const diagram::WorkerCard& card);
-    void drawActingKubelet(Drawing& d, const diagram::WorkerCard& card, bool hasRoom);
+    void drawKubeletLine(Drawing& d, const QRectF& line, bool hears);
     void drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool hears);
     void drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card);
     void drawFloor(Drawing& d, const QRectF& floor);

@@ -132,12 +132,18 @@ void CardPlan::divide(const CardContent& content, WorkerCard& card) const {
     const Box& b = card.box;
     const double words = card.words, line = linePitch * words, x = b.x + cardInset;
     const bool roomy = fold_ < Fold::Line;
-    card.head = {b.x, b.y, b.w, std::max(roomy ? 42.0 : 30.0, words + (roomy ? 18 : 12))};
+    const bool kubelet = card.rows.kubelet && !card.onPage;
+    const bool highHead = roomy && !kubelet;
+    card.head = {b.x, b.y, b.w, std::max(highHead ? 42.0 : 30.0, words + (highHead ? 18 : 12))};
+    if (kubelet && roomy) card.head.h += 3;
+    card.kubelet = kubelet
+                       ? Box{x, card.head.bottom() - 5, 4.2 * words + 22, roomy ? line : words + 1}
+                       : Box{};
     card.power = card.onPage ? Box{} : Box{b.right() - 50, card.head.centre().y - 16, 44, 32};
     const bool proxy = card.rows.proxyRow && (roomy || contents_.request);
     card.proxy = {b.x + 8, card.head.bottom(), b.w - 16, proxy ? std::max(27.0, line + 6) : 0};
     card.floor = {b.x, b.bottom() - floor_, b.w, floor_};
-    const double top = card.proxy.bottom() + (proxy ? 10 : 0);
+    const double top = kubelet ? card.kubelet.bottom() + 1 : card.proxy.bottom() + (proxy ? 10 : 0);
     double bottom = card.floor.y - (roomy ? 6 : 4);
     card.bars = fold_ == Fold::None && !card.onPage;
     card.load = card.why = card.taintBox = card.more = {};

@@ -33,6 +33,7 @@ struct WorkerCard {
     double words = smallWords;
     Box head;
     Box power;
+    Box kubelet;      // Its own line below the head, in the window's Control plane view.
     Box proxy;        // kube-proxy's row, in the Traffic view.
     bool dns = false; // That row also shows a pod of the cluster's DNS.
     Box load;         // Two bars, or one line of numbers.
