@@ -297,15 +297,15 @@ bool canBeAsked(const World& w, const Intervention& act) {
 }
 
 // The workload whose program the act is aimed at, if it is aimed at one.
-std::string workloadOf(const World& w, const Intervention& act) {
+api::ObjectId workloadOf(const World& w, const Intervention& act) {
     const auto of = [&](const auto& aimed) {
         const api::ClusterView view = w.storeRoot();
         const auto* pod = view.get<api::Pod>(aimed.ns, aimed.pod);
-        return pod ? view.workloadOf(*pod).name : aimed.workload;
+        return pod ? view.workloadOf(*pod) : api::ObjectId{.name = aimed.workload};
     };
     if (const auto* usage = std::get_if<SetUsage>(&act)) return of(*usage);
     const auto* program = std::get_if<Misbehave>(&act);
-    return program ? of(*program) : std::string();
+    return program ? of(*program) : api::ObjectId();
 }
 
 // The one label that a patch sets ("disk=ssd") or removes ("disk"). Such a write makes no beat.
@@ -334,8 +334,10 @@ Status World::carryOut(const Intervention& act, std::uint64_t number, Observer& 
     b.fields.emplace_back(field::effect, static_cast<int>(effectOf(act)));
     if (const std::string session = sessionOf(act); !session.empty())
         b.fields.emplace_back(field::session, session);
-    if (const std::string workload = workloadOf(*this, act); !workload.empty())
-        b.fields.emplace_back(field::workload, workload);
+    if (const api::ObjectId workload = workloadOf(*this, act); !workload.name.empty()) {
+        b.fields.emplace_back(field::workload, workload.name);
+        b.fields.emplace_back(field::workloadKind, workload.kind);
+    }
     addLabel(b, act);
     std::int64_t lost = 0;
     for (const VisitorGroup& group : traffic()->groups)

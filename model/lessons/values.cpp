@@ -1,5 +1,6 @@
 #include "lessons/values.h"
 
+#include "base/strings.h"
 #include "cluster/world.h"
 #include "picture/picture.h"
 #include "trace/beat_object.h"
@@ -97,10 +98,15 @@ const Values::Found* Values::find(std::string_view id) const {
 
 std::string Values::ofNow(std::string_view name) const {
     const auto [deployment, what] = split(name);
+    // Of several with that name, all values are those of the first, and Deployments come first.
+    const auto* meant = base::findBy(now_.workloads, &cluster::WorkloadPicture::name, deployment);
     const auto pods = [&, workload = deployment](auto&& counts) {
         return std::to_string(
             std::count_if(now_.pods.begin(), now_.pods.end(), [&](const PodPicture& p) {
-                return p.workload == workload && counts(p);
+                // A container without a record does not know its workload's kind.
+                const bool isAnothers =
+                    meant && (p.onlyRunning ? p.ns != meant->ns : p.workloadKey() != meant->key());
+                return p.workload == workload && !isAnothers && counts(p);
             }));
     };
     if (what == "waiting")

@@ -33,6 +33,7 @@ using Ages = std::vector<std::optional<std::int64_t>>;
     X(process, std::string, "process")                                                             \
     X(node, std::string, "node")                                                                   \
     X(workload, std::string, "workload")                                                           \
+    X(workloadKind, std::string, "workloadKind")                                                   \
     X(owner, std::string, "owner")                                                                 \
     X(name, std::string, "name")                                                                   \
     X(replicaSet, std::string, "replicaSet")                                                       \

@@ -21,6 +21,11 @@
 namespace maqueta::cluster {
 namespace {
 
+void addWorkload(Fields& fields, const api::ObjectId& workload) {
+    fields.emplace_back(field::workload, workload.name);
+    fields.emplace_back(field::workloadKind, workload.kind);
+}
+
 std::string firstImage(const api::PodSpec& spec) {
     return spec.containers.empty() ? "" : spec.containers.front().image.str();
 }
@@ -118,8 +123,7 @@ Change podChange(const Machines& world, const api::Pod* before, const api::Pod& 
         return c;
     }
     if (c.kind != BeatKind::PodReady && c.kind != BeatKind::PodNotReady)
-        c.fields.emplace_back(field::workload,
-                              api::ClusterView(world.storeRoot()).workloadOf(now).name);
+        addWorkload(c.fields, api::ClusterView(world.storeRoot()).workloadOf(now));
     c.fields.emplace_back(field::node, now.nodeName.str());
     c.fields.emplace_back(field::image, firstImage(*now.spec));
     return c;
@@ -226,7 +230,7 @@ Change deletion(const Machines& world, const api::Object& object) {
         const api::ClusterView view(world.storeRoot());
         c.kind = BeatKind::PodEnded;
         c.fields.emplace_back(field::node, pod->nodeName.str());
-        c.fields.emplace_back(field::workload, view.workloadOf(*pod).name);
+        addWorkload(c.fields, view.workloadOf(*pod));
         c.fields.emplace_back(field::existed, view.node(pod->nodeName) != nullptr);
     }
     return c;
