@@ -48,14 +48,6 @@ Quorum quorumOf(const Picture& now) {
     return q;
 }
 
-bool areCutApart(const Picture& now, std::uint32_t one, std::uint32_t other) {
-    return std::ranges::any_of(now.faults, [&](const FaultPicture& fault) {
-        return fault.isCut() &&
-               ((base::isAmong(one, fault.machines) && base::isAmong(other, fault.others)) ||
-                (base::isAmong(other, fault.machines) && base::isAmong(one, fault.others)));
-    });
-}
-
 bool leaderReaches(const Picture& now, const ProcessPicture& member) {
     if (now.etcdLeader < 0 || !member.running) return false;
     const std::uint32_t from = now.processes[static_cast<std::size_t>(now.etcdLeader)].machine;

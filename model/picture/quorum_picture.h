@@ -7,8 +7,6 @@ namespace maqueta::cluster {
 
 Quorum quorumOf(const Picture& now);
 
-// Whether a cut of the network lies between two of Picture::machines, in either direction.
-bool areCutApart(const Picture& now, std::uint32_t one, std::uint32_t other);
 // Whether that member of etcd could acknowledge what the leader sends, as it is and not as the
 // leader believes: it runs, and their link is whole.
 // Without a leader nobody is reached.

@@ -1,15 +1,14 @@
 #include "story/conclusion.h"
 
-#include "base/quantity.h"
 #include "base/strings.h"
-#include "picture/words/workload_trouble.h"
-#include "story/machine_conclusions.h"
-#include "story/request_conclusions.h"
-#include "story/shortages.h"
-#include "story/visits.h"
+#include "story/judging/request_goals.h"
+#include "story/judging/visit_checks.h"
+#include "story/plots.h"
+#include "story/wording/answers.h"
+#include "story/wording/findings.h"
+#include "story/wording/visits.h"
 #include "story/words.h"
-#include "story/workload_conclusions.h"
-#include "trace/beat_object.h"
+#include "story/workload_pods.h"
 
 #include <algorithm>
 
@@ -17,200 +16,158 @@ namespace maqueta::story {
 namespace {
 
 using base::Sentence;
-using cluster::Beat;
+using cluster::MachinePicture;
 using cluster::Picture;
-namespace field = cluster::field;
 
-// Until the controllers have reacted to a step, the picture may still look as if all were done.
-constexpr sim::Duration reaction = sim::seconds(1);
-
-Named aimOf(const Beat& action) {
-    return {namedIn(cluster::valueOf("object", action)).ns,
-            std::string(action.get(field::workload))};
+bool isRefusal(const Verdict& verdict) {
+    return verdict.finding == Finding::Refused || verdict.finding == Finding::PartlyRefused;
 }
 
-Conclusion afterLoad(const Story& story, const Picture& now) {
-    if (effectOf(*story.action) != cluster::ActEffect::LoadChanges)
-        return afterVisitors(story, now);
-    const Named name = aimOf(*story.action);
-    Conclusion out = afterWorkloads(story, now, {name});
-    const cluster::WorkloadPicture* workload = podsOf(now, name).workload;
-    if (out.outcome != Outcome::Met || !workload) return out;
-    const auto* scaler = now.autoscalerOf(workload->kindName(), name.ns, name.name);
-    out.why =
-        !scaler ? Sentence{MAQUETA_TEXT(
-                      "Story", "It has no autoscaler, so its load does not change that number.")}
-        : scaler->use.empty()
-            ? Sentence{MAQUETA_TEXT("Story", "Its autoscaler has no measurement.")}
-            : Sentence{MAQUETA_TEXT("Story", "Its autoscaler last measured {use}, aims at {aim}, "
-                                             "and keeps between {least} and {most} pods."),
-                       {{"use", scaler->use},
-                        {"aim", scaler->aim},
-                        number("least", scaler->least),
-                        number("most", scaler->most)}};
+// Fills the gaps in the words of a finding.
+Conclusion completed(Conclusion words, Result result) {
+    if (words.says.empty()) words.says = std::move(result.says);
+    if (words.why.empty()) words.why = std::move(result.why);
+    if (words.outcome == Outcome::Met && !result.brief.empty())
+        words.brief = std::move(result.brief);
+    return words;
+}
+
+// The pods may have been missing before, so what the action has achieved is said first.
+Sentence withWhatWasAchieved(const Story& story, const Picture& now, const Verdict& shortage,
+                             const Sentence& says) {
+    switch (story.goal) {
+    case Goal::Repair: return Sentence{MAQUETA_TEXT("Story", "The repair is not enough.")} + says;
+    case Goal::Restore: return Sentence{MAQUETA_TEXT("Story", "The records are back.")} + says;
+    case Goal::Drain:
+        return Sentence{MAQUETA_TEXT("Story", "{node} is drained."),
+                        {{"node", drainedNode(story)}}} +
+               says;
+    case Goal::Grow:
+    case Goal::Request: return resultOf(story, now).says + says;
+    case Goal::Deploy: break;
+    default: return says;
+    }
+
+    const Pods pods = podsOf(now, shortage.workload);
+    if (pods.serving == 0 || pods.unheard || pods.unready) return says;
+    return {
+        MAQUETA_TEXT(
+            "Story",
+            "You asked for {all} {name} pods: {n} {n|runs|run}, and {rest} {rest|does|do} not."),
+        {{"name", pods.workload->name},
+         number("n", pods.serving),
+         number("all", pods.workload->wanted),
+         number("rest", pods.workload->wanted - pods.serving)}};
+}
+
+// Where the control plane was broken before, what is new is the worker.
+Sentence lossWithoutControlPlane(const Story& story, const Picture& now) {
+    const MachinePicture* hit =
+        story.machines.size() == 1 ? now.machine(story.machines.front()) : nullptr;
+    if (!hit || hit->on || hit->spec.role != cluster::Role::Worker || now.health.storeWorks())
+        return {};
+
+    const int pods = podsOn(now, *hit);
+    return {pods == 0
+                ? ""
+                : MAQUETA_TEXT("Story", "{n} {n|pod|pods} stopped with {machine}. No replacement "
+                                        "runs until the control plane works again."),
+            {{"machine", hit->spec.name}, number("n", pods)}};
+}
+
+Sentence whatVisitorsSaw(const Story& story, const Picture& now) {
+    using enum Goal;
+    if (Goals(Load, Follow, Snapshot, Other).has(story.goal)) return {};
+    return Goals(Grow, Request).has(story.goal) ? visitsNow(now) : visitsSince(story, now);
+}
+
+Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now) {
+    Conclusion out = wordsOf(verdict, now);
+    if (verdict.finding == Finding::Unanswered) return completed(out, whileUnanswered(story, now));
+    if (isRefusal(verdict)) return completed(out, afterRefusal(story, now));
+    if (out.outcome == Outcome::Open && story.steps.empty())
+        return completed(out, {{MAQUETA_TEXT("Story", "You did this: {act}."),
+                                {},
+                                {{"act", sentenceIn(*story.action)}}}});
+    if (out.outcome == Outcome::Open || out.outcome == Outcome::Ended) return out;
+
+    if (out.outcome == Outcome::Met) out.why = remarkIn(story.answer.get());
+    if (out.says.empty() || out.why.empty()) out = completed(out, resultOf(story, now));
+    if (verdict.finding == Finding::Shortage || verdict.finding == Finding::NoPodRuns)
+        out.says = withWhatWasAchieved(story, now, verdict, out.says);
+    if (Sentence loss = lossWithoutControlPlane(story, now); !loss.empty())
+        out.why = std::move(loss);
+
+    out.why = out.why + whatVisitorsSaw(story, now);
     return out;
 }
 
-Conclusion afterFollowing(const Story& story) {
-    if (!story.answer) return {};
-    const Beat& back = *story.answer;
-    if (!back.get(field::ok))
-        return {Outcome::Failed,
-                {MAQUETA_TEXT("Story", "The request fails.")},
-                {MAQUETA_TEXT("Story", "What comes back is {text}."),
-                 {},
-                 {{"text", sentenceIn(back)}}}};
-    const std::string_view who =
-        back.get(back.get(field::workload).empty() ? field::address : field::workload);
-    return {Outcome::Met,
-            {MAQUETA_TEXT("Story", "{name} answers after {span}."),
-             {{"name", std::string(who)}, {"span", std::string(back.get(field::took))}}},
-            {MAQUETA_TEXT("Story", "Every request goes through these steps.")}};
+// A request that was refused is not in the desired state, and a fault has a verdict of its own.
+bool isUnmetWish(const Story& story, const Verdict& verdict) {
+    if (story.isSetUp || Goals(Goal::Other, Goal::Follow).has(story.goal)) return false;
+    if (isRefusal(verdict) || verdict.finding == Finding::FaultLeft) return false;
+    return verdict.isBlocked() || verdict.outcome() == Outcome::Open;
 }
 
-Conclusion withNewSize(const cluster::PodPicture& pod, const Picture& now) {
-    if (const cluster::Trouble trouble = now.troubleOf(pod); isFailure(trouble))
-        return {Outcome::Failed,
-                {MAQUETA_TEXT("Story", "The {name} pod has its new size, but {why}."),
-                 {{"name", pod.workload}},
-                 {{"why", trouble.plain}}}};
-    Sentence why{pod.memory == 0 ? MAQUETA_TEXT("Story", "It requests {cpu} CPU.")
-                 : pod.cpuMilli == 0
-                     ? MAQUETA_TEXT("Story", "It requests {memory} of memory.")
-                     : MAQUETA_TEXT("Story", "It requests {cpu} CPU and {memory} of memory."),
-                 {{"cpu", base::Quantity::fromMilli(pod.cpuMilli).text()},
-                  {"memory", base::Quantity::fromBytes(pod.memory).text()}}};
-    if (pod.workloadKind != "Pod")
-        why = std::move(why) +
-              Sentence{MAQUETA_TEXT("Story",
-                                    "A new pod still gets its size from the template of {name}."),
-                       {{"name", pod.workload}}};
-    return {Outcome::Met,
-            {MAQUETA_TEXT("Story", "The {name} pod has the size that you asked for."),
-             {{"name", pod.workload}}},
-            std::move(why)};
+bool sayTheSame(const Verdict& one, const Verdict& other) {
+    return one.finding == other.finding && one.workload == other.workload &&
+           one.machine == other.machine;
 }
 
-Conclusion afterResize(const Story& story, const Picture& now) {
-    if (!story.answer) return stateOf(now);
-    const Named name =
-        story.followed.empty() ? namedIn(story.answer->get(field::target)) : story.followed;
-    const cluster::PodPicture* pod = now.pod(name.ns, name.name);
-    if (!pod) return stateOf(now);
-    if (story.answer->get(field::unchanged))
-        return {
-            pod->resizing ? Outcome::Partly : Outcome::Met,
-            {pod->resizing
-                 ? MAQUETA_TEXT("Story", "The pod asks for that size already, and has not got it.")
-                 : MAQUETA_TEXT("Story", "The pod has that size already.")}};
-    if (stepAt(story, Milestone::Resized)) return withNewSize(*pod, now);
-    if (const Step* waits = stepAt(story, Milestone::ResizeWaits))
-        return {waits->beat->get(field::reason) == "Infeasible" ? Outcome::Failed : Outcome::Partly,
-                {MAQUETA_TEXT("Story", "The pod keeps its old size.")},
-                {MAQUETA_TEXT("Story",
-                              "Its record says what you ask for. Its status says what it has.")}};
-    // A kubelet tells of no resize when the pod is new to it, or has been granted that size before.
-    if (!pod->resizing && (pod->machine >= 0 || pod->trouble)) return withNewSize(*pod, now);
-    return {Outcome::Partly,
-            {MAQUETA_TEXT("Story", "The pod's record has the new size.")},
-            {MAQUETA_TEXT("Story", "No kubelet has changed a container for it.")}};
-}
+// Each is there once. Those that are blocked come first, and among them the newest.
+std::vector<Conclusion> otherUnmetWishes(const Verdict& own, const Stories& all,
+                                         const Picture& now) {
+    std::vector<Verdict> seen{own};
+    std::vector<Conclusion> unmet;
+    for (auto story = all.rbegin(); story != all.rend(); ++story) {
+        const Verdict verdict = verdictOf(**story, now);
+        const auto repeats = [&](const Verdict& other) { return sayTheSame(verdict, other); };
+        if (!isUnmetWish(**story, verdict) || std::ranges::any_of(seen, repeats)) continue;
 
-Conclusion ofGoal(const Story& story, const Picture& now) {
-    switch (story.goal) {
-    case Goal::Request: return story.answer ? afterRequest(story, now) : Conclusion{};
-    case Goal::Deploy:
-    case Goal::Update:
-    case Goal::Shrink:
-    case Goal::Replace: return afterWorkloads(story, now, story.workloads);
-    case Goal::Program: return afterWorkloads(story, now, {aimOf(*story.action)});
-    case Goal::Drain: return afterDrain(story, now);
-    case Goal::Grow: return afterNewMachine(story, now);
-    case Goal::Fault: return afterFault(story, now);
-    case Goal::Repair:
-    case Goal::Maintenance: return afterRepair(story, now);
-    case Goal::Snapshot: return afterSnapshot(story, now);
-    case Goal::Restore: return afterRestore(story, now);
-    case Goal::Load: return afterLoad(story, now);
-    case Goal::Follow: return afterFollowing(story);
-    case Goal::Resize: return afterResize(story, now);
-    case Goal::Other: break;
+        const Conclusion words = wordsOf(verdict, now);
+        const Sentence row{
+            "{title}: {brief}.", {}, {{"title", titleOf(**story)}, {"brief", words.brief}}};
+        seen.push_back(verdict);
+        unmet.push_back(completed(words, {row}));
     }
-    return stateOf(now);
+
+    std::ranges::stable_sort(unmet, std::greater(), &Conclusion::outcome);
+    return unmet;
 }
 
 } // namespace
 
 Conclusion conclusionOf(const Story& story, const Picture& now) {
-    const bool asks = story.action->get(field::isRequest);
-    if (asks && story.answer && !story.answer->get(field::ok))
-        return refusalOf(story, *story.answer, now);
-    const sim::Time last = story.steps.empty() ? story.action->at : story.steps.back()->beat->at;
-    if (story.goal != Goal::Follow && now.now - last < reaction) {
-        if (!story.steps.empty()) return {};
-        if (!asks)
-            return {Outcome::Open,
-                    {MAQUETA_TEXT("Story", "You did this: {act}."),
-                     {},
-                     {{"act", sentenceIn(*story.action)}}}};
-    }
-    if (asks && !story.answer && story.goal != Goal::Drain) {
-        const Obstacle store = storeObstacle(now);
-        return {Outcome::Open,
-                story.action->field("client")
-                    ? Sentence{MAQUETA_TEXT("Story", "Your request is on its way.")}
-                    : Sentence{MAQUETA_TEXT("Story", "You ask the cluster: {act}."),
-                               {},
-                               {{"act", sentenceIn(*story.action)}}},
-                Sentence{MAQUETA_TEXT("Story", "kubectl waits for the answer.")} +
-                    (store ? store->says : Sentence{})};
-    }
-    Conclusion out = ofGoal(story, now);
+    return worded(story, verdictOf(story, now), now);
+}
+
+Conclusion closingOf(const Story& story, const Stories& all, const Picture& now) {
+    constexpr std::size_t longestLine = 80;
+    const Verdict verdict = verdictOf(story, now);
+    Conclusion out = worded(story, verdict, now);
     if (out.outcome == Outcome::Open) return out;
-    if (Sentence remark = asks ? remarkIn(story.answer.get()) : Sentence{};
-        !remark.empty() && out.outcome == Outcome::Met)
-        out.why = std::move(remark);
-    using enum Goal;
-    if (out.outcome == Outcome::Met && (story.goal == Fault || story.goal == Restore) &&
-        isKubectlCutOff(now))
-        out = {Outcome::Partly,
-               out.says,
-               {MAQUETA_TEXT("Story", "But your kubectl is cut off from the API, so you "
-                                      "can ask for nothing.")}};
-    if (base::isAmong(story.goal, std::array{Load, Follow, Snapshot, Other})) return out;
-    if (failingVisits(now) && out.outcome == Outcome::Met) out.outcome = Outcome::Partly;
-    out.why = std::move(out.why) + (story.goal == Grow || story.goal == Request
-                                        ? visitsNow(story, now)
-                                        : visitsSince(story, now));
-    return out;
+    if (out.outcome == Outcome::Met && story.isSetUp) return stateOf(now);
+
+    if (out.outcome == Outcome::Met && failingVisits(now) && !whatVisitorsSaw(story, now).empty())
+        out.outcome = Outcome::Partly;
+    const std::vector<Conclusion> unmet = otherUnmetWishes(verdict, all, now);
+    if (unmet.empty()) return out;
+
+    const Conclusion& first = unmet.front();
+    const Sentence more{unmet.size() > 1
+                            ? MAQUETA_TEXT("Story", "{n} more {n|action is|actions are} not done.")
+                            : "",
+                        {number("n", unmet.size() - 1)}};
+    if (verdict.isBlocked()) return {out.outcome, out.says, out.why + first.says + more};
+
+    const Outcome outcome = first.outcome == Outcome::Open ? Outcome::Open : Outcome::Partly;
+    const Sentence both = out.says + first.says;
+    if (both.text().size() <= longestLine) return {outcome, both, first.why + more};
+    return {outcome, out.says, first.says + more};
 }
 
 Conclusion stateOf(const Picture& now) {
-    if (Obstacle store = storeObstacle(now)) return *store;
-    if (Obstacle worker = workerObstacle(now)) return *worker;
-    if (const auto name = firstLacking(now)) {
-        const Pods pods = podsOf(now, *name);
-        Conclusion lack = lackOf(now, pods);
-        if (lack.says.empty()) lack.says = shortageOf(pods);
-        return lack;
-    }
-    const Sentence pods{MAQUETA_TEXT("Story", "{n} {n|pod runs|pods run}."),
-                        {number("n", servingPods(now))}};
-    if (!now.faults.empty()) return {Outcome::Partly, firstFault(now), pods};
-    if (Obstacle node = nodeObstacle(now)) return *node;
-    const cluster::VisitsPicture visits = now.visits();
-    const bool anyAnswered = std::ranges::any_of(
-        now.visitors, [](const auto& group) { return group.answeredOfThousand != 0; });
-    if (visits.answeredOfThousand < 1000)
-        return {Outcome::Partly,
-                {anyAnswered ? MAQUETA_TEXT("Story", "Some visitors get no answer.")
-                             : MAQUETA_TEXT("Story", "No visitor gets an answer.")},
-                pods};
-    return {Outcome::Met,
-            {MAQUETA_TEXT("Story", "The cluster is calm.")},
-            pods + (visits.perSecond > 0
-                        ? Sentence{MAQUETA_TEXT("Story", "All visitors get an answer.")}
-                        : Sentence{})};
+    return completed(wordsOf(verdictOf(now), now), resultOf(now));
 }
 
 } // namespace maqueta::story

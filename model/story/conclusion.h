@@ -1,5 +1,5 @@
-// Judges a story's goal on the picture of one moment: did the person get what they asked for, and
-// if not, what is in the way and what helps?
+// Puts a story's verdict into words: did the person get what they asked for, and if not, what is
+// in the way and what helps?
 #pragma once
 
 #include "picture/picture.h"
@@ -9,6 +9,8 @@ namespace maqueta::story {
 
 // `story` is as the teller had it at the picture's moment.
 Conclusion conclusionOf(const Story& story, const cluster::Picture& now);
+// The same for the caption. It names another wish that is unmet, and is then never met itself.
+Conclusion closingOf(const Story& story, const Stories& all, const cluster::Picture& now);
 // How the cluster is, where there is no story.
 Conclusion stateOf(const cluster::Picture& now);
 

@@ -209,12 +209,6 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT("Story", "Another pod has to go"),
      MAQUETA_TEXT("Story", "The [Scheduler] deletes another pod from {node}."),
      MAQUETA_TEXT("Story", "That one has a lower priority, so it has to make room (preemption).")},
-    {BeatKind::PodScheduled, When(field::feasible, "1"), placing, Milestone::Scheduled,
-     Move::Writes, MAQUETA_TEXT("Story", "The Scheduler picks {node}"),
-     MAQUETA_TEXT("Story", "The [Scheduler] picks {node} for the {workload} pod."),
-     MAQUETA_TEXT("Story", "No other node suits this pod. The Scheduler writes it into the record, "
-                           "and never talks to the node."),
-     MAQUETA_TEXT("Story", "writes “{node}”"), MAQUETA_TEXT("Story", "{workload} pod: on {node}")},
     {BeatKind::PodScheduled, nullptr, placing, Milestone::Scheduled, Move::Writes,
      MAQUETA_TEXT("Story", "The Scheduler picks {node}"),
      MAQUETA_TEXT("Story", "The [Scheduler] picks {node} for the {workload} pod."),

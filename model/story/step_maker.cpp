@@ -21,7 +21,8 @@ Place recordOf(const Beat& beat) {
         beat.field(field::target.name) ? beat.get(field::target) : std::string_view(beat.object);
     const std::string_view kind = object.substr(0, object.find(' '));
     const bool isWorkload = kind != "Pod" && api::info(kind).hasPods();
-    return {.kind = Place::Kind::Record, .workload = isWorkload ? namedIn(object) : Named{}};
+    return {.kind = Place::Kind::Record,
+            .workload = isWorkload ? workloadIn(object) : WorkloadId{}};
 }
 
 // From a client of the API to etcd. kubectl and the kubelets use the load balancer.

@@ -1,6 +1,7 @@
 #include "story/story.h"
 
 #include "base/strings.h"
+#include "story/words.h"
 
 namespace maqueta::story {
 
@@ -17,13 +18,31 @@ Said saidOf(const base::Sentence& says, const std::function<std::string(const ch
     return {filled(before), filled(actor), filled(after)};
 }
 
-// The second line is read faster, or by those who have the time.
+bool isSame(const WorkloadId& one, const WorkloadId& other) {
+    return one.name == other.name && one.ns == other.ns &&
+           (one.kind == other.kind || one.kind.empty() || other.kind.empty());
+}
+
 const Step* stepAt(const Story& story, Milestone milestone) {
     for (const auto& step : story.steps)
         if (step->milestone == milestone) return step.get();
     return nullptr;
 }
 
+base::Sentence titleOf(const Story& story) {
+    if (const Step* eviction =
+            story.goal == Goal::Drain ? stepAt(story, Milestone::Deleted) : nullptr)
+        return {MAQUETA_TEXT("Story", "You drain {node}"),
+                {{"node", std::string(eviction->beat->get(cluster::field::node))}}};
+    if (story.goal == Goal::Restore) return {MAQUETA_TEXT("Story", "You restore a snapshot")};
+    if (story.steps.empty())
+        return {MAQUETA_TEXT("Story", "You: {text}"), {}, {{"text", sentenceIn(*story.action)}}};
+
+    const Step* action = stepAt(story, Milestone::Action);
+    return (action ? action : story.steps.front().get())->title;
+}
+
+// The second line is read faster, or by those who have the time.
 int readingLength(const Step& step) {
     return static_cast<int>(step.says.text().size() + step.why.text().size() / 2);
 }

@@ -5,6 +5,7 @@
 // its moment (conclusion.h).
 #pragma once
 
+#include "api/view/object_id.h"
 #include "base/sentence.h"
 #include "trace/trace.h"
 
@@ -79,7 +80,11 @@ enum class Milestone : std::uint8_t {
     InnerFailure
 };
 
-// A workload, or a pod.
+// Its kind is empty where only a container tells of it, and then stands for any kind.
+using WorkloadId = api::ObjectId;
+bool isSame(const WorkloadId& one, const WorkloadId& other);
+
+// A pod, or another object whose kind is known.
 struct Named {
     std::string ns;
     std::string name;
@@ -95,7 +100,7 @@ struct Place {
     Kind kind = Kind::Machine;
     std::string machine = {}; // A process without one stands for all of its kind.
     cluster::ProcessKind process = {};
-    Named workload = {}; // Only a workload's record has one.
+    WorkloadId workload = {}; // Only a workload's record has one.
     std::uint32_t snapshot = 0;
 
     friend bool operator==(const Place&, const Place&) = default;
@@ -124,22 +129,32 @@ struct Step {
 struct Tally {
     int created = 0; // pods
     int deleted = 0;
+    int owned = 0; // Of the deleted ones.
     int scheduled = 0;
     int preempted = 0;
     int restarted = 0; // containers
     int elections = 0;
-    int nodes = 0;              // whose records the person has changed
-    bool targetGone = false;    // The object that the answer names has left etcd since.
-    bool podsDisturbed = false; // By whatever cause.
+    int nodes = 0;           // whose records the person has changed
+    bool targetGone = false; // The object that the answer names has left etcd since.
     std::optional<std::int64_t> leastAvailable = {};
     // When these happened first.
     std::optional<sim::Time> leader = {}, scheduler = {}, controllerManager = {}, processBack = {};
-    std::optional<sim::Time> lastPodReady = {}, lastPodEnded = {};
-    Named ownerless = {};            // A pod that was deleted, and that nobody replaces.
-    std::vector<Named> touched = {}; // Workloads whose pods were created or deleted.
-    std::string registered = {};     // A node that had no record.
-    std::vector<Named> orphans =
+    std::optional<sim::Time> lastPodReady = {}, lastPodEnded = {}, lastPodDeleted = {},
+                             lastRestart = {};
+    Named ownerless = {};                 // A pod that was deleted, and that nobody replaces.
+    std::vector<WorkloadId> touched = {}; // Workloads whose pods were created or deleted.
+    std::string registered = {};          // A node that had no record.
+    std::vector<WorkloadId> orphans =
         {}; // Workloads whose containers were stopped for lack of a record.
+};
+
+// What has happened since the action, by whatever cause.
+struct Meanwhile {
+    bool podsStopped = false;
+    bool actedAgain = false;
+    sim::Time machinesChanged = {}; // The last fault or repair, or else the action itself.
+
+    friend bool operator==(const Meanwhile&, const Meanwhile&) = default;
 };
 
 struct Story {
@@ -148,21 +163,33 @@ struct Story {
     BeatRef effect = {}; // The first thing that the action itself changed.
     BeatRef answer = {}; // A refusal that stands, or else the last answer to a request.
     std::vector<std::shared_ptr<const Step>> steps = {}; // Their times never decrease.
-    std::vector<Named> workloads = {};                   // That it asks for, or takes pods from.
+    std::vector<WorkloadId> workloads = {};              // That it asks for, or takes pods from.
     Named followed = {}, lost = {};                      // Pods.
-    std::string workload = {};                           // Of these two.
+    WorkloadId workload = {};                            // Of these two.
     std::vector<BeatRef> undone =
         {}; // A restore's: the changes since its snapshot, the last first.
+    std::vector<std::string> machines = {}; // That the action has broken, repaired or added.
+    // Its own action comes first. The others are of the same command, or repairs that it waited
+    // for.
+    std::vector<cluster::RecordSeq> actions = {};
     Tally tally = {};
-};
+    Meanwhile meanwhile = {};
+    bool superseded = false; // A later action asks for something else.
+    bool isSetUp = false;    // It applies the objects that the cluster begins with.
 
-enum class Outcome : std::uint8_t { Open, Met, Partly, Failed };
+    const cluster::Beat& cause() const { return effect ? *effect : *action; }
+};
+using Stories = std::vector<std::shared_ptr<const Story>>; // The oldest comes first.
+
+// Open is "not yet". Partly and Failed are blocked. Ended: a later action has taken its place.
+enum class Outcome : std::uint8_t { Open, Met, Partly, Failed, Ended };
 
 // Its sentences must not outlive its story.
 struct Conclusion {
     Outcome outcome = Outcome::Open;
     base::Sentence says = {}; // It is empty while there is nothing to add to the last step.
     base::Sentence why = {};
+    base::Sentence brief = {}; // For the action's row, in about 22 characters.
 };
 
 // A step's `says` as text, in three parts.
@@ -175,6 +202,8 @@ struct Said {
 Said saidOf(const base::Sentence& says, const std::function<std::string(const char*)>& localOf);
 // The step that fills this milestone, or null.
 const Step* stepAt(const Story& story, Milestone milestone);
+// What the person did, in a few words.
+base::Sentence titleOf(const Story& story);
 // How many characters people need the time for.
 int readingLength(const Step& step);
 

@@ -3,8 +3,8 @@
 #include "base/check.h"
 #include "story/conclusion.h"
 #include "story/plots.h"
-#include "story/shortages.h"
 #include "story/words.h"
+#include "story/workload_pods.h"
 
 #include <algorithm>
 
@@ -52,16 +52,6 @@ base::Sentence takeoverIn(const Story& story, const cluster::Picture& now) {
     return {MAQUETA_TEXT("Story", "The Scheduler on {scheduler} and the Controller Manager on "
                                   "{manager} have taken over."),
             {{"scheduler", scheduler}, {"manager", manager}}};
-}
-
-base::Sentence titleOf(const Story& story) {
-    if (const Step* eviction =
-            story.goal == Goal::Drain ? stepAt(story, Milestone::Deleted) : nullptr)
-        return {MAQUETA_TEXT("Story", "You drain {node}"),
-                {{"node", std::string(eviction->beat->get(cluster::field::node))}}};
-    if (story.goal == Goal::Restore) return {MAQUETA_TEXT("Story", "You restore a snapshot")};
-    const Step* action = stepAt(story, Milestone::Action);
-    return (action ? action : story.steps.front().get())->title;
 }
 
 // The last panel shows when the story's last beat came, unless the conclusion had to wait longer.

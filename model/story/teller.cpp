@@ -3,8 +3,10 @@
 #include "base/check.h"
 #include "base/strings.h"
 #include "story/goals.h"
+#include "story/overlap.h"
 #include "story/plot_conditions.h"
 #include "story/plots.h"
+#include "story/tally.h"
 #include "story/words.h"
 #include "trace/beat_object.h"
 
@@ -17,7 +19,7 @@ using cluster::Beat;
 using cluster::BeatKind;
 namespace field = cluster::field;
 
-constexpr std::size_t mostOpen = 8;
+constexpr std::size_t mostStories = 24;
 constexpr std::size_t mostActions = 64; // of one story
 constexpr std::size_t mostSnapshots = 32;
 constexpr std::size_t mostChanges = 16;
@@ -85,51 +87,82 @@ bool takeUp(Story& story, Milestone milestone, const Beat& beat) {
     Named& role = goes ? story.lost : story.followed;
     const Named pod = namedIn(beat.object);
     if (!role.empty()) return role == pod && milestone != Milestone::Created;
-    const std::string_view workload = beat.get(field::workload);
+    const WorkloadId workload = workloadOfPod(beat);
     // After a restore one workload returns and another goes.
     const bool related =
         story.goal == Goal::Restore
-            ? goes || story.workloads.empty() || story.workloads.front().name == workload
-            : story.workload.empty() || story.workload == workload;
+            ? goes || story.workloads.empty() || isSame(story.workloads.front(), workload)
+            : story.workload.name.empty() || isSame(story.workload, workload);
     if (!related || !mayJoinAt(milestone, story.goal)) return false;
     role = pod;
-    if (story.workload.empty() || !goes) story.workload = workload;
+    if (story.workload.name.empty() || (!goes && !isSame(story.workload, workload)))
+        story.workload = workload;
     return true;
 }
 
-// A fault that also silences workers has no room for every step of the control plane.
-bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
-    if (stepAt(story, milestone) || story.steps.size() == mostSteps) return false;
-    if (milestone == Milestone::Action) return story.steps.empty();
-    // The drain of a node that is cordoned already begins with an eviction.
-    if (!stepAt(story, Milestone::Action) && story.goal != Goal::Drain) return false;
-    const Beat& effect = story.effect ? *story.effect : *story.action;
-    if (milestone == Milestone::Restarted)
-        return effect.kind == BeatKind::ProcessCrashed && effect.machine == beat.machine &&
-               effect.get(field::process) == beat.part;
+bool isPodToFollow(const Story& story, const Beat& beat) {
     // A ReplicaSet replaces its pod at once, so that is the one to follow on a node that has any.
-    if (conditions::byTaint(beat) && story.goal != Goal::Request &&
+    const bool isEvicted = beat.kind == BeatKind::PodDeleted && conditions::byTaint(beat);
+    if (isEvicted && story.goal != Goal::Request &&
         !beat.get(field::owner).starts_with("ReplicaSet")) {
         const Step* lost = stepAt(story, Milestone::NodeLost);
         return lost && lost->beat->get(field::replicas) == 0 &&
                cluster::objectName(*lost->beat) == beat.get(field::node);
     }
+
     // What a new taint does to the other workloads says more.
-    if (effect.kind == BeatKind::NodeTainted && !effect.get(field::added).empty() &&
-        beat.get(field::owner).starts_with("DaemonSet"))
-        return false;
-    if (milestone == Milestone::Election && stepAt(story, Milestone::Leader)) return false;
+    const bool taints =
+        story.cause().kind == BeatKind::NodeTainted && !story.cause().get(field::added).empty();
+    return !taints || !conditions::ofDaemonSet(beat);
+}
+
+bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
     using enum Milestone;
-    return effect.get(field::silent).empty() || effect.kind == BeatKind::NetworkHealed ||
-           !base::isAmong(milestone,
-                          std::array{Election, StoodDown, LeaseLost, Scheduler, ControllerManager});
+    if (stepAt(story, milestone) || story.steps.size() == mostSteps) return false;
+    if (milestone == Action) return story.steps.empty();
+    // The drain of a node that is cordoned already begins with an eviction.
+    if (!stepAt(story, Action) && story.goal != Goal::Drain) return false;
+
+    const Beat& cause = story.cause();
+    if (milestone == Restarted)
+        return cause.kind == BeatKind::ProcessCrashed && cause.machine == beat.machine &&
+               cause.get(field::process) == beat.part;
+    if (milestone == Election && stepAt(story, Leader)) return false;
+
+    // A fault that also silences workers has no room for every step of the control plane.
+    const bool silencesWorkers =
+        !cause.get(field::silent).empty() && cause.kind != BeatKind::NetworkHealed;
+    if (silencesWorkers && base::isAmong(milestone, std::array{Election, StoodDown, LeaseLost,
+                                                               Scheduler, ControllerManager}))
+        return false;
+    return isPodToFollow(story, beat);
+}
+
+// A request is told once it is answered, so that no client waits while people read. Only a drain is
+// answered when all is over.
+bool opensRequest(const Story& story, const Beat& beat) {
+    if (beat.kind != BeatKind::RequestAnswered) return story.goal == Goal::Drain;
+    return beat.get(field::ok) && (!beat.get(field::unchanged) || story.goal == Goal::Drain);
+}
+
+// The first step of a request tells of what it has changed, if a beat has said that.
+const Beat& beatOfRequest(const Story& story, const Beat& answer) {
+    const Plot* plot = story.effect ? plotFor(*story.effect, story.goal) : nullptr;
+    return plot && plot->milestone == Milestone::Action ? *story.effect : answer;
+}
+
+// Stories are shared with earlier tellers, so a change makes a copy.
+Story& edited(std::shared_ptr<const Story>& story) {
+    const auto copy = std::make_shared<Story>(*story);
+    story = copy;
+    return *copy;
 }
 
 } // namespace
 
 std::shared_ptr<const Story> Teller::story() const {
-    for (const Open& open : open_)
-        if (open.actions.front() == told_) return open.story;
+    for (const auto& story : stories_)
+        if (story->action->seq == told_) return story;
     return nullptr;
 }
 
@@ -142,20 +175,13 @@ bool Teller::noteElection(const Beat& beat) {
     return base::isAmong(beat.kind, std::array{BeatKind::ElectionStarted, BeatKind::VoteGranted});
 }
 
-// No story may say that all pods kept running once any cause has stopped one.
-bool Teller::noteDisturbance(const Beat& beat) {
-    using enum BeatKind;
-    const bool ofWorker = beat.get(field::role) == "worker" &&
-                          base::isAmong(beat.kind, std::array{PowerLost, MachineRemoved});
-    if (!ofWorker &&
-        !base::isAmong(beat.kind, std::array{PodStopping, ContainerEnded, OrphanEnded}))
-        return false;
+bool Teller::noteMeanwhile(const Beat& beat) {
     bool changed = false;
-    for (Open& open : open_) {
-        if (open.story->tally.podsDisturbed) continue;
-        auto story = std::make_shared<Story>(*open.story);
-        changed = story->tally.podsDisturbed = true;
-        open.story = std::move(story);
+    for (auto& story : stories_) {
+        const Meanwhile after = meanwhileAfter(beat, story->meanwhile);
+        if (after == story->meanwhile) continue;
+        edited(story).meanwhile = after;
+        changed = true;
     }
     return changed;
 }
@@ -163,51 +189,53 @@ bool Teller::noteDisturbance(const Beat& beat) {
 // Returns false when the action goes on with the story of its command.
 bool Teller::begin(const Beat& beat) {
     const std::string_view session = beat.get(field::session);
-    for (Open& open : open_) {
+    for (auto& story : stories_) {
         const bool inSession =
-            !session.empty() && open.story->action->get(field::session) == session;
-        if (!inSession && (&open != &open_.back() || !switchesMore(*open.story, beat))) continue;
-        if (open.ownActions == mostActions) {
-            open.actions.erase(open.actions.begin() + 1);
-            --open.ownActions;
-        }
-        open.actions.insert(open.actions.begin() + std::ptrdiff_t(open.ownActions++), beat.seq);
+            !session.empty() && story->action->get(field::session) == session && !story->superseded;
+        if (!inSession && (story != stories_.back() || !switchesMore(*story, beat))) continue;
+
+        std::vector<cluster::RecordSeq>& actions = edited(story).actions;
+        if (actions.size() == mostActions) actions.erase(actions.begin() + 1);
+        actions.push_back(beat.seq);
         return false;
     }
-    const Story story{.goal = firstGoalOf(beat), .action = std::make_shared<const Beat>(beat)};
-    keepLast(open_, {std::make_shared<const Story>(story), {beat.seq}}, mostOpen);
+
+    if (!stories_.empty()) edited(stories_.back()).meanwhile.actedAgain = true;
+    const auto spare = std::ranges::find(stories_, true, &Story::superseded);
+    if (stories_.size() == mostStories && spare != stories_.end()) stories_.erase(spare);
+
+    // An example, or the files that were opened, are applied as soon as the nodes are Ready.
+    Story story = storyOf(beat);
+    story.isSetUp = told_ == 0 && story.goal == Goal::Request && booted_ &&
+                    beat.at - *booted_ < sim::seconds(1);
+    keepLast(stories_, std::make_shared<const Story>(std::move(story)), mostStories);
     told_ = beat.seq;
     return true;
 }
 
-// What the ended stories still bring about counts for the newer one, but is not told.
-void Teller::endOthers(Open& newer) {
-    const std::shared_ptr<const Story> story = newer.story;
-    const auto ends = [&](const Open& other) {
-        return other.actions.front() < story->action->seq && supersedes(*story, *other.story);
+// A pod that a fault has only delayed belongs to the action that asked for it.
+Stories::iterator Teller::ownerOf(const Beat& beat) {
+    const auto cause = std::ranges::find_if(
+        stories_, [&](const auto& story) { return base::isAmong(beat.action, story->actions); });
+    if (cause == stories_.end() || isRetryOfJob(**cause, beat)) return stories_.end();
+    if (!isOnlyDelayedBy(**cause, beat)) return cause;
+
+    const auto asksForIt = [&](const auto& story) {
+        return ofWorkloads.has(story->goal) && !story->superseded && !story->isSetUp &&
+               hasWorkload(story->workloads, workloadOfPod(beat));
     };
-    for (const Open& other : open_)
-        if (ends(other) && other.story->goal == Goal::Fault && story->goal == Goal::Fault &&
-            newer.actions.size() < mostActions)
-            newer.actions.insert(newer.actions.end(), other.actions.begin(), other.actions.end());
-    Story joined = *story;
-    for (const Open& other : open_)
-        if (ends(other) && joins(*story, *other.story)) takeOver(joined, *other.story);
-    newer.story = std::make_shared<const Story>(std::move(joined));
-    std::erase_if(open_, ends);
+    const auto wish = std::find_if(stories_.rbegin(), stories_.rend(), asksForIt);
+    return wish == stories_.rend() || beat.get(field::restarts) > 0 ? stories_.end()
+                                                                    : std::prev(wish.base());
 }
 
-// A request that has waited for a repair is what the person is after, so it goes on in its place.
-void Teller::followRepairs(Open& request) {
-    const cluster::RecordSeq asked = request.actions.front();
-    const auto repairs = [&](const Open& other) {
-        return other.story->goal == Goal::Repair && other.actions.front() > asked;
-    };
-    for (const Open& other : open_)
-        if (repairs(other) && request.actions.size() < mostActions)
-            request.actions.insert(request.actions.begin() + std::ptrdiff_t(request.ownActions++),
-                                   other.actions.front());
-    std::erase_if(open_, repairs);
+// A request that has waited for a repair is what the person is after, so it gets that repair's
+// steps.
+void Teller::followRepairs(Story& request) const {
+    for (const auto& other : stories_)
+        if (other->goal == Goal::Repair && other->action->seq > request.action->seq &&
+            request.actions.size() < mostActions)
+            request.actions.push_back(other->action->seq);
 }
 
 // A restore's story opens with its snapshot, and with the changes since.
@@ -227,7 +255,7 @@ void Teller::recall(Story& restore) {
     // What was deleted comes first, because its return is what people look for.
     const Step* deletion = nullptr;
     for (const auto& change : since) {
-        const Named& workload = change->ways.front().back().workload;
+        const WorkloadId& workload = change->ways.front().back().workload;
         if (workload.empty() || change->beat->kind == BeatKind::ObjectCreated) continue;
         const bool deletes = conditions::isDeletion(*change->beat);
         if (deletes) deletion = change.get();
@@ -248,88 +276,87 @@ void Teller::recall(Story& restore) {
     restore.steps.push_back(std::make_shared<const Step>(std::move(changed)));
 }
 
-bool Teller::tell(Open& open, Story& story, const Beat& beat) {
-    if (beat.kind != BeatKind::Acted && switchesMore(story, beat)) {
-        addSwitch(story, beat);
-        return true;
-    }
-    const bool ofRequest = story.action->get(field::isRequest);
-    const bool opens = ofRequest && !stepAt(story, Milestone::Action);
-    // A request is told once it is answered, so that no client waits while people read. Only a
-    // drain is answered when all is over.
-    if (opens &&
-        !(beat.kind == BeatKind::RequestAnswered ? beat.get(field::ok) : story.goal == Goal::Drain))
-        return false;
-    if (opens && beat.get(field::unchanged) && story.goal != Goal::Drain) return false;
-    const Plot* ofEffect = opens && story.effect ? plotFor(*story.effect, story.goal) : nullptr;
-    const bool byEffect = ofEffect && ofEffect->milestone == Milestone::Action;
-    const Plot* plot = byEffect ? ofEffect : plotFor(beat, story.goal);
-    if (!plot || !isWorthTelling(story, plot->milestone, beat) ||
-        !takeUp(story, plot->milestone, byEffect ? *story.effect : beat))
-        return false;
-
-    // The words may need what earlier beats have said.
-    auto told = std::make_shared<Beat>(byEffect ? *story.effect : beat);
+// `shown` is told at the time of `beat`. Its words may need what earlier beats have said.
+BeatRef Teller::withEarlierFacts(const Beat& shown, const Beat& beat) const {
+    auto told = std::make_shared<Beat>(shown);
     told->seq = beat.seq;
     told->at = beat.at;
     if (told->kind == BeatKind::RequestAnswered && told->field(field::target.name))
         told->object = beat.get(field::target);
     if (beat.kind == BeatKind::ElectionStarted) told->fields.emplace_back(field::leader, leader_);
-    if (beat.kind == BeatKind::LeaderElected) {
-        cluster::Names from;
-        for (const std::string& vote : voters_)
-            if (const auto [voter, chosen] = base::cut(vote, '>');
-                chosen == beat.get(field::machine) &&
-                std::ssize(from) + 1 < beat.get(field::votes)) // Later ones are still on their way.
-                from.emplace_back(voter);
-        told->fields.emplace_back(cluster::BeatKey<cluster::Names>{"from"}, from);
+    if (beat.kind != BeatKind::LeaderElected) return told;
+
+    cluster::Names from;
+    for (const std::string& vote : voters_) {
+        const auto [voter, chosen] = base::cut(vote, '>');
+        const bool hasArrived = std::ssize(from) + 1 < beat.get(field::votes);
+        if (chosen == beat.get(field::machine) && hasArrived) from.emplace_back(voter);
     }
-    if (beat.kind == BeatKind::PodScheduled && open.decision &&
-        open.decision->object == beat.object) {
-        told->fields.emplace_back(field::feasible, open.decision->get(field::feasible));
-        plot = plotFor(*told, story.goal);
+    told->fields.emplace_back(cluster::BeatKey<cluster::Names>{"from"}, from);
+    return told;
+}
+
+bool Teller::tell(Story& story, const Beat& beat) {
+    if (beat.kind != BeatKind::Acted && switchesMore(story, beat)) {
+        addSwitch(story, beat);
+        return true;
     }
+
+    const bool opens = story.action->get(field::isRequest) && !stepAt(story, Milestone::Action);
+    if (opens && !opensRequest(story, beat)) return false;
+    const Beat& shown = opens ? beatOfRequest(story, beat) : beat;
+    const Plot* plot = plotFor(shown, story.goal);
+    if (!plot || !isWorthTelling(story, plot->milestone, beat) ||
+        !takeUp(story, plot->milestone, shown))
+        return false;
+
     if (beat.kind == BeatKind::RestoreStarted) recall(story);
-    Step step = stepOf(*plot, told, story.action);
-    if (!step.pod.empty() && !story.workload.empty() && plot->move != Move::Hears)
-        step.subjects.push_back(
-            {.kind = Place::Kind::Record, .workload = {step.pod.ns, story.workload}});
+    Step step = stepOf(*plot, withEarlierFacts(shown, beat), story.action);
+    if (!step.pod.empty() && !story.workload.name.empty() && plot->move != Move::Hears)
+        step.subjects.push_back({.kind = Place::Kind::Record, .workload = story.workload});
     MAQUETA_CHECK(story.steps.empty() || story.steps.back()->beat->at <= beat.at);
     story.steps.push_back(std::make_shared<const Step>(std::move(step)));
+
     if (beat.kind == BeatKind::SnapshotSaved)
         keepLast(snapshots_, story.steps.back(), mostSnapshots);
     if (opens && plot->move == Move::Asks) keepLast(changes_, story.steps.back(), mostChanges);
     return true;
 }
 
+// Returns whether the beat has become a step.
+bool Teller::add(Stories::iterator owner, const Beat& beat) {
+    Story& story = edited(*owner);
+    const Goal before = story.goal;
+    aim(story, beat);
+    count(story, beat);
+
+    const auto keepsCaption = [&](const auto& newer) {
+        return !base::isAmong(newer->action->seq, story.actions) && givesWay(story, *newer);
+    };
+    const bool told = !story.superseded && std::none_of(owner + 1, stories_.end(), keepsCaption) &&
+                      tell(story, beat);
+    if (told) told_ = story.action->seq;
+    if (told && story.steps.size() == 1 && ofWorkloads.has(story.goal)) followRepairs(story);
+
+    const bool asksForMore = story.goal != before || beat.kind == BeatKind::RequestAnswered ||
+                             (told && story.steps.size() == 1);
+    for (auto older = stories_.begin(); asksForMore && older != owner; ++older)
+        if (auto rest = whatRemainsOf(**older, story))
+            *older = std::make_shared<const Story>(*std::move(rest));
+    return told;
+}
+
 Teller::News Teller::see(const Beat& beat) {
-    bool changed = noteElection(beat);
     const bool acts = beat.action == beat.seq;
     const bool begun = acts && begin(beat);
-    changed = noteDisturbance(beat) || changed || acts;
-    const auto open = std::ranges::find_if(
-        open_, [&](const Open& each) { return base::isAmong(beat.action, each.actions); });
-    bool told = false;
-    if (open != open_.end() && (acts || matters(beat)) && !isRetryOfJob(*open->story, beat)) {
-        Story story = *open->story;
-        const Goal before = story.goal;
-        const auto own = open->actions.begin() + std::ptrdiff_t(open->ownActions);
-        const bool isOwn = std::find(open->actions.begin(), own, beat.action) != own;
-        if (isOwn) aim(story, beat);
-        count(story, beat);
-        if (beat.kind == BeatKind::PodDecided &&
-            (story.followed.empty() ? !open->decision : story.followed == namedIn(beat.object)))
-            open->decision = std::make_shared<const Beat>(beat);
-        const auto keepsCaption = [&](const Open& other) { return givesWay(story, *other.story); };
-        told =
-            isOwn && std::none_of(open + 1, open_.end(), keepsCaption) && tell(*open, story, beat);
-        if (told) told_ = open->actions.front();
-        const bool aimed = begun || story.goal != before;
-        const bool gotThrough = told && story.steps.size() == 1 &&
-                                story.action->get(field::isRequest) && !story.workloads.empty();
-        open->story = std::make_shared<const Story>(std::move(story));
-        if (gotThrough) followRepairs(*open); // It erases only what comes after `open`.
-        if ((aimed || told) && open->actions.front() == told_) endOthers(*open);
+    bool changed = noteElection(beat) || acts;
+    changed = noteMeanwhile(beat) || changed;
+
+    const auto owner = matters(beat) ? ownerOf(beat) : stories_.end();
+    const bool told = owner != stories_.end() && add(owner, beat);
+
+    if (beat.kind == BeatKind::NodeReady && told_ == 0) {
+        booted_ = beat.at;
         changed = true;
     }
     if (beat.kind == BeatKind::LeaderElected) {
@@ -337,7 +364,10 @@ Teller::News Teller::see(const Beat& beat) {
         voters_.clear();
         changed = true;
     }
-    return told ? News::Step : begun ? News::Begun : changed ? News::Counted : News::None;
+
+    if (told) return News::Step;
+    if (begun) return News::Begun;
+    return changed || owner != stories_.end() ? News::Counted : News::None;
 }
 
 } // namespace maqueta::story

@@ -1,7 +1,7 @@
 // Reads beats in their order and makes the story of each action.
 //
 // A beat becomes a step when it descends from the action (Beat::action), fills a milestone that is
-// still open, and concerns the story's pod. Several stories may be open at once. A teller is a
+// still open, and concerns the story's pod. Every action keeps its story. A teller is a
 // small value, so whoever rewinds keeps a copy.
 #pragma once
 
@@ -21,28 +21,25 @@ public:
     };
     News see(const cluster::Beat& beat);
     // What follows from the actions so far is not told.
-    void endStories() { open_.clear(); }
+    void endStories() { stories_.clear(); }
     // The story that began or got a step last. Null before the first action.
     std::shared_ptr<const Story> story() const;
+    // Those of the last 24 actions. Superseded ones are forgotten first.
+    const Stories& stories() const { return stories_; }
 
 private:
-    struct Open {
-        std::shared_ptr<const Story> story;
-        // The first is its own. The others are of the same command, or of stories that it ended.
-        std::vector<cluster::RecordSeq> actions;
-        std::size_t ownActions = 1;
-        BeatRef decision = {}; // The Scheduler's choice for the pod that is followed.
-    };
-
     bool noteElection(const cluster::Beat& beat);
-    bool noteDisturbance(const cluster::Beat& beat);
+    bool noteMeanwhile(const cluster::Beat& beat);
     bool begin(const cluster::Beat& beat);
-    void endOthers(Open& newer);
-    void followRepairs(Open& request);
+    Stories::iterator ownerOf(const cluster::Beat& beat);
+    bool add(Stories::iterator owner, const cluster::Beat& beat);
+    void followRepairs(Story& request) const;
     void recall(Story& restore);
-    bool tell(Open& open, Story& story, const cluster::Beat& beat);
+    BeatRef withEarlierFacts(const cluster::Beat& shown, const cluster::Beat& beat) const;
+    bool tell(Story& story, const cluster::Beat& beat);
 
-    std::vector<Open> open_; // The oldest comes first.
+    Stories stories_;
+    std::optional<sim::Time> booted_; // When the last node became Ready, before any action.
     cluster::RecordSeq told_ = 0;
     std::string leader_;
     cluster::Names voters_; // They have voted in the election that is under way.

@@ -59,4 +59,16 @@ Named namedIn(std::string_view object) {
     return {std::string(ns), std::string(name)};
 }
 
+WorkloadId workloadIn(std::string_view object) {
+    Named named = namedIn(object);
+    return {std::string(base::cut(object, ' ').first), std::move(named.ns), std::move(named.name)};
+}
+
+WorkloadId workloadOfPod(const cluster::Beat& beat) {
+    // An action has its object in a field.
+    const std::string object = beat.object.empty() ? cluster::valueOf("object", beat) : beat.object;
+    return {std::string(beat.get(cluster::field::workloadKind)), namedIn(object).ns,
+            std::string(beat.get(cluster::field::workload))};
+}
+
 } // namespace maqueta::story

@@ -21,4 +21,12 @@ base::Sentence operator+(base::Sentence first, base::Sentence second);
 // "Pod default/web-1": {"default", "web-1"}.
 Named namedIn(std::string_view object);
 
+// "Deployment default/web".
+WorkloadId workloadIn(std::string_view object);
+WorkloadId workloadOfPod(const cluster::Beat& beat);
+
+inline std::pair<std::string, std::string> number(const char* name, auto value) {
+    return {name, std::to_string(value)};
+}
+
 } // namespace maqueta::story

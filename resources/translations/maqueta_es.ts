@@ -14633,18 +14633,6 @@
         <translation>Su rollout está en pausa, así que una plantilla nueva espera.</translation>
     </message>
     <message>
-        <source>What runs is the desired state. The controllers keep it so.</source>
-        <translation>Lo que se ejecuta es el estado deseado. Los controladores lo mantienen así.</translation>
-    </message>
-    <message>
-        <source>Not over yet: {name} still runs {old} old {old|pod|pods}.</source>
-        <translation>Aún no ha terminado: {name} todavía ejecuta {old} {old|pod antiguo|pods antiguos}.</translation>
-    </message>
-    <message>
-        <source>The update of {name} is stuck: {old} old {old|pod still serves|pods still serve}.</source>
-        <translation>La actualización de {name} está atascada: {old} {old|pod antiguo sigue|pods antiguos siguen} sirviendo.</translation>
-    </message>
-    <message>
         <source>You asked for {all} {name} pods: {n} {n|runs|run}, and {rest} {rest|does|do} not.</source>
         <translation>Pediste {all} pods de {name}: {n} {n|funciona|funcionan} y {rest} no.</translation>
     </message>
@@ -14925,10 +14913,6 @@
         <translation>Aún no ha terminado: ningún {process} trabaja.</translation>
     </message>
     <message>
-        <source>Its Lease runs out {n} s after the last renewal. Only then may another one take it.</source>
-        <translation>Su Lease caduca {n} s después de la última renovación. Solo entonces puede tomarlo otro.</translation>
-    </message>
-    <message>
         <source>No Scheduler works: new pods wait.</source>
         <translation>Ningún Scheduler trabaja: los pods nuevos esperan.</translation>
     </message>
@@ -15007,10 +14991,6 @@
     <message>
         <source>Not over yet: {node} is silent, but still counts as Ready.</source>
         <translation>Aún no ha terminado: {node} calla, pero aún cuenta como Ready.</translation>
-    </message>
-    <message>
-        <source>The Controller Manager waits until it has missed the heartbeats for {n} s.</source>
-        <translation>El Controller Manager espera hasta llevar {n} s sin recibir sus latidos.</translation>
     </message>
     <message>
         <source>Not over yet: pods of a machine that is gone still have records.</source>
@@ -16105,10 +16085,6 @@
         <translation>El clúster cuenta {n} de {all} pods de {name}, aunque en marcha hay {run}.</translation>
     </message>
     <message>
-        <source>It does not hear of the others, and cannot replace them all. Repair the fault.</source>
-        <translation>No sabe de los demás, y no puede reemplazarlos todos. Repara el fallo.</translation>
-    </message>
-    <message>
         <source>You delete the {kind} {name}</source>
         <translation>Borras {kind} {name}</translation>
     </message>
@@ -16301,10 +16277,6 @@
         <translation>El registro del pod ha cambiado.</translation>
     </message>
     <message>
-        <source>{name} runs for now, but has been restarted {times} {times|time|times}.</source>
-        <translation>{name} corre por ahora, pero se ha reiniciado {times} {times|vez|veces}.</translation>
-    </message>
-    <message>
         <source>{node} is drained.</source>
         <translation>{node} se ha vaciado.</translation>
     </message>
@@ -16381,10 +16353,6 @@
         <translation>Desde tu acción, {n|ha|han} fallado {n} {n|visita|visitas} en total.</translation>
     </message>
     <message>
-        <source>{missing} pods of {lacking} workloads are missing; {name} runs {n} of {all}.</source>
-        <translation>Faltan {missing} pods de {lacking} cargas; {name} tiene {n} de {all}.</translation>
-    </message>
-    <message>
         <source>Bring a worker back, uncordon one, or add one.</source>
         <translation>Recupera un worker, quita el cordón a otro, o añade uno.</translation>
     </message>
@@ -16427,10 +16395,6 @@
     <message>
         <source>The pod was deleted. The program gets a signal (SIGTERM) and time to finish.</source>
         <translation>El pod fue borrado. El programa recibe una señal (SIGTERM) y tiempo para terminar.</translation>
-    </message>
-    <message>
-        <source>{n} {n|pod was|pods were} evicted, but {node} still has {left}.</source>
-        <translation>Se {n|desalojó|desalojaron} {n} {n|pod|pods}, pero {node} aún tiene {left}.</translation>
     </message>
     <message>
         <source>A drain evicts only the pods that it has chosen at its start.</source>
@@ -16589,14 +16553,6 @@
         <translation>la red está dividida</translation>
     </message>
     <message>
-        <source>The split keeps the load balancer from etcd&apos;s majority.</source>
-        <translation>La división separa el balanceador de la mayoría de etcd.</translation>
-    </message>
-    <message>
-        <source>kubectl and every kubelet go through it, so neither is heard. Repair the network.</source>
-        <translation>kubectl y cada kubelet pasan por él, así que nadie los oye. Repara la red.</translation>
-    </message>
-    <message>
         <source>It scores the nodes that fit, and takes the best. It only writes the record, and never talks to the node.</source>
         <translation>Puntúa los nodos aptos y elige el mejor. Solo escribe el registro, y nunca habla con el nodo.</translation>
     </message>
@@ -16615,10 +16571,6 @@
     <message>
         <source>A process that has ended is restarted on its machine. It has to read its state again.</source>
         <translation>Un proceso que termina se reinicia en su máquina. Tiene que volver a leer su estado.</translation>
-    </message>
-    <message>
-        <source>Meanwhile: {state}</source>
-        <translation>Mientras tanto: {state}</translation>
     </message>
     <message>
         <source>The Service {name} leads to Ready pods, but loses visits.</source>
@@ -16663,10 +16615,6 @@
     <message>
         <source>Its controller has replaced {n} {n|pod|pods}, because the desired state has not changed.</source>
         <translation>Su controlador ha sustituido {n} {n|pod|pods}, porque el estado deseado no ha cambiado.</translation>
-    </message>
-    <message>
-        <source>The change is stored, and no pod had to be replaced.</source>
-        <translation>El cambio está guardado, y no hubo que sustituir ningún pod.</translation>
     </message>
     <message>
         <source>{first} and {second}</source>
@@ -16837,10 +16785,6 @@
         <translation>No responde, y no puede confirmar que se han detenido. Recupéralo, o borra su Node.</translation>
     </message>
     <message>
-        <source>It cannot replace every pod. Repair the network.</source>
-        <translation>No puede sustituir todos los pods. Repara la red.</translation>
-    </message>
-    <message>
         <source>A PodDisruptionBudget allows no further loss now. kubectl tries again.</source>
         <translation>Un PodDisruptionBudget no permite ahora más pérdidas. kubectl lo reintenta.</translation>
     </message>
@@ -17001,24 +16945,12 @@
         <translation>No se sustituye ningún pod hasta que repares la red.</translation>
     </message>
     <message>
-        <source>No other node suits this pod. The Scheduler writes it into the record, and never talks to the node.</source>
-        <translation>Ningún otro nodo sirve para este pod. El Scheduler lo escribe en el registro, y nunca habla con el nodo.</translation>
-    </message>
-    <message>
         <source>Visitors are blocked.</source>
         <translation>Los visitantes quedan bloqueados.</translation>
     </message>
     <message>
         <source>Its pods keep running, but get only what a rule allows.</source>
         <translation>Sus pods siguen en marcha, pero solo reciben lo que una regla permite.</translation>
-    </message>
-    <message>
-        <source>The other version is gone.</source>
-        <translation>La otra versión ya no está.</translation>
-    </message>
-    <message>
-        <source>{pod} returns only when the pods before it are Ready.</source>
-        <translation>{pod} solo vuelve cuando los pods anteriores están Ready.</translation>
     </message>
     <message>
         <source>Lease: {machine}</source>
@@ -17177,8 +17109,284 @@
         <translation>El pod de {name} tiene el tamaño que pediste.</translation>
     </message>
     <message>
-        <source>The pod asks for that size already, and has not got it.</source>
-        <translation>El pod ya pide ese tamaño y no lo ha recibido.</translation>
+        <source>{n} more {n|action is|actions are} not done.</source>
+        <translation>{n|Queda|Quedan} {n} {n|acción|acciones} más sin cumplir.</translation>
+    </message>
+    <message>
+        <source>Under way</source>
+        <translation>En curso</translation>
+    </message>
+    <message>
+        <source>Nothing can change</source>
+        <translation>Nada puede cambiar</translation>
+    </message>
+    <message>
+        <source>{n} of {all} {n|runs|run}</source>
+        <translation>{n} de {all} en marcha</translation>
+    </message>
+    <message>
+        <source>Still terminating</source>
+        <translation>Aún terminando</translation>
+    </message>
+    <message>
+        <source>It keeps its size</source>
+        <translation>Conserva su tamaño</translation>
+    </message>
+    <message>
+        <source>No answer yet</source>
+        <translation>Aún sin respuesta</translation>
+    </message>
+    <message>
+        <source>Restoring</source>
+        <translation>Restaurando</translation>
+    </message>
+    <message>
+        <source>etcd has no leader</source>
+        <translation>etcd no tiene líder</translation>
+    </message>
+    <message>
+        <source>A Lease runs out</source>
+        <translation>Un Lease va a caducar</translation>
+    </message>
+    <message>
+        <source>Its Lease runs out {span} after the last renewal. Only then may another one take it.</source>
+        <translation>Su Lease caduca {span} después de la última renovación. Solo entonces puede tomarlo otro.</translation>
+    </message>
+    <message>
+        <source>Waiting for heartbeats</source>
+        <translation>Esperando latidos</translation>
+    </message>
+    <message>
+        <source>Not over yet: some heartbeats have not been stored since.</source>
+        <translation>Aún no ha terminado: faltan latidos por guardar.</translation>
+    </message>
+    <message>
+        <source>Only a write that etcd confirms shows that a part works.</source>
+        <translation>Solo una escritura que etcd confirma demuestra que una parte funciona.</translation>
+    </message>
+    <message>
+        <source>Waiting for visits</source>
+        <translation>Esperando visitas</translation>
+    </message>
+    <message>
+        <source>Silent, but still Ready</source>
+        <translation>Calla, pero sigue Ready</translation>
+    </message>
+    <message>
+        <source>The Controller Manager waits until it has missed the heartbeats for {span}.</source>
+        <translation>El Controller Manager espera hasta llevar {span} sin sus latidos.</translation>
+    </message>
+    <message>
+        <source>Not Ready yet</source>
+        <translation>Aún no está Ready</translation>
+    </message>
+    <message>
+        <source>Eviction after {span}</source>
+        <translation>Desalojo tras {span}</translation>
+    </message>
+    <message>
+        <source>Old records are left</source>
+        <translation>Quedan registros viejos</translation>
+    </message>
+    <message>
+        <source>Waiting for its restart</source>
+        <translation>Espera su reinicio</translation>
+    </message>
+    <message>
+        <source>Joining</source>
+        <translation>Uniéndose</translation>
+    </message>
+    <message>
+        <source>Leaving etcd</source>
+        <translation>Saliendo de etcd</translation>
+    </message>
+    <message>
+        <source>{n} old {n|pod|pods} left</source>
+        <translation>{n|Queda|Quedan} {n} {n|pod antiguo|pods antiguos}</translation>
+    </message>
+    <message>
+        <source>Not over yet: {name} still runs {n} old {n|pod|pods}.</source>
+        <translation>Aún no ha terminado: {name} aún tiene {n} {n|pod antiguo|pods antiguos}.</translation>
+    </message>
+    <message>
+        <source>Still {n} {n|pod|pods}</source>
+        <translation>Aún {n} {n|pod|pods}</translation>
+    </message>
+    <message>
+        <source>A container is left</source>
+        <translation>Queda un contenedor</translation>
+    </message>
+    <message>
+        <source>It tries again</source>
+        <translation>Lo reintenta</translation>
+    </message>
+    <message>
+        <source>Evicting</source>
+        <translation>Desalojando</translation>
+    </message>
+    <message>
+        <source>Not over yet: the Namespace is being emptied.</source>
+        <translation>Aún no ha terminado: el Namespace se está vaciando.</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Hecho</translation>
+    </message>
+    <message>
+        <source>kubectl is cut off</source>
+        <translation>kubectl está aislado</translation>
+    </message>
+    <message>
+        <source>Some visits fail</source>
+        <translation>Fallan algunas visitas</translation>
+    </message>
+    <message>
+        <source>A fault is left</source>
+        <translation>Queda un fallo</translation>
+    </message>
+    <message>
+        <source>Evictions are held</source>
+        <translation>Desalojos retenidos</translation>
+    </message>
+    <message>
+        <source>Pods are not replaced</source>
+        <translation>Pods sin reemplazar</translation>
+    </message>
+    <message>
+        <source>Stuck: {name} has {n} of {all}</source>
+        <translation>Atascado: {name} tiene {n} de {all}</translation>
+    </message>
+    <message>
+        <source>Stuck at {pod}</source>
+        <translation>Atascado en {pod}</translation>
+    </message>
+    <message>
+        <source>The rollout is paused</source>
+        <translation>Rollout en pausa</translation>
+    </message>
+    <message>
+        <source>{n} {n|restart|restarts}</source>
+        <translation>{n} {n|reinicio|reinicios}</translation>
+    </message>
+    <message>
+        <source>{name} runs for now, but has been restarted {n} {n|time|times}.</source>
+        <translation>{name} funciona por ahora, pero se ha reiniciado {n} {n|vez|veces}.</translation>
+    </message>
+    <message>
+        <source>The autoscaler decides</source>
+        <translation>Decide el autoescalador</translation>
+    </message>
+    <message>
+        <source>Not noticed</source>
+        <translation>Nadie lo ha notado</translation>
+    </message>
+    <message>
+        <source>It leads to no pod</source>
+        <translation>No lleva a ningún pod</translation>
+    </message>
+    <message>
+        <source>A part has failed</source>
+        <translation>Una parte ha fallado</translation>
+    </message>
+    <message>
+        <source>The request has failed</source>
+        <translation>La petición ha fallado</translation>
+    </message>
+    <message>
+        <source>The API is out of reach</source>
+        <translation>No se llega a la API</translation>
+    </message>
+    <message>
+        <source>No heartbeat and no Lease has been stored for {span}.</source>
+        <translation>Hace {span} que no se guarda ningún latido ni Lease.</translation>
+    </message>
+    <message>
+        <source>No kubelet gets an answer from the API.</source>
+        <translation>Ningún kubelet recibe respuesta de la API.</translation>
+    </message>
+    <message>
+        <source>No Scheduler works</source>
+        <translation>Sin Scheduler</translation>
+    </message>
+    <message>
+        <source>No controller works</source>
+        <translation>Sin controladores</translation>
+    </message>
+    <message>
+        <source>No worker is left</source>
+        <translation>No queda ningún worker</translation>
+    </message>
+    <message>
+        <source>It is not Ready</source>
+        <translation>No está Ready</translation>
+    </message>
+    <message>
+        <source>Stuck: {n} old {n|pod|pods}</source>
+        <translation>Atascado: {n} {n|pod antiguo|pods antiguos}</translation>
+    </message>
+    <message>
+        <source>The update of {name} is stuck: {n} old {n|pod still serves|pods still serve}.</source>
+        <translation>La actualización de {name} se atasca: {n|sigue|siguen} {n} {n|pod antiguo|pods antiguos}.</translation>
+    </message>
+    <message>
+        <source>It does not run</source>
+        <translation>No se ejecuta</translation>
+    </message>
+    <message>
+        <source>It fails</source>
+        <translation>Falla</translation>
+    </message>
+    <message>
+        <source>All visits fail</source>
+        <translation>Fallan todas las visitas</translation>
+    </message>
+    <message>
+        <source>Changed since</source>
+        <translation>Cambiado después</translation>
+    </message>
+    <message>
+        <source>What you asked for has been changed since.</source>
+        <translation>Lo que pediste ha cambiado después.</translation>
+    </message>
+    <message>
+        <source>Repaired since</source>
+        <translation>Ya reparado</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod|pods} replaced</source>
+        <translation>{n} {n|pod reemplazado|pods reemplazados}</translation>
+    </message>
+    <message>
+        <source>Taken over in {span}</source>
+        <translation>Relevo en {span}</translation>
+    </message>
+    <message>
+        <source>The cluster goes on</source>
+        <translation>El clúster sigue</translation>
+    </message>
+    <message>
+        <source>It has joined</source>
+        <translation>Se ha unido</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod|pods} evicted</source>
+        <translation>{n} {n|pod desalojado|pods desalojados}</translation>
+    </message>
+    <message>
+        <source>All are answered</source>
+        <translation>Todos tienen respuesta</translation>
+    </message>
+    <message>
+        <source>Stored</source>
+        <translation>Guardado</translation>
+    </message>
+    <message>
+        <source>The change is stored.</source>
+        <translation>El cambio está guardado.</translation>
+    </message>
+    <message>
+        <source>That is its desired state. The controllers keep it so.</source>
+        <translation>Ese es su estado deseado. Los controladores lo mantienen.</translation>
     </message>
 </context>
 <context>

@@ -212,7 +212,7 @@ private Q_SLOTS:
         QVERIFY(told.after(cluster::CutNetwork{{"control-plane-1", "load-balancer"},
                                                {"control-plane-2", "control-plane-3"}},
                            90)
-                    .startsWith("The split keeps the load balancer"));
+                    .startsWith("The load balancer reaches no working API server."));
     }
 
     void aWrongPortIsNoSuccessWhileVisitsFail() {

@@ -147,7 +147,7 @@ private:
         if (!step.pod.empty() && step.milestone != story::Milestone::Blocked) {
             QVERIFY(step.pod == story.followed || step.pod == story.lost);
             if (story.goal != story::Goal::Restore)
-                QVERIFY(step.pod.name.starts_with(story.workload));
+                QVERIFY(step.pod.name.starts_with(story.workload.name));
         }
         static const QRegularExpression gap("  |[{}]| \\.|-[a-z0-9]{8,10}-[a-z0-9]{5}\\b|[0-9] ms");
         QVERIFY(!gap.match(said.c_str()).hasMatch());

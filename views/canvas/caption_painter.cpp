@@ -87,15 +87,17 @@ void drawStepDisc(Drawing& d, QPointF at, double radius, int number,
     const Words words{
         .px = 1.15 * radius, .weight = semiBold, .ink = ground, .align = Qt::AlignHCenter};
     d.dot(at, radius,
-          d(!outcome            ? Tone::Ink
-            : outcome == Met    ? Tone::Running
-            : outcome == Open   ? Tone::InkFaint
-            : outcome == Partly ? Tone::Pending
-                                : Tone::Failed));
+          d(!outcome                              ? Tone::Ink
+            : outcome == Met                      ? Tone::Running
+            : outcome == Open || outcome == Ended ? Tone::InkFaint
+            : outcome == Partly                   ? Tone::Pending
+                                                  : Tone::Failed));
     if (outcome == Met)
         d.strokeAt(at, tickGlyph(0.5 * radius), ground, 0.2 * radius);
     else if (outcome == Failed)
         d.strokeAt(at, crossGlyph(0.38 * radius), ground, 0.2 * radius);
+    else if (outcome == Ended)
+        d.label(at, QStringLiteral("–"), words);
     else if (outcome == Open)
         for (const double x : {-0.5, 0.0, 0.5})
             d.dot(at + QPointF(x * radius, 0), 0.14 * radius, ground);

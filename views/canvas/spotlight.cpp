@@ -1,7 +1,7 @@
 #include "views/canvas/spotlight.h"
 
 #include "diagram/motion/arrow.h"
-#include "story/shortages.h"
+#include "story/workload_pods.h"
 #include "views/canvas/words.h"
 
 namespace maqueta::views {
@@ -20,9 +20,10 @@ Part partAt(const Place& place, const cluster::Picture& picture) {
     case Place::Kind::Records: return {};
     case Place::Kind::Record:
         for (const cluster::WorkloadPicture& each : picture.workloads)
-            if (story::Named{each.ns, each.name} == place.workload)
+            if (each.name == place.workload.name &&
+                story::isSame(story::idOf(each), place.workload))
                 return objectPart(each.kindName(), each.ns, each.name);
-        if (place.workload.empty()) return {.kind = Part::Kind::Tray};
+        if (place.workload.name.empty()) return {.kind = Part::Kind::Tray};
         // The pods of a workload that is deleted still say what it was.
         if (const auto pods = story::podsOf(picture, place.workload).all; !pods.empty())
             return objectPart(picture.pods[pods.front()].workloadKind, place.workload.ns,

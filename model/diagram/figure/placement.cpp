@@ -2,7 +2,7 @@
 
 #include "diagram/board/text_layout.h"
 #include "diagram/figure/machine_cards.h"
-#include "story/shortages.h"
+#include "story/workload_pods.h"
 
 #include <algorithm>
 
@@ -56,7 +56,7 @@ double sketchWorkloads(Sketch& sketch, const cluster::Picture& now, double width
     std::vector<story::Pods> all;
     double needed = narrowest;
     for (const cluster::WorkloadPicture& workload : now.workloads) {
-        all.push_back(story::podsOf(now, {workload.ns, workload.name}));
+        all.push_back(story::podsOf(now, story::idOf(workload)));
         needed = std::clamp(labelWidth(workload.name, figureBold) +
                                 labelWidth(countOf(sketch, all.back()), figurePlain) + 34,
                             needed, widest);

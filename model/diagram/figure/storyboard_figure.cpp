@@ -4,8 +4,8 @@
 #include "diagram/board/text_layout.h"
 #include "diagram/figure/machine_cards.h"
 #include "picture/pod_table.h"
-#include "story/shortages.h"
 #include "story/words.h"
+#include "story/workload_pods.h"
 #include "trace/beat_object.h"
 
 #include <span>
@@ -21,7 +21,7 @@ struct PanelPlaces {
     Box more; // It counts the workers that have no row.
     std::size_t uncounted = 0;
     double height = panelCard;
-    std::vector<story::Named> records;
+    std::vector<story::WorkloadId> records;
 };
 
 // Tells two looks of a machine apart.
@@ -40,18 +40,18 @@ bool hasSnapshot(const story::Story& told) {
 }
 
 // The workloads whose records change come first. A story about machines alone has none.
-std::vector<story::Named> recordsOf(const story::Storyboard& board) {
-    std::vector<story::Named> all;
+std::vector<story::WorkloadId> recordsOf(const story::Storyboard& board) {
+    std::vector<story::WorkloadId> all;
     for (const story::Panel& panel : board.panels)
         for (const cluster::WorkloadPicture& w : panel.picture->workloads)
-            if (!base::isAmong(story::Named{w.ns, w.name}, all)) all.push_back({w.ns, w.name});
-    const auto changes = [&](const story::Named& name) {
+            if (!base::isAmong(story::idOf(w), all)) all.push_back(story::idOf(w));
+    const auto changes = [&](const story::WorkloadId& name) {
         std::set<std::int32_t> wanted;
         for (const story::Panel& panel : board.panels) {
             const cluster::WorkloadPicture* record = story::podsOf(*panel.picture, name).workload;
             wanted.insert(record ? record->wanted : -1);
         }
-        return wanted.size() > 1 || name.name == board.story->workload;
+        return wanted.size() > 1 || story::isSame(name, board.story->workload);
     };
     if (std::stable_partition(all.begin(), all.end(), changes) == all.begin() &&
         !hasSnapshot(*board.story))
@@ -358,7 +358,7 @@ private:
         return y + 20;
     }
 
-    double addRecords(const std::vector<story::Named>& records, double y) {
+    double addRecords(const std::vector<story::WorkloadId>& records, double y) {
         constexpr double width = 98, height = 22, mostWaiting = 4;
         const std::size_t most = hasSnapshot(*board_.story) ? 3 : records.size() == 5 ? 5 : 4;
         const double middle = y + height / 2;
@@ -368,14 +368,14 @@ private:
                        .box.right() +
                    panelGap;
         const std::size_t named = std::min(most, records.size());
-        for (const story::Named& name : std::span(records).first(named)) {
+        for (const story::WorkloadId& name : std::span(records).first(named)) {
             const cluster::WorkloadPicture* record = story::podsOf(now_, name).workload;
             const cluster::WorkloadPicture* earlier =
                 before_ ? story::podsOf(*before_, name).workload : nullptr;
             const bool changed =
                 before_ ? (record ? record->wanted : -1) != (earlier ? earlier->wanted : -1) ||
                               (record && earlier && record->image != earlier->image)
-                        : panel_.step && name.name == board_.story->workload &&
+                        : panel_.step && story::isSame(name, board_.story->workload) &&
                               board_.story->goal != story::Goal::Restore;
             const std::string words = shortened(name.name, figureBold, width - 48) +
                                       (record ? " ×" + std::to_string(record->wanted) : "");

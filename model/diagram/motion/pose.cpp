@@ -3,7 +3,7 @@
 #include "base/strings.h"
 #include "diagram/motion/tokens.h"
 #include "diagram/visits/visit_rates.h"
-#include "story/obstacles.h"
+#include "story/workload_pods.h"
 #include "trace/beat_object.h"
 
 #include <algorithm>

@@ -149,7 +149,7 @@ private Q_SLOTS:
 
     void plusAndMinusChangeTheDesiredNumber() {
         open("en");
-        const story::Named card = firstCard().workload;
+        const story::WorkloadId card = firstCard().workload;
         const auto wanted = [&] {
             return stage_.picture().workload({"Deployment", card.ns, card.name})->wanted;
         };

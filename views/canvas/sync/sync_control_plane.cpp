@@ -62,7 +62,7 @@ void syncControlPlane(SceneSync& sync, const diagram::ControlPlaneLayout& plane)
         sync.single<ArrowLabelItem>("arrow's label", scene.layout().bounds);
     }
     for (const diagram::RecordCard& card : plane.records.cards) {
-        const auto& [ns, name] = card.workload;
+        const std::string &ns = card.workload.ns, &name = card.workload.name;
         sync.keep<RecordItem>(QStringLiteral("record:%1/%2/%3")
                                   .arg(toQString(card.kind), toQString(ns), toQString(name)),
                               card.kind.empty() ? Part{} : objectPart(card.kind, ns, name))

@@ -2,6 +2,7 @@
 
 #include "base/strings.h"
 #include "diagram/layout/word_width.h"
+#include "story/workload_pods.h"
 
 #include <algorithm>
 #include <numeric>
@@ -12,9 +13,9 @@ StoryParts partsOf(const story::Story* story) {
     StoryParts out;
     if (!story) return out;
     const story::Named& pod = story->followed.empty() ? story->lost : story->followed;
-    if (!pod.empty()) out.workloads.push_back({pod.ns, story->workload});
+    if (!pod.empty()) out.workloads.push_back(story->workload);
     if (story->action->get(cluster::field::isRequest) && story->goal != story::Goal::Drain)
-        for (const story::Named& each : story->workloads)
+        for (const story::WorkloadId& each : story->workloads)
             if (out.workloads.size() < mostRecordCards && !base::isAmong(each, out.workloads))
                 out.workloads.push_back(each);
     if (story->goal == story::Goal::Shrink) out.deleted = out.workloads;
@@ -29,27 +30,29 @@ std::vector<RecordCard>
 recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
               const std::function<int(const std::string&, const std::string&)>& hueOf) {
     std::vector<RecordCard> cards;
-    const auto add = [&](const story::Named& name, bool withoutRecord) {
-        if (cards.size() == mostRecordCards || base::findBy(cards, &RecordCard::workload, name))
-            return;
+    const auto add = [&](const story::WorkloadId& name, bool withoutRecord) {
+        const auto isIts = [&](const RecordCard& card) {
+            return story::isSame(card.workload, name);
+        };
+        if (cards.size() == mostRecordCards || std::ranges::any_of(cards, isIts)) return;
         const auto known = std::ranges::find_if(picture.workloads, [&](const auto& each) {
-            return each.name == name.name && each.ns == name.ns;
+            return each.name == name.name && story::isSame(story::idOf(each), name);
         });
         if (known != picture.workloads.end())
-            cards.push_back({name, known->kindName()});
+            cards.push_back({story::idOf(*known), known->kindName()});
         else if (withoutRecord)
             cards.push_back({name});
     };
-    for (const story::Named& name : told.workloads) add(name, false);
-    for (const story::Named& name : told.deleted) add(name, true);
+    for (const story::WorkloadId& name : told.workloads) add(name, false);
+    for (const story::WorkloadId& name : told.deleted) add(name, true);
     for (std::size_t i = picture.pods.size(); i > 0 && picture.pods[i - 1].onlyRunning; --i)
-        add({picture.pods[i - 1].ns, picture.pods[i - 1].workload}, true);
+        add(story::workloadOf(picture.pods[i - 1]), true);
     for (std::size_t i = 0; i < picture.workloads.size() && cards.size() < mostRecordCards; ++i)
-        add({picture.workloads[i].ns, picture.workloads[i].name}, false);
+        add(story::idOf(picture.workloads[i]), false);
     for (std::size_t i = 0; i < cards.size(); ++i) cards[i].rank = i;
     std::ranges::sort(cards, {}, [&](const RecordCard& card) {
-        const story::Named& name = card.workload;
-        return std::tuple(hueOf ? hueOf(name.ns, name.name) : 0, name.name, name.ns);
+        const story::WorkloadId& name = card.workload;
+        return std::tuple(hueOf ? hueOf(name.ns, name.name) : 0, name.name, name.ns, name.kind);
     });
     return cards;
 }

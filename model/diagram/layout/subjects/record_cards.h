@@ -14,8 +14,8 @@ inline constexpr std::size_t mostRecordCards = 6;
 
 // What a story needs to be drawn.
 struct StoryParts {
-    std::vector<story::Named> workloads = {};
-    std::vector<story::Named> deleted = {}; // Each keeps its place, without a record.
+    std::vector<story::WorkloadId> workloads = {};
+    std::vector<story::WorkloadId> deleted = {}; // Each keeps its place, without a record.
     std::uint32_t snapshot = 0;
 
     friend bool operator==(const StoryParts&, const StoryParts&) = default;
@@ -23,7 +23,7 @@ struct StoryParts {
 StoryParts partsOf(const story::Story* story);
 
 struct RecordCard {
-    story::Named workload;
+    story::WorkloadId workload;
     std::string kind = {}; // It is empty when there is no record.
     std::size_t rank = 0;  // Where there is no room for all, the highest go.
     Box box = {};

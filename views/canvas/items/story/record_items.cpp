@@ -1,6 +1,6 @@
 #include "views/canvas/items/story/record_items.h"
 
-#include "story/shortages.h"
+#include "story/workload_pods.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
@@ -88,10 +88,12 @@ QString RecordItem::spoken() const {
 bool RecordItem::isTold() const {
     const story::Step* step = canvas().frame().step.get();
     if (!step) return false;
-    const story::Place own{.kind = story::Place::Kind::Record, .workload = card_.workload};
-    return std::ranges::count(step->subjects, own) > 0 ||
+    const auto isOwn = [&](const story::Place& place) {
+        return story::isSame(place.workload, card_.workload);
+    };
+    return std::ranges::any_of(step->subjects, isOwn) ||
            std::ranges::any_of(step->ways,
-                               [&](const story::Way& way) { return way.back() == own; });
+                               [&](const story::Way& way) { return isOwn(way.back()); });
 }
 
 bool RecordItem::inFocus() const {

@@ -1,4 +1,4 @@
-#include "story/remedies.h"
+#include "story/wording/remedies.h"
 
 #include "base/strings.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "picture/words/workload_trouble.h"
-#include "story/shortages.h"
+#include "story/workload_pods.h"
 
 namespace maqueta::story {
 

@@ -1,7 +1,8 @@
-// Which workloads lack pods, as a picture shows it, and why.
+// Counts the pods of workloads and of machines in a picture.
 #pragma once
 
-#include "story/obstacles.h"
+#include "picture/picture.h"
+#include "story/story.h"
 
 namespace maqueta::story {
 
@@ -18,19 +19,16 @@ struct Pods {
 
     bool lacks() const { return workload && workload->lasts() && serving < workload->wanted; }
 };
-Pods podsOf(const cluster::Picture& now, const Named& workload);
-// "web runs 3 of 5 pods.", or that the cluster counts fewer than run.
-base::Sentence shortageOf(const Pods& pods);
+
+WorkloadId idOf(const cluster::WorkloadPicture& workload);
+WorkloadId workloadOf(const cluster::PodPicture& pod);
+Pods podsOf(const cluster::Picture& now, const WorkloadId& workload);
+// Without those that every node has, and those that end.
+int podsOn(const cluster::Picture& now, const cluster::MachinePicture& machine);
 // Counts the pods of all workloads that run and are Ready.
 int servingPods(const cluster::Picture& now);
 // The first workload that lacks pods.
-std::optional<Named> firstLacking(const cluster::Picture& now);
+std::optional<WorkloadId> firstLacking(const cluster::Picture& now);
 bool hasWaitingPod(const cluster::Picture& now, const Pods& pods); // for a node
-// "Not over yet: 3 of 4 web pods are Ready."
-Conclusion stillReconciling(const Pods& pods);
-// Why the workload lacks pods, and what helps. `says` is left to the caller unless it is open.
-Conclusion lackOf(const cluster::Picture& now, const Pods& pods);
-// The same for the first of these workloads that lacks pods, with `says`.
-Obstacle lackAmong(const cluster::Picture& now, const std::vector<Named>& workloads);
 
 } // namespace maqueta::story

@@ -1,0 +1,167 @@
+#include "story/judging/cluster_checks.h"
+
+#include "picture/pod_table.h"
+#include "story/judging/visit_checks.h"
+#include "story/workload_pods.h"
+
+#include <algorithm>
+
+namespace maqueta::story {
+namespace {
+
+using cluster::MachinePicture;
+using cluster::Picture;
+using cluster::PodLook;
+using cluster::ProcessKind;
+
+using cluster::Heartbeats;
+
+// For how long it tolerates a node that is out of reach. Nothing: for ever.
+std::optional<std::int64_t> patienceOf(const cluster::PodPicture& pod) {
+    if (pod.tolerations)
+        for (const cluster::TolerationPicture& each : *pod.tolerations)
+            if (each.tolerates("node.kubernetes.io/unreachable:NoExecute")) return each.seconds;
+    return 0;
+}
+
+Obstacle vacancyOf(const Picture& now, ProcessKind kind, sim::Time changed) {
+    const bool schedules = kind == ProcessKind::Scheduler;
+    const cluster::LeaseHealth& lease =
+        schedules ? now.health.scheduler : now.health.controllerManager;
+    if (lease.atWork) return {};
+
+    const sim::Duration length =
+        schedules ? now.timeouts.schedulerLease : now.timeouts.controllerManagerLease;
+    if (lease.hasStandby && now.now - std::max(changed, lease.renewed) < length * 4)
+        return Verdict{.finding = Finding::LeaseRunsOut, .process = kind, .span = length};
+    return Verdict{schedules ? Finding::NoScheduler : Finding::NoControllerManager};
+}
+
+bool hasLostAllWorkers(const Picture& now) {
+    const auto isWorker = [](const MachinePicture& machine) {
+        return machine.exists && machine.spec.servesPods();
+    };
+    const auto runs = [&](const MachinePicture& machine) {
+        return isWorker(machine) && machine.on;
+    };
+    return std::ranges::any_of(now.machines, isWorker) && std::ranges::none_of(now.machines, runs);
+}
+
+bool isSilentButReady(const Picture& now, const MachinePicture& node) {
+    if (!node.ready || node.health.heartbeats == Heartbeats::Arrive) return false;
+    return node.exists ? node.spec.servesPods() : podsOn(now, node) > 0;
+}
+
+} // namespace
+
+bool hasSettled(const Picture& now, sim::Time changed) {
+    constexpr sim::Duration longestRecovery = sim::seconds(60);
+    return now.now - changed > longestRecovery;
+}
+
+Obstacle storeObstacle(const Picture& now, sim::Time changed) {
+    using cluster::Writes;
+    const cluster::Health& health = now.health;
+    const Verdict noWrite{.finding = Finding::NoWrite, .span = now.now - health.lastWrite};
+    const bool isOverdue = hasSettled(now, std::max(changed, health.lastWrite));
+
+    switch (health.writes) {
+    case Writes::Restoring: return Verdict{Finding::Restoring};
+    case Writes::Split: return Verdict{Finding::Split};
+    case Writes::NoMajority:
+        return Verdict{.finding =
+                           health.membersInTouch == 0 ? Finding::NoMember : Finding::NoMajority,
+                       .count = std::int64_t(health.membersInTouch)};
+    case Writes::Full: return Verdict{Finding::StoreFull};
+    case Writes::NoServer: return Verdict{Finding::NoServer};
+    case Writes::NoBalancer: return Verdict{Finding::NoBalancer};
+    case Writes::BalancerCutOff: return Verdict{Finding::BalancerCutOff};
+    case Writes::NoLeader: return isOverdue ? noWrite : Verdict{Finding::Electing};
+    case Writes::Unconfirmed: return isOverdue ? noWrite : Verdict{Finding::AwaitsHeartbeat};
+    case Writes::OnlyLocal:
+        return Verdict{hasSettled(now, changed) ? Finding::NobodyHeard : Finding::AwaitsHeartbeat};
+    case Writes::Confirmed: break;
+    }
+    return {};
+}
+
+Obstacle controlPlaneObstacle(const Story& story, const Picture& now) {
+    constexpr sim::Duration longestRestore = sim::seconds(15);
+    const sim::Time changed = story.meanwhile.machinesChanged;
+    if (now.restoring && now.now - changed > longestRestore &&
+        now.health.membersInTouch < now.etcdQuorum)
+        return Verdict{Finding::RestoreStuck};
+
+    if (Obstacle store = storeObstacle(now, changed)) return store;
+    if (Obstacle vacant = vacancyOf(now, ProcessKind::ControllerManager, changed)) return vacant;
+    return vacancyOf(now, ProcessKind::Scheduler, changed);
+}
+
+Obstacle evictionOf(const Picture& now, const cluster::PodPicture& pod) {
+    const MachinePicture* node = now.machineAt(pod.machine);
+    const bool lostItsNode = node && !node->registered && !node->on;
+    if ((pod.look != PodLook::Unknown && !lostItsNode) || pod.onlyRunning) return {};
+    if (!node || lostItsNode) return Verdict{Finding::PodsOfLostNode};
+
+    const auto patience = patienceOf(pod);
+    if (!patience || node->health.heartbeats == Heartbeats::Arrive) return {};
+    return Verdict{.finding = node->health.evictionsHeld ? Finding::EvictionsHeld
+                                                         : Finding::AwaitsEviction,
+                   .machine = node->spec.name,
+                   .span = sim::seconds(*patience)};
+}
+
+Obstacle workerObstacle(const Picture& now, const NodeFilter& counts) {
+    const auto concerns = [&](const MachinePicture* node) {
+        return !counts || !node || counts(*node);
+    };
+    if (hasLostAllWorkers(now) && !now.workloads.empty()) return Verdict{Finding::NoWorker};
+
+    for (const MachinePicture& node : now.machines)
+        if (isSilentButReady(now, node) && concerns(&node))
+            return Verdict{.finding = Finding::NodeSilent,
+                           .machine = node.spec.name,
+                           .span = now.timeouts.nodeGrace};
+
+    Obstacle held;
+    const auto table = cluster::podTableOf(now);
+    for (const std::uint32_t index : table->unwell()) {
+        Obstacle eviction = evictionOf(now, now.pods[index]);
+        if (!eviction || !concerns(now.machineAt(now.pods[index].machine))) continue;
+        if (!eviction->isBlocked()) return eviction;
+        held = std::move(eviction);
+    }
+    return held;
+}
+
+Obstacle startingNode(const Picture& now) {
+    // A machine whose Node was deleted does not register again, so nobody waits for it.
+    const bool clusterStarts = std::ranges::none_of(now.machines, &MachinePicture::ready);
+    for (const MachinePicture& node : now.machines) {
+        const bool isExpected =
+            node.health.heartbeats == Heartbeats::Arrive ||
+            (node.health.heartbeats == Heartbeats::Missing && now.faults.empty());
+        if (!node.ready && isExpected && (node.registered || clusterStarts))
+            return Verdict{.finding = Finding::NodeStarts, .machine = node.spec.name};
+    }
+    return {};
+}
+
+Verdict proofThatClusterWorks(const Story& story, const Picture& now) {
+    // An answer that was on its way proves nothing.
+    const sim::Time since = story.action->at + sim::milliseconds(100);
+    const cluster::Health& health = now.health;
+    const auto isAwaited = [&](const MachinePicture& node) {
+        return node.ready && node.health.heartbeats == Heartbeats::Arrive &&
+               node.health.heard.value_or(since) <= since;
+    };
+
+    const bool leasesRenewed =
+        std::min(health.scheduler.renewed, health.controllerManager.renewed) > since;
+    if (!leasesRenewed || std::ranges::any_of(now.machines, isAwaited))
+        return {Finding::AwaitsHeartbeat};
+    if (health.kubectlCutOff) return {Finding::KubectlCutOff};
+    return {failingVisits(now) ? Finding::VisitsFail : Finding::Done};
+}
+
+} // namespace maqueta::story

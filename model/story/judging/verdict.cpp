@@ -1,0 +1,82 @@
+#include "story/judging/verdict.h"
+
+#include "story/judging/cluster_checks.h"
+#include "story/judging/machine_goals.h"
+#include "story/judging/request_goals.h"
+#include "story/judging/shortages.h"
+#include "story/judging/visit_checks.h"
+#include "story/judging/workload_goals.h"
+
+namespace maqueta::story {
+namespace {
+
+using cluster::Picture;
+namespace field = cluster::field;
+
+Verdict judgeFollowing(const Story& story) {
+    if (!story.answer) return {};
+    return {story.answer->get(field::ok) ? Finding::Done : Finding::RequestLost};
+}
+
+Verdict judgeGoal(const Story& story, const Picture& now) {
+    switch (story.goal) {
+    case Goal::Request: return judgeRequest(story, now);
+    case Goal::Deploy:
+    case Goal::Update:
+    case Goal::Shrink:
+    case Goal::Replace:
+    case Goal::Program: return judgeWorkloads(story, now);
+    case Goal::Load:
+        return story.workloads.empty() ? judgeVisitors(story, now) : judgeWorkloads(story, now);
+    case Goal::Drain: return judgeDrain(story, now);
+    case Goal::Resize: return judgeResize(story, now);
+    case Goal::Grow: return judgeNewMachine(story, now);
+    case Goal::Fault: return judgeFault(story, now);
+    case Goal::Repair:
+    case Goal::Maintenance: return judgeRepair(story, now);
+    case Goal::Snapshot: return judgeSnapshot(story, now);
+    case Goal::Restore: return judgeRestore(story, now);
+    case Goal::Follow: return judgeFollowing(story);
+    case Goal::Other: break;
+    }
+    return verdictOf(now);
+}
+
+} // namespace
+
+Outcome Verdict::outcome() const {
+    if (finding < Finding::Done) return Outcome::Open;
+    if (finding == Finding::Done) return Outcome::Met;
+    if (finding < Finding::Refused) return Outcome::Partly;
+    return finding < Finding::Superseded ? Outcome::Failed : Outcome::Ended;
+}
+
+Verdict verdictOf(const Story& story, const Picture& now) {
+    if (story.superseded) return {Finding::Superseded};
+    if (story.action->get(field::isRequest)) {
+        // A drain is answered only when all is over.
+        if (!story.answer && story.goal != Goal::Drain) return {Finding::Unanswered};
+        if (story.answer && !story.answer->get(field::ok))
+            return {story.steps.empty() ? Finding::Refused : Finding::PartlyRefused};
+    }
+
+    // Until the controllers have reacted to a step, the picture may look finished, or stuck.
+    constexpr sim::Duration reaction = sim::seconds(1);
+    const sim::Time last = story.steps.empty() ? story.action->at : story.steps.back()->beat->at;
+    const bool isTooEarly = story.goal != Goal::Follow && now.now - last < reaction;
+
+    Verdict verdict = judgeGoal(story, now);
+    if (isTooEarly && (verdict.isBlocked() || verdict.finding == Finding::Done)) return {};
+    return verdict;
+}
+
+Verdict verdictOf(const Picture& now) {
+    if (Obstacle store = storeObstacle(now, {})) return *store;
+    if (Obstacle worker = workerObstacle(now)) return *worker;
+    if (Obstacle shortage = anyShortage(now)) return *shortage;
+    if (!now.faults.empty()) return {Finding::FaultLeft};
+    if (Obstacle node = startingNode(now)) return *node;
+    return {failingVisits(now) ? Finding::VisitsFail : Finding::Done};
+}
+
+} // namespace maqueta::story

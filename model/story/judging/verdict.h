@@ -1,0 +1,116 @@
+// Judges an action's goal on the picture of one moment. A verdict has no words (../wording).
+//
+// A goal is met only on evidence: containers that run, or writes and heartbeats that were confirmed
+// after the action. Where neither evidence nor an obstacle is found, the verdict is "not yet".
+#pragma once
+
+#include "picture/picture.h"
+#include "story/story.h"
+
+namespace maqueta::story {
+
+// The order of the groups is that of Outcome.
+enum class Finding : std::uint8_t {
+    // Not yet.
+    NoEvidence,
+    Unanswered,
+    Restoring,
+    Electing,
+    LeaseRunsOut,
+    AwaitsHeartbeat,
+    AwaitsVisits,
+    NodeSilent,
+    NodeStarts,
+    AwaitsEviction,
+    PodsOfLostNode,
+    ProcessRestarts,
+    Joining,
+    Leaving,
+    Reconciling,
+    Updating,
+    PodsEnd,
+    PodStillRuns,
+    OrphanRuns,
+    JobWorks,
+    JobRetries,
+    Draining,
+    Deleting,
+    // Met.
+    Done,
+    // Blocked in part.
+    KubectlCutOff,
+    VisitsFail,
+    FaultLeft,
+    EvictionsHeld,
+    NotReplaced,
+    OrphanUnheard,
+    Shortage,
+    OrdinalStuck,
+    KeepsOldPods,
+    RolloutPaused,
+    Restarted,
+    Autoscaled,
+    HangUnnoticed,
+    SuitsNoNode,
+    EndUnconfirmed,
+    EvictedUnconfirmed,
+    BudgetHolds,
+    PodsStay,
+    PodTerminating,
+    FinalizerHolds,
+    ServiceEmpty,
+    ServiceLoses,
+    ResizeDeferred,
+    ResizeUnconfirmed,
+    PartlyRefused,
+    // Blocked.
+    Refused,
+    RestoreStuck,
+    Split,
+    NoMember,
+    NoMajority,
+    StoreFull,
+    NoServer,
+    NoBalancer,
+    BalancerCutOff,
+    NoWrite,
+    NobodyHeard,
+    NoScheduler,
+    NoControllerManager,
+    NoWorker,
+    CannotJoin,
+    NoPodRuns,
+    UpdateStuck,
+    PodFails,
+    JobFails,
+    ResizeInfeasible,
+    ResizedPodFails,
+    NoVisitAnswered,
+    RequestLost,
+    // Ended.
+    Superseded,
+    Repaired
+};
+
+// Each finding fills only the members that it is about.
+struct Verdict {
+    Finding finding = Finding::NoEvidence;
+    WorkloadId workload = {};
+    std::string machine = {};
+    std::string object = {}; // The name of a pod, a Service or a budget.
+    cluster::ProcessKind process = {};
+    std::int64_t count = 0;
+    sim::Duration span = {};
+
+    Outcome outcome() const;
+    bool isBlocked() const { return outcome() == Outcome::Partly || outcome() == Outcome::Failed; }
+};
+// What keeps a goal from being met, if anything.
+using Obstacle = std::optional<Verdict>;
+
+// `story` is as the teller had it at the picture's moment.
+Verdict verdictOf(const Story& story, const cluster::Picture& now);
+// Of the whole cluster, whatever was asked of it.
+Verdict verdictOf(const cluster::Picture& now);
+
+} // namespace maqueta::story

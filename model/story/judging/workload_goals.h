@@ -1,0 +1,12 @@
+// The goals that are about pods. Their evidence is containers that run.
+#pragma once
+
+#include "story/judging/verdict.h"
+
+namespace maqueta::story {
+
+// False where the picture leaves some of the story's workloads out.
+bool showsWorkloads(const Story& story, const cluster::Picture& now);
+Verdict judgeWorkloads(const Story& story, const cluster::Picture& now);
+
+} // namespace maqueta::story

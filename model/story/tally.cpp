@@ -1,0 +1,110 @@
+#include "story/tally.h"
+
+#include "story/goals.h"
+#include "story/plot_conditions.h"
+#include "story/words.h"
+
+namespace maqueta::story {
+namespace {
+
+using cluster::Beat;
+using cluster::BeatKind;
+namespace field = cluster::field;
+
+void countDeletion(Story& story, const Beat& beat) {
+    // Without a grace period the record goes at once, and is counted then.
+    if (beat.get(field::grace) == 0 &&
+        (conditions::isCollected(beat) || conditions::byPerson(beat)))
+        return;
+
+    Tally& tally = story.tally;
+    ++tally.deleted;
+    tally.lastPodDeleted = beat.at;
+    if (beat.get(field::owner).empty())
+        tally.ownerless = namedIn(beat.object);
+    else
+        ++tally.owned;
+
+    addWorkload(tally.touched, workloadOfPod(beat));
+    if (!Goals(ofWorkloads, Goal::Load).has(story.goal))
+        addWorkload(story.workloads, workloadOfPod(beat));
+}
+
+} // namespace
+
+bool matters(const Beat& beat) {
+    using enum BeatKind;
+    return !base::isAmong(beat.kind,
+                          std::array{NodesFiltered, NodesScored, PodHeard, SandboxStarted,
+                                     ImagePulling, ImagePulled, EvictionPlanned, BackOff});
+}
+
+void count(Story& story, const Beat& beat) {
+    Tally& tally = story.tally;
+    const auto first = [&](std::optional<sim::Time>& time) { time = time.value_or(beat.at); };
+    switch (beat.kind) {
+    case BeatKind::PodCreated:
+        ++tally.created;
+        addWorkload(tally.touched, workloadOfPod(beat));
+        break;
+    case BeatKind::PodEnded:
+        tally.lastPodEnded = beat.at;
+        if (conditions::isCollected(beat) || conditions::byPerson(beat)) countDeletion(story, beat);
+        break;
+    case BeatKind::PodDeleted: countDeletion(story, beat); break;
+    case BeatKind::ContainerStarted:
+        if (beat.get(field::restarts) == 0) break;
+        ++tally.restarted;
+        tally.lastRestart = beat.at;
+        break;
+    case BeatKind::NodeRegistered:
+        if (!beat.get(field::existed)) tally.registered = cluster::objectName(beat);
+        break;
+    case BeatKind::ObjectDeleted:
+        tally.targetGone =
+            tally.targetGone || (story.answer && story.answer->get(field::target) == beat.object);
+        break;
+    case BeatKind::PodScheduled: ++tally.scheduled; break;
+    case BeatKind::PodPreempted: ++tally.preempted; break;
+    case BeatKind::PodReady: tally.lastPodReady = beat.at; break;
+    case BeatKind::OrphanEnded: addWorkload(tally.orphans, workloadOfPod(beat)); break;
+    case BeatKind::RolloutProgress:
+        for (const auto available : {beat.get(field::from), beat.get(field::available)})
+            if (available)
+                tally.leastAvailable =
+                    std::min(*available, tally.leastAvailable.value_or(*available));
+        break;
+    case BeatKind::LeaderElected:
+        ++tally.elections;
+        first(tally.leader);
+        break;
+    case BeatKind::LeaseTaken:
+        first(beat.part == "kube-scheduler" ? tally.scheduler : tally.controllerManager);
+        break;
+    case BeatKind::ProcessStarted:
+        if (story.effect && story.effect->get(field::process) == beat.part)
+            first(tally.processBack);
+        break;
+    default: break;
+    }
+}
+
+Meanwhile meanwhileAfter(const Beat& beat, Meanwhile before) {
+    using enum BeatKind;
+    const bool losesWorker = base::isAmong(beat.kind, std::array{PowerLost, MachineRemoved}) &&
+                             beat.get(field::role) == "worker";
+    if (losesWorker ||
+        base::isAmong(beat.kind, std::array{PodStopping, ContainerEnded, OrphanEnded}))
+        before.podsStopped = true;
+
+    // Not ProcessCrashed: a crash loop would renew the time for ever.
+    constexpr std::array changes{PowerLost,      PowerBack,     CablePulled,   CablePlugged,
+                                 NetworkCut,     NetworkHealed, FaultInjected, FaultHealed,
+                                 RestoreStarted, RestoreDone};
+    if (base::isAmong(beat.kind, changes) ||
+        (beat.kind == Acted && effectOf(beat) == cluster::ActEffect::Repairs))
+        before.machinesChanged = beat.at;
+    return before;
+}
+
+} // namespace maqueta::story

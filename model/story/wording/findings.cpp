@@ -1,0 +1,347 @@
+#include "story/wording/findings.h"
+
+#include "base/check.h"
+#include "base/strings.h"
+#include "picture/pod_table.h"
+#include "picture/words/workload_trouble.h"
+#include "story/judging/shortages.h"
+#include "story/wording/remedies.h"
+#include "story/words.h"
+
+#include <algorithm>
+
+namespace maqueta::story {
+namespace {
+
+using base::Sentence;
+using cluster::Picture;
+
+Sentence podsRunOn(const Picture& now) {
+    const auto running =
+        std::ranges::count(cluster::podTableOf(now)->rows(), true, &cluster::PodRow::running);
+    if (running == 0) return {};
+    return {MAQUETA_TEXT("Story", "{n} {n|pod keeps|pods keep} running."), {number("n", running)}};
+}
+
+Sentence shortageOf(const Pods& pods) {
+    return {pods.unheard
+                ? MAQUETA_TEXT(
+                      "Story",
+                      "The cluster counts {n} of {all} {name} pods, though {run} {run|runs|run}.")
+            : pods.unready
+                ? MAQUETA_TEXT("Story", "{n} of {all} {name} {all|pod|pods} {n|is|are} Ready.")
+                : MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
+            {{"name", pods.workload->name},
+             number("n", pods.serving),
+             number("all", pods.workload->wanted),
+             number("run", pods.running)}};
+}
+
+Sentence obstacleIs(const cluster::Trouble& trouble) {
+    return {MAQUETA_TEXT("Story", "The obstacle: {why}."), {}, {{"why", trouble.plain}}};
+}
+
+// Why the workload lacks pods, and what helps.
+Sentence whyHeldUp(const Picture& now, const Pods& pods) {
+    if (!pods.workload) return obstacleIs(troubleAmong(now, pods.all, true));
+    const cluster::Trouble trouble = troubleOf(now, pods);
+    if (!pods.workload->lasts()) return obstacleIs(trouble);
+
+    switch (holdupOf(now, pods)) {
+    case Holdup::Ordinal: return whyNotReplaced(*pods.ending, *now.machineAt(pods.ending->machine));
+    case Holdup::SilentNode:
+        return {MAQUETA_TEXT("Story", "It waits for {node} to confirm the end of a pod. Bring it "
+                                      "back, or delete its Node."),
+                {{"node", now.machineAt(pods.ending->machine)->spec.name}}};
+    case Holdup::Paused: return {MAQUETA_TEXT("Story", "Its rollout is paused. Resume it.")};
+    case Holdup::Trouble: return obstacleIs(trouble) + remedyFor(now, pods, trouble);
+    case Holdup::None: break;
+    }
+
+    const bool goesInOrder =
+        cluster::hasOrdinals(pods.workload->kind) && std::ssize(pods.all) < pods.workload->wanted;
+    return {
+        goesInOrder
+            ? MAQUETA_TEXT(
+                  "Story",
+                  "By default a StatefulSet creates each pod only when the one before it is Ready.")
+            : MAQUETA_TEXT("Story", "The cluster is still reconciling it with the desired state.")};
+}
+
+// {name}, {machine} or {node}, {process}, {n} and {span} are the verdict's members. {all} is the
+// number of pods that its workload wants, or else of etcd's members. {holdup}, {shortage} and
+// {fault} are whole sentences.
+struct FindingWords {
+    Finding finding;
+    const char* brief;
+    const char* says = "";
+    const char* why = "";
+};
+
+constexpr const char* underWay = MAQUETA_TEXT("Story", "Under way");
+constexpr const char* nothingChanges = MAQUETA_TEXT("Story", "Nothing can change");
+constexpr const char* someRun = MAQUETA_TEXT("Story", "{n} of {all} {n|runs|run}");
+constexpr const char* stillTerminating = MAQUETA_TEXT("Story", "Still terminating");
+constexpr const char* oldSize = MAQUETA_TEXT("Story", "It keeps its size");
+constexpr const char* untilMajority =
+    MAQUETA_TEXT("Story", "No pod is replaced until a majority of etcd is back.");
+constexpr const char* needsThatWay =
+    MAQUETA_TEXT("Story", "kubectl and every kubelet depend on that way. Repair the fault.");
+constexpr const char* keepsOldSize = MAQUETA_TEXT("Story", "The pod keeps its old size.");
+constexpr const char* recordAndStatus =
+    MAQUETA_TEXT("Story", "Its record says what you ask for. Its status says what it has.");
+
+constexpr FindingWords findingWords[] = {
+    {Finding::NoEvidence, underWay},
+    {Finding::Unanswered, MAQUETA_TEXT("Story", "No answer yet")},
+    {Finding::Restoring, MAQUETA_TEXT("Story", "Restoring"),
+     MAQUETA_TEXT("Story", "Not over yet: the restore is under way."),
+     MAQUETA_TEXT("Story",
+                  "etcd and the API servers stop, and then start again with the old records.")},
+    {Finding::Electing, MAQUETA_TEXT("Story", "etcd has no leader"),
+     MAQUETA_TEXT("Story", "Not over yet: etcd has no leader."),
+     MAQUETA_TEXT(
+         "Story",
+         "Its members wait for their election timeout. Until they vote, no record can change.")},
+    {Finding::LeaseRunsOut, MAQUETA_TEXT("Story", "A Lease runs out"),
+     MAQUETA_TEXT("Story", "Not over yet: no {process} is at work."),
+     MAQUETA_TEXT(
+         "Story",
+         "Its Lease runs out {span} after the last renewal. Only then may another one take it.")},
+    {Finding::AwaitsHeartbeat, MAQUETA_TEXT("Story", "Waiting for heartbeats"),
+     MAQUETA_TEXT("Story", "Not over yet: some heartbeats have not been stored since."),
+     MAQUETA_TEXT("Story", "Only a write that etcd confirms shows that a part works.")},
+    {Finding::AwaitsVisits, MAQUETA_TEXT("Story", "Waiting for visits")},
+    {Finding::NodeSilent, MAQUETA_TEXT("Story", "Silent, but still Ready"),
+     MAQUETA_TEXT("Story", "Not over yet: {node} is silent, but still counts as Ready."),
+     MAQUETA_TEXT("Story",
+                  "The Controller Manager waits until it has missed the heartbeats for {span}.")},
+    {Finding::NodeStarts, MAQUETA_TEXT("Story", "Not Ready yet"),
+     MAQUETA_TEXT("Story", "Not over yet: {machine} is not Ready yet."),
+     MAQUETA_TEXT("Story", "Its kubelet has to report to the API server first.")},
+    {Finding::AwaitsEviction, MAQUETA_TEXT("Story", "Eviction after {span}"),
+     MAQUETA_TEXT("Story", "Not over yet: the pods of {node} wait to be evicted."),
+     MAQUETA_TEXT("Story", "They tolerate an unreachable node for {span}, in case it comes back.")},
+    {Finding::PodsOfLostNode, MAQUETA_TEXT("Story", "Old records are left"),
+     MAQUETA_TEXT("Story", "Not over yet: pods of a machine that is gone still have records."),
+     MAQUETA_TEXT(
+         "Story",
+         "The Controller Manager deletes them after a wait. Only then are they replaced.")},
+    {Finding::ProcessRestarts, MAQUETA_TEXT("Story", "Waiting for its restart"),
+     MAQUETA_TEXT("Story", "Not over yet: the {process} on {machine} waits for its restart.")},
+    {Finding::Joining, MAQUETA_TEXT("Story", "Joining"),
+     MAQUETA_TEXT("Story", "Not over yet: {machine} is joining.")},
+    {Finding::Leaving, MAQUETA_TEXT("Story", "Leaving etcd"),
+     MAQUETA_TEXT("Story", "Not over yet: the member of {machine} is leaving etcd.")},
+    {Finding::Reconciling, someRun,
+     MAQUETA_TEXT("Story", "Not over yet: {n} of {all} {name} {all|pod|pods} {n|is|are} Ready."),
+     "{holdup}"},
+    {Finding::Updating, MAQUETA_TEXT("Story", "{n} old {n|pod|pods} left"),
+     MAQUETA_TEXT("Story", "Not over yet: {name} still runs {n} old {n|pod|pods}."),
+     MAQUETA_TEXT("Story", "The cluster is still reconciling it with the desired state.")},
+    {Finding::PodsEnd, MAQUETA_TEXT("Story", "Still {n} {n|pod|pods}"),
+     MAQUETA_TEXT("Story", "Not over yet: {name} still has {n} {n|pod|pods}.")},
+    {Finding::PodStillRuns, stillTerminating,
+     MAQUETA_TEXT("Story", "Not over yet: a deleted pod of {name} still runs."),
+     MAQUETA_TEXT("Story", "Its kubelet has to stop it, and gives its program time to finish.")},
+    {Finding::OrphanRuns, MAQUETA_TEXT("Story", "A container is left"),
+     MAQUETA_TEXT("Story", "Not over yet: a container of {name} runs without a record."),
+     MAQUETA_TEXT("Story", "Its kubelet stops it once it has read the restored records.")},
+    {Finding::JobWorks, underWay,
+     MAQUETA_TEXT("Story", "Not over yet: the Job {name} is at work.")},
+    {Finding::JobRetries, MAQUETA_TEXT("Story", "It tries again"),
+     MAQUETA_TEXT("Story", "Not over yet: the Job {name} tries again."),
+     MAQUETA_TEXT("Story", "{n} of its pods {n|has|have} failed. It waits longer each time, and "
+                           "gives up beyond its backoffLimit.")},
+    {Finding::Draining, MAQUETA_TEXT("Story", "Evicting"),
+     MAQUETA_TEXT("Story", "Not over yet: {node} is being drained.")},
+    {Finding::Deleting, stillTerminating,
+     MAQUETA_TEXT("Story", "Not over yet: the Namespace is being emptied."),
+     MAQUETA_TEXT("Story", "Its record stays until no finalizer holds it.")},
+    {Finding::Done, MAQUETA_TEXT("Story", "Done")},
+    {Finding::KubectlCutOff, MAQUETA_TEXT("Story", "kubectl is cut off"), "",
+     MAQUETA_TEXT("Story",
+                  "But your kubectl is cut off from the API, so you can ask for nothing.")},
+    {Finding::VisitsFail, MAQUETA_TEXT("Story", "Some visits fail")},
+    {Finding::FaultLeft, MAQUETA_TEXT("Story", "A fault is left"), "", "{fault}"},
+    {Finding::EvictionsHeld, MAQUETA_TEXT("Story", "Evictions are held"),
+     MAQUETA_TEXT("Story", "The pods of {node} are not evicted: too many nodes are silent."),
+     MAQUETA_TEXT("Story", "The Controller Manager then suspects the network, and stops evicting. "
+                           "Repair the fault.")},
+    {Finding::NotReplaced, MAQUETA_TEXT("Story", "Pods are not replaced"),
+     MAQUETA_TEXT("Story", "The pods of {machine} were not replaced."),
+     MAQUETA_TEXT(
+         "Story",
+         "Only a pod that is evicted, and has an owner such as a Deployment, gets a replacement.")},
+    {Finding::OrphanUnheard, MAQUETA_TEXT("Story", "A container is left"),
+     MAQUETA_TEXT("Story", "The records are back, but a container of {name} runs without one."),
+     MAQUETA_TEXT("Story", "The kubelet of {node} is out of reach, so it has not read them.")},
+    {Finding::Shortage, MAQUETA_TEXT("Story", "Stuck: {name} has {n} of {all}"), "{shortage}",
+     "{holdup}"},
+    {Finding::OrdinalStuck, MAQUETA_TEXT("Story", "Stuck at {pod}"),
+     MAQUETA_TEXT("Story", "{name} removes no pod while {pod} is not Ready."), "{holdup}"},
+    {Finding::KeepsOldPods, MAQUETA_TEXT("Story", "{n} old {n|pod|pods} left"),
+     MAQUETA_TEXT("Story", "{name} keeps {n} old {n|pod|pods}."),
+     MAQUETA_TEXT("Story",
+                  "Look at its updateStrategy: OnDelete and a partition leave old pods alone.")},
+    {Finding::RolloutPaused, MAQUETA_TEXT("Story", "The rollout is paused"),
+     MAQUETA_TEXT("Story", "{name} is not updated: its rollout is paused."),
+     MAQUETA_TEXT("Story", "Its pods keep their version. Resume the rollout.")},
+    {Finding::Restarted, MAQUETA_TEXT("Story", "{n} {n|restart|restarts}"),
+     MAQUETA_TEXT("Story", "{name} runs for now, but has been restarted {n} {n|time|times}.")},
+    {Finding::Autoscaled, MAQUETA_TEXT("Story", "The autoscaler decides"), "",
+     MAQUETA_TEXT("Story", "You asked for {n}, but its autoscaler decides that number.")},
+    {Finding::HangUnnoticed, MAQUETA_TEXT("Story", "Not noticed"),
+     MAQUETA_TEXT("Story", "Kubernetes has not noticed: {name} counts {n} of {all} as Ready."),
+     MAQUETA_TEXT("Story", "It learns of a program that hangs only when a probe fails.")},
+    {Finding::SuitsNoNode, MAQUETA_TEXT("Story", "No node fits"),
+     MAQUETA_TEXT("Story", "{name} runs nowhere: no node suits it."),
+     MAQUETA_TEXT(
+         "Story",
+         "Compare its nodeSelector, affinity and tolerations with the nodes' labels and taints.")},
+    {Finding::EndUnconfirmed, stillTerminating,
+     MAQUETA_TEXT("Story", "{name} is still terminating."),
+     MAQUETA_TEXT("Story", "{node} is out of reach, and cannot confirm that its pod has stopped.")},
+    {Finding::EvictedUnconfirmed, stillTerminating,
+     MAQUETA_TEXT("Story", "The evicted pods of {node} are still terminating."),
+     MAQUETA_TEXT("Story", "It is out of reach, and cannot confirm that they have stopped. Bring "
+                           "it back, or delete its Node.")},
+    {Finding::BudgetHolds, MAQUETA_TEXT("Story", "A budget holds a pod"),
+     MAQUETA_TEXT("Story", "{n} {n|pod stays|pods stay} on {node}."),
+     MAQUETA_TEXT(
+         "Story",
+         "The PodDisruptionBudget {budget} allows no loss. Run more pods, or loosen the budget.")},
+    {Finding::PodsStay, MAQUETA_TEXT("Story", "Still {n} {n|pod|pods}"),
+     MAQUETA_TEXT("Story", "{n} {n|pod stays|pods stay} on {node}."),
+     MAQUETA_TEXT("Story", "A drain evicts only the pods that it has chosen at its start.")},
+    {Finding::PodTerminating, stillTerminating,
+     MAQUETA_TEXT("Story", "The pod is still terminating.")},
+    {Finding::FinalizerHolds, stillTerminating},
+    {Finding::ServiceEmpty, MAQUETA_TEXT("Story", "It leads to no pod"),
+     MAQUETA_TEXT("Story", "The Service {name} leads to no Ready pod.")},
+    {Finding::ServiceLoses, MAQUETA_TEXT("Story", "Some visits fail"),
+     MAQUETA_TEXT("Story", "The Service {name} leads to Ready pods, but loses visits."),
+     MAQUETA_TEXT("Story", "Compare its targetPort with the pods' port.")},
+    {Finding::ResizeDeferred, oldSize, keepsOldSize, recordAndStatus},
+    {Finding::ResizeUnconfirmed, oldSize,
+     MAQUETA_TEXT("Story", "The pod's record has the new size."),
+     MAQUETA_TEXT("Story", "No kubelet has changed a container for it.")},
+    {Finding::PartlyRefused, MAQUETA_TEXT("Story", "A part has failed")},
+    {Finding::Refused, MAQUETA_TEXT("Story", "The request has failed")},
+    {Finding::RestoreStuck, nothingChanges,
+     MAQUETA_TEXT("Story", "The restore cannot finish: etcd has no majority (quorum)."),
+     MAQUETA_TEXT("Story", "The API servers start only when etcd has a leader. Repair the fault.")},
+    {Finding::Split, nothingChanges,
+     MAQUETA_TEXT("Story", "No side of the split has a majority of etcd: nothing can change."),
+     MAQUETA_TEXT("Story", "No pod is replaced until you repair the network.")},
+    {Finding::NoMember, nothingChanges,
+     MAQUETA_TEXT("Story", "No member of etcd works: nothing can change."), untilMajority},
+    {Finding::NoMajority, nothingChanges,
+     MAQUETA_TEXT("Story", "{n} of {all} etcd members {n|is|are} no majority: nothing can change."),
+     untilMajority},
+    {Finding::StoreFull, nothingChanges, MAQUETA_TEXT("Story", "etcd is full and refuses writes."),
+     MAQUETA_TEXT("Story", "You can still read. Repair the fault to write again.")},
+    {Finding::NoServer, nothingChanges,
+     MAQUETA_TEXT("Story", "No API server works: nothing can change."),
+     MAQUETA_TEXT("Story", "Only an API server may read and write etcd.")},
+    {Finding::NoBalancer, MAQUETA_TEXT("Story", "The API is out of reach"),
+     MAQUETA_TEXT("Story", "Without the load balancer nobody reaches an API server."),
+     needsThatWay},
+    {Finding::BalancerCutOff, MAQUETA_TEXT("Story", "The API is out of reach"),
+     MAQUETA_TEXT("Story", "The load balancer reaches no working API server."), needsThatWay},
+    {Finding::NoWrite, nothingChanges,
+     MAQUETA_TEXT("Story", "No heartbeat and no Lease has been stored for {span}."), "{fault}"},
+    {Finding::NobodyHeard, MAQUETA_TEXT("Story", "The API is out of reach"),
+     MAQUETA_TEXT("Story", "No kubelet gets an answer from the API."), "{fault}"},
+    {Finding::NoScheduler, MAQUETA_TEXT("Story", "No Scheduler works"),
+     MAQUETA_TEXT("Story", "No Scheduler works: new pods wait."),
+     MAQUETA_TEXT("Story", "Bring one back.")},
+    {Finding::NoControllerManager, MAQUETA_TEXT("Story", "No controller works"),
+     MAQUETA_TEXT("Story", "No Controller Manager works: pods do not follow the desired state."),
+     MAQUETA_TEXT("Story", "Bring one back.")},
+    {Finding::NoWorker, MAQUETA_TEXT("Story", "No worker is left"),
+     MAQUETA_TEXT("Story", "Every workload is down: no worker is left."),
+     MAQUETA_TEXT("Story", "etcd still has the desired state. Switch a worker on, or add one.")},
+    {Finding::CannotJoin, MAQUETA_TEXT("Story", "It is not Ready"),
+     MAQUETA_TEXT("Story", "{machine} cannot join."), "{fault}"},
+    {Finding::NoPodRuns, MAQUETA_TEXT("Story", "Stuck: {name} has {n} of {all}"), "{shortage}",
+     "{holdup}"},
+    {Finding::UpdateStuck, MAQUETA_TEXT("Story", "Stuck: {n} old {n|pod|pods}"),
+     MAQUETA_TEXT("Story",
+                  "The update of {name} is stuck: {n} old {n|pod still serves|pods still serve}."),
+     "{holdup}"},
+    {Finding::PodFails, MAQUETA_TEXT("Story", "It does not run"),
+     MAQUETA_TEXT("Story", "{name} does not run."), "{holdup}"},
+    {Finding::JobFails, MAQUETA_TEXT("Story", "It fails"),
+     MAQUETA_TEXT("Story", "{name} does not get its work done."), "{holdup}"},
+    {Finding::ResizeInfeasible, oldSize, keepsOldSize, recordAndStatus},
+    {Finding::ResizedPodFails, MAQUETA_TEXT("Story", "It does not run")},
+    {Finding::NoVisitAnswered, MAQUETA_TEXT("Story", "All visits fail")},
+    {Finding::RequestLost, MAQUETA_TEXT("Story", "The request has failed")},
+    {Finding::Superseded, MAQUETA_TEXT("Story", "Changed since"),
+     MAQUETA_TEXT("Story", "What you asked for has been changed since.")},
+    {Finding::Repaired, MAQUETA_TEXT("Story", "Repaired since"),
+     MAQUETA_TEXT("Story", "That fault is repaired.")},
+};
+static_assert(std::size(findingWords) == std::size_t(Finding::Repaired) + 1);
+
+Sentence partOf(std::string_view name, const Verdict& verdict, const Picture& now,
+                const Pods& pods) {
+    if (name == "span") return spanOf(verdict.span);
+    if (name == "process") return nameOf(verdict.process);
+    if (name == "holdup") return whyHeldUp(now, pods);
+    return name == "shortage" ? shortageOf(pods) : firstFault(now);
+}
+
+Sentence filledWith(const char* pattern, const Verdict& verdict, const Picture& now,
+                    const Pods& pods) {
+    Sentence out{
+        pattern,
+        {{"name", verdict.workload.name.empty() ? verdict.object : verdict.workload.name},
+         {"machine", verdict.machine},
+         {"node", verdict.machine},
+         {"pod", verdict.object},
+         {"budget", verdict.object},
+         number("n", verdict.count),
+         number("all", pods.workload ? std::size_t(pods.workload->wanted) : now.etcdMembers)}};
+
+    for (const std::string name : {"span", "process", "holdup", "shortage", "fault"})
+        if (base::contains(pattern, '{' + name + '}'))
+            out.parts.push_back({name, partOf(name, verdict, now, pods)});
+    return out;
+}
+
+} // namespace
+
+Sentence firstFault(const Picture& now) {
+    if (now.faults.empty()) return {};
+
+    const cluster::FaultPicture& fault = now.faults.front();
+    if (now.faults.size() > 1)
+        return {MAQUETA_TEXT("Story", "{n} faults are left. One of them: {fault}."),
+                {number("n", now.faults.size())},
+                {{"fault", fault.isCut() ? Sentence{MAQUETA_TEXT("Story", "the network is split")}
+                                         : fault.says}}};
+    if (fault.isCut()) return {MAQUETA_TEXT("Story", "The network is still split.")};
+    return {MAQUETA_TEXT("Story", "This is still broken: {fault}."), {}, {{"fault", fault.says}}};
+}
+
+Conclusion wordsOf(const Verdict& verdict, const Picture& now) {
+    const FindingWords& words = findingWords[std::size_t(verdict.finding)];
+    MAQUETA_CHECK(words.finding == verdict.finding);
+
+    const Pods pods = verdict.workload.name.empty() ? Pods{} : podsOf(now, verdict.workload);
+    const auto filled = [&](const char* pattern) {
+        return filledWith(pattern, verdict, now, pods);
+    };
+    Conclusion out{verdict.outcome(), filled(words.says), filled(words.why), filled(words.brief)};
+
+    const bool stopsControlPlane =
+        verdict.finding >= Finding::Split && verdict.finding <= Finding::NoControllerManager;
+    if (stopsControlPlane) out.why = podsRunOn(now) + out.why;
+    if (verdict.finding == Finding::UpdateStuck && !pods.ending)
+        out.why = out.why + Sentence{MAQUETA_TEXT("Story", "You can undo the rollout.")};
+    return out;
+}
+
+} // namespace maqueta::story

@@ -1,0 +1,110 @@
+#include "story/wording/results.h"
+
+#include "story/judging/visit_checks.h"
+#include "story/judging/workload_goals.h"
+#include "story/wording/findings.h"
+#include "story/wording/machine_results.h"
+#include "story/wording/request_results.h"
+#include "story/wording/visits.h"
+#include "story/wording/workload_results.h"
+#include "story/words.h"
+#include "story/workload_pods.h"
+
+#include <algorithm>
+
+namespace maqueta::story {
+namespace {
+
+using base::Sentence;
+using cluster::Beat;
+using cluster::Picture;
+namespace field = cluster::field;
+
+Result afterFollowing(const Story& story) {
+    if (!story.answer) return {};
+    const Beat& back = *story.answer;
+    if (!back.get(field::ok))
+        return {{MAQUETA_TEXT("Story", "The request fails.")},
+                {MAQUETA_TEXT("Story", "What comes back is {text}."),
+                 {},
+                 {{"text", sentenceIn(back)}}}};
+    const std::string_view who =
+        back.get(back.get(field::workload).empty() ? field::address : field::workload);
+    return {{MAQUETA_TEXT("Story", "{name} answers after {span}."),
+             {{"name", std::string(who)}, {"span", std::string(back.get(field::took))}}},
+            {MAQUETA_TEXT("Story", "Every request goes through these steps.")}};
+}
+
+Result afterVisitors(const Story& story, const Picture& now) {
+    const cluster::VisitorsPicture* group = visitorsOf(story, now);
+    if (!group) return resultOf(now);
+
+    const base::SentenceFields fields{{"name", group->name}, number("n", group->perSecond)};
+    if (group->answeredOfThousand == 1000)
+        return {{MAQUETA_TEXT("Story", "All visitors of {name} get an answer."), fields},
+                Sentence{MAQUETA_TEXT("Story", "{n} come each second."), fields} +
+                    visitsSince(story, now),
+                {MAQUETA_TEXT("Story", "All are answered")}};
+    return {{group->answeredOfThousand == 0
+                 ? MAQUETA_TEXT("Story", "No visitor of {name} gets an answer.")
+                 : MAQUETA_TEXT("Story", "Some visitors of {name} get no answer."),
+             fields},
+            visitsSince(story, now) +
+                Sentence{MAQUETA_TEXT("Story", "The Traffic view shows where.")}};
+}
+
+Result afterChangeOfPods(const Story& story, const Picture& now) {
+    if (showsWorkloads(story, now)) return afterWorkloads(story, now);
+    if (!story.answer) return resultOf(now);
+    return {afterRequest(story, now).says,
+            {MAQUETA_TEXT("Story", "The picture leaves these pods out. kubectl can list them.")},
+            {MAQUETA_TEXT("Story", "Stored")}};
+}
+
+} // namespace
+
+Sentence ownerlessIn(const Story& story) {
+    if (story.tally.ownerless.empty()) return {};
+    return {MAQUETA_TEXT("Story", "{name} had no owner, so nothing replaces it."),
+            {{"name", story.tally.ownerless.name}}};
+}
+
+Result resultOf(const Story& story, const Picture& now) {
+    switch (story.goal) {
+    case Goal::Request: return afterRequest(story, now);
+    case Goal::Deploy:
+    case Goal::Update:
+    case Goal::Shrink:
+    case Goal::Replace:
+    case Goal::Program: return afterChangeOfPods(story, now);
+    case Goal::Load:
+        return story.workloads.empty() ? afterVisitors(story, now) : afterChangeOfPods(story, now);
+    case Goal::Drain: return afterDrain(story);
+    case Goal::Resize: return afterResize(story, now);
+    case Goal::Grow: return afterNewMachine(story, now);
+    case Goal::Fault: return afterFault(story, now);
+    case Goal::Repair:
+    case Goal::Maintenance: return afterRepair(story, now);
+    case Goal::Snapshot: return afterSnapshot(story, now);
+    case Goal::Restore: return afterRestore(story, now);
+    case Goal::Follow: return afterFollowing(story);
+    case Goal::Other: break;
+    }
+    return resultOf(now);
+}
+
+Result resultOf(const Picture& now) {
+    const Sentence pods{MAQUETA_TEXT("Story", "{n} {n|pod runs|pods run}."),
+                        {number("n", servingPods(now))}};
+    if (!now.faults.empty()) return {pods, firstFault(now)};
+    if (!failingVisits(now))
+        return {{MAQUETA_TEXT("Story", "The cluster is calm.")}, pods + visitsNow(now)};
+
+    const bool anyAnswered = std::ranges::any_of(
+        now.visitors, [](const auto& group) { return group.answeredOfThousand != 0; });
+    return {{anyAnswered ? MAQUETA_TEXT("Story", "Some visitors get no answer.")
+                         : MAQUETA_TEXT("Story", "No visitor gets an answer.")},
+            pods};
+}
+
+} // namespace maqueta::story

@@ -1,0 +1,65 @@
+#include "story/wording/visits.h"
+
+#include "base/strings.h"
+#include "story/judging/visit_checks.h"
+#include "story/words.h"
+
+namespace maqueta::story {
+namespace {
+
+using base::Sentence;
+using cluster::Picture;
+namespace field = cluster::field;
+
+using cluster::FlowEnd;
+
+Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture& now) {
+    const auto [ns, name] = base::cut(step.to, '/');
+    const cluster::PodPicture* pod = now.pod(ns, name);
+    const base::SentenceFields fields{
+        {"name", pod ? pod->workload : std::string(name.empty() ? step.to : name)},
+        {"service", std::string(base::cut(step.service, '/').second)}};
+    switch (step.end) {
+    case FlowEnd::NotLetIn:
+    case FlowEnd::NotLetOut: return {MAQUETA_TEXT("Story", "a NetworkPolicy blocks them")};
+    case FlowEnd::NoEndpoints:
+        return {MAQUETA_TEXT("Story", "the Service {service} has no pod for them"), fields};
+    case FlowEnd::NoName: return {MAQUETA_TEXT("Story", "{name} is not found"), fields};
+    case FlowEnd::NoDns: return {MAQUETA_TEXT("Story", "DNS does not answer")};
+    case FlowEnd::NodeLost:
+    case FlowEnd::Served:
+    case FlowEnd::Lost:
+    case FlowEnd::AnswerLost: break;
+    }
+    return {step.to.empty() ? MAQUETA_TEXT("Story", "no worker answers")
+                            : MAQUETA_TEXT("Story", "they get no answer from {name}"),
+            fields};
+}
+
+} // namespace
+
+Sentence visitsNow(const Picture& now) {
+    if (const auto step = failingVisits(now))
+        return {
+            MAQUETA_TEXT("Story", "Visits fail: {cause}."), {}, {{"cause", causeOf(*step, now)}}};
+    return allVisitsAreAnswered(now)
+               ? Sentence{MAQUETA_TEXT("Story", "All visitors get an answer.")}
+               : Sentence{};
+}
+
+Sentence visitsSince(const Story& story, const Picture& now) {
+    if (now.visitors.empty() || story.action->kind != cluster::BeatKind::Acted) return {};
+    if (failingVisits(now)) return visitsNow(now);
+    std::int64_t lost = -story.action->get(field::lost).value_or(0);
+    for (const cluster::VisitorsPicture& group : now.visitors)
+        lost += group.timedOut + group.refused;
+    // Before a repair they may have lost much.
+    if (lost <= 0 && (story.goal == Goal::Repair || story.goal == Goal::Restore))
+        return visitsNow(now);
+    if (lost <= 0 && story.goal == Goal::Deploy) return {}; // Nobody expects a loss then.
+    if (lost <= 0) return {MAQUETA_TEXT("Story", "Visitors lost nothing.")};
+    return {MAQUETA_TEXT("Story", "Since your action, {n} {n|visit|visits} failed in all."),
+            {number("n", lost)}};
+}
+
+} // namespace maqueta::story
