@@ -51,12 +51,14 @@ std::shared_ptr<const story::Storyboard> storyboardOf(const history::History& hi
     constexpr std::size_t mostMachines = 100;
     if (!frame.story || frame.story->steps.empty() || frame.picture->machines.size() > mostMachines)
         return nullptr;
-    return std::make_shared<const story::Storyboard>(
-        story::storyboardOf(frame.story, frame.picture->now, [&](sim::Time at) {
+    return std::make_shared<const story::Storyboard>(story::storyboardOf(
+        frame.story, frame.picture->now,
+        [&](sim::Time at) {
             if (at >= frame.picture->now) return frame.picture;
             return std::make_shared<const cluster::Picture>(
                 cluster::pictureOf(history.worldAt(std::max(at, history.begin()))));
-        }));
+        },
+        frame.stories));
 }
 
 base::Result<std::unique_ptr<Player>>

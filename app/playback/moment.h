@@ -58,12 +58,21 @@ struct Comparison {
     views::Frame frame;
 };
 
+// An action of the person, and its verdict at the displayed moment.
+struct JudgedAction {
+    std::shared_ptr<const story::Story> story;
+    QString title;
+    QString verdict;
+    views::Caption conclusion;
+};
+
 struct Moment {
     views::Frame frame;
     // The frame's story as far as it was ever shown, and its conclusion at this moment.
     std::shared_ptr<const story::Story> story;
     views::Caption conclusion;
-    views::LessonState lesson; // none: free play
+    std::vector<JudgedAction> actions; // The oldest comes first.
+    views::LessonState lesson;         // none: free play
     // It is null except after the student's turn (views/lessons/exercise/exercise_state.h).
     std::shared_ptr<const views::ExerciseState> exercise;
     // It is the document's `recording`, or null. The pointer changes only with it.

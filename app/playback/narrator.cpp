@@ -61,7 +61,7 @@ views::Caption Narrator::symptomsOf(const cluster::Picture& picture) {
                                               : tr("Some of them get no answer.")};
 }
 
-const views::Caption& Narrator::conclude(const Moment& moment) {
+void Narrator::judge(const Moment& moment) {
     const views::Frame& frame = moment.frame;
     const auto sameStep = [&] {
         if (!judged_ || !frame.story) return judged_ == frame.story;
@@ -70,16 +70,27 @@ const views::Caption& Narrator::conclude(const Moment& moment) {
     };
     if (!moment.rests && judgedAt_ && std::abs(frame.movieMs - *judgedAt_) < judgeEveryMs &&
         sameStep())
-        return conclusion_;
+        return;
+
     judged_ = frame.story;
     judgedAt_ = frame.movieMs;
-    return conclusion_ = views::captionText(judged_ ? story::conclusionOf(*judged_, *frame.picture)
-                                                    : story::stateOf(*frame.picture));
+    const cluster::Picture& now = *frame.picture;
+    conclusion_ = views::captionText(judged_ ? story::closingOf(*judged_, frame.stories, now)
+                                             : story::stateOf(now));
+
+    actions_.clear();
+    for (const auto& each : frame.stories) {
+        if (each->isSetUp) continue;
+        const story::Conclusion end = story::conclusionOf(*each, now);
+        actions_.push_back({each, views::sentenceText(story::titleOf(*each)),
+                            views::sentenceText(end.brief), views::captionText(end)});
+    }
 }
 
 void Narrator::tell(Moment& moment, const diagram::Director& director, Says says) {
     views::Frame& frame = moment.frame;
     frame.story = director.storyAt(frame.movieMs);
+    frame.stories = director.storiesAt(frame.movieMs);
     const bool hasSteps = frame.story && !frame.story->steps.empty();
     bool tells = hasSteps && isBeingTold(moment, director);
     if (says == Says::All) {
@@ -91,7 +102,9 @@ void Narrator::tell(Moment& moment, const diagram::Director& director, Says says
                 told->story->action == frame.story->action &&
                 told->story->steps.size() > moment.story->steps.size())
                 moment.story = told->story;
-        frame.caption = moment.conclusion = conclude(moment);
+        judge(moment);
+        frame.caption = moment.conclusion = conclusion_;
+        moment.actions = actions_;
         tells = tells || (hasSteps && frame.caption.bold.isEmpty());
         if (!frame.story) frame.caption.outcome.reset();
     } else {

@@ -25,9 +25,10 @@ public:
     static views::Caption symptomsOf(const cluster::Picture& picture);
 
 private:
-    const views::Caption& conclude(const Moment& moment);
+    void judge(const Moment& moment);
 
     views::Caption conclusion_;
+    std::vector<JudgedAction> actions_;
     std::shared_ptr<const story::Story> judged_;
     std::optional<double> judgedAt_; // in movie time
 };

@@ -56,9 +56,10 @@ base::Sentence takeoverIn(const Story& story, const cluster::Picture& now) {
 
 // The last panel shows when the story's last beat came, unless the conclusion had to wait longer.
 // `shown` is the time of the panel before it.
-Panel lastPanel(const Story& story, sim::Time shown, sim::Time now, const PictureAt& pictureAt) {
+Panel lastPanel(const Story& story, sim::Time shown, sim::Time now, const PictureAt& pictureAt,
+                const Stories& all) {
     const auto present = pictureAt(now);
-    const Conclusion end = conclusionOf(story, *present);
+    const Conclusion end = closingOf(story, all, *present);
     sim::Time last = story.steps.back()->beat->at;
     for (const auto& time : {story.tally.lastPodReady, story.tally.scheduler,
                              story.tally.controllerManager, story.tally.processBack})
@@ -75,7 +76,7 @@ Panel lastPanel(const Story& story, sim::Time shown, sim::Time now, const Pictur
     auto picture = present;
     for (sim::Duration wait = shortestWait; last + wait < now; wait = wait * 2) {
         const auto then = pictureAt(last + wait);
-        if (!hasNoMoreEnding(*then) || conclusionOf(story, *then).says.text() != end.says.text())
+        if (!hasNoMoreEnding(*then) || closingOf(story, all, *then).says.text() != end.says.text())
             continue;
         const auto atOnce = wait == shortestWait && last > shown ? pictureAt(last) : then;
         picture = hasNoMoreEnding(*atOnce) ? atOnce : then;
@@ -92,7 +93,7 @@ Panel lastPanel(const Story& story, sim::Time shown, sim::Time now, const Pictur
 } // namespace
 
 Storyboard storyboardOf(std::shared_ptr<const Story> story, sim::Time now,
-                        const PictureAt& pictureAt) {
+                        const PictureAt& pictureAt, const Stories& all) {
     MAQUETA_CHECK(story && !story->steps.empty());
     Storyboard out{.story = story, .title = titleOf(*story), .panels = {}};
     auto steps = story->steps;
@@ -119,7 +120,7 @@ Storyboard storyboardOf(std::shared_ptr<const Story> story, sim::Time now,
                 : step->beat->at;
         out.panels.push_back({pictureAt(at), step, step->title});
     }
-    out.panels.push_back(lastPanel(*story, out.panels.back().picture->now, now, pictureAt));
+    out.panels.push_back(lastPanel(*story, out.panels.back().picture->now, now, pictureAt, all));
     return out;
 }
 

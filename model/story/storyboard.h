@@ -26,6 +26,6 @@ using PictureAt = std::function<std::shared_ptr<const cluster::Picture>(sim::Tim
 
 // `story` is as the teller had it at `now`, and has a step.
 Storyboard storyboardOf(std::shared_ptr<const Story> story, sim::Time now,
-                        const PictureAt& pictureAt);
+                        const PictureAt& pictureAt, const Stories& all = {});
 
 } // namespace maqueta::story

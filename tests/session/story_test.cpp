@@ -39,6 +39,13 @@ class ConclusionTest : public tests::PlayerStage {
             said << views::captionText(*step).bold + QString::number(step->beat->at.ns);
         return said;
     }
+    static QStringList rows(app::Player& player) {
+        QStringList said;
+        const auto moment = player.moment();
+        for (const app::JudgedAction& action : moment->actions)
+            said << action.title + ": " + action.verdict;
+        return said;
+    }
     static std::string leader(const app::Player& player) {
         const cluster::Picture now = cluster::pictureOf(player.history().world());
         return now.machines[now.processes[std::size_t(now.etcdLeader)].machine].spec.name;
@@ -141,7 +148,8 @@ private Q_SLOTS:
         int shownMs = 0;
         while (player.history().now() < at(110)) {
             player.tick(100);
-            if (player.moment()->frame.caption.bold == "worker-2 is cordoned.") shownMs += 100;
+            if (player.moment()->frame.caption.bold.startsWith("worker-2 is cordoned."))
+                shownMs += 100;
         }
         QVERIFY2(shownMs >= 3000, qPrintable(QString::number(shownMs)));
     }
@@ -199,7 +207,7 @@ private Q_SLOTS:
         begins(concluded(player, 150), "worker-2 takes new pods again.");
     }
 
-    void aLoopOfRequestsHasOneStoryThatNamesWhatFailed() {
+    void aLoopOfRequestsClosesWithWhatFailed() {
         app::Player player = running();
         for (const std::string name : {"a1", "a2", "a3"}) {
             base::Json object = tests::Story::deployment(name, 1, "10m", "8Mi");
@@ -207,7 +215,8 @@ private Q_SLOTS:
                 object["spec"]["template"]["spec"]["containers"][0]["image"] = "nginx:nope";
             act(player, cluster::ApplyObjects{.objects = {object}, .title = name});
         }
-        begins(concluded(player, 100), "a1 runs 0 of 1 pod.");
+        begins(concluded(player, 100), "a3 runs 1 of 1 pod. a1 runs 0 of 1 pod.");
+        QCOMPARE(player.moment()->conclusion.outcome, story::Outcome::Partly);
     }
 
     void aServiceIsJudgedByThePodsItLeadsTo() {
@@ -359,6 +368,41 @@ private Q_SLOTS:
         begins(steps[0], "etcd copies its records into Snapshot 1.");
         begins(steps[1], "You delete the Deployment web.");
         begins(steps[3], "Snapshot 1 replaces the records. No container has changed.");
+    }
+
+    void anActionHasItsRowAtOnceAndTheSetUpHasNone() {
+        app::Player player = running();
+        concluded(player, 45);
+        QCOMPARE(rows(player), QStringList());
+
+        act(player, scale(4));
+        player.tick(1);
+        QCOMPARE(rows(player).size(), 1);
+    }
+
+    void repairingOneWorkerLeavesTheStoryOfAnother() {
+        app::Player player = running();
+        act(player, cluster::PowerOff{"worker-1"});
+        concluded(player, 60);
+        act(player, cluster::PowerOff{"worker-2"});
+        concluded(player, 80);
+        act(player, cluster::PowerOn{"worker-2"});
+
+        begins(concluded(player, 600), "1 pod was replaced after 6 min.");
+        QCOMPARE(rows(player).mid(0, 2), QStringList({"worker-1 loses power: 1 pod replaced",
+                                                      "worker-2 loses power: Repaired since"}));
+    }
+
+    void aPodThatAFailoverDelaysIsNoReplacement() {
+        app::Player player = running();
+        act(player, scale(6));
+        player.play();
+        while (!player.moment()->frame.step) player.tick(10);
+        act(player, cluster::PowerOff{player.moment()->frame.picture->controllerManagerHolder});
+
+        QVERIFY(concluded(player, 150).contains("No pod stopped."));
+        QCOMPARE(rows(player).at(0), "You ask for 6 web pods: 6 of 6 run");
+        QVERIFY(rows(player).at(1).contains("Taken over in"));
     }
 };
 

@@ -48,6 +48,7 @@ struct Frame {
     // The story of the last action, and its step while the caption tells that. Each may be null.
     std::shared_ptr<const story::Story> story;
     std::shared_ptr<const story::Step> step;
+    story::Stories stories; // Of all actions so far.
     // It is null unless the caption tells of a decision of the Scheduler.
     std::shared_ptr<const cluster::SchedulerChoice> choice;
     QVector<Part> focus; // what to look at: everything else is dimmed; empty = everything counts

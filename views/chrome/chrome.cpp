@@ -66,8 +66,6 @@ QToolButton#step { padding: 3px 1px; color: @ink; font-size: 12px; }
 QToolButton#step:checked { background: @road; font-weight: 600; }
 /* Qt wraps a row without its padding at the sides, and then cuts the last line. */
 QListView#story { background: transparent; font-size: 12px; }
-QListView#story::item { padding: 2px 0; border-radius: 6px; }
-QListView#story::item:selected { background: @line; color: @ink; }
 QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
 QWidget#dock { background: @panel; border-top: 1px solid @line; }
 QTabBar::tab { background: transparent; border: 0; border-bottom: 2px solid transparent;

@@ -1,30 +1,13 @@
 #include "views/guide/what_happened_card.h"
 
-#include "views/canvas/caption_painter.h"
 #include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
+#include "views/style/fonts.h"
 
 #include <QEvent>
 #include <QLayout>
 
 namespace maqueta::views {
-namespace {
-
-QIcon discIcon(int number, std::optional<story::Outcome> outcome, bool reached) {
-    QPixmap pixmap(88, 88);
-    pixmap.fill(Qt::transparent);
-    SmoothPainter p(&pixmap);
-    p.scale(4, 4);
-    const Look look{.theme = panelTheme()};
-    Drawing d(p, look, reached ? 1 : 0.6);
-    drawStepDisc(d, {11, 11}, 10.5, number, outcome);
-    p.end();
-    QIcon icon(pixmap);
-    icon.addPixmap(pixmap, QIcon::Selected);
-    return icon;
-}
-
-} // namespace
 
 WhatHappenedCard::WhatHappenedCard(QWidget* parent)
     : QFrame(parent)
@@ -39,7 +22,7 @@ WhatHappenedCard::WhatHappenedCard(QWidget* parent)
     close_->setText("×");
     list_->setFrameShape(QFrame::NoFrame);
     list_->setWordWrap(true);
-    list_->setTextElideMode(Qt::ElideNone);
+    list_->setItemDelegate(new StoryRowDelegate(rows_, list_));
     list_->setResizeMode(QListView::Adjust);
     list_->setFocusPolicy(Qt::TabFocus);
     list_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
@@ -60,12 +43,31 @@ QSize WhatHappenedCard::sizeHint() const {
     return {0, scaled(90)};
 }
 
-void WhatHappenedCard::setStory(const QStringList& steps, const Caption& conclusion, int current) {
-    if (steps == steps_ && conclusion == conclusion_ && current == current_) return;
-    steps_ = steps;
-    conclusion_ = conclusion;
+void WhatHappenedCard::setRows(const QVector<StoryRow>& rows, int current, bool offersStoryboard) {
+    const bool moves = current != current_ || rows.size() != rows_.size() ||
+                       storyboard_->isHidden() == offersStoryboard;
+    if (!moves && rows == rows_) return;
+
+    rows_ = rows;
     current_ = current;
+    storyboard_->setVisible(offersStoryboard);
     fill();
+    // A verdict that changes must not take the list from under the pointer.
+    if (moves || !list_->underMouse()) scrollToCurrent();
+}
+
+// Finished rows scroll away first.
+void WhatHappenedCard::scrollToCurrent() {
+    using enum story::Outcome;
+    const auto unfinished = std::ranges::find_if(rows_, [](const StoryRow& row) {
+        return row.outcome && row.outcome != Met && row.outcome != Ended;
+    });
+
+    layout()->activate(); // The storyboard's button may just have taken a part of the list's room.
+    list_->scrollToBottom();
+    if (unfinished != rows_.end())
+        list_->scrollToItem(list_->item(int(unfinished - rows_.begin())));
+    list_->scrollToItem(list_->currentItem());
 }
 
 void WhatHappenedCard::changeEvent(QEvent* event) {
@@ -81,23 +83,18 @@ void WhatHappenedCard::fill() {
     close_->setAccessibleName(tr("Close"));
     storyboard_->setText(tr("Storyboard…"));
     storyboard_->setToolTip(tr("Export this story as panels for a handout"));
-    storyboard_->setVisible(!steps_.isEmpty() && !conclusion_.bold.isEmpty());
+
     const QSignalBlocker quiet(list_);
-    list_->setIconSize(QSize(scaled(20), scaled(20)));
-    const int rows = int(steps_.size()) + (conclusion_.bold.isEmpty() ? 0 : 1);
-    while (list_->count() > rows) delete list_->takeItem(rows);
-    while (list_->count() < rows) list_->addItem(QString());
-    for (int i = 0; i < rows; ++i) {
-        const bool concludes = i == steps_.size();
-        QListWidgetItem* row = list_->item(i);
-        row->setText(concludes ? conclusion_.bold : steps_[i]);
-        row->setToolTip(concludes ? shownAsIs(conclusion_.rest) : QString());
-        row->setIcon(discIcon(i + 1, concludes ? conclusion_.outcome : std::nullopt,
-                              concludes || i < current_));
+    const int count = int(rows_.size());
+    while (list_->count() > count) delete list_->takeItem(count);
+    while (list_->count() < count) list_->addItem(QString());
+    for (int i = 0; i < count; ++i) {
+        const StoryRow& row = rows_[i];
+        list_->item(i)->setText(row.step == 0 ? row.title + ": " + row.verdict : row.title);
+        list_->item(i)->setToolTip(row.details.isEmpty() ? QString() : shownAsIs(row.details));
     }
-    list_->setCurrentRow(std::min(current_, rows) - 1);
-    layout()->activate(); // The storyboard's button may just have taken a part of the list's room.
-    list_->scrollToItem(list_->currentItem());
+    list_->setCurrentRow(current_);
+    list_->doItemsLayout();
 }
 
 } // namespace maqueta::views

@@ -1,8 +1,8 @@
-// The card "What happened" below the palette: the steps of the last action's story, and its
-// conclusion. A click or an arrow key goes to a step.
+// The card "What happened" below the palette: a row for each action, and the steps of the one that
+// is told. A click or an arrow key goes to a row's moment.
 #pragma once
 
-#include "views/canvas/frame.h"
+#include "views/guide/story_row.h"
 
 #include <QFrame>
 #include <QLabel>
@@ -17,8 +17,8 @@ class WhatHappenedCard final : public QFrame {
 public:
     explicit WhatHappenedCard(QWidget* parent = nullptr);
 
-    // `current` counts from 1, and the conclusion comes after the steps. It may have no words.
-    void setStory(const QStringList& steps, const Caption& conclusion, int current);
+    void setRows(const QVector<StoryRow>& rows, int current, bool offersStoryboard);
+    const QVector<StoryRow>& rows() const { return rows_; }
     QSize sizeHint() const override;
 
 Q_SIGNALS:
@@ -31,13 +31,13 @@ protected:
 
 private:
     void fill();
+    void scrollToCurrent();
 
     QLabel* title_;
     QToolButton* close_;
     QListWidget* list_;
     QToolButton* storyboard_;
-    QStringList steps_;
-    Caption conclusion_;
+    QVector<StoryRow> rows_;
     int current_ = 0;
 };
 

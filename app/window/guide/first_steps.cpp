@@ -77,7 +77,7 @@ void FirstSteps::setMoment(const Moment& moment) {
     card_->setVisible(open_ && !moment.exercise && !moment.lesson.isExercise && !moment.recording &&
                       workspace_.files->runTitle().isEmpty());
     const QAction* other = workspace_.registry->action("whatHappened");
-    card_->setCompact(moment.story && other->isChecked());
+    card_->setCompact(!moment.actions.empty() && other->isChecked());
     const bool ownCluster = moment.lesson.id.isEmpty() && !moment.origin;
     // A restore shows nothing until something has changed since the snapshot.
     const bool unchanged = moment.story && moment.story->goal == story::Goal::Snapshot;

@@ -9,6 +9,17 @@ namespace {
 
 const QLatin1String storyOpenKey("whatHappened/open");
 
+// A story's conclusion stands until the next action.
+std::optional<double> movieOfConclusion(const story::Story& story, const Moment& moment) {
+    const cluster::RecordSeq last =
+        story.steps.empty() ? story.action->seq : story.steps.back()->beat->seq;
+    const auto next = std::ranges::find_if(*moment.beats, [&](const cluster::Beat& beat) {
+        return beat.action == beat.seq && beat.seq > last;
+    });
+    if (next == moment.beats->end()) return moment.shown;
+    return moment.frame.film->movieOf(next->seq).value_or(1) - 1;
+}
+
 } // namespace
 
 WhatHappened::WhatHappened(Workspace& workspace)
@@ -44,46 +55,57 @@ void WhatHappened::setOpen(bool open) {
     workspace_.refresh();
 }
 
-// The conclusion stands until the next action.
 void WhatHappened::goTo(int row) {
     const auto moment = session().latest();
-    if (!story_ || !moment || row < 0) return;
-    const diagram::MovieMap& film = *moment->frame.film;
-    std::optional<double> movie = moment->shown;
-    if (row < std::ssize(story_->steps)) {
-        movie = film.movieOf(story_->steps[std::size_t(row)]->beat->seq);
-    } else if (!story_->steps.empty()) {
-        const auto next = std::ranges::find_if(*moment->beats, [&](const cluster::Beat& beat) {
-            return beat.action == beat.seq && beat.seq > story_->steps.back()->beat->seq;
-        });
-        if (next != moment->beats->end()) movie = film.movieOf(next->seq).value_or(1) - 1;
-    }
-    visiting_ = true;
+    if (!moment || row < 0 || row >= card_->rows().size()) return;
+
+    const views::StoryRow& wanted = card_->rows()[row];
+    const story::Story& story = *listed_[std::size_t(wanted.action)].story;
+    const std::optional<double> movie =
+        wanted.step == 0
+            ? movieOfConclusion(story, *moment)
+            : moment->frame.film->movieOf(story.steps[std::size_t(wanted.step - 1)]->beat->seq);
+
+    visited_ = wanted.action;
     session().pause();
     if (movie) session().scrub(*movie);
 }
 
 void WhatHappened::setMoment(const Moment& moment) {
-    const views::Frame& frame = moment.frame;
-    // A restore's first steps lie in earlier stories. Its list stays while they are looked at.
-    const auto isShown = [&](const auto& step) {
-        return frame.step && step->beat == frame.step->beat;
-    };
-    visiting_ = visiting_ && !moment.playing && story_;
-    const bool recalls = visiting_ && moment.story && moment.story->action != story_->action &&
-                         std::ranges::any_of(story_->steps, isShown);
-    card_->setVisible(open_ && moment.story);
-    if (card_->isHidden()) return;
-    if (!recalls && std::exchange(story_, moment.story) != moment.story) {
-        titles_.clear();
-        for (const auto& step : story_->steps) titles_ << views::sentenceText(step->title);
+    if (moment.playing || moment.shown < listedAt_ || moment.actions.empty()) visited_.reset();
+    if (!visited_ || moment.frame.movieMs >= listedAt_) {
+        if (moment.actions.size() != listed_.size()) visited_.reset();
+        listed_ = moment.actions;
+        listedAt_ = moment.frame.movieMs;
+        // Steps that were shown before going back stay in the list.
+        for (JudgedAction& action : listed_)
+            if (moment.story && action.story->action == moment.story->action)
+                action.story = moment.story;
     }
-    // After going back, the list keeps the conclusion that was reached.
-    const auto shown = std::ranges::find_if(story_->steps, isShown);
-    const bool latest = frame.movieMs >= moment.shown;
-    if (!frame.step || latest) conclusion_ = frame.step ? views::Caption{} : moment.conclusion;
-    if (std::exchange(concluded_, story_->action) != story_->action && frame.step) conclusion_ = {};
-    card_->setStory(titles_, conclusion_, int(shown - story_->steps.begin()) + 1);
+
+    card_->setVisible(open_ && !listed_.empty());
+    if (!card_->isHidden()) showRows(moment);
+}
+
+void WhatHappened::showRows(const Moment& moment) {
+    const views::Frame& frame = moment.frame;
+    QVector<views::StoryRow> rows;
+    int current = -1;
+    for (int i = 0; i < std::ssize(listed_); ++i) {
+        const JudgedAction& action = listed_[std::size_t(i)];
+        const views::Caption& end = action.conclusion;
+        rows.append({action.title, i, 0, action.verdict, (end.bold + ' ' + end.rest).trimmed(),
+                     end.outcome});
+
+        const bool isTold = frame.story && frame.story->action == action.story->action;
+        if (visited_ ? visited_ != i : !isTold) continue;
+        current = int(rows.size()) - 1;
+        for (int number = 0; const auto& step : action.story->steps) {
+            if (frame.step && step->beat == frame.step->beat) current = int(rows.size());
+            rows.append({views::sentenceText(step->title), i, ++number});
+        }
+    }
+    card_->setRows(rows, current, frame.story && !frame.story->steps.empty() && !frame.step);
 }
 
 } // namespace maqueta::app

@@ -1,4 +1,4 @@
-// Keeps the card "What happened" on the story of the displayed moment.
+// Keeps the card "What happened" on the actions of the displayed moment.
 #pragma once
 
 #include "app/window/feature.h"
@@ -14,19 +14,19 @@ public:
 
     std::vector<Action> actions() override;
     void setMoment(const Moment& moment) override;
-    void retranslate() override { story_ = nullptr; }
+    void retranslate() override { visited_.reset(); }
 
 private:
     void setOpen(bool open);
     void goTo(int row);
+    void showRows(const Moment& moment);
 
     views::WhatHappenedCard* card_;
     bool open_;
-    std::shared_ptr<const story::Story> story_; // The card has its steps.
-    QStringList titles_;
-    views::Caption conclusion_;
-    story::BeatRef concluded_; // The action that it is about.
-    bool visiting_ = false;    // The person has clicked on a step, and time stands still.
+    std::vector<JudgedAction> listed_;
+    double listedAt_ = 0; // in movie time
+    // The action whose row the person has gone back to. The list stays as it was meanwhile.
+    std::optional<int> visited_;
 };
 
 } // namespace maqueta::app

@@ -160,12 +160,22 @@ const Director::Told* Director::toldAfter(double movie) const {
     return after == told_.end() ? nullptr : &*after;
 }
 
-std::shared_ptr<const story::Story> Director::storyAt(double movie) const {
+const story::Teller* Director::tellerAt(double movie) const {
     const cluster::RecordSeq last = film_.beatAt(movie);
     const auto after =
         std::ranges::upper_bound(tellers_, last, {}, [](const auto& each) { return each.first; });
     if (after == tellers_.begin() || last < scriptEnd_) return nullptr;
-    return std::prev(after)->second->story();
+    return std::prev(after)->second.get();
+}
+
+std::shared_ptr<const story::Story> Director::storyAt(double movie) const {
+    const story::Teller* teller = tellerAt(movie);
+    return teller ? teller->story() : nullptr;
+}
+
+story::Stories Director::storiesAt(double movie) const {
+    const story::Teller* teller = tellerAt(movie);
+    return teller ? teller->stories() : story::Stories();
 }
 
 } // namespace maqueta::diagram

@@ -63,10 +63,12 @@ public:
     const Told* toldAfter(double movie) const;
     // As far as it has come by then. Null before the first action, and while a script speaks.
     std::shared_ptr<const story::Story> storyAt(double movie) const;
+    story::Stories storiesAt(double movie) const;
     const std::deque<Told>& told() const { return told_; }
 
 private:
     std::vector<Hop> hopsTo(const cluster::Beat& beat) const;
+    const story::Teller* tellerAt(double movie) const;
     const Cue* cueAt(cluster::RecordSeq seq) const;
     void tell(const cluster::Beat& beat, const Cue* cue);
 

@@ -1,0 +1,70 @@
+#include "views/guide/story_row.h"
+
+#include "views/canvas/caption_painter.h"
+#include "views/chrome/widgets.h"
+#include "views/style/fonts.h"
+
+#include <QAbstractItemView>
+
+namespace maqueta::views {
+namespace {
+
+QFont storyTitleFont(const StoryRow& row) {
+    return panelFont(13, row.step == 0 ? semiBold : regular);
+}
+
+// Where the title and the verdict stand in a row of that width.
+std::pair<QRect, QRect> storyRowBoxes(const StoryRow& row, int width) {
+    constexpr int mostLines = 3;
+    const int left = scaled(row.step == 0 ? 27 : 37), room = std::max(1, width - left - 2);
+    const auto heightOf = [&](const QString& text, const QFont& font) {
+        const QFontMetrics metrics(font);
+        const int whole = metrics.boundingRect(0, 0, room, 0, Qt::TextWordWrap, text).height();
+        return text.isEmpty() ? 0 : std::min(whole, mostLines * metrics.lineSpacing());
+    };
+
+    const QRect title(left, scaled(3), room, heightOf(row.title, storyTitleFont(row)));
+    return {title, {left, title.bottom() + 1, room, heightOf(row.verdict, panelFont(13))}};
+}
+
+} // namespace
+
+StoryRowDelegate::StoryRowDelegate(const QVector<StoryRow>& rows, QAbstractItemView* view)
+    : QStyledItemDelegate(view), rows_(rows), view_(view) {}
+
+QSize StoryRowDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const {
+    const int width = view_->viewport()->width();
+    return {width, storyRowBoxes(rows_.value(index.row()), width).second.bottom() + scaled(4)};
+}
+
+void StoryRowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
+                             const QModelIndex& index) const {
+    using enum story::Outcome;
+    const StoryRow row = rows_.value(index.row());
+    const QRectF box(QPointF(), option.rect.size());
+    const Look look{.theme = panelTheme()};
+    Drawing d(*painter, look);
+    painter->save();
+    painter->setRenderHint(QPainter::Antialiasing);
+    painter->translate(option.rect.topLeft());
+
+    if (option.state & QStyle::State_Selected) d.box(box, 6, d(Tone::Line));
+    if (row.outcome == Partly || row.outcome == Failed)
+        d.box(box.adjusted(0, 1, 0, -1), 6, d(Tone::Pending, 0.2));
+    if (option.state & QStyle::State_HasFocus)
+        d.box(box.adjusted(1, 1, -1, -1), 6, {}, d(Tone::Leader), 1.6);
+
+    const auto [title, verdict] = storyRowBoxes(row, view_->viewport()->width());
+    drawStepDisc(d, QPointF(title.x() - scaled(14), box.center().y()),
+                 scaled(row.step == 0 ? 10 : 9), row.step, row.outcome);
+
+    painter->setFont(storyTitleFont(row));
+    painter->setPen(d(row.outcome == Ended ? Tone::InkSoft : Tone::Ink));
+    painter->drawText(title, Qt::TextWordWrap, row.title);
+    painter->setFont(panelFont(13));
+    painter->setPen(d(row.outcome == Met ? Tone::Running : Tone::InkSoft));
+    painter->drawText(verdict, Qt::TextWordWrap, row.verdict);
+    painter->restore();
+}
+
+} // namespace maqueta::views
