@@ -26,6 +26,27 @@ bool isBeingTold(const Moment& moment, const diagram::Director& director) {
             next->movie < told->readUntil() + nearMs);
 }
 
+// Nobody could read "Not over yet" then, so the last step stays.
+bool isShortWait(const Moment& moment, const diagram::Director& director) {
+    constexpr sim::Duration longWait = sim::seconds(20);
+    constexpr double readableMs = 4000;
+    const views::Frame& frame = moment.frame;
+    const bool waits = std::ranges::any_of(moment.actions, [&](const JudgedAction& action) {
+        return action.story->action == frame.story->action &&
+               action.conclusion.outcome == story::Outcome::Open;
+    });
+    if (!waits || moment.pacing != diagram::Pacing::Story) return false;
+
+    const sim::Time shownFrom = frame.story->steps.back()->beat->at + longWait;
+    if (frame.picture->now < shownFrom) return true;
+
+    // The film hurries through a timer, whose end it may not know yet.
+    const diagram::Director::Told* next = director.toldAfter(frame.movieMs);
+    const bool hurries =
+        !moment.rests && director.waits().inForce(frame.picture->now) > sim::Duration{};
+    return hurries || (next && next->movie < frame.film->movieAt(shownFrom) + readableMs);
+}
+
 bool givesACauseAway(const story::Step& step) {
     using enum story::Milestone;
     return step.milestone == Unfit || step.milestone == Failed || step.milestone == Blocked ||
@@ -105,7 +126,8 @@ void Narrator::tell(Moment& moment, const diagram::Director& director, Says says
         judge(moment);
         frame.caption = moment.conclusion = conclusion_;
         moment.actions = actions_;
-        tells = tells || (hasSteps && frame.caption.bold.isEmpty());
+        tells =
+            tells || (hasSteps && (frame.caption.bold.isEmpty() || isShortWait(moment, director)));
         if (!frame.story) frame.caption.outcome.reset();
     } else {
         tells = tells && (says != Says::NoCauses || !givesACauseAway(*frame.story->steps.back()));

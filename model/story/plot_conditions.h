@@ -98,6 +98,10 @@ inline bool isSilentWorker(const Beat& b) {
 inline bool byTaint(const Beat& b) {
     return b.part == "taint-eviction-controller";
 }
+inline bool isLongToleration(const Beat& b) {
+    constexpr int leastSeconds = 20;
+    return b.get(field::seconds) >= leastSeconds;
+}
 inline bool byDaemonSet(const Beat& b) {
     return b.part == "daemonset-controller";
 }

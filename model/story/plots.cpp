@@ -85,6 +85,12 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT("Story", "Its last heartbeat was {silence} ago. That alone replaces no pod: a "
                            "silent node may still run them."),
      MAQUETA_TEXT("Story", "writes “NotReady”"), "{name}: NotReady"},
+    {BeatKind::EvictionPlanned, isLongToleration, Goals(harms, Request), Milestone::Toleration,
+     Move::Waits, MAQUETA_TEXT("Story", "Its pods may stay {wait}"),
+     MAQUETA_TEXT("Story", "The [Controller Manager] waits {wait} before it evicts from {node}."),
+     MAQUETA_TEXT(
+         "Story",
+         "The pods tolerate the node's taint for that long. Meanwhile nothing replaces them.")},
     {BeatKind::NodeReady, When(field::role, "worker"), Goals(Grow, Repair, Maintenance),
      Milestone::NodeReady, Move::Writes, MAQUETA_TEXT("Story", "{name} is Ready"),
      MAQUETA_TEXT("Story", "The [kubelet] of {name} reports that its node is Ready."),
@@ -359,7 +365,7 @@ const Plot* plotFor(const cluster::Beat& beat, Goal goal) {
 const Plot* plotFor(const cluster::Beat& beat) {
     using enum Goal;
     for (const Goal goal : {Request, Replace, Fault, Repair, Load, Program, Drain})
-        if (const Plot* plot = plotFor(beat, goal)) return plot;
+        if (const Plot* plot = plotFor(beat, goal); plot && plot->move != Move::Waits) return plot;
     return nullptr;
 }
 

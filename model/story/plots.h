@@ -36,6 +36,7 @@ enum class Move : std::uint8_t {
     Writes,   // A component, through the API.
     Hears,    // A kubelet, which has read a record.
     Alone,    // A process, without a message.
+    Waits,    // A controller, on a timer for a node.
     Misses,   // A member of etcd, which hears nothing from the leader.
     Wins,     // A member of etcd, with the votes of others.
     Follows,  // A member of etcd, which the leader sends entries.

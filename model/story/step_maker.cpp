@@ -88,6 +88,10 @@ void addMove(Move move, const Beat& beat, ProcessKind process, Step& step) {
         step.subjects.push_back({.kind = Place::Kind::Records});
         return;
     case Move::Routes: step.actor = {.machine = std::string(beat.get(field::node))}; return;
+    case Move::Waits:
+        step.pod = {};
+        step.subjects.push_back({.machine = std::string(beat.get(field::node))});
+        return;
     case Move::Alone: return;
     }
 }
@@ -106,6 +110,9 @@ Step stepOf(const Plot& plot, const BeatRef& beat, const BeatRef& action) {
             else if (name == "silence")
                 out.parts.push_back(
                     {key, spanOf(sim::seconds(beat->get(field::silence).value_or(0)))});
+            else if (name == "wait")
+                out.parts.push_back(
+                    {key, spanOf(sim::seconds(beat->get(field::seconds).value_or(0)))});
             else if (name == "process")
                 out.parts.push_back({key, nameOf(process)});
             else

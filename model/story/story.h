@@ -18,8 +18,8 @@ namespace maqueta::story {
 
 using BeatRef = std::shared_ptr<const cluster::Beat>;
 
-// With its conclusion a story has seven.
-inline constexpr std::size_t mostSteps = 6;
+// With its conclusion a story has eight.
+inline constexpr std::size_t mostSteps = 7;
 
 // What the person is after. It follows from what the action changed, so the mouse, a script and
 // kubectl get the same story.
@@ -59,6 +59,7 @@ enum class Milestone : std::uint8_t {
     Learner,
     Member,
     NodeLost,
+    Toleration,
     NodeReady,
     Autoscaled,
     MachineAdded,

@@ -36,7 +36,7 @@ bool matters(const Beat& beat) {
     using enum BeatKind;
     return !base::isAmong(beat.kind,
                           std::array{NodesFiltered, NodesScored, PodHeard, SandboxStarted,
-                                     ImagePulling, ImagePulled, EvictionPlanned, BackOff});
+                                     ImagePulling, ImagePulled, BackOff});
 }
 
 void count(Story& story, const Beat& beat) {

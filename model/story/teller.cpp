@@ -80,7 +80,8 @@ bool mayJoinAt(Milestone milestone, Goal goal) {
 
 // Keeps a story to one pod and its replacement. Returns false for a beat about another.
 bool takeUp(Story& story, Milestone milestone, const Beat& beat) {
-    if (cluster::objectKind(beat) != "Pod" || milestone == Milestone::Blocked) return true;
+    const bool isOfAnyPod = milestone == Milestone::Blocked || milestone == Milestone::Toleration;
+    if (cluster::objectKind(beat) != "Pod" || isOfAnyPod) return true;
     const bool goes =
         base::isAmong(beat.kind, std::array{BeatKind::PodDeleted, BeatKind::PodEnded}) ||
         milestone == Milestone::Stopped;
@@ -116,6 +117,11 @@ bool isPodToFollow(const Story& story, const Beat& beat) {
     return !taints || !conditions::ofDaemonSet(beat);
 }
 
+std::string_view taintedNodeOf(const Story& story) {
+    const Step* lost = stepAt(story, Milestone::NodeLost);
+    return cluster::objectName(lost ? *lost->beat : story.cause());
+}
+
 bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
     using enum Milestone;
     if (stepAt(story, milestone) || story.steps.size() == mostSteps) return false;
@@ -127,6 +133,9 @@ bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
     if (milestone == Restarted)
         return cause.kind == BeatKind::ProcessCrashed && cause.machine == beat.machine &&
                cause.get(field::process) == beat.part;
+    // The cluster's own pods on a control plane wait, too, but are not drawn.
+    if (milestone == Toleration)
+        return beat.get(field::node) == taintedNodeOf(story) && !stepAt(story, Deleted);
     if (milestone == Election && stepAt(story, Leader)) return false;
 
     // A fault that also silences workers has no room for every step of the control plane.

@@ -243,7 +243,7 @@ private Q_SLOTS:
         begins(concluded(player, 50), "Not over yet: worker-1 is silent");
         begins(concluded(player, 150), "Not over yet: the pods of worker-1 wait to be evicted.");
         QVERIFY(concluded(player, 480).contains("replaced after 6 min."));
-        QCOMPARE(player.moment()->story->steps.size(), 6U);
+        QCOMPARE(player.moment()->story->steps.size(), 7U);
         act(player, powerCut("worker-2"));
         begins(concluded(player, 490), "Every workload is down: no worker is left.");
         act(player, cluster::HealEverything{});

@@ -336,7 +336,7 @@ private Q_SLOTS:
         db["kind"] = "StatefulSet";
         told.apply(db, 60);
         QVERIFY(told.after(cluster::PowerOff{"worker-1"}, 500).contains("only when worker-1"));
-        QCOMPARE(told.steps(), 3U);
+        QCOMPARE(told.steps(), 4U);
     }
 
     void aLabelOfKubectlIsNamed() {

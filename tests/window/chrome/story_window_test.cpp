@@ -121,7 +121,7 @@ private Q_SLOTS:
         const cluster::Picture& later = stage_.picture();
         const auto pod = later.podIndex("default", firstPod().object.name.toStdString());
         const std::string node = later.machineAt(later.pods[std::size_t(pod)].machine)->spec.name;
-        QCOMPARE(readStory(cluster::PowerOff{node}), 6);
+        QCOMPARE(readStory(cluster::PowerOff{node}), 7);
     }
 
     void aRestoreBringsBackRecordsAndNoContainers() {
