@@ -1,5 +1,6 @@
 // Fills a row of the plots with what its beat says.
 #include "api/kind.h"
+#include "base/strings.h"
 #include "story/plots.h"
 #include "story/words.h"
 #include "trace/beat_object.h"
@@ -17,6 +18,10 @@ Place processOn(std::string_view machine, ProcessKind process) {
 
 // The card of a workload, or the place for the record of anything else.
 Place recordOf(const Beat& beat) {
+    using enum cluster::BeatKind;
+    if (base::isAmong(beat.kind, std::array{NodeReady, NodeNotReady, LeaseTaken}))
+        return {.kind = Place::Kind::Record, .reported = true};
+
     const std::string_view object =
         beat.field(field::target.name) ? beat.get(field::target) : std::string_view(beat.object);
     const std::string_view kind = object.substr(0, object.find(' '));

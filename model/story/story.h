@@ -103,6 +103,7 @@ struct Place {
     cluster::ProcessKind process = {};
     WorkloadId workload = {}; // Only a workload's record has one.
     std::uint32_t snapshot = 0;
+    bool reported = false; // The record is a Node's status or a Lease, and nothing that is desired.
 
     friend bool operator==(const Place&, const Place&) = default;
 };
@@ -124,6 +125,8 @@ struct Step {
     base::Sentence title = {};
     base::Sentence says = {}; // The actor's name stands in [brackets] in its pattern.
     base::Sentence why = {};
+
+    bool reports() const { return !ways.empty() && ways.front().back().reported; }
 };
 
 // What the beats of a story add up to, told or not.

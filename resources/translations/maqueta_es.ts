@@ -2595,6 +2595,14 @@
         <source>heartbeats are missing</source>
         <translation>faltan latidos</translation>
     </message>
+    <message>
+        <source>Reported state</source>
+        <translation>Estado observado</translation>
+    </message>
+    <message>
+        <source>Reported</source>
+        <translation>Observado</translation>
+    </message>
 </context>
 <context>
     <name>ChartFigures</name>
@@ -17387,6 +17395,18 @@
     <message>
         <source>That is its desired state. The controllers keep it so.</source>
         <translation>Ese es su estado deseado. Los controladores lo mantienen.</translation>
+    </message>
+    <message>
+        <source>Its pods may stay {wait}</source>
+        <translation>Sus pods esperan {wait}</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] waits {wait} before it evicts from {node}.</source>
+        <translation>El [Controller Manager] espera {wait} antes de desalojar {node}.</translation>
+    </message>
+    <message>
+        <source>The pods tolerate the node&apos;s taint for that long. Meanwhile nothing replaces them.</source>
+        <translation>Los pods toleran el taint del nodo ese tiempo. Mientras, nada los reemplaza.</translation>
     </message>
 </context>
 <context>

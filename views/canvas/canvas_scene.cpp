@@ -34,7 +34,8 @@ CanvasScene::CanvasScene(QObject* parent) : QGraphicsScene(parent) {
 void CanvasScene::setFrame(const Frame& frame) {
     const std::shared_ptr<const cluster::Picture> before = frame_.picture;
     const bool ofPlane = frame.options().subject == cluster::Subject::ControlPlane;
-    const diagram::StoryParts told = diagram::partsOf(ofPlane ? frame.story.get() : nullptr);
+    diagram::StoryParts told = diagram::partsOf(ofPlane ? frame.story.get() : nullptr);
+    told.reports = ofPlane && frame.step && frame.step->reports();
     const bool arranged = std::exchange(told_, told) != told || frame.layout != frame_.layout ||
                           frame.whatIf != frame_.whatIf || frame.machines != frame_.machines ||
                           frame.teaches != frame_.teaches ||

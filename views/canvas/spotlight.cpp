@@ -19,6 +19,7 @@ Part partAt(const Place& place, const cluster::Picture& picture) {
     case Place::Kind::Snapshot: return {.kind = Part::Kind::Snapshot, .snapshot = place.snapshot};
     case Place::Kind::Records: return {};
     case Place::Kind::Record:
+        if (place.reported) return {};
         for (const cluster::WorkloadPicture& each : picture.workloads)
             if (each.name == place.workload.name &&
                 story::isSame(story::idOf(each), place.workload))

@@ -56,6 +56,10 @@ private:
             return plane_.photo.empty() ? Road{}
                                         : Road{{{plane_.photo.centre().x, plane_.photo.y},
                                                 {plane_.photo.centre().x, lane}}};
+        if (const Box& reported = plane_.records.reported; place.reported && !reported.empty()) {
+            const double x = reported.x + 0.6 * reported.w;
+            return {{{x, plane_.tray.box.bottom()}, {x, lane}}};
+        }
         const auto* card =
             base::findBy(plane_.records.cards, &RecordCard::workload, place.workload);
         const Box& box = card ? card->box : plane_.tray.box;

@@ -30,7 +30,8 @@ void TrayItem::draw(Drawing& d) {
     const story::Step* step =
         canvas().layout().as<diagram::ControlPlaneLayout>() ? canvas().frame().step.get() : nullptr;
     // It is also the place of the record that a step writes, unless that is a workload's.
-    const QString record = step ? sentenceText(step->record) : QString();
+    const QString record = step && !step->reports() ? sentenceText(step->record) : QString();
+    if (step && step->reports() && tray.waiting.empty() && tray.unseen == 0) return;
     // An empty tray shows only when somebody may look for it.
     const Marks& marks = canvas().marks();
     if (tray.waiting.empty() && tray.unseen == 0 && isNothing(marks.dragged) && !hovered() &&

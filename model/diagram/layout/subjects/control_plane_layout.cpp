@@ -170,6 +170,7 @@ private:
         const double taken = band.cards.empty() ? row.x : band.cards.back().box.right() + cardGap;
         const double more = waiting.stuck.empty() ? 0 : std::clamp(row.right() - taken, 0.0, right);
         out_.tray.box = {row.right() - more, row.y, right - inset + more, row.h};
+        if (frame_.options.told.reports) openReportedState(right, taken, waiting.all > 0);
         out_.gauge = {end - gauge, topRow - 3, gauge, head + 2};
         out_.rail = {row.right(), topRow, right, head};
         // Where only one of them has room, a fault makes the rail the more important.
@@ -182,6 +183,17 @@ private:
         const double gap = 1.3 * words + (folded() ? 16 : 24);
         band.lane = band.box.bottom() + gap / 2 + 3;
         return band.box.bottom() + gap;
+    }
+
+    // It has the place of an empty tray. Pods that wait move up to the cards, which end at `taken`.
+    void openReportedState(double widest, double taken, bool podsWait) {
+        const Box& band = out_.records.box;
+        Box& tray = out_.tray.box;
+        const double left = std::min(taken, tray.x);
+        const double wide = podsWait ? std::min(widest, 0.6 * (band.right() - left)) : widest;
+
+        out_.records.reported = {band.right() - wide, band.y, wide, band.h};
+        if (podsWait) tray = {left, tray.y, out_.records.reported.x - 4 - left, tray.h};
     }
 
     // The snapshot stands beside the machines. The camera has that place until there is one.

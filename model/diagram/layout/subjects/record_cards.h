@@ -17,6 +17,7 @@ struct StoryParts {
     std::vector<story::WorkloadId> workloads = {};
     std::vector<story::WorkloadId> deleted = {}; // Each keeps its place, without a record.
     std::uint32_t snapshot = 0;
+    bool reports = false; // Its step writes reported state.
 
     friend bool operator==(const StoryParts&, const StoryParts&) = default;
 };
@@ -34,6 +35,7 @@ struct RecordCard {
 struct RecordBand {
     Box box;
     Box title;
+    Box reported; // The right end of `box`. It is empty unless a step writes there.
     std::vector<RecordCard> cards;
     std::size_t others = 0; // Workloads without a card.
     double lane = 0;        // The y below it at which arrows run.

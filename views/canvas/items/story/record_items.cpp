@@ -40,6 +40,30 @@ void RecordBandItem::drawKey(Drawing& d, const QRectF& row) {
     sign(true, true, CanvasText::tr("both"));
 }
 
+// The title stands beside the record, or above its words where the section is narrow.
+void RecordBandItem::drawReported(Drawing& d, const QRectF& section, const QString& record) {
+    d.stroke(polyline({section.topLeft(), section.bottomLeft()}), d(Tone::RecordLine), 1.6);
+
+    QRectF sheet = section.adjusted(8, 4, -5, -4);
+    const bool twoLines = sheet.height() > 2.6 * d.look().px(12);
+    const QString whole = CanvasText::tr("Reported state");
+    Words words{.px = twoLines ? 16.0 : 12.0, .weight = semiBold, .ink = d(Tone::Ink)};
+    const QString beside = d.firstThatFits({whole, twoLines ? whole : CanvasText::tr("Reported")},
+                                           words, sheet.width() - d.width(record, words) - 26);
+    if (!beside.isEmpty())
+        sheet.setLeft(sheet.x() + d.label({sheet.x(), sheet.center().y()}, beside, words) + 8);
+    drawRecord(d, sheet, d(Tone::Ink), 2.6);
+
+    const bool stacks = beside.isEmpty() && twoLines;
+    words.align = Qt::AlignHCenter;
+    words.widest = sheet.width() - 12;
+    if (!d.fits(record, words, words.widest)) words.px = 12;
+    if (stacks)
+        d.label({sheet.center().x(), sheet.y() + 0.27 * sheet.height()}, whole,
+                softWords(d, Qt::AlignHCenter));
+    d.label({sheet.center().x(), sheet.y() + (stacks ? 0.7 : 0.5) * sheet.height()}, record, words);
+}
+
 void RecordBandItem::draw(Drawing& d) {
     const diagram::Layout& layout = canvas().layout();
     const diagram::RecordBand& band = layout.as<diagram::ControlPlaneLayout>()->records;
@@ -57,6 +81,8 @@ void RecordBandItem::draw(Drawing& d) {
         d.label({title.x(), title.y() + 0.72 * title.height()},
                 band.others > 0 ? others : CanvasText::tr("etcd's records"),
                 {.px = 13, .ink = d(Tone::InkSoft), .widest = title.width()});
+    if (const auto& step = canvas().frame().step; step && !band.reported.empty())
+        drawReported(d, toQt(band.reported), sentenceText(step->record));
     if (canvas().hasButtons() && !layout.legend.empty()) drawKey(d, toQt(layout.legend));
 }
 

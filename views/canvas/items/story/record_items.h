@@ -19,6 +19,7 @@ protected:
     void draw(Drawing& d) override;
 
 private:
+    void drawReported(Drawing& d, const QRectF& section, const QString& record);
     void drawKey(Drawing& d, const QRectF& row);
 };
 
