@@ -477,6 +477,24 @@ private Q_SLOTS:
         QVERIFY(told.after(cluster::ApplyObjects{{agent}, "other"}, 90)
                     .startsWith("No Controller Manager"));
     }
+
+    void lostMessagesAreNoticedByTheMissingHeartbeats() {
+        conclusions::Demonstration told(3, 2);
+        told.after(
+            cluster::InjectFault{
+                {.kind = cluster::FaultKind::Loss, .machine = "load-balancer", .amount = 99}},
+            0);
+        for (int second = 0; second < 120; ++second)
+            QVERIFY(told.outcomeAfter(sim::seconds(1)) != story::Outcome::Met);
+        QCOMPARE(told.outcomeAfter(sim::seconds(1)), story::Outcome::Failed);
+    }
+
+    void aCutBetweenTwoWorkersCutsNeitherOff() {
+        conclusions::Demonstration told(1, 2);
+        told.after(cluster::CutNetwork{{"worker-1"}, {"worker-2"}}, 60);
+        const cluster::Picture now = told.picture();
+        for (const cluster::MachinePicture& machine : now.machines) QVERIFY(!machine.health.cutOff);
+    }
 };
 
 MAQUETA_TEST(ConclusionsTest)

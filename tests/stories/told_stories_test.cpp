@@ -1,7 +1,9 @@
 // What holds for the story of any action, tried with random actions on random clusters.
 #include "picture/pod_table.h"
 #include "stories/story.h"
+#include "stories/story_probe.h"
 #include "story/conclusion.h"
+#include "story/plots.h"
 #include "story/teller.h"
 #include "test_program.h"
 #include "trace/beat_object.h"
@@ -45,22 +47,85 @@ public:
                 {tests::Story::deployment(name, chance_.bounded(1, 5), "500m", "64Mi")}, name});
             run(sim::seconds(20));
         }
+        addNamesake();
+        if (seed % 3 == 0) addVisitors();
         act(cluster::SaveSnapshot{});
         run(sim::seconds(1));
     }
 
-    // Some actions overlap. The others are followed until all timers have run out.
+    // Playback holds at each step, so that is where the next click lands. Other actions are undone,
+    // or followed until all timers have run out.
     void tryOne() {
-        const cluster::Intervention what = randomAct();
-        if (!act(what)) return;
-        const cluster::RecordSeq action = listener_.teller.story()->action->seq;
-        const bool overlaps = chance_.bounded(3) == 0;
-        run(overlaps ? sim::milliseconds(chance_.bounded(1, 20'000)) : sim::minutes(8));
-        if (!overlaps && listener_.teller.story()->action->seq == action) judge(what);
+        const cluster::World before = world_;
+        const story::Teller teller = listener_.teller;
+        if (!act(randomAct())) return;
+
+        const int way = chance_.bounded(8);
+        if (way < 5) {
+            for (int left = chance_.bounded(1, 8); left > 0 && runToNextStep(); --left)
+                judgeAll(false);
+        } else {
+            run(sim::seconds(chance_.bounded(1, 70)));
+            judgeAll(false);
+            run(sim::minutes(8));
+            judgeAll(true);
+        }
+
+        if (way > 0) return;
+        qInfo() << "undo";
+        world_ = before;
+        listener_.teller = teller;
+        earlier_.clear();
     }
+
+    // Whether the probe would let "met" pass for this action.
+    bool acceptsMetFor(const cluster::Intervention& what) {
+        act(what);
+        run(sim::minutes(2));
+        return isReallyMet(*listener_.teller.stories().back(), cluster::pictureOf(world_)).value();
+    }
+
     int steps = 0, hops = 0, met = 0, missed = 0;
 
 private:
+    void addNamesake() {
+        base::Json other = tests::Story::deployment("other", 1, "10m", "8Mi");
+        other["metadata"]["name"] = "web";
+        other["kind"] = "StatefulSet";
+        if (chance_.bounded(2) == 0)
+            other = {{"apiVersion", "v1"},
+                     {"kind", "Pod"},
+                     {"metadata", other["metadata"]},
+                     {"spec", other["spec"]["template"]["spec"]}};
+        QVERIFY(act(cluster::ApplyObjects{{other}, "namesake"}));
+        run(sim::seconds(20));
+    }
+
+    void addVisitors() {
+        const base::Json service = base::Json::parse(R"({"apiVersion": "v1", "kind": "Service",
+            "metadata": {"name": "web"},
+            "spec": {"selector": {"app": "web"}, "ports": [{"port": 80}]}})");
+        QVERIFY(act(cluster::ApplyObjects{{service}, "web"}));
+        run(sim::seconds(5));
+        QVERIFY(act(cluster::SetVisitors{.to = "service/default/web", .perSecond = 10}));
+        run(sim::seconds(15));
+    }
+
+    cluster::Fault randomFault(const Picture& now) {
+        const auto kinds = cluster::allFaults();
+        const cluster::FaultInfo& kind = kinds[chance_.bounded(quint32(kinds.size()))];
+        std::vector<cluster::ProcessPicture> targets = now.processes;
+        std::erase_if(targets,
+                      [&](const auto& each) { return kind.needs && each.kind != kind.needs; });
+
+        const cluster::ProcessPicture& target = targets[chance_.bounded(quint32(targets.size()))];
+        return {.kind = kind.kind,
+                .machine = now.machines[target.machine].spec.name,
+                .process = kind.place == cluster::FaultPlace::Process ? target.kind
+                                                                      : cluster::ProcessKind{},
+                .amount = std::array{kind.least, kind.usual, kind.most}.at(chance_.bounded(3U))};
+    }
+
     cluster::Topology topology() {
         const int planes = std::array{1, 2, 3, 3, 5}.at(chance_.bounded(5U));
         return cluster::makeTopology(planes, chance_.bounded(2, 6),
@@ -81,7 +146,8 @@ private:
         };
         const std::string name = chance_.bounded(2) == 0 ? "web" : "api";
         if (!now.faults.empty() && chance_.bounded(2) == 0) return oneOf(now.faults).heal;
-        switch (chance_.bounded(12)) {
+        if (chance_.bounded(4) == 0) return cluster::InjectFault{randomFault(now)};
+        switch (chance_.bounded(13)) {
         case 0:
         case 1: return cluster::ScaleObject{.name = name, .replicas = chance_.bounded(30)};
         case 2:
@@ -100,6 +166,7 @@ private:
                                          cluster::ProcessKind(chance_.bounded(4)),
                                          chance_.bounded(2) == 0};
         case 9: return cluster::RestoreSnapshot{.snapshot = 1};
+        case 10: return cluster::UndoRollout{"default", name};
         default: return cluster::PowerOff{oneOf(machines)};
         }
     }
@@ -107,7 +174,16 @@ private:
     bool act(const cluster::Intervention& what) {
         const bool done = world_.apply(what, ++acts_, listener_).ok();
         if (done) qInfo() << world_.now().seconds() << cluster::describe(what).c_str();
+        asked_.insert_or_assign(std::int64_t(acts_), what);
         return done;
+    }
+
+    bool runToNextStep() {
+        const sim::Time latest = world_.now() + sim::seconds(310);
+        while (listener_.told.empty())
+            if (!world_.step(latest, listener_)) return false;
+        run({});
+        return true;
     }
 
     // A second world follows the first, and stops at each step.
@@ -137,11 +213,13 @@ private:
         const std::string said = step.says.text() + ' ' + step.why.text();
         qInfo() << "   " << step.beat->at.seconds() << said.c_str();
         QVERIFY(story.steps.size() <= story::mostSteps);
-        QVERIFY(descends(step.beat->seq, story.action->seq));
+        QVERIFY(std::ranges::any_of(story.actions,
+                                    [&](auto action) { return descends(step.beat->seq, action); }));
         QVERIFY(std::ranges::is_sorted(story.steps, {},
                                        [](const auto& each) { return each->beat->at; }));
         // Running on has only appended this step.
         auto& before = earlier_[story.action->seq];
+        if (story.steps.size() == 1) before.clear(); // Switches of one instant share a step.
         QVERIFY(std::equal(before.begin(), before.end(), story.steps.begin()));
         before = story.steps;
         if (!step.pod.empty() && step.milestone != story::Milestone::Blocked) {
@@ -150,7 +228,8 @@ private:
                 QVERIFY(step.pod.name.starts_with(story.workload.name));
         }
         static const QRegularExpression gap("  |[{}]| \\.|-[a-z0-9]{8,10}-[a-z0-9]{5}\\b|[0-9] ms");
-        QVERIFY(!gap.match(said.c_str()).hasMatch());
+        const bool namesAnAmount = !step.beat->get(field::fault).empty();
+        QVERIFY(namesAnAmount || !gap.match(said.c_str()).hasMatch());
         QVERIFY(
             !story::saidOf(step.says, [](const char* pattern) { return pattern; }).actor.empty());
     }
@@ -173,8 +252,11 @@ private:
                 ++hops;
                 // Each terminal is a process of its own.
                 if (from->kind == cluster::ProcessKind::Client) continue;
-                QVERIFY(listener_.sent[std::pair(from->id.value, to->id.value)] >=
-                        story.action->at);
+                // Under an injected fault, a message may have waited since before the action.
+                const bool mayBeOld =
+                    !world_.faults().empty() || story.cause().kind == BeatKind::FaultHealed;
+                const sim::Time sent = listener_.sent[std::pair(from->id.value, to->id.value)];
+                QVERIFY(mayBeOld ? sent > sim::Time{} : sent >= story.action->at);
             }
         const cluster::PodPicture* pod = now.pod(step.pod.ns, step.pod.name);
         if (beat.kind == BeatKind::PodScheduled || beat.kind == BeatKind::ContainerStarted) {
@@ -189,43 +271,89 @@ private:
             QVERIFY(!now.machine(beat.get(field::name))->ready);
     }
 
-    // Whether a new Deployment gets its pod, or at least the Scheduler's refusal, on a copy.
-    bool controlPlaneWorks() const {
-        cluster::World copy = world_;
-        Listener heard;
-        static_cast<void>(copy.apply(
-            cluster::ApplyObjects{{tests::Story::deployment("probe", 1, "1m", "1Mi")}, "probe"},
-            acts_ + 1, heard));
-        copy.runUntil(copy.now() + sim::seconds(5), heard);
-        return std::ranges::any_of(heard.beats, [](const auto& each) {
-            return each.second.kind == BeatKind::PodScheduled ||
-                   each.second.kind == BeatKind::PodUnschedulable;
-        });
+    static bool isAboutMachines(const story::Story& story) {
+        using enum story::Goal;
+        return story::Goals(Fault, Repair, Restore).has(story.goal);
     }
 
-    void judge(const cluster::Intervention& what) {
-        const Picture now = cluster::pictureOf(world_);
-        const auto story = listener_.teller.story();
-        const story::Conclusion end = story::conclusionOf(*story, now);
-        qInfo() << "   =>" << int(end.outcome) << end.says.text().c_str() << end.why.text().c_str();
-        QVERIFY(end.outcome != story::Outcome::Open && !end.says.empty());
-        const bool isMet = end.outcome == story::Outcome::Met;
-        ++(isMet ? met : missed);
-        const auto runsAsWanted = [&](const cluster::WorkloadPicture& workload) {
-            return std::ranges::count_if(now.pods, [&](const cluster::PodPicture& pod) {
-                       return pod.workload == workload.name && pod.running &&
-                              pod.look == cluster::PodLook::Ready;
-                   }) == workload.wanted;
+    // Nothing where the probe has no means to tell.
+    std::optional<bool> isReallyMet(const story::Story& story, const Picture& now) const {
+        const tests::StoryProbe probe(world_);
+        const cluster::Intervention& what = asked_.at(story.action->get(field::act).value());
+        const auto runs = [&](const story::WorkloadId& id) {
+            const auto* update = std::get_if<cluster::SetImage>(&what);
+            const auto* scale = std::get_if<cluster::ScaleObject>(&what);
+            if (id.kind != "Deployment") return true;
+            const auto* record = now.workload({id.kind, id.ns, id.name});
+            if (!record) return !update && !scale; // etcd has lost its data.
+            return probe.containers(id.name, update ? update->image : "") >=
+                   (scale ? scale->replicas : record->wanted);
         };
-        if (const auto* scale = std::get_if<cluster::ScaleObject>(&what)) {
-            const auto* workload = now.workload({"Deployment", "default", scale->name});
-            QCOMPARE(isMet, story->answer->get(field::ok) && runsAsWanted(*workload));
-        } else if (story->goal == story::Goal::Fault || story->goal == story::Goal::Restore) {
-            // Pods may be missing for an older reason, which is not this action's failure.
-            const bool works = controlPlaneWorks() &&
-                               (story->goal != story::Goal::Restore ||
-                                std::ranges::none_of(now.pods, &cluster::PodPicture::onlyRunning));
-            if (!works || std::ranges::all_of(now.workloads, runsAsWanted)) QCOMPARE(isMet, works);
+
+        if (isAboutMachines(story))
+            return probe.controlPlaneWorks() && (story.goal == story::Goal::Repair ||
+                                                 std::ranges::all_of(story.workloads, runs));
+        if (story.workloads.empty() || story.goal == story::Goal::Grow) return {};
+        return std::ranges::all_of(story.workloads, runs);
+    }
+
+    void judge(const story::Story& story, const Picture& now, bool settled) {
+        using enum story::Outcome;
+        const story::Conclusion end = story::conclusionOf(story, now);
+        const std::string said =
+            story.action->text + " => " + end.says.text() + ' ' + end.why.text();
+        QVERIFY2(!end.brief.empty() && (end.outcome == Open || !end.says.empty()), said.c_str());
+
+        // What a newer fault has done takes some seconds to be observed.
+        const bool isCurrent = settled || !isAboutMachines(story) || !story.meanwhile.actedAgain;
+        if (const auto really =
+                end.outcome == Met && isCurrent ? isReallyMet(story, now) : std::nullopt) {
+            QVERIFY2(*really, said.c_str());
+            ++met;
+        }
+        // Under a fault such as a crash loop, a cluster never comes to rest.
+        if (!settled || !world_.faults().empty()) return;
+
+        QVERIFY2(end.outcome != Open, said.c_str());
+        if (base::contains(said, "All visitors"))
+            QVERIFY2(tests::StoryProbe(world_).answersVisitors(), said.c_str());
+        if (end.outcome != Partly && end.outcome != Failed) return;
+
+        ++missed;
+        QVERIFY2(hasAnExcuse(story, now), said.c_str());
+    }
+
+    // Whether anything is wrong that could keep the action from being met.
+    bool hasAnExcuse(const story::Story& story, const Picture& now) const {
+        const tests::StoryProbe probe(world_);
+        const auto lacks = [](const auto& workload) { return workload.ready < workload.wanted; };
+        if (story.answer && !story.answer->get(field::ok)) return true;
+        if (story.goal == story::Goal::Repair && !now.faults.empty()) return true;
+        if (!story.tally.ownerless.empty() || (!now.visitors.empty() && !probe.answersVisitors()))
+            return true;
+        return std::ranges::any_of(now.workloads, lacks) ||
+               !std::all_of(now.pods.begin(), now.pods.end(),
+                            std::mem_fn(&cluster::PodPicture::isFine)) ||
+               !probe.controlPlaneWorks();
+    }
+
+    void judgeAll(bool settled) {
+        const Picture now = cluster::pictureOf(world_);
+        const story::Stories& all = listener_.teller.stories();
+        for (const auto& story : all) judge(*story, now, settled);
+
+        const story::Conclusion end = story::closingOf(*listener_.teller.story(), all, now);
+        if (settled) qInfo() << "   =>" << end.says.text().c_str() << end.why.text().c_str();
+        if (end.outcome != story::Outcome::Met) return;
+        for (const cluster::WorkloadPicture& workload : now.workloads) {
+            const auto asksForIt = [&](const auto& story) {
+                return story->goal == story::Goal::Deploy && !story->superseded &&
+                       story->workload.name == workload.name &&
+                       story->cause().get(field::to) == workload.wanted && story->answer &&
+                       story->answer->get(field::ok);
+            };
+            if (workload.isDeployment() && std::ranges::any_of(all, asksForIt))
+                QVERIFY(tests::StoryProbe(world_).containers(workload.name) >= workload.wanted);
         }
     }
 
@@ -233,6 +361,7 @@ private:
     cluster::World world_;
     Listener listener_;
     std::uint64_t acts_ = 0;
+    std::map<std::int64_t, cluster::Intervention> asked_;
     std::map<cluster::RecordSeq, std::vector<std::shared_ptr<const story::Step>>> earlier_;
 };
 
@@ -242,12 +371,13 @@ class ToldStoriesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    // MAQUETA_STORY_SEEDS tries more of them.
+    // MAQUETA_STORY_SEEDS tries more of them, from MAQUETA_FIRST_SEED on.
     void everyActionGetsOneTrueStory() {
         const auto seeds =
             quint32(std::max(12, qEnvironmentVariableIntValue("MAQUETA_STORY_SEEDS")));
         int steps = 0, hops = 0, met = 0, missed = 0;
-        for (quint32 seed = 1; seed <= seeds; ++seed) {
+        const auto first = quint32(std::max(1, qEnvironmentVariableIntValue("MAQUETA_FIRST_SEED")));
+        for (quint32 seed = first; seed < first + seeds; ++seed) {
             qInfo() << "seed" << seed;
             told_stories::Experiment experiment(seed);
             for (int i = 0; i < 8; ++i) experiment.tryOne();
@@ -255,6 +385,18 @@ private Q_SLOTS:
             met += experiment.met, missed += experiment.missed;
         }
         QVERIFY(steps > 200 && hops > 200 && met > 15 && missed > 5);
+    }
+
+    void aPlantedMetIsFoundOut() {
+        using told_stories::Experiment;
+        const auto losing = [](int percent) {
+            return cluster::InjectFault{
+                {.kind = cluster::FaultKind::Loss, .machine = "load-balancer", .amount = percent}};
+        };
+        QVERIFY(Experiment(1).acceptsMetFor(losing(1)));
+        QVERIFY(!Experiment(1).acceptsMetFor(losing(100)));
+        QVERIFY(Experiment(1).acceptsMetFor(cluster::ScaleObject{.name = "web", .replicas = 5}));
+        QVERIFY(!Experiment(1).acceptsMetFor(cluster::ScaleObject{.name = "web", .replicas = 90}));
     }
 };
 
