@@ -12,44 +12,50 @@ class OneViewTest : public QObject {
         const char* instead;
         const char* pattern;
         const char* example;
-        QStringList allowed = {}; // Beginnings of paths below model/.
+        QStringList allowed = {}; // Beginnings of paths, without model/.
     };
 
     // A quote is \x22 in a pattern.
     static std::vector<Rule> rules() {
         return {
-            // The exceptions: objects that an import still changes, and keys of custom resources.
+            // The exceptions: objects that an import still changes, keys of custom resources, and
+            // the inspector, which reads revisions and ranges of keys.
             {"ClusterView::get()",
              "api::keyOf\\(",
              "table.find(api::keyOf(kind, ns, name))",
-             {"dump/objects/objects.cpp", "expectations/objects.cpp"}},
+             {"dump/objects/objects.cpp", "expectations/objects.cpp", "app/session/inspection.cpp",
+              "app/session/member_facts.cpp", "app/session/reasons.cpp"}},
             // An import writes the records of kubelets.
             {"ClusterView::workloadOf()",
              "workloadName\\(",
              "api::workloadName(pod)",
              {"dump/machines/containers.cpp"}},
-            // The exceptions make or edit objects of one particular kind.
+            // The exceptions make, edit or list objects of one particular kind.
             {"the row of the kind",
              "[=!]= "
              "\\x22(Deployment|ReplicaSet|StatefulSet|DaemonSet|CronJob|ReplicationController)"
              "\\x22",
              "owner->kind == \"ReplicaSet\"",
-             {"application/editing/new_object.cpp", "lessons/recording/offers.cpp"}},
+             {"application/editing/new_object.cpp", "lessons/recording/offers.cpp",
+              "app/session/member_facts.cpp", "app/session/whatif/whatif_engine.cpp", "app/bench/",
+              "app/session/previews/drop_preview.cpp", "views/editor/fields/workload_forms.cpp"}},
             {"api::workloadKinds()",
              "Kind::(Deployment|StatefulSet), (api::)?Kind::",
              "{Kind::StatefulSet, Kind::Job}",
              {"manifest/cluster_objects.cpp"}},
-            // Two summaries of edits skip this word.
+            // Two summaries of edits skip this word. The others make or edit a CronJob.
             {"api::templateOf()",
              "jobTemplate",
              "spec[\"jobTemplate\"]",
-             {"application/editing/new_object.cpp", "lessons/act_words.cpp",
-              "yaml/write_yaml.cpp"}},
-            // An arrow writes and removes references.
+             {"application/editing/new_object.cpp", "lessons/act_words.cpp", "yaml/write_yaml.cpp",
+              "app/bench/", "app/session/previews/drop_preview.cpp",
+              "views/editor/fields/workload_forms.cpp"}},
+            // Arrows and forms write and remove references.
             {"api::referencesOf()",
              "secretKeyRef|secretRef|certificateRefs",
              "at(env, \"secretKeyRef\")",
-             {"application/wiring/", "application/editing/gateway_definitions.cpp"}}};
+             {"application/wiring/", "application/editing/gateway_definitions.cpp",
+              "views/editor/fields/workload_forms.cpp"}}};
     }
 
 private Q_SLOTS:
@@ -61,10 +67,11 @@ private Q_SLOTS:
 
     void noLayerHasACopy() {
         using namespace maqueta::tests;
-        const std::vector<SourceFile> files =
+        std::vector<SourceFile> files =
             readTree(sourcePath("model"),
                      {"application", "diagram", "dump", "expectations", "history", "lessons",
-                      "manifest", "picture", "whatif", "machines", "visits"});
+                      "manifest", "picture", "whatif", "machines", "visits", "story"});
+        std::ranges::move(readTree(sourcePath("."), {"app", "views"}), std::back_inserter(files));
         QVERIFY(files.size() > 100);
         std::vector<Finding> findings;
         for (const Rule& rule : rules()) {

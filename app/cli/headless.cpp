@@ -1,6 +1,7 @@
 #include "app/cli/headless.h"
 
 #include "api/kinds/network/gateway_objects.h"
+#include "api/view/cluster_view.h"
 #include "api/view/manifests.h"
 #include "api/walk.h"
 #include "app/console/output.h"
@@ -64,7 +65,7 @@ void addTargetNamespace(HeadlessPlan& plan, const store::Root& cluster) {
     const Json json{{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", name}}}};
     const auto isSame = [&](const Json& object) { return api::idOf(object) == api::idOf(json); };
     if (name.empty() || base::isListed(name, "default kube-system kube-public kube-node-lease") ||
-        cluster.table.find(api::keyOf(api::Kind::Namespace, "", name)) ||
+        api::ClusterView(cluster.table).get(api::Kind::Namespace, "", name) ||
         std::ranges::any_of(plan.objects, isSame))
         return;
     manifest::ReviewedObject& added = *plan.review.accepted.emplace(plan.review.accepted.begin());

@@ -2,6 +2,7 @@
 // etcdctl and etcdutl.
 #include "api/authentication/namespace_objects.h"
 #include "api/system_objects.h"
+#include "api/view/cluster_view.h"
 #include "api/walk.h"
 #include "app/cli/headless.h"
 #include "app/console/arguments.h"
@@ -148,8 +149,8 @@ bool hasPodsOfEarlierModel(const store::Table& objects) {
     api::forEachObject(objects, api::Kind::Pod, {}, [&](const api::Object& pod) {
         hasPods = hasPods || !api::isSystemObject(pod);
     });
-    return hasPods && !objects.find(api::keyOf(api::Kind::ConfigMap, "default",
-                                               api::authentication::rootCertificateMap));
+    return hasPods && !api::ClusterView(objects).get(api::Kind::ConfigMap, "default",
+                                                     api::authentication::rootCertificateMap);
 }
 
 base::Status stopReadingCommands(HeadlessPlan& plan, history::History& history) {

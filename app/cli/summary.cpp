@@ -225,7 +225,7 @@ std::string inBrackets(const std::string& why) {
 std::string stateOf(const Json& workload) {
     const auto number = [&](const char* field) { return std::to_string(workload.value(field, 0)); };
     const std::string kind = workload["kind"];
-    if (kind == "CronJob")
+    if (cluster::runsOnSchedule(kind))
         return number("running") + " running, " +
                (workload["suspended"].get<bool>()
                     ? "suspended"

@@ -171,7 +171,7 @@ void Design::addStandIns(std::vector<manifest::ManifestObject>& objects,
     for (const ObjectId& id : needed) {
         const api::Kind kind = api::findKind("v1", id.kind);
         if (id.name == "default" || present.contains(id) ||
-            cluster.table.find(api::keyOf(kind, id.ns, id.name)))
+            api::ClusterView(cluster.table).get(kind, id.ns, id.name))
             continue;
         manifest::ManifestObject& object = objects.emplace_back();
         object.json = {{"apiVersion", "v1"}, {"kind", id.kind}, {"metadata", {{"name", id.name}}}};

@@ -2,6 +2,7 @@
 
 #include "api/kinds/network/service.h"
 #include "api/serving/failures.h"
+#include "api/view/cluster_view.h"
 #include "base/strings.h"
 #include "cluster/world.h"
 #include "machines/containers/sessions.h"
@@ -26,10 +27,10 @@ std::optional<api::Failure> aimProxy(cluster::ConnectToPod& act, bool atService,
     std::from_chars(port.data(), port.data() + port.size(), act.port);
     api::Request request;
     request.kind = atService ? api::Kind::Service : api::Kind::Pod;
-    const store::KeyValue* found = objects.find(api::keyOf(request.kind, act.ns, name));
+    const api::Object* found = api::ClusterView(objects).get(request.kind, act.ns, name);
     if (!found) return api::notFound(request, name);
     if (!atService) {
-        const auto& pod = api::objectAs<api::Pod>(*found->value);
+        const auto& pod = api::objectAs<api::Pod>(*found);
         if (pod.status.podIp.empty()) return api::badRequest("address not allowed");
         if (!port.empty() && (act.port < 1 || act.port > UINT16_MAX))
             return api::badRequest("invalid port \"" + port + "\"");
@@ -40,16 +41,15 @@ std::optional<api::Failure> aimProxy(cluster::ConnectToPod& act, bool atService,
         act.pod = name;
         return std::nullopt;
     }
-    const auto& ports = api::readService(static_cast<const api::Object&>(*found->value)).ports;
+    const auto& ports = api::readService(*found).ports;
     const auto served = std::ranges::find_if(
         ports, [&](const auto& each) { return each.name == port || each.port == act.port; });
     if (served == ports.end() && act.port != 0)
         return proxyUnavailable("no service port " + port + " found for service \"" + name + "\"");
-    const store::KeyValue* listed = objects.find(api::keyOf(api::Kind::Endpoints, act.ns, name));
+    const api::Object* listed = api::ClusterView(objects).get(api::Kind::Endpoints, act.ns, name);
     if (served == ports.end() || !listed ||
-        std::ranges::all_of(
-            api::readEndpoints(static_cast<const api::Object&>(*listed->value)).subsets,
-            [](const auto& subset) { return subset.addresses.empty(); }))
+        std::ranges::all_of(api::readEndpoints(*listed).subsets,
+                            [](const auto& subset) { return subset.addresses.empty(); }))
         return proxyUnavailable("no endpoints available for service \"" + id + "\"");
     act.port = served->port;
     act.to = "service/" + act.ns + "/" + name;

@@ -1,6 +1,7 @@
 #include "app/server/kubelet/pod_container.h"
 
 #include "api/serving/failures.h"
+#include "api/view/cluster_view.h"
 #include "node/pod/status.h"
 
 namespace maqueta::app {
@@ -13,13 +14,13 @@ const api::Container* PodContainer::spec() const {
 std::variant<PodContainer, api::Failure> containerFor(const api::http::Url& url,
                                                       const api::http::Route& route,
                                                       const store::Table& objects) {
-    const store::KeyValue* found = objects.find(api::keyOf(api::Kind::Pod, route.ns, route.name));
+    const api::Object* found = api::ClusterView(objects).get(api::Kind::Pod, route.ns, route.name);
     if (!found) {
         api::Request request;
         request.kind = api::Kind::Pod;
         return api::notFound(request, route.name);
     }
-    const base::Ref<const api::Pod> pod(&api::objectAs<api::Pod>(*found->value));
+    const base::Ref<const api::Pod> pod(&api::objectAs<api::Pod>(*found));
     if (route.sub == "portforward") return PodContainer{pod, {}}; // All containers share the ports.
     const std::string wanted = url.value("container");
     if (wanted.empty()) {

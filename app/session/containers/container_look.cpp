@@ -1,6 +1,7 @@
 #include "app/session/containers/container_look.h"
 
 #include "api/printing/pod_row.h"
+#include "api/view/cluster_view.h"
 #include "cluster/world.h"
 #include "machines/containers/places.h"
 #include "views/canvas/words.h"
@@ -19,9 +20,9 @@ ContainerLook::ContainerLook(const cluster::World& world, const views::ObjectRef
         runs_ = files_.has_value();
         return;
     }
-    const auto* entry = root_.table.find(api::keyOf(api::Kind::Pod, ns, podName));
+    const auto* entry = api::ClusterView(root_.table).get(api::Kind::Pod, ns, podName);
     if (!entry) return;
-    pod_ = &api::objectAs<api::Pod>(*entry->value);
+    pod_ = &api::objectAs<api::Pod>(*entry);
     if (name_.empty() && !pod_->spec->containers.empty())
         name_ = pod_->spec->containers.front().name.str();
     for (const auto* list : {&pod_->spec->initContainers, &pod_->spec->containers})
