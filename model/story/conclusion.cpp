@@ -114,6 +114,12 @@ bool sayTheSame(const Verdict& one, const Verdict& other) {
            one.machine == other.machine;
 }
 
+Sentence moreNotDone(std::size_t count) {
+    if (count == 0) return {};
+    return {MAQUETA_TEXT("Story", "{n} more {n|action is|actions are} not done."),
+            {number("n", count)}};
+}
+
 // Each is there once. Those that are blocked come first, and among them the newest.
 std::vector<Conclusion> otherUnmetWishes(const Verdict& own, const Stories& all,
                                          const Picture& now) {
@@ -142,7 +148,7 @@ Conclusion conclusionOf(const Story& story, const Picture& now) {
 }
 
 Conclusion closingOf(const Story& story, const Stories& all, const Picture& now) {
-    constexpr std::size_t longestLine = 80;
+    constexpr std::size_t longestLine = 80, longestReason = 140;
     const Verdict verdict = verdictOf(story, now);
     Conclusion out = worded(story, verdict, now);
     if (out.outcome == Outcome::Open) return out;
@@ -154,11 +160,12 @@ Conclusion closingOf(const Story& story, const Stories& all, const Picture& now)
     if (unmet.empty()) return out;
 
     const Conclusion& first = unmet.front();
-    const Sentence more{unmet.size() > 1
-                            ? MAQUETA_TEXT("Story", "{n} more {n|action is|actions are} not done.")
-                            : "",
-                        {number("n", unmet.size() - 1)}};
-    if (verdict.isBlocked()) return {out.outcome, out.says, out.why + first.says + more};
+    const Sentence more = moreNotDone(unmet.size() - 1);
+    if (verdict.isBlocked()) {
+        const Sentence whole = out.why + first.says + more;
+        return {out.outcome, out.says,
+                whole.text().size() <= longestReason ? whole : out.why + moreNotDone(unmet.size())};
+    }
 
     const Outcome outcome = first.outcome == Outcome::Open ? Outcome::Open : Outcome::Partly;
     const Sentence both = out.says + first.says;

@@ -17408,6 +17408,14 @@
         <source>The pods tolerate the node&apos;s taint for that long. Meanwhile nothing replaces them.</source>
         <translation>Los pods toleran el taint del nodo ese tiempo. Mientras, nada los reemplaza.</translation>
     </message>
+    <message>
+        <source>{name} has {n} of {all}</source>
+        <translation>{name} tiene {n} de {all}</translation>
+    </message>
+    <message>
+        <source>The pod asks for that size already, and has not got it.</source>
+        <translation>El pod ya pide ese tamaño, y no lo ha recibido.</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>

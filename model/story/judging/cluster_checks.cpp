@@ -47,6 +47,17 @@ bool hasLostAllWorkers(const Picture& now) {
     return std::ranges::any_of(now.machines, isWorker) && std::ranges::none_of(now.machines, runs);
 }
 
+// kubectl sends no heartbeats, so nothing shows that it works in spite of a fault.
+bool hasFaultAtKubectl(const Picture& now) {
+    const auto isClient = [&](std::uint32_t machine) {
+        return now.machines[machine].spec.role == cluster::Role::Client;
+    };
+    return std::ranges::any_of(now.faults, [&](const cluster::FaultPicture& fault) {
+        return !fault.isCut() && (std::ranges::any_of(fault.machines, isClient) ||
+                                  std::ranges::any_of(fault.others, isClient));
+    });
+}
+
 bool isSilentButReady(const Picture& now, const MachinePicture& node) {
     if (!node.ready || node.health.heartbeats == Heartbeats::Arrive) return false;
     return node.exists ? node.spec.servesPods() : podsOn(now, node) > 0;
@@ -161,6 +172,7 @@ Verdict proofThatClusterWorks(const Story& story, const Picture& now) {
     if (!leasesRenewed || std::ranges::any_of(now.machines, isAwaited))
         return {Finding::AwaitsHeartbeat};
     if (health.kubectlCutOff) return {Finding::KubectlCutOff};
+    if (hasFaultAtKubectl(now)) return {Finding::FaultLeft};
     return {failingVisits(now) ? Finding::VisitsFail : Finding::Done};
 }
 

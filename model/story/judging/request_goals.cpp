@@ -125,13 +125,16 @@ Verdict judgeResize(const Story& story, const Picture& now) {
     if (!pod) return {Finding::Superseded};
 
     const bool isGranted = stepAt(story, Milestone::Resized);
-    if (const Step* waits = stepAt(story, Milestone::ResizeWaits); waits && !isGranted)
+    if (const Step* waits = stepAt(story, Milestone::ResizeWaits);
+        waits && !isGranted && pod->resizing)
         return {waits->beat->get(field::reason) == "Infeasible" ? Finding::ResizeInfeasible
                                                                 : Finding::ResizeDeferred};
 
     // A kubelet tells of no resize when the pod is new to it, or has been granted that size before.
     const bool hasIt = isGranted || (!pod->resizing && (pod->machine >= 0 || pod->trouble));
-    if (!hasIt) return {Finding::ResizeUnconfirmed};
+    if (!hasIt)
+        return {story.answer->get(field::unchanged) ? Finding::ResizeRepeated
+                                                    : Finding::ResizeUnconfirmed};
     return {isFailure(now.troubleOf(*pod)) ? Finding::ResizedPodFails : Finding::Done};
 }
 

@@ -62,6 +62,7 @@ enum class Finding : std::uint8_t {
     ServiceLoses,
     ResizeDeferred,
     ResizeUnconfirmed,
+    ResizeRepeated,
     PartlyRefused,
     // Blocked.
     Refused,

@@ -80,7 +80,6 @@ struct FindingWords {
 
 constexpr const char* underWay = MAQUETA_TEXT("Story", "Under way");
 constexpr const char* nothingChanges = MAQUETA_TEXT("Story", "Nothing can change");
-constexpr const char* someRun = MAQUETA_TEXT("Story", "{n} of {all} {n|runs|run}");
 constexpr const char* stillTerminating = MAQUETA_TEXT("Story", "Still terminating");
 constexpr const char* oldSize = MAQUETA_TEXT("Story", "It keeps its size");
 constexpr const char* untilMajority =
@@ -133,7 +132,7 @@ constexpr FindingWords findingWords[] = {
      MAQUETA_TEXT("Story", "Not over yet: {machine} is joining.")},
     {Finding::Leaving, MAQUETA_TEXT("Story", "Leaving etcd"),
      MAQUETA_TEXT("Story", "Not over yet: the member of {machine} is leaving etcd.")},
-    {Finding::Reconciling, someRun,
+    {Finding::Reconciling, MAQUETA_TEXT("Story", "{name} has {n} of {all}"),
      MAQUETA_TEXT("Story", "Not over yet: {n} of {all} {name} {all|pod|pods} {n|is|are} Ready."),
      "{holdup}"},
     {Finding::Updating, MAQUETA_TEXT("Story", "{n} old {n|pod|pods} left"),
@@ -226,6 +225,9 @@ constexpr FindingWords findingWords[] = {
     {Finding::ResizeUnconfirmed, oldSize,
      MAQUETA_TEXT("Story", "The pod's record has the new size."),
      MAQUETA_TEXT("Story", "No kubelet has changed a container for it.")},
+    {Finding::ResizeRepeated, oldSize,
+     MAQUETA_TEXT("Story", "The pod asks for that size already, and has not got it."),
+     recordAndStatus},
     {Finding::PartlyRefused, MAQUETA_TEXT("Story", "A part has failed")},
     {Finding::Refused, MAQUETA_TEXT("Story", "The request has failed")},
     {Finding::RestoreStuck, nothingChanges,
