@@ -14,21 +14,32 @@ double twoChoiceLines(const Look& look) {
     return 1.2 * (look.px(12) + look.px(choiceReasonPx)) + 6;
 }
 
-// Below the pods if there is room, and else on the card's upper edge.
-QRectF placeOfChoice(const Look& look, const CanvasScene& scene, const diagram::WorkerCard& card) {
+// What the pods leave of the lowest strip of their area.
+QRectF freeStripOf(const diagram::WorkerCard& card, double height) {
+    constexpr double gap = 6;
     const diagram::Box& area = card.podArea;
-    double top = std::max(area.y, card.more.bottom());
-    for (const diagram::PodSlot& slot : card.pods)
-        if (slot.at.y < area.bottom())
-            top = std::max(
-                {top, slot.at.y + slot.radius, slot.nameBox.bottom(), slot.figure.bottom()});
-
     double bottom = area.bottom();
     for (const diagram::TroubleNote& note : card.notes) bottom = std::min(bottom, note.box.y);
+    if (bottom - height < std::max(area.y, card.more.bottom())) return {};
 
-    const double oneLine = look.px(12) + 10;
-    for (const double height : {twoChoiceLines(look), oneLine})
-        if (bottom - height >= top) return {area.x, bottom - height, area.w, height};
+    QRectF strip(area.x, bottom - height, area.w, height);
+    for (const diagram::PodSlot& slot : card.pods) {
+        const QRectF taken =
+            squareAround(toQt(slot.at), slot.radius) | toQt(slot.nameBox) | toQt(slot.figure);
+        if (taken.bottom() > strip.top() && taken.top() < bottom)
+            strip.setLeft(std::max(strip.left(), taken.right() + gap));
+    }
+    return strip;
+}
+
+// Behind the pods if there is room, and else on the card's upper edge.
+QRectF placeOfChoice(const Drawing& d, const CanvasScene& scene, const diagram::WorkerCard& card,
+                     const cluster::NodeChoice& choice) {
+    const double needed = 10 + std::max(d.width(sentenceText(choice.lead), softWords(d)),
+                                        d.width(sentenceText(choice.reason), boldWords(d)));
+    const double oneLine = d.look().px(12) + 10;
+    for (const double height : {twoChoiceLines(d.look()), oneLine})
+        if (const QRectF strip = freeStripOf(card, height); strip.width() >= needed) return strip;
 
     const QRectF edge = scene.upperEdgeOf(card.machine);
     return {edge.x() + 4, edge.y() + 5 - oneLine, edge.width() - 8, oneLine};
@@ -52,7 +63,7 @@ void drawChoice(Drawing& d, const CanvasScene& scene) {
 
     for (const diagram::WorkerCard& card : scene.layout().workers) {
         const auto* its = choice->of(scene.picture().machines[card.machine].spec.name);
-        const QRectF box = placeOfChoice(d.look(), scene, card);
+        const QRectF box = its ? placeOfChoice(d, scene, card, *its) : QRectF();
         if (its && box.width() >= narrowest) drawNodeChoice(d, box, *its);
     }
 }
