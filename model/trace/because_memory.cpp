@@ -191,7 +191,13 @@ void BecauseMemory::rememberMachines(const Beat& beat, const Link& link) {
     const bool starts = beat.kind == Acted && effectOf(beat) == ActEffect::Repairs;
     if (is(beat, {PowerLost, PowerBack, CablePulled, CablePlugged, MachineAdded, MachineLeaving,
                   MachineRemoved})) {
-        machines_.set(machine, link);
+        // Where both power and cable were lost, the one that is still missing keeps it silent.
+        const bool ofCable = is(beat, {CablePulled, CablePlugged});
+        const Link* other = machines_.find(keyOf(machine, '/', ofCable ? "power" : "cable"));
+        const bool staysSilent = is(beat, {PowerBack, CablePlugged}) && other &&
+                                 (other->kind == PowerLost || other->kind == CablePulled);
+        machines_.set(machine, Link(staysSilent ? *other : link));
+        machines_.set(keyOf(machine, '/', ofCable ? "cable" : "power"), link);
         if (beat.get(field::role) == text(Role::LoadBalancer)) balancer_ = machine;
     } else if (beat.kind == ProcessCrashed || (starts && !machine.empty())) {
         machines_.set(keyOf(machine, '/', beat.get(field::process)), link);
