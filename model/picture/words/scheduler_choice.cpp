@@ -24,10 +24,9 @@ constexpr const char* hasCopies = MAQUETA_TEXT("Choice", "has {n} {name} {n|pod|
 
 constexpr ScoreFactor scoreFactors[] = {
     {roomPlugin, MAQUETA_TEXT("Choice", "has the most room"),
-     MAQUETA_TEXT("Choice", "has less room"),
-     MAQUETA_TEXT("Choice", "the room that is not requested yet")},
-    {spreadPlugin, MAQUETA_TEXT("Choice", "spreads {name} better"),
-     MAQUETA_TEXT("Choice", "spreads {name} worse"), copiesApart},
+     MAQUETA_TEXT("Choice", "has less room"), MAQUETA_TEXT("Choice", "free room")},
+    {spreadPlugin, MAQUETA_TEXT("Choice", "has fewer copies near"),
+     MAQUETA_TEXT("Choice", "has more copies near"), copiesApart},
     {"NodeResourcesBalancedAllocation", MAQUETA_TEXT("Choice", "is better balanced"),
      MAQUETA_TEXT("Choice", "is less balanced"),
      MAQUETA_TEXT("Choice", "the balance of CPU and memory")},

@@ -2,6 +2,7 @@
 
 #include "story/workload_pods.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/items/workers/choice_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -23,6 +24,8 @@ void drawRecord(Drawing& d, const QRectF& box, const QColor& border, double widt
 }
 
 void RecordBandItem::drawKey(Drawing& d, const QRectF& row) {
+    if (shownChoice(canvas())) return drawKeyOfBars(d, row);
+
     const Words words{.px = 13, .ink = d(Tone::InkSoft)};
     const double r = 0.7 * d.look().px(13);
     QPointF at(row.x(), row.center().y());

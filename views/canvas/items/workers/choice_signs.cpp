@@ -1,6 +1,7 @@
 #include "views/canvas/items/workers/choice_signs.h"
 
 #include "views/canvas/words.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <algorithm>
@@ -104,6 +105,19 @@ void drawNewRequest(Drawing& d, const QRectF& bar, double before, double added) 
     const double width = std::min(std::max(leastWidth, bar.width() * added), bar.right() - from);
     d.box({from, bar.y() - 1, width, bar.height() + 2}, 2, d(Tone::Panel),
           d(before + added > 1 ? Tone::Failed : Tone::Leader), d.look().stroke(1.8));
+}
+
+void drawKeyOfBars(Drawing& d, const QRectF& row) {
+    const Words words{.px = 13, .ink = d(Tone::InkSoft)};
+    QRectF sign(row.x(), row.center().y() - 5, 24, 10);
+    const auto explain = [&](const QString& text) {
+        return d.label({sign.right() + 7, sign.center().y()}, text, words);
+    };
+
+    d.pill(sign, d(Tone::Bar));
+    sign.translate(explain(CanvasText::tr("requested before this pod")) + 52, 0);
+    drawNewRequest(d, sign, 0, 1);
+    explain(CanvasText::tr("this pod's request"));
 }
 
 } // namespace maqueta::views

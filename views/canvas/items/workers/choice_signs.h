@@ -14,4 +14,6 @@ void drawNodeChoice(Drawing& d, const QRectF& box, const cluster::NodeChoice& ch
 // Outlines the pod's request behind what was requested before. Both are shares of the bar.
 void drawNewRequest(Drawing& d, const QRectF& bar, double before, double added);
 
+void drawKeyOfBars(Drawing& d, const QRectF& row);
+
 } // namespace maqueta::views
