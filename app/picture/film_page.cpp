@@ -22,10 +22,29 @@ std::vector<double> stepTimes(Player& player, double begin, double end) {
             times.push_back(*at - before);
     };
     for (const auto& [seq, text] : *moment->captions) add(seq, 0);
-    for (const cluster::Beat& beat : *moment->beats)
+    for (const cluster::Beat& beat : *moment->beats) {
         if (beat.action == beat.seq) add(beat.seq, 0.001);
+        if (beat.kind == cluster::BeatKind::RequestAnswered && !beat.get(cluster::field::ok))
+            add(beat.seq, 0);
+    }
     std::ranges::sort(times);
     return times;
+}
+
+// The captions conclude only the story that was told last.
+void addVerdicts(views::WebPage& page, const Moment& end, sim::Time begin) {
+    QStringList verdicts;
+    for (const JudgedAction& action : end.actions) {
+        const QString& said = action.conclusion.bold;
+        if (action.story->action->at >= begin)
+            verdicts << action.title + ": " + (said.isEmpty() ? action.verdict + '.' : said);
+    }
+    if (verdicts.size() < 2 || page.steps.empty()) return;
+
+    views::WebStep summary = page.steps.back();
+    summary.bold = views::ExportText::tr("What happened");
+    summary.rest = verdicts.join(QStringLiteral(" · "));
+    page.steps.push_back(std::move(summary));
 }
 
 } // namespace
@@ -38,7 +57,7 @@ double stillAfter(const diagram::MovieMap& film, double movie) {
 views::WebPage filmPage(Player& player, const FilmOptions& film, cluster::Subject subject,
                         const std::atomic<bool>* stop) {
     using views::ExportText;
-    const double begin = player.displayed().movie;
+    const auto [begin, beginsAt] = player.displayed();
     const double end = std::min(begin + film.seconds * 1000, player.shown());
     const std::vector<double> stops = stepTimes(player, begin, end);
     views::WebPage page{.title = film.title.trimmed().isEmpty()
@@ -63,6 +82,7 @@ views::WebPage filmPage(Player& player, const FilmOptions& film, cluster::Subjec
                               .bold = said.bold,
                               .rest = said.rest});
     }
+    addVerdicts(page, *player.moment(), beginsAt);
     return page;
 }
 

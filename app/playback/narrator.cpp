@@ -103,7 +103,7 @@ void Narrator::judge(const Moment& moment) {
     for (const auto& each : frame.stories) {
         if (each->isSetUp) continue;
         const story::Conclusion end = story::conclusionOf(*each, now);
-        actions_.push_back({each, views::sentenceText(story::titleOf(*each)),
+        actions_.push_back({each, views::sentenceText(story::shortTitleOf(*each)),
                             views::sentenceText(end.brief), views::captionText(end)});
     }
 }

@@ -9,6 +9,7 @@
 #include "story/wording/visits.h"
 #include "story/words.h"
 #include "story/workload_pods.h"
+#include "trace/beat_object.h"
 
 #include <algorithm>
 
@@ -102,39 +103,53 @@ Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now
     return out;
 }
 
-// A request that was refused is not in the desired state, and a fault has a verdict of its own.
-bool isUnmetWish(const Story& story, const Verdict& verdict) {
-    if (story.isSetUp || Goals(Goal::Other, Goal::Follow).has(story.goal)) return false;
-    if (isRefusal(verdict) || verdict.finding == Finding::FaultLeft) return false;
+// Whether the closing caption of `told` has to name another story.
+bool isUnmetWish(const Story& story, const Verdict& verdict, const Story& told) {
+    if (story.action == told.action || story.isSetUp ||
+        Goals(Goal::Other, Goal::Follow).has(story.goal))
+        return false;
+    // A refused request is not in the desired state, so it is news only until the next action.
+    if (isRefusal(verdict)) return story.answer->seq > told.action->seq;
+
+    // A fault has a verdict of its own, and every closing caption tells of the visitors.
+    using enum Finding;
+    if (base::isAmong(verdict.finding, std::array{FaultLeft, VisitsFail, NoVisitAnswered}))
+        return false;
     return verdict.isBlocked() || verdict.outcome() == Outcome::Open;
 }
 
 bool sayTheSame(const Verdict& one, const Verdict& other) {
-    return one.finding == other.finding && one.workload == other.workload &&
+    return !isRefusal(one) && one.finding == other.finding && one.workload == other.workload &&
            one.machine == other.machine;
 }
 
-Sentence moreNotDone(std::size_t count) {
-    if (count == 0) return {};
-    return {MAQUETA_TEXT("Story", "{n} more {n|action is|actions are} not done."),
-            {number("n", count)}};
+Sentence inBrief(std::span<const Conclusion> unmet) {
+    constexpr std::size_t mostNamed = 2;
+    Sentence all;
+    for (const Conclusion& each : unmet.first(std::min(mostNamed, unmet.size())))
+        all = all + each.brief;
+
+    if (unmet.size() <= mostNamed) return all;
+    return all + Sentence{MAQUETA_TEXT("Story", "{n} more {n|action is|actions are} not done."),
+                          {number("n", unmet.size() - mostNamed)}};
 }
 
-// Each is there once. Those that are blocked come first, and among them the newest.
-std::vector<Conclusion> otherUnmetWishes(const Verdict& own, const Stories& all,
+// Each is there once, with its title in `brief`. Those that are blocked come first, and among them
+// the newest.
+std::vector<Conclusion> otherUnmetWishes(const Story& told, const Verdict& own, const Stories& all,
                                          const Picture& now) {
     std::vector<Verdict> seen{own};
     std::vector<Conclusion> unmet;
     for (auto story = all.rbegin(); story != all.rend(); ++story) {
         const Verdict verdict = verdictOf(**story, now);
         const auto repeats = [&](const Verdict& other) { return sayTheSame(verdict, other); };
-        if (!isUnmetWish(**story, verdict) || std::ranges::any_of(seen, repeats)) continue;
+        if (!isUnmetWish(**story, verdict, told) || std::ranges::any_of(seen, repeats)) continue;
 
-        const Conclusion words = wordsOf(verdict, now);
-        const Sentence row{
-            "{title}: {brief}.", {}, {{"title", titleOf(**story)}, {"brief", words.brief}}};
+        Conclusion words = wordsOf(verdict, now);
+        words.brief = {
+            "{title}: {brief}.", {}, {{"title", shortTitleOf(**story)}, {"brief", words.brief}}};
         seen.push_back(verdict);
-        unmet.push_back(completed(words, {row}));
+        unmet.push_back(completed(words, {words.brief}));
     }
 
     std::ranges::stable_sort(unmet, std::greater(), &Conclusion::outcome);
@@ -148,29 +163,41 @@ Conclusion conclusionOf(const Story& story, const Picture& now) {
 }
 
 Conclusion closingOf(const Story& story, const Stories& all, const Picture& now) {
-    constexpr std::size_t longestLine = 80, longestReason = 140;
+    constexpr std::size_t longestLine = 80;
     const Verdict verdict = verdictOf(story, now);
     Conclusion out = worded(story, verdict, now);
     if (out.outcome == Outcome::Open) return out;
     if (out.outcome == Outcome::Met && story.isSetUp) return stateOf(now);
 
-    if (out.outcome == Outcome::Met && failingVisits(now) && !whatVisitorsSaw(story, now).empty())
+    const Sentence visits = failingVisits(now) ? visitsNow(now) : Sentence{};
+    if (out.outcome == Outcome::Met && !visits.empty() && story.goal != Goal::Follow) {
         out.outcome = Outcome::Partly;
-    const std::vector<Conclusion> unmet = otherUnmetWishes(verdict, all, now);
-    if (unmet.empty()) return out;
-
-    const Conclusion& first = unmet.front();
-    const Sentence more = moreNotDone(unmet.size() - 1);
-    if (verdict.isBlocked()) {
-        const Sentence whole = out.why + first.says + more;
-        return {out.outcome, out.says,
-                whole.text().size() <= longestReason ? whole : out.why + moreNotDone(unmet.size())};
+        out.why = visits;
     }
 
+    const std::vector<Conclusion> unmet = otherUnmetWishes(story, verdict, all, now);
+    if (unmet.empty()) return out;
+    if (verdict.isBlocked()) return {out.outcome, out.says, out.why + inBrief(unmet)};
+
+    const Conclusion& first = unmet.front();
     const Outcome outcome = first.outcome == Outcome::Open ? Outcome::Open : Outcome::Partly;
-    const Sentence both = out.says + first.says;
-    if (both.text().size() <= longestLine) return {outcome, both, first.why + more};
-    return {outcome, out.says, first.says + more};
+    const Sentence both = out.says + first.says,
+                   more = inBrief(std::span(unmet).subspan(1)) + visits;
+    if (both.text().size() > longestLine) return {outcome, out.says, first.says + more};
+    return {outcome, both, more.empty() ? first.why : more};
+}
+
+Sentence shortTitleOf(const Story& story) {
+    const cluster::Beat& cause = story.cause();
+    const std::string name = namedIn(cluster::valueOf("object", cause)).name;
+    if (story.goal == Goal::Update && cause.get(cluster::field::changed) == "image")
+        return {MAQUETA_TEXT("Story", "{name}: new image"), {{"name", name}}};
+
+    // Before its write, only the action itself has the number.
+    const auto wanted = cause.get(story.effect ? cluster::field::to : cluster::field::replicas);
+    if (!wanted || !Goals(Goal::Request, Goal::Deploy, Goal::Shrink).has(story.goal))
+        return titleOf(story);
+    return {"{name} ×{n}", {{"name", name}, number("n", *wanted)}};
 }
 
 Conclusion stateOf(const Picture& now) {

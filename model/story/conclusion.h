@@ -11,6 +11,8 @@ namespace maqueta::story {
 Conclusion conclusionOf(const Story& story, const cluster::Picture& now);
 // The same for the caption. It names another wish that is unmet, and is then never met itself.
 Conclusion closingOf(const Story& story, const Stories& all, const cluster::Picture& now);
+// For a list of actions: "web ×5".
+base::Sentence shortTitleOf(const Story& story);
 // How the cluster is, where there is no story.
 Conclusion stateOf(const cluster::Picture& now);
 

@@ -2603,6 +2603,14 @@
         <source>Reported</source>
         <translation>Observado</translation>
     </message>
+    <message>
+        <source>requested before this pod</source>
+        <translation>reservado antes de este pod</translation>
+    </message>
+    <message>
+        <source>this pod&apos;s request</source>
+        <translation>lo que pide este pod</translation>
+    </message>
 </context>
 <context>
     <name>ChartFigures</name>
@@ -2640,18 +2648,6 @@
     <message>
         <source>has less room</source>
         <translation>tiene menos sitio</translation>
-    </message>
-    <message>
-        <source>the room that is not requested yet</source>
-        <translation>el sitio aún sin reservar</translation>
-    </message>
-    <message>
-        <source>spreads {name} better</source>
-        <translation>reparte mejor {name}</translation>
-    </message>
-    <message>
-        <source>spreads {name} worse</source>
-        <translation>reparte peor {name}</translation>
     </message>
     <message>
         <source>is better balanced</source>
@@ -2816,6 +2812,18 @@
     <message>
         <source>ruled out:</source>
         <translation>descartado:</translation>
+    </message>
+    <message>
+        <source>free room</source>
+        <translation>el sitio libre</translation>
+    </message>
+    <message>
+        <source>has fewer copies near</source>
+        <translation>tiene menos copias cerca</translation>
+    </message>
+    <message>
+        <source>has more copies near</source>
+        <translation>tiene más copias cerca</translation>
     </message>
 </context>
 <context>
@@ -4509,6 +4517,10 @@
     <message>
         <source>A storyboard does not show your notes.</source>
         <translation>Las viñetas no muestran tus notas.</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>Qué ha pasado</translation>
     </message>
 </context>
 <context>
@@ -14537,10 +14549,6 @@
         <translation>El objeto {object} está guardado en etcd.</translation>
     </message>
     <message>
-        <source>{name} is still terminating.</source>
-        <translation>{name} sigue terminando.</translation>
-    </message>
-    <message>
         <source>{node} is out of reach, and cannot confirm that its pod has stopped.</source>
         <translation>{node} está fuera de alcance y no puede confirmar que su pod se ha parado.</translation>
     </message>
@@ -17415,6 +17423,14 @@
     <message>
         <source>The pod asks for that size already, and has not got it.</source>
         <translation>El pod ya pide ese tamaño, y no lo ha recibido.</translation>
+    </message>
+    <message>
+        <source>{name}: new image</source>
+        <translation>{name}: nueva imagen</translation>
+    </message>
+    <message>
+        <source>A pod of {name} is still terminating.</source>
+        <translation>Un pod de {name} sigue terminando.</translation>
     </message>
 </context>
 <context>

@@ -401,8 +401,26 @@ private Q_SLOTS:
         act(player, cluster::PowerOff{player.moment()->frame.picture->controllerManagerHolder});
 
         QVERIFY(concluded(player, 150).contains("No pod stopped."));
-        QCOMPARE(rows(player).at(0), "You ask for 6 web pods: 6 of 6 run");
+        QCOMPARE(rows(player).at(0), "web ×6: 6 of 6 run");
         QVERIFY(rows(player).at(1).contains("Taken over in"));
+    }
+
+    void aRequestThatFailsDuringAFailoverIsNamedAtItsEnd() {
+        app::Player player = running();
+        act(player, cluster::PowerOff{leader(player)});
+        act(player, cluster::ScaleObject{.name = "missing", .replicas = 2});
+
+        QVERIFY(concluded(player, 150).contains("missing ×2: The request has failed."));
+        QCOMPARE(player.moment()->conclusion.outcome, story::Outcome::Partly);
+    }
+
+    void aCableDoesNotEndTheStoryOfAPowerCut() {
+        app::Player player = running();
+        act(player, cluster::PullCable{"worker-1"});
+        act(player, cluster::PowerOff{"worker-1"});
+        concluded(player, 50);
+        act(player, cluster::PlugCable{"worker-1"});
+        begins(concluded(player, 600), "1 pod was replaced");
     }
 };
 

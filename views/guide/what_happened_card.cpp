@@ -27,7 +27,6 @@ WhatHappenedCard::WhatHappenedCard(QWidget* parent)
     list_->setFocusPolicy(Qt::TabFocus);
     list_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    list_->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     list_->setMinimumHeight(scaled(40));
     auto* head = newRow(nullptr, {5, 0, 0, 1}, 4, {{title_, 1}, close_});
     newColumn(this, {3, 4, 3, 3}, 0, {head, {list_, 1}, storyboard_});

@@ -100,6 +100,9 @@ void WhatHappened::showRows(const Moment& moment) {
         const bool isTold = frame.story && frame.story->action == action.story->action;
         if (visited_ ? visited_ != i : !isTold) continue;
         current = int(rows.size()) - 1;
+
+        // Once they are told, steps give way to the other actions' verdicts.
+        if (!visited_ && !frame.step && listed_.size() > 1) continue;
         for (int number = 0; const auto& step : action.story->steps) {
             if (frame.step && step->beat == frame.step->beat) current = int(rows.size());
             rows.append({views::sentenceText(step->title), i, ++number});

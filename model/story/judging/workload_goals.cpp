@@ -103,6 +103,8 @@ Verdict judgeWhole(const Story& story, const Picture& now, const Pods& pods) {
     const MachinePicture* node = pods.ending ? now.machineAt(pods.ending->machine) : nullptr;
     if (story.goal == Goal::Shrink && node && node->ready)
         return {.finding = Finding::PodsEnd, .count = std::ssize(pods.all)};
+    if (story.goal == Goal::Shrink && node && pods.unheard)
+        return {.finding = Finding::EndUnconfirmed, .machine = node->spec.name};
 
     const Tally& tally = story.tally;
     const bool restartedLately = tally.lastRestart && now.now - *tally.lastRestart < backOffReset;

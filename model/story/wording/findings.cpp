@@ -199,7 +199,7 @@ constexpr FindingWords findingWords[] = {
          "Story",
          "Compare its nodeSelector, affinity and tolerations with the nodes' labels and taints.")},
     {Finding::EndUnconfirmed, stillTerminating,
-     MAQUETA_TEXT("Story", "{name} is still terminating."),
+     MAQUETA_TEXT("Story", "A pod of {name} is still terminating."),
      MAQUETA_TEXT("Story", "{node} is out of reach, and cannot confirm that its pod has stopped.")},
     {Finding::EvictedUnconfirmed, stillTerminating,
      MAQUETA_TEXT("Story", "The evicted pods of {node} are still terminating."),
