@@ -81,17 +81,13 @@ Road Router::wayOut(const ProcessPicture& process) const {
     // A control plane that takes workloads has two cards, and its processes are on the upper one.
     if (const WorkerCard* card = layout_.worker(process.machine);
         card && !layout_.controlPlane(process.machine)) {
-        // The road keeps to the card's edges, past the words.
-        const bool hasLine = !card->kubelet.empty();
-        const double beside = hasLine ? card->box.x + alongEdge : card->box.right() - alongEdge;
-        const Point start = hasLine ? Point{beside, card->kubelet.centre().y} : card->ear;
-        road.to(start);
+        road.to(card->ear);
+        const double beside = card->box.right() - alongEdge; // to an entry below: past the words
         if (card->entry.y > card->ear.y) {
-            road.to({beside, start.y});
+            road.to({beside, card->ear.y});
             road.to({beside, card->entry.y - alongEdge});
             road.to({card->entry.x, card->entry.y - alongEdge});
         } else {
-            road.to({start.x, card->ear.y});
             road.to({card->entry.x, card->ear.y});
         }
         road.to(card->entry);

@@ -67,12 +67,31 @@ private:
         return {{{x, box.bottom()}, {x, lane}}};
     }
 
+    // Messages end at a card's upper edge. An arrow goes on to the kubelet's word.
+    Road fromKubelet(const ProcessPicture& process) const {
+        const WorkerCard* card = layout_.worker(process.machine);
+        if (!card || card->kubelet.empty() || layout_.controlPlane(process.machine)) return {};
+
+        const double y = card->kubelet.centre().y;
+        return {{{std::min(card->kubelet.right(), card->ear.x), y}, {card->ear.x, y}}};
+    }
+
+    Road overNetwork(const ProcessPicture& sender, const ProcessPicture& receiver) const {
+        const Road route = Router(picture_, layout_).route(sender.id, receiver.id).road;
+        if (route.points.empty()) return {};
+
+        Road road = fromKubelet(sender);
+        road.to(route);
+        road.to(fromKubelet(receiver).reversed());
+        return road;
+    }
+
     Road between(const Place& from, const Place& to) const {
         const auto *sender = processAt(from, picture_), *receiver = processAt(to, picture_);
         // Members talk past their API servers, so their arrow does not take the inner roads.
         if (sender && receiver &&
             (from.process != ProcessKind::Etcd || to.process != ProcessKind::Etcd))
-            return Router(picture_, layout_).route(sender->id, receiver->id).road;
+            return overNetwork(*sender, *receiver);
         const auto isRecord = [](const Place& place) {
             return place.kind == Place::Kind::Record || place.kind == Place::Kind::Records;
         };
