@@ -269,7 +269,7 @@ constexpr Plot ofActions[] = {
     {BeatKind::CablePlugged, nullptr, all, Milestone::Action, Move::Hand,
      MAQUETA_TEXT("Story", "{machine} is connected"),
      MAQUETA_TEXT("Story", "[You] plug {machine} in again."),
-     MAQUETA_TEXT("Story", "Its programs can now catch up on what they missed.")},
+     MAQUETA_TEXT("Story", "What runs on it can now catch up on what it missed.")},
     {BeatKind::NetworkHealed, nullptr, all, Milestone::Action, Move::Hand,
      MAQUETA_TEXT("Story", "The network is repaired"),
      MAQUETA_TEXT("Story", "[You] repair the network."),

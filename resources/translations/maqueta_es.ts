@@ -15293,10 +15293,6 @@
         <translation>[Tú] vuelves a enchufar {machine}.</translation>
     </message>
     <message>
-        <source>Its programs can now catch up on what they missed.</source>
-        <translation>Sus programas ya pueden ponerse al día de lo que se perdieron.</translation>
-    </message>
-    <message>
         <source>The network is repaired</source>
         <translation>La red se repara</translation>
     </message>
@@ -17431,6 +17427,18 @@
     <message>
         <source>A pod of {name} is still terminating.</source>
         <translation>Un pod de {name} sigue terminando.</translation>
+    </message>
+    <message>
+        <source>What runs on it can now catch up on what it missed.</source>
+        <translation>Lo que se ejecuta en ella ya puede ponerse al día.</translation>
+    </message>
+    <message>
+        <source>Stored after all</source>
+        <translation>Guardado al final</translation>
+    </message>
+    <message>
+        <source>Your request failed, but {name} asks for {all} {all|pod|pods} by now.</source>
+        <translation>Tu petición falló, pero {name} ya pide {all} {all|pod|pods}.</translation>
     </message>
 </context>
 <context>

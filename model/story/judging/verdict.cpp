@@ -6,6 +6,8 @@
 #include "story/judging/shortages.h"
 #include "story/judging/visit_checks.h"
 #include "story/judging/workload_goals.h"
+#include "story/words.h"
+#include "trace/beat_object.h"
 
 namespace maqueta::story {
 namespace {
@@ -16,6 +18,15 @@ namespace field = cluster::field;
 Verdict judgeFollowing(const Story& story) {
     if (!story.answer) return {};
     return {story.answer->get(field::ok) ? Finding::Done : Finding::RequestLost};
+}
+
+// A write that has timed out may be stored all the same, and then makes no beat.
+Verdict judgeRefusal(const Story& story, const Picture& now) {
+    const WorkloadId id = workloadIn(cluster::valueOf("object", *story.action));
+    const cluster::WorkloadPicture* record = now.workload({id.kind, id.ns, id.name});
+    if (record && story.action->get(field::replicas) == record->wanted)
+        return {Finding::StoredLater, id};
+    return {story.steps.empty() ? Finding::Refused : Finding::PartlyRefused};
 }
 
 Verdict judgeGoal(const Story& story, const Picture& now) {
@@ -56,8 +67,7 @@ Verdict verdictOf(const Story& story, const Picture& now) {
     if (story.action->get(field::isRequest)) {
         // A drain is answered only when all is over.
         if (!story.answer && story.goal != Goal::Drain) return {Finding::Unanswered};
-        if (story.answer && !story.answer->get(field::ok))
-            return {story.steps.empty() ? Finding::Refused : Finding::PartlyRefused};
+        if (story.answer && !story.answer->get(field::ok)) return judgeRefusal(story, now);
     }
 
     // Until the controllers have reacted to a step, the picture may look finished, or stuck.

@@ -90,6 +90,7 @@ enum class Finding : std::uint8_t {
     RequestLost,
     // Ended.
     Superseded,
+    StoredLater,
     Repaired
 };
 
