@@ -83,7 +83,9 @@ bool asksAnew(const Story& newer, const Story& older) {
 bool givesWay(const Story& older, const Story& newer) {
     using enum Goal;
     if (older.goal == Fault) return repairs(newer, older);
-    if (older.steps.empty() || !Goals(ofWorkloads, Program, Resize).has(older.goal)) return false;
+    if (older.goal == Resize)
+        return ofWorkloads.has(newer.goal) && hasWorkload(newer.workloads, older.workload);
+    if (older.steps.empty() || !Goals(ofWorkloads, Program).has(older.goal)) return false;
 
     // Playback holds at each step, and a click must not wait for that.
     if (newer.goal == Request && !newer.answer) return true;

@@ -52,7 +52,8 @@ bool onlyAwaitsEvictions(const Picture& now, const Pods& pods) {
         const Obstacle eviction = evictionOf(now, now.pods[index]);
         return eviction && !eviction->isBlocked();
     });
-    return awaited > 0 && pods.serving + awaited >= pods.workload->wanted;
+    const bool noneElseFails = pods.serving + awaited == std::ssize(pods.all) || pods.ending;
+    return awaited > 0 && noneElseFails && pods.serving + awaited >= pods.workload->wanted;
 }
 
 } // namespace
