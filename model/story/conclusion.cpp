@@ -103,13 +103,21 @@ Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now
     return out;
 }
 
+// A refused request is not in the desired state. So it matters only until the next action, or to
+// the repair of the outage that it met.
+bool isNews(const cluster::Beat& refusal, const Story& told) {
+    constexpr sim::Duration sameOutage = sim::minutes(10);
+    const bool metOutage =
+        !refusal.get(cluster::field::why).empty() && told.action->at - refusal.at < sameOutage;
+    return refusal.seq > told.action->seq || (told.goal == Goal::Repair && metOutage);
+}
+
 // Whether the closing caption of `told` has to name another story.
 bool isUnmetWish(const Story& story, const Verdict& verdict, const Story& told) {
     if (story.action == told.action || story.isSetUp ||
         Goals(Goal::Other, Goal::Follow).has(story.goal))
         return false;
-    // A refused request is not in the desired state, so it is news only until the next action.
-    if (isRefusal(verdict)) return story.answer->seq > told.action->seq;
+    if (isRefusal(verdict)) return isNews(*story.answer, told);
 
     // A fault has a verdict of its own, and every closing caption tells of the visitors.
     using enum Finding;
@@ -134,6 +142,27 @@ Sentence inBrief(std::span<const Conclusion> unmet) {
                           {number("n", unmet.size() - mostNamed)}};
 }
 
+Sentence rowOf(const Story& story, const Sentence& brief) {
+    return {"{title}: {brief}.", {}, {{"title", shortTitleOf(story)}, {"brief", brief}}};
+}
+
+// Where the cluster has got over several faults at once, one count alone would mislead.
+Sentence faultsOvercomeWith(const Story& told, const Stories& all, const Picture& now) {
+    constexpr sim::Duration together = sim::minutes(1);
+    Sentence rows;
+    int count = 0;
+    for (const auto& story : all) {
+        const auto [first, last] = std::minmax(story->action->at, told.action->at);
+        if (story->goal != Goal::Fault || last - first > together) continue;
+
+        const Conclusion end = conclusionOf(*story, now);
+        if (end.outcome != Outcome::Met) continue;
+        rows = rows + rowOf(*story, end.brief);
+        ++count;
+    }
+    return count > 1 ? rows : Sentence{};
+}
+
 // Each is there once, with its title in `brief`. Those that are blocked come first, and among them
 // the newest.
 std::vector<Conclusion> otherUnmetWishes(const Story& told, const Verdict& own, const Stories& all,
@@ -146,8 +175,7 @@ std::vector<Conclusion> otherUnmetWishes(const Story& told, const Verdict& own, 
         if (!isUnmetWish(**story, verdict, told) || std::ranges::any_of(seen, repeats)) continue;
 
         Conclusion words = wordsOf(verdict, now);
-        words.brief = {
-            "{title}: {brief}.", {}, {{"title", shortTitleOf(**story)}, {"brief", words.brief}}};
+        words.brief = rowOf(**story, words.brief);
         seen.push_back(verdict);
         unmet.push_back(completed(words, {words.brief}));
     }
@@ -168,6 +196,9 @@ Conclusion closingOf(const Story& story, const Stories& all, const Picture& now)
     Conclusion out = worded(story, verdict, now);
     if (out.outcome == Outcome::Open) return out;
     if (out.outcome == Outcome::Met && story.isSetUp) return stateOf(now);
+    if (out.outcome == Outcome::Met && story.goal == Goal::Fault)
+        if (Sentence faults = faultsOvercomeWith(story, all, now); !faults.empty())
+            out.why = std::move(faults);
 
     const Sentence visits = failingVisits(now) ? visitsNow(now) : Sentence{};
     if (out.outcome == Outcome::Met && !visits.empty() && story.goal != Goal::Follow) {
@@ -193,8 +224,9 @@ Sentence shortTitleOf(const Story& story) {
     if (story.goal == Goal::Update && cause.get(cluster::field::changed) == "image")
         return {MAQUETA_TEXT("Story", "{name}: new image"), {{"name", name}}};
 
-    // Before its write, only the action itself has the number.
-    const auto wanted = cause.get(story.effect ? cluster::field::to : cluster::field::replicas);
+    const auto wanted =
+        cause.get(cause.kind == cluster::BeatKind::ReplicasChanged ? cluster::field::to
+                                                                   : cluster::field::replicas);
     if (!wanted || !Goals(Goal::Request, Goal::Deploy, Goal::Shrink).has(story.goal))
         return titleOf(story);
     return {"{name} ×{n}", {{"name", name}, number("n", *wanted)}};

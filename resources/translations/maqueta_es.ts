@@ -17413,10 +17413,6 @@
         <translation>Los pods toleran el taint del nodo ese tiempo. Mientras, nada los reemplaza.</translation>
     </message>
     <message>
-        <source>{name} has {n} of {all}</source>
-        <translation>{name} tiene {n} de {all}</translation>
-    </message>
-    <message>
         <source>The pod asks for that size already, and has not got it.</source>
         <translation>El pod ya pide ese tamaño, y no lo ha recibido.</translation>
     </message>
@@ -17439,6 +17435,14 @@
     <message>
         <source>Your request failed, but {name} asks for {all} {all|pod|pods} by now.</source>
         <translation>Tu petición falló, pero {name} ya pide {all} {all|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>No member of etcd was running.</source>
+        <translation>Ningún miembro de etcd estaba en marcha.</translation>
+    </message>
+    <message>
+        <source>{name}: {n} of {all} Ready</source>
+        <translation>{name}: {n} de {all} Ready</translation>
     </message>
 </context>
 <context>

@@ -495,6 +495,16 @@ private Q_SLOTS:
         const cluster::Picture now = told.picture();
         for (const cluster::MachinePicture& machine : now.machines) QVERIFY(!machine.health.cutOff);
     }
+
+    void namesakesAreCountedAndNamedApart() {
+        conclusions::Demonstration told(1, 2);
+        told.apply(tests::Story::deployment("web", 3, "100m", "64Mi"));
+        base::Json set = tests::Story::deployment("set", 1, "100m", "64Mi");
+        set["kind"] = "StatefulSet";
+        set["metadata"]["name"] = "web";
+        QVERIFY(told.after(cluster::ApplyObjects{{set}, "set"}, 60)
+                    .startsWith("StatefulSet web runs 1 of 1 pod."));
+    }
 };
 
 MAQUETA_TEST(ConclusionsTest)

@@ -56,6 +56,10 @@ Result afterRefusal(const Story& story, const Picture& now) {
     const Beat& answer = *story.answer;
     const Sentence late{
         MAQUETA_TEXT("Story", "A write that has timed out may still be stored later.")};
+    if (answer.get(field::why) == "no-quorum" && answer.get(field::answering) == 0)
+        return {{MAQUETA_TEXT("Story", "Your request has failed.")},
+                {MAQUETA_TEXT("Story", "No member of etcd was running.")}};
+
     for (const Unserved& each : unservedRequests)
         if (each.why == answer.get(field::why))
             return {{MAQUETA_TEXT("Story", "Refused: {cause}."), {}, {{"cause", {each.cause}}}},

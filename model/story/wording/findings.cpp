@@ -23,7 +23,7 @@ Sentence podsRunOn(const Picture& now) {
     return {MAQUETA_TEXT("Story", "{n} {n|pod keeps|pods keep} running."), {number("n", running)}};
 }
 
-Sentence shortageOf(const Pods& pods) {
+Sentence shortageOf(const Picture& now, const Pods& pods) {
     return {pods.unheard
                 ? MAQUETA_TEXT(
                       "Story",
@@ -31,7 +31,7 @@ Sentence shortageOf(const Pods& pods) {
             : pods.unready
                 ? MAQUETA_TEXT("Story", "{n} of {all} {name} {all|pod|pods} {n|is|are} Ready.")
                 : MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
-            {{"name", pods.workload->name},
+            {{"name", distinctName(idOf(*pods.workload), now)},
              number("n", pods.serving),
              number("all", pods.workload->wanted),
              number("run", pods.running)}};
@@ -132,7 +132,7 @@ constexpr FindingWords findingWords[] = {
      MAQUETA_TEXT("Story", "Not over yet: {machine} is joining.")},
     {Finding::Leaving, MAQUETA_TEXT("Story", "Leaving etcd"),
      MAQUETA_TEXT("Story", "Not over yet: the member of {machine} is leaving etcd.")},
-    {Finding::Reconciling, MAQUETA_TEXT("Story", "{name} has {n} of {all}"),
+    {Finding::Reconciling, MAQUETA_TEXT("Story", "{name}: {n} of {all} Ready"),
      MAQUETA_TEXT("Story", "Not over yet: {n} of {all} {name} {all|pod|pods} {n|is|are} Ready."),
      "{holdup}"},
     {Finding::Updating, MAQUETA_TEXT("Story", "{n} old {n|pod|pods} left"),
@@ -295,14 +295,15 @@ Sentence partOf(std::string_view name, const Verdict& verdict, const Picture& no
     if (name == "span") return spanOf(verdict.span);
     if (name == "process") return nameOf(verdict.process);
     if (name == "holdup") return whyHeldUp(now, pods);
-    return name == "shortage" ? shortageOf(pods) : firstFault(now);
+    return name == "shortage" ? shortageOf(now, pods) : firstFault(now);
 }
 
 Sentence filledWith(const char* pattern, const Verdict& verdict, const Picture& now,
                     const Pods& pods) {
     Sentence out{
         pattern,
-        {{"name", verdict.workload.name.empty() ? verdict.object : verdict.workload.name},
+        {{"name",
+          verdict.workload.name.empty() ? verdict.object : distinctName(verdict.workload, now)},
          {"machine", verdict.machine},
          {"node", verdict.machine},
          {"pod", verdict.object},
@@ -347,6 +348,15 @@ Conclusion wordsOf(const Verdict& verdict, const Picture& now) {
     if (verdict.finding == Finding::UpdateStuck && !pods.ending)
         out.why = out.why + Sentence{MAQUETA_TEXT("Story", "You can undo the rollout.")};
     return out;
+}
+
+std::string distinctName(const WorkloadId& id, const Picture& now) {
+    bool needsKind = false, needsNamespace = false;
+    for (const cluster::WorkloadPicture& other : now.workloads) {
+        if (other.name != id.name || isSame(idOf(other), id)) continue;
+        (other.ns == id.ns ? needsKind : needsNamespace) = true;
+    }
+    return (needsKind ? id.kind + ' ' : "") + (needsNamespace ? id.ns + '/' : "") + id.name;
 }
 
 } // namespace maqueta::story

@@ -2,6 +2,7 @@
 
 #include "picture/pod_table.h"
 #include "story/plot_conditions.h"
+#include "story/wording/findings.h"
 #include "story/wording/remedies.h"
 #include "story/words.h"
 
@@ -15,8 +16,8 @@ using cluster::BeatKind;
 using cluster::Picture;
 namespace field = cluster::field;
 
-base::SentenceFields countsOf(const Pods& pods) {
-    return {{"name", pods.workload->name},
+base::SentenceFields countsOf(const Picture& now, const Pods& pods) {
+    return {{"name", distinctName(idOf(*pods.workload), now)},
             number("n", pods.serving),
             number("all", pods.workload->wanted)};
 }
@@ -35,7 +36,7 @@ bool hasOrphans(const Picture& now, const WorkloadId& workload) {
 // A workload that has no record any more, or a pod that never had an owner.
 Result withoutRecord(const Story& story, const Picture& now, const WorkloadId& id,
                      const Pods& pods) {
-    const base::SentenceFields named{{"name", id.name}};
+    const base::SentenceFields named{{"name", distinctName(id, now)}};
     if (!pods.all.empty())
         return {
             {pods.serving > 0 ? MAQUETA_TEXT("Story", "{name} runs.")
@@ -180,7 +181,7 @@ Result afterWorkloads(const Story& story, const Picture& now) {
     if (!pods.workload) return withoutRecord(story, now, story.workloads.front(), pods);
     if (!pods.workload->lasts()) return ofJob(pods);
 
-    base::SentenceFields fields = countsOf(pods);
+    base::SentenceFields fields = countsOf(now, pods);
     fields.emplace_back("image", pods.workload->image);
     return {{whatRuns(story, *pods.workload), fields},
             howItCameAbout(story, now, pods),
