@@ -166,11 +166,16 @@ Verdict judgeWorkloads(const Story& story, const Picture& now) {
     // The answer is then all the evidence, and the conclusion says so.
     if (!showsWorkloads(story, now)) return story.answer ? Verdict{Finding::Done} : verdictOf(now);
 
+    const Obstacle plane = controlPlaneObstacle(story, now);
+    const bool failsOver = plane && !plane->isBlocked();
+
     std::optional<Verdict> worst;
     for (const WorkloadId& id : story.workloads) {
         Verdict one = judgePods(story, now, podsOf(now, id));
         one.workload = id;
-        if (one.outcome() == Outcome::Open) return controlPlaneObstacle(story, now).value_or(one);
+        const bool lacksPods =
+            one.finding == Finding::Shortage || one.finding == Finding::NoPodRuns;
+        if (one.outcome() == Outcome::Open || (lacksPods && failsOver)) return plane.value_or(one);
         if (one.outcome() != Outcome::Ended && (!worst || one.outcome() > worst->outcome()))
             worst = std::move(one);
     }
