@@ -239,6 +239,8 @@ private Q_SLOTS:
         cluster::FaultPicture& cut = picture.faults.emplace_back();
         cut.machines = {1, 26};
         cut.others = {0, 2, 4};
+        for (const std::uint32_t machine : cut.others)
+            picture.machines[machine].health.cutOff = true;
         const diagram::Layout layout = diagram::layoutOf(picture);
         const auto census = diagram::censusOf(picture, *layout.fleet, layout.workers);
         QCOMPARE(census.zones[0].cutOff, 3U);

@@ -28,25 +28,11 @@ std::pair<double, double> amountsOf(const MachinePicture& node, NodeResource res
     return {double(node.requestedDevices), double(node.allocatableDevices)};
 }
 
-// The side with fewer control planes, or else the smaller one.
-const std::vector<std::uint32_t>& weakerSideOf(const cluster::FaultPicture& cut,
-                                               const cluster::Picture& picture) {
-    const auto strength = [&](const std::vector<std::uint32_t>& side) {
-        const auto controls = [&](std::uint32_t m) {
-            return picture.machines[m].spec.role == cluster::Role::ControlPlane;
-        };
-        return std::pair(std::count_if(side.begin(), side.end(), controls), side.size());
-    };
-    return strength(cut.machines) <= strength(cut.others) ? cut.machines : cut.others;
-}
-
 // Returns a state for each machine, with what its faults and its pods say of it.
 std::vector<TileState> statesOfMachines(const cluster::Picture& picture) {
     std::vector<TileState> states(picture.machines.size());
     for (const cluster::FaultPicture& fault : picture.faults) {
-        if (fault.isCut()) {
-            for (const std::uint32_t m : weakerSideOf(fault, picture)) states[m].cutOff = true;
-        } else if (fault.kind || fault.process.valid()) {
+        if (fault.kind || fault.process.valid()) {
             for (const auto* side : {&fault.machines, &fault.others})
                 for (const std::uint32_t m : *side) states[m].faulty = true;
         }
@@ -236,7 +222,7 @@ FleetCensus censusOf(const cluster::Picture& picture, const Fleet& fleet,
         tile.silent = isSilent(node);
         tile.joining = !node.registered;
         tile.off = node.exists && !node.on;
-        tile.cutOff = tile.cutOff || (node.exists && !node.plugged);
+        tile.cutOff = node.health.cutOff || (node.exists && !node.plugged);
         tile.cordoned = node.unschedulable;
         tile.tainted = !std::ranges::all_of(node.taints, followsFromStatus);
         countTile(node, tile, census.zones[zone]);

@@ -35,7 +35,7 @@ struct TileState {
     bool silent = false;
     bool joining = false;
     bool off = false;
-    bool cutOff = false;   // Its cable is out, or it is on the weaker side of a cut.
+    bool cutOff = false;   // Its cable is out, or it is cut off from the API.
     bool faulty = false;   // Any other fault.
     bool troubled = false; // Something is wrong with one of its pods.
     bool cordoned = false;
