@@ -215,7 +215,7 @@ Conclusion closingOf(const Story& story, const Stories& all, const Picture& now)
     const Sentence both = out.says + first.says,
                    more = inBrief(std::span(unmet).subspan(1)) + visits;
     if (both.text().size() > longestLine) return {outcome, out.says, first.says + more};
-    return {outcome, both, more.empty() ? first.why : more};
+    return completed({outcome, both, more.empty() ? first.why : more}, {{}, out.why});
 }
 
 Sentence shortTitleOf(const Story& story) {

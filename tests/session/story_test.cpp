@@ -83,8 +83,10 @@ private Q_SLOTS:
         act(player, scale(4));
         begins(concluded(player, 300), "Refused: etcd has no majority");
         act(player, cluster::PowerOn{first});
-        QVERIFY(
-            concluded(player, 400).contains("is back. Records can change. This is still broken"));
+        const QString back = concluded(player, 400);
+        QVERIFY2(back.contains("is back. Records can change. web ×4: The request has failed. This "
+                               "is still broken"),
+                 qPrintable(back));
     }
 
     void aRollbackCountsThePodsThatTheBrokenUpdateHadCost() {
