@@ -24,6 +24,7 @@ Sentence podsRunOn(const Picture& now) {
 }
 
 Sentence shortageOf(const Picture& now, const Pods& pods) {
+    MAQUETA_CHECK(pods.workload);
     return {pods.unheard
                 ? MAQUETA_TEXT(
                       "Story",
