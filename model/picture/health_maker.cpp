@@ -119,7 +119,7 @@ private:
             if (!entry || (!isKubelet && client.kind != ProcessKind::Client)) continue;
 
             const bool hasLink = linked(client, *entry);
-            if (!hasLink && hostOf(*entry).on && hostOf(*entry).plugged)
+            if (!hasLink && hostOf(client).on && hostOf(*entry).on && hostOf(*entry).plugged)
                 hostOf(client).health.cutOff = true;
 
             const bool isServed = hasLink && (balancer_ || hasMajority(*entry));
