@@ -98,7 +98,7 @@ const Values::Found* Values::find(std::string_view id) const {
 
 std::string Values::ofNow(std::string_view name) const {
     const auto [deployment, what] = split(name);
-    // Of several with that name, all values are those of the first, and Deployments come first.
+    // Where workloads share the name, the first one counts. Deployments come first.
     const auto* meant = base::findBy(now_.workloads, &cluster::WorkloadPicture::name, deployment);
     const auto pods = [&, workload = deployment](auto&& counts) {
         return std::to_string(

@@ -49,7 +49,7 @@ enum class Writes : std::uint8_t {
     Confirmed
 };
 
-// Of the Scheduler, or of the Controller Manager.
+// The Scheduler and the Controller Manager each have one Lease.
 struct LeaseHealth {
     sim::Time renewed;
     bool atWork = true;     // Its holder runs, and has renewed it lately.

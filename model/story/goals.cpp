@@ -78,7 +78,7 @@ WorkloadId workloadOfWrite(const Beat& beat) {
                                                  : workloadIn(beat.object);
 }
 
-// Of several objects, the first workload decides.
+// When a request writes several objects, its first workload decides the goal.
 void noteWrite(Story& story, const Beat& beat) {
     const auto goal = goalOfWrite(story, beat);
     const bool decides = goal && story.goal == Goal::Request;

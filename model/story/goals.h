@@ -9,7 +9,7 @@ inline constexpr Goals ofWorkloads(Goal::Deploy, Goal::Update, Goal::Shrink, Goa
 
 // As far as the action itself says it.
 Story storyOf(const cluster::Beat& action);
-// Of a beat that tells what a person did to machines, and else nothing.
+// Returns the goal of an action that is no API request, or nothing for any other beat.
 std::optional<Goal> goalOfHand(const cluster::Beat& beat);
 // Notes what the action itself has changed: the story's goal, effect, answer, workloads and
 // machines.

@@ -133,7 +133,7 @@ struct Step {
 struct Tally {
     int created = 0; // pods
     int deleted = 0;
-    int owned = 0; // Of the deleted ones.
+    int owned = 0; // Deleted pods that had an owner.
     int scheduled = 0;
     int preempted = 0;
     int restarted = 0; // containers
@@ -169,7 +169,7 @@ struct Story {
     std::vector<std::shared_ptr<const Step>> steps = {}; // Their times never decrease.
     std::vector<WorkloadId> workloads = {};              // That it asks for, or takes pods from.
     Named followed = {}, lost = {};                      // Pods.
-    WorkloadId workload = {};                            // Of these two.
+    WorkloadId workload = {};                            // The workload of both pods.
     std::vector<BeatRef> undone =
         {}; // A restore's: the changes since its snapshot, the last first.
     std::vector<std::string> machines = {}; // That the action has broken, repaired or added.

@@ -45,7 +45,7 @@ public:
                after.timedOut + after.refused == before.timedOut + before.refused;
     }
 
-    // Of a Deployment's pods that are not being deleted. An empty image stands for any.
+    // Counts a Deployment's running pods that are not being deleted. An empty image means any.
     int containers(const std::string& app, const std::string& image = {}) const {
         const api::ClusterView view = world_.storeRoot();
         int count = 0;

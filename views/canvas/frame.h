@@ -48,8 +48,8 @@ struct Frame {
     // The story of the last action, and its step while the caption tells that. Each may be null.
     std::shared_ptr<const story::Story> story;
     std::shared_ptr<const story::Step> step;
-    story::Stories stories; // Of all actions so far.
-    // It is null unless the caption tells of a decision of the Scheduler.
+    story::Stories stories; // One for each recent action.
+    // The Scheduler's decision that the caption tells, or null.
     std::shared_ptr<const cluster::SchedulerChoice> choice;
     QVector<Part> focus; // what to look at: everything else is dimmed; empty = everything counts
     QVector<std::pair<Part, QString>> labels = {}; // A lesson writes them beside these parts.

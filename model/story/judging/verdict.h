@@ -112,7 +112,7 @@ using Obstacle = std::optional<Verdict>;
 
 // `story` is as the teller had it at the picture's moment.
 Verdict verdictOf(const Story& story, const cluster::Picture& now);
-// Of the whole cluster, whatever was asked of it.
+// Judges the whole cluster, whatever was asked of it.
 Verdict verdictOf(const cluster::Picture& now);
 
 } // namespace maqueta::story

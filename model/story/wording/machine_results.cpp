@@ -150,7 +150,7 @@ Sentence workerIsBack(const Picture& now, const MachinePicture& worker) {
             {{"machine", worker.spec.name}, number("n", pods)}};
 }
 
-// Of the last change that still held when the restore began. A later one may have taken it back.
+// Names the last change that still held when the restore began.
 Sentence whatWasUndone(const Story& story, const Picture& now) {
     std::vector<WorkloadId> scaled, updated;
     // The return of what was deleted is told instead.

@@ -10,7 +10,7 @@ namespace maqueta::story {
 struct Result {
     base::Sentence says;
     base::Sentence why = {};
-    base::Sentence brief = {}; // It is empty where "Done" says enough.
+    base::Sentence brief = {}; // Without these words, the row says "Done".
 };
 
 Result resultOf(const Story& story, const cluster::Picture& now);
