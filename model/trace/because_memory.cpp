@@ -27,12 +27,17 @@ bool is(const Beat& beat, std::initializer_list<BeatKind> kinds) {
     return std::ranges::find(kinds, beat.kind) != kinds.end();
 }
 
+// Only a refusal of etcd has the field `ok`.
+bool isWorkOfPerson(const Beat& beat) {
+    return beat.kind == BeatKind::Maintenance && !beat.field(field::ok.name);
+}
+
 // A line typed into a shell has no beat, so what it brings about counts as the action.
 bool beginsByItself(const Beat& beat) {
     using enum BeatKind;
     if (beat.kind == RequestStep)
         return beat.get(field::question) == 1 && beat.get(field::leg) == 0;
-    return is(beat, {Acted, Maintenance, SnapshotSaved});
+    return is(beat, {Acted, SnapshotSaved}) || isWorkOfPerson(beat);
 }
 
 // Whether the controller of the object's owner did it.
@@ -203,7 +208,7 @@ void BecauseMemory::rememberMachines(const Beat& beat, const Link& link) {
         machines_.set(keyOf(machine, '/', beat.get(field::process)), link);
     } else if (beat.kind == ObjectDeleted && objectKind(beat) == "Node") {
         machines_.set(keyOf(objectName(beat), '/', "kubelet"), link);
-    } else if (is(beat, {FaultInjected, FaultHealed, Maintenance})) {
+    } else if (is(beat, {FaultInjected, FaultHealed}) || isWorkOfPerson(beat)) {
         disturb(machine);
     } else if (beat.kind == NetworkCut) {
         for (const auto key : {field::sideA, field::sideB})

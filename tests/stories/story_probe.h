@@ -2,6 +2,7 @@
 // counts containers. Whatever it tries happens on a copy.
 #pragma once
 
+#include "api/kinds/node.h"
 #include "api/kinds/pod.h"
 #include "api/view/cluster_view.h"
 #include "stories/story.h"
@@ -47,22 +48,41 @@ public:
 
     // Counts a Deployment's running pods that are not being deleted. An empty image means any.
     int containers(const std::string& app, const std::string& image = {}) const {
-        const api::ClusterView view = world_.storeRoot();
         int count = 0;
         for (const network::MachineId machine : world_.existingMachines())
-            for (const auto& record : world_.runtime(machine).pods()) {
-                const auto* pod = view.get<api::Pod>(record->ns, record->name);
-                if (!pod || pod->meta.terminating() ||
-                    !view.owns({"Deployment", "default", app}, *pod))
-                    continue;
-                count += world_.machine(machine).on &&
-                         record->anyRunning(world_.localTime(machine)) &&
-                         (image.empty() || pod->spec->containers.front().image.str() == image);
-            }
+            count += containersOn(machine, app, image);
         return count;
     }
 
+    bool isReady(std::string_view node) const {
+        const api::ClusterView view = world_.storeRoot();
+        const auto* record = view.get<api::Node>({}, node);
+        return record && record->ready();
+    }
+
+    // Whether a container of either Deployment runs on that machine.
+    bool hasReplicas(const std::string& name) const {
+        const network::MachineId machine = world_.findMachine(name);
+        return containersOn(machine, "web", {}) + containersOn(machine, "api", {}) > 0;
+    }
+
 private:
+    int containersOn(network::MachineId machine, const std::string& app,
+                     const std::string& image) const {
+        if (!world_.machine(machine).on) return 0;
+
+        const api::ClusterView view = world_.storeRoot();
+        int count = 0;
+        for (const auto& record : world_.runtime(machine).pods()) {
+            const auto* pod = view.get<api::Pod>(record->ns, record->name);
+            if (!pod || pod->meta.terminating() || !view.owns({"Deployment", "default", app}, *pod))
+                continue;
+            count += record->anyRunning(world_.localTime(machine)) &&
+                     (image.empty() || pod->spec->containers.front().image.str() == image);
+        }
+        return count;
+    }
+
     const cluster::World& world_;
 };
 

@@ -293,7 +293,12 @@ private:
         if (isAboutMachines(story))
             return probe.controlPlaneWorks() && (story.goal == story::Goal::Repair ||
                                                  std::ranges::all_of(story.workloads, runs));
-        if (story.workloads.empty() || story.goal == story::Goal::Grow) return {};
+        if (story.goal == story::Goal::Grow)
+            return probe.isReady(story.cause().get(field::machine));
+        if (const auto* drain = std::get_if<cluster::Drain>(&what);
+            drain && probe.hasReplicas(drain->node))
+            return false;
+        if (story.workloads.empty()) return {};
         return std::ranges::all_of(story.workloads, runs);
     }
 
@@ -302,6 +307,7 @@ private:
         const story::Conclusion end = story::conclusionOf(story, now);
         const std::string said =
             story.action->text + " => " + end.says.text() + ' ' + end.why.text();
+        QVERIFY2(story.action->kind == BeatKind::Acted, said.c_str());
         QVERIFY2(!end.brief.empty() && (end.outcome == Open || !end.says.empty()), said.c_str());
 
         // What a newer fault has done takes some seconds to be observed.
@@ -385,6 +391,14 @@ private Q_SLOTS:
             met += experiment.met, missed += experiment.missed;
         }
         QVERIFY(steps > 200 && hops > 200 && met > 15 && missed > 5);
+    }
+
+    // Here a repaired member of etcd cannot join while another is down.
+    void whatEtcdRefusesIsNobodysAction() {
+        qInfo() << "seed" << 1191;
+        told_stories::Experiment experiment(1191);
+        for (int i = 0; i < 8; ++i) experiment.tryOne();
+        QVERIFY(experiment.met > 0);
     }
 
     void aPlantedMetIsFoundOut() {

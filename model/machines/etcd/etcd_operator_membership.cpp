@@ -87,7 +87,7 @@ bool EtcdOperator::mayAdd(const Machines::Electorate& now, network::MachineId ma
     const Quorum quorum = w_.quorum(now);
     const bool unhealthy = quorum.answering < quorum.voters;
     if (!std::exchange(own_.toldUnhealthy, unhealthy) && unhealthy)
-        reporter().maintenance(
+        reporter().etcdRefuses(
             machine,
             {MAQUETA_TEXT("Interventions",
                           "unhealthy cluster: {machine} cannot join etcd while a member is down")});

@@ -103,7 +103,7 @@ void Supervisor::startProcess(network::ProcessId id) {
     if (p.kind == ProcessKind::Etcd) {
         etcdOperator().chooseCluster();
         if (w_.isApart(id))
-            reporter().maintenance(
+            reporter().etcdRefuses(
                 p.machine,
                 {MAQUETA_TEXT(
                     "Interventions",

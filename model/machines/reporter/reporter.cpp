@@ -146,6 +146,11 @@ void Reporter::maintenance(network::MachineId machine, base::Sentence what) {
     beat(std::move(b));
 }
 
+void Reporter::etcdRefuses(network::MachineId machine, base::Sentence what) {
+    what.fields.emplace_back(field::ok.name, "no");
+    maintenance(machine, std::move(what));
+}
+
 void Reporter::started(network::ProcessId id) {
     own_.campaigning.erase(id);
     beat(partBeat(id, BeatKind::ProcessStarted, std::string(text(w_.process(id).kind)), {},

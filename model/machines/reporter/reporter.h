@@ -33,6 +33,8 @@ public:
     void started(network::ProcessId id);
     // The sentence may use {machine}.
     void maintenance(network::MachineId machine, base::Sentence what);
+    // The same for what etcd refuses by itself, which is nobody's action.
+    void etcdRefuses(network::MachineId machine, base::Sentence what);
     void repeatBeat(network::ProcessId self, const api::Repeat& repeat);
     // Tells when nothing can be changed any more, and when it can again: after each act, and after
     // a member of etcd or an API server has started or ended.
