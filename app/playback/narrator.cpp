@@ -1,5 +1,6 @@
 #include "app/playback/narrator.h"
 
+#include "picture/machine_state.h"
 #include "story/conclusion.h"
 #include "views/canvas/words.h"
 
@@ -67,7 +68,7 @@ views::Caption Narrator::symptomsOf(const cluster::Picture& picture) {
     const std::size_t others = pods.starting + pods.waiting + pods.unready;
     const cluster::VisitsPicture visits = picture.visits();
     const auto isOut = [](const cluster::MachinePicture& machine) {
-        return machine.exists && (!machine.on || !machine.plugged);
+        return machine.exists && isOutOfReach(machine);
     };
     if (visits.perSecond == 0 || (others > 0 && visits.answeredOfThousand == 1000))
         return {picture.health.writes != cluster::Writes::Confirmed

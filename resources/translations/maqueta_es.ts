@@ -1381,6 +1381,18 @@
         <source>About {name}</source>
         <translation>Sobre {name}</translation>
     </message>
+    <message>
+        <source>a Node without a machine</source>
+        <translation>un Node sin máquina</translation>
+    </message>
+    <message>
+        <source>no power</source>
+        <translation>sin corriente</translation>
+    </message>
+    <message>
+        <source>cable pulled</source>
+        <translation>cable desconectado</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>
@@ -1595,10 +1607,6 @@
     <message>
         <source>cut</source>
         <translation>corte</translation>
-    </message>
-    <message>
-        <source>no power</source>
-        <translation>sin corriente</translation>
     </message>
     <message>
         <source>cable out</source>
@@ -1966,10 +1974,6 @@
         <translation>%1 usa %2</translation>
     </message>
     <message>
-        <source>off</source>
-        <translation>apagada</translation>
-    </message>
-    <message>
         <source>a note</source>
         <translation>una nota</translation>
     </message>
@@ -2114,10 +2118,6 @@
     <message>
         <source>silent (NotReady)</source>
         <translation>en silencio (NotReady)</translation>
-    </message>
-    <message>
-        <source>cut off</source>
-        <translation>aislado</translation>
     </message>
     <message>
         <source>has a fault</source>
@@ -9158,18 +9158,6 @@
     <message>
         <source>without {label}</source>
         <translation>sin {label}</translation>
-    </message>
-    <message>
-        <source>no power</source>
-        <translation>sin corriente</translation>
-    </message>
-    <message>
-        <source>cable pulled</source>
-        <translation>cable desconectado</translation>
-    </message>
-    <message>
-        <source>a Node without a machine</source>
-        <translation>un Node sin máquina</translation>
     </message>
     <message>
         <source>You · kubectl</source>

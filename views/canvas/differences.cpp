@@ -13,7 +13,7 @@ using cluster::MachinePicture;
 using cluster::Picture;
 using cluster::PodPicture;
 
-auto stateOf(const MachinePicture& m) {
+auto comparedFactsOf(const MachinePicture& m) {
     return std::tie(m.on, m.plugged, m.registered, m.ready, m.unschedulable);
 }
 
@@ -32,7 +32,7 @@ std::string leaderOf(const Picture& picture) {
 void machines(const Picture& here, const Picture& there, QVector<Part>& out) {
     for (const MachinePicture& m : here.machines) {
         const MachinePicture* other = there.machine(m.spec.name);
-        if (other && stateOf(*other) == stateOf(m)) continue;
+        if (other && comparedFactsOf(*other) == comparedFactsOf(m)) continue;
         Part part{.kind = Part::Kind::Machine};
         part.machine = toQString(m.spec.name);
         out.push_back(part);

@@ -1,6 +1,7 @@
 #include "views/canvas/words.h"
 
 #include "diagram/layout/word_width.h"
+#include "picture/machine_state.h"
 #include "picture/pod_table.h"
 #include "views/style/speaking.h"
 #include "views/style/texts.h"
@@ -164,7 +165,7 @@ QString nodesAndWhy(const cluster::Picture& picture) {
 QString podsAndWhy(const cluster::Picture& picture) {
     std::vector<char> reached;
     for (const cluster::MachinePicture& m : picture.machines)
-        reached.push_back(m.on && m.plugged && m.ready ? 1 : 0);
+        reached.push_back(m.ready && !isOutOfReach(m) ? 1 : 0);
     const auto table = cluster::podTableOf(picture);
     const auto isWell = [&](std::size_t i) {
         const cluster::PodRow& row = table->rows()[i];
@@ -259,7 +260,8 @@ QString faultText(const char* text) {
 QString faultName(const cluster::FaultPicture& fault) {
     if (!fault.kind) {
         if (fault.isCut()) return CanvasText::tr("cut");
-        if (std::holds_alternative<cluster::PowerOn>(fault.heal)) return CanvasText::tr("no power");
+        if (std::holds_alternative<cluster::PowerOn>(fault.heal))
+            return sentenceText(wordsFor(cluster::MachineState::Off));
         if (std::holds_alternative<cluster::PlugCable>(fault.heal))
             return CanvasText::tr("cable out");
         return CanvasText::tr("stopped");

@@ -36,7 +36,8 @@ QString whyNoImage(const Sheets& sheets, double pixelRatio) {
 }
 
 std::string outlinePattern(const char* pattern) {
-    return QCoreApplication::translate("Outline", pattern).toStdString();
+    const std::string text = QCoreApplication::translate("Outline", pattern).toStdString();
+    return text == pattern ? modelText(pattern) : text;
 }
 
 // Returns the glyph of a kind as the data of an SVG path.

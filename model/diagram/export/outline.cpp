@@ -6,6 +6,7 @@
 #include "diagram/export/outline_draft.h"
 #include "diagram/layout/calls.h"
 #include "diagram/layout/workers/pod_grid.h"
+#include "picture/machine_state.h"
 #include "picture/pod_table.h"
 
 #include <algorithm>
@@ -130,10 +131,10 @@ private:
             if (shape.state != ShapeState::Off) shape.state = state;
             shape.detail += (shape.detail.empty() ? "" : " · ") + say(what);
         };
-        if (m.exists && !m.on) tell(ShapeState::Off, {MAQUETA_TEXT("Outline", "no power")});
-        if (m.exists && !m.plugged)
-            tell(ShapeState::Trouble, {MAQUETA_TEXT("Outline", "cable pulled")});
-        if (!m.exists) tell(ShapeState::Off, {MAQUETA_TEXT("Outline", "a Node without a machine")});
+        if (isOutOfReach(m))
+            tell(m.on ? ShapeState::Trouble : ShapeState::Off, wordsFor(cluster::stateOf(m)));
+        if (m.exists && !m.on && !m.plugged)
+            tell(ShapeState::Off, wordsFor(cluster::MachineState::Unplugged));
         if (m.registered && !m.ready) tell(ShapeState::Trouble, base::verbatim("NotReady"));
         if (m.registered && m.ready && m.on) tell(shape.state, base::verbatim("Ready"));
         if (m.unschedulable) tell(shape.state, base::verbatim("SchedulingDisabled"));

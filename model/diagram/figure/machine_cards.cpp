@@ -2,6 +2,7 @@
 
 #include "base/strings.h"
 #include "diagram/board/text_layout.h"
+#include "picture/machine_state.h"
 #include "picture/pod_table.h"
 
 #include <algorithm>
@@ -91,26 +92,11 @@ void sketchBarePods(Sketch& sketch, const PodList& pods, const Box& room) {
 
 } // namespace
 
-base::Sentence unusualStateOf(const cluster::MachinePicture& machine) {
-    if (!machine.on)
-        return {machine.exists ? MAQUETA_TEXT("Board", "off") : MAQUETA_TEXT("Board", "gone")};
-    if (!machine.plugged) return {MAQUETA_TEXT("Board", "no cable")};
-    if (machine.health.cutOff) return {MAQUETA_TEXT("Board", "cut off")};
-    if (machine.spec.isNode() && !machine.ready) return base::verbatim("NotReady");
-    return machine.unschedulable ? base::Sentence{MAQUETA_TEXT("Board", "cordoned")}
-                                 : base::Sentence();
-}
-
-bool hasFailed(const cluster::MachinePicture& machine) {
-    return !machine.on || !machine.plugged || machine.health.cutOff ||
-           (machine.spec.isNode() && !machine.ready);
-}
-
 void sketchMachine(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine,
                    const Box& box, double roomForName) {
     using Mark = Element::Mark;
     const std::string& name = now.machines[machine].spec.name;
-    const base::Sentence state = unusualStateOf(now.machines[machine]);
+    const base::Sentence state = shortWordsFor(cluster::stateOf(now.machines[machine]));
     const bool failed = hasFailed(now.machines[machine]);
     const std::size_t card =
         sketch.box(Element::Form::Frame, box, name, failed ? Mark::Failed : Mark::Row);
@@ -152,7 +138,7 @@ std::size_t keepWorkers(const cluster::Picture& now, std::vector<std::uint32_t>&
                         std::size_t places) {
     const std::size_t rest = workers.size() > places ? workers.size() - places + 1 : 0;
     std::stable_partition(workers.begin(), workers.end(), [&](std::uint32_t machine) {
-        return !unusualStateOf(now.machines[machine]).empty();
+        return stateOf(now.machines[machine]) != cluster::MachineState::Well;
     });
     workers.resize(workers.size() - rest);
     std::ranges::sort(workers);

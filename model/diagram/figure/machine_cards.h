@@ -6,11 +6,6 @@
 
 namespace maqueta::diagram {
 
-// Returns "off", "no cable", "cut off", "NotReady" or "cordoned", or
-// nothing for a machine that is well.
-base::Sentence unusualStateOf(const cluster::MachinePicture& machine);
-bool hasFailed(const cluster::MachinePicture& machine);
-
 // Draws its frame and name, and an unusual state on its upper edge.
 void sketchMachine(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine,
                    const Box& box, double roomForName);

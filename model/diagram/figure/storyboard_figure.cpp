@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "diagram/board/text_layout.h"
 #include "diagram/figure/machine_cards.h"
+#include "picture/machine_state.h"
 #include "picture/pod_table.h"
 #include "story/words.h"
 #include "story/workload_pods.h"
@@ -32,7 +33,7 @@ std::string lookOf(const cluster::Picture& now, const std::string& name) {
     for (const std::uint32_t pod :
          cluster::podTableOf(now)->on(std::size_t(machine - now.machines.data())))
         pods.insert(now.pods[pod].name + (now.pods[pod].running ? '+' : '-'));
-    return ' ' + unusualStateOf(*machine).text() + base::joined(pods, "");
+    return ' ' + shortWordsFor(cluster::stateOf(*machine)).text() + base::joined(pods, "");
 }
 
 bool hasSnapshot(const story::Story& told) {
@@ -151,7 +152,7 @@ private:
     std::string stateOf(const cluster::MachinePicture& machine) const {
         const bool marked = panel_.step && panel_.step->milestone == story::Milestone::NodeLost &&
                             cluster::objectName(*panel_.step->beat) == machine.spec.name;
-        return marked ? "NotReady" : sketch_.say(unusualStateOf(machine));
+        return marked ? "NotReady" : sketch_.say(shortWordsFor(cluster::stateOf(machine)));
     }
     // Its step copies the records into a snapshot, or back.
     bool copies() const {
@@ -176,8 +177,8 @@ private:
         const cluster::MachinePicture* machine = now_.machine(name);
         const cluster::MachinePicture* earlier = before_ ? before_->machine(name) : nullptr;
         const std::string state = machine ? stateOf(*machine) : "";
-        const bool news =
-            !before_ || !earlier || !machine || sketch_.say(unusualStateOf(*earlier)) != state;
+        const bool news = !before_ || !earlier || !machine ||
+                          sketch_.say(shortWordsFor(cluster::stateOf(*earlier))) != state;
         const bool failed = machine && hasFailed(*machine);
         const Mark mark = failed ? (news ? Mark::Failed : Mark::Off)
                           : !machine || (before_ && !news && !changed) ? Mark::Pale

@@ -1,6 +1,7 @@
 #include "story/judging/machine_goals.h"
 
 #include "base/strings.h"
+#include "picture/machine_state.h"
 #include "picture/pod_table.h"
 #include "story/judging/cluster_checks.h"
 #include "story/judging/shortages.h"
@@ -150,8 +151,7 @@ const cluster::ProcessPicture* crashedIn(const Story& story, const Picture& now)
 bool machinesAreBack(const Story& story, const Picture& now) {
     const auto isBack = [&](const std::string& name) {
         const MachinePicture* machine = now.machine(name);
-        return machine && machine->on && machine->plugged && !machine->health.cutOff &&
-               (machine->ready || !machine->spec.isNode());
+        return machine && !hasFailed(*machine);
     };
     return !story.machines.empty() && std::ranges::all_of(story.machines, isBack);
 }

@@ -1,9 +1,11 @@
 #include "views/canvas/fleet/tile_painter.h"
 
+#include "picture/machine_state.h"
 #include "views/canvas/fleet/fleet_words.h"
 #include "views/canvas/items/workers/taint_signs.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
+#include "views/style/trace_words.h"
 
 #include <algorithm>
 #include <cmath>
@@ -209,14 +211,15 @@ CanvasSign TileSign::row() const {
 }
 
 QList<TileSign> tileSigns() {
+    using enum cluster::MachineState;
     return {{nullptr, nullptr, CanvasText::tr("requested")},
             {&TileState::full, &FleetCount::full, CanvasText::tr("full")},
             {&TileState::silent, &FleetCount::silent, CanvasText::tr("silent (NotReady)")},
-            {&TileState::off, &FleetCount::off, CanvasText::tr("no power")},
-            {&TileState::cutOff, &FleetCount::cutOff, CanvasText::tr("cut off")},
+            {&TileState::off, &FleetCount::off, sentenceText(wordsFor(Off))},
+            {&TileState::cutOff, &FleetCount::cutOff, sentenceText(wordsFor(CutOff))},
             {&TileState::faulty, &FleetCount::faulty, CanvasText::tr("has a fault")},
             {&TileState::troubled, &FleetCount::troubled, CanvasText::tr("a pod has a problem")},
-            {&TileState::cordoned, &FleetCount::cordoned, CanvasText::tr("cordoned")},
+            {&TileState::cordoned, &FleetCount::cordoned, sentenceText(wordsFor(Cordoned))},
             {&TileState::tainted, nullptr, CanvasText::tr("has a taint")},
             {&TileState::joining, nullptr, CanvasText::tr("no Node")},
             {&TileState::tookOver, nullptr, CanvasText::tr("taken over")}};

@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "diagram/layout/workers/card_content.h"
 #include "diagram/layout/workers/worker_grid.h"
+#include "picture/machine_state.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/motion.h"
 #include "views/canvas/items/workers/taint_signs.h"
@@ -45,6 +46,7 @@ QString MachineItem::spoken() const {
     else
         facts << (m.on ? CanvasText::tr("has power") : CanvasText::tr("has no power"));
     if (m.exists && !m.plugged) facts << CanvasText::tr("its cable is out");
+    if (stateOf(m) == cluster::MachineState::CutOff) facts << sentenceText(wordsFor(stateOf(m)));
     if (m.spec.managed)
         facts << CanvasText::tr("a guess: the provider runs it, and the dump does not show it");
     if (m.spec.isNode())
@@ -63,7 +65,7 @@ bool MachineItem::inFocus() const {
     const cluster::MachinePicture& m = machine();
     const Spotlight& spotlight = canvas().spotlight();
     if (spotlight.lit.isEmpty()) return PartItem::inFocus();
-    return PartItem::inFocus() || !m.on || !m.plugged || (m.registered && !m.ready) ||
+    return PartItem::inFocus() || isOutOfReach(m) || (m.registered && !m.ready) ||
            std::ranges::any_of(spotlight.lit,
                                [&](const Part& each) { return each.machine == part().machine; });
 }
@@ -175,8 +177,9 @@ QString MachineItem::badgeBeside(Drawing& d, double room, Tone& tone) const {
 
 double MachineItem::drawPageHead(Drawing& d, double line, double& right) {
     Tone tone = Tone::Running;
-    const QString says =
-        machine().exists && !machine().on ? CanvasText::tr("off") : badge(tone, true);
+    const QString says = machine().exists && !machine().on
+                             ? sentenceText(shortWordsFor(cluster::MachineState::Off))
+                             : badge(tone, true);
     if (!says.isEmpty()) {
         drawNodeBadge(d, {right + 4, line - 5}, says, machine().on ? tone : Tone::NotReady);
         right -= d.width(says, {.px = 12, .weight = semiBold}) + nodeBadgeRoom;

@@ -1,5 +1,6 @@
 #include "views/canvas/tools/select_tool.h"
 
+#include "picture/machine_state.h"
 #include "picture/words/workload_trouble.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
@@ -35,9 +36,9 @@ QString stateInTip(const CanvasScene& scene, const Part& part) {
     if (part.kind == Part::Kind::Machine) {
         // These words explain its badge, such as "silent for 58 s".
         const cluster::MachinePicture* m = scene.picture().machine(part.machine.toStdString());
-        const bool doubtful = m && m->registered &&
-                              (!m->on || !m->plugged || !m->ready ||
-                               scene.picture().now - m->lastRenewal > sim::seconds(10));
+        const bool doubtful =
+            m && m->registered &&
+            (hasFailed(*m) || scene.picture().now - m->lastRenewal > sim::seconds(10));
         return doubtful ? scene.spoken(part) : QString();
     }
     if (part.kind != Part::Kind::Pod) return {};

@@ -1,5 +1,6 @@
 #include "views/canvas/items/application/worker_line.h"
 
+#include "picture/machine_state.h"
 #include "picture/pod_table.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/application/board_items.h"
@@ -15,10 +16,6 @@ namespace {
 
 constexpr double beforeWorkerName = 48; // The switch stands there.
 constexpr Words lineWords{.px = 13, .weight = semiBold, .above = true};
-
-bool needsAttention(const cluster::MachinePicture& machine) {
-    return !machine.on || !machine.plugged || !machine.ready;
-}
 
 } // namespace
 
@@ -71,7 +68,7 @@ WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
         room -= forCount;
         const auto fit = static_cast<std::size_t>(room / narrowest);
         std::ranges::stable_sort(all, {}, [&](const auto& pill) {
-            return needsAttention(now.machines[pill.machine]) ? 0 : lit[pill.machine] ? 1 : 2;
+            return cluster::hasFailed(now.machines[pill.machine]) ? 0 : lit[pill.machine] ? 1 : 2;
         });
         line.unseen = all.size() - fit;
         all.resize(fit);
@@ -158,7 +155,7 @@ void WorkerPillItem::drawPods(Drawing& d, const QRectF& room) const {
 void WorkerPillItem::draw(Drawing& d) {
     drawEnlarged(d, box().topLeft(), larger(), 1, [&](Drawing& inner) {
         const QRectF pill({}, box().size() / larger());
-        const bool troubled = needsAttention(machine());
+        const bool troubled = cluster::hasFailed(machine());
         inner.pill(pill, inner(machine().on ? Tone::Panel : Tone::DarkMachine),
                    troubled ? inner(Tone::NotReady) : border(inner.look(), Tone::Border),
                    troubled ? 1.8 : 1);
