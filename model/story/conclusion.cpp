@@ -220,6 +220,9 @@ Conclusion closingOf(const Story& story, const Stories& all, const Picture& now)
 
 Sentence shortTitleOf(const Story& story) {
     const cluster::Beat& cause = story.cause();
+    if (cause.kind == cluster::BeatKind::FaultInjected)
+        return {MAQUETA_TEXT("Story", "Fault: {text}"), {}, {{"text", sentenceIn(cause)}}};
+
     const std::string name = namedIn(cluster::valueOf("object", cause)).name;
     if (story.goal == Goal::Update && cause.get(cluster::field::changed) == "image")
         return {MAQUETA_TEXT("Story", "{name}: new image"), {{"name", name}}};

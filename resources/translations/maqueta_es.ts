@@ -17432,6 +17432,10 @@
         <source>{name}: {n} of {all} Ready</source>
         <translation>{name}: {n} de {all} Ready</translation>
     </message>
+    <message>
+        <source>Fault: {text}</source>
+        <translation>Fallo: {text}</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>

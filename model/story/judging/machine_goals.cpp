@@ -95,7 +95,13 @@ Obstacle lostPods(const Story& story, const Picture& now) {
             left = {.finding = Finding::NotReplaced, .machine = node.spec.name};
     }
 
-    const Obstacle shortage = shortageAmong(now, {workloads.begin(), workloads.end()});
+    // A DaemonSet lacks a pod on every lost node, so the others say more.
+    std::vector<WorkloadId> inOrder(workloads.begin(), workloads.end());
+    std::stable_partition(inOrder.begin(), inOrder.end(), [](const WorkloadId& each) {
+        return !cluster::runsOnEachNode(each.kind);
+    });
+
+    const Obstacle shortage = shortageAmong(now, inOrder);
     return shortage ? shortage : left;
 }
 
