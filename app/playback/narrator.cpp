@@ -54,6 +54,23 @@ bool givesACauseAway(const story::Step& step) {
            step.milestone == InnerFailure;
 }
 
+// An unmet wish keeps its mark. A met or a refused one has it only while the caption tells of it.
+void markWorkloads(Moment& moment) {
+    using enum story::Outcome;
+    views::Frame& frame = moment.frame;
+    frame.verdicts.clear();
+    for (const JudgedAction& action : moment.actions) {
+        const story::Story& story = *action.story;
+        const story::Outcome outcome = action.conclusion.outcome.value_or(Ended);
+        const bool isTold = frame.story && frame.story->action == story.action;
+        const bool isOver = outcome == Met || (outcome != Open && story.steps.empty());
+        if (outcome == Ended || (isOver && !isTold)) continue;
+
+        if (story::WorkloadId asked = story::workloadAskedBy(story); !asked.name.empty())
+            frame.verdicts.emplace_back(std::move(asked), outcome);
+    }
+}
+
 } // namespace
 
 views::Caption Narrator::captionOf(const story::Story& story, Says says) {
@@ -127,6 +144,7 @@ void Narrator::tell(Moment& moment, const diagram::Director& director, Says says
         judge(moment);
         frame.caption = moment.conclusion = conclusion_;
         moment.actions = actions_;
+        markWorkloads(moment);
         tells =
             tells || (hasSteps && (frame.caption.bold.isEmpty() || isShortWait(moment, director)));
         if (!frame.story) frame.caption.outcome.reset();

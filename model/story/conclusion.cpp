@@ -1,6 +1,7 @@
 #include "story/conclusion.h"
 
 #include "base/strings.h"
+#include "story/goals.h"
 #include "story/judging/request_goals.h"
 #include "story/judging/visit_checks.h"
 #include "story/plots.h"
@@ -233,6 +234,12 @@ Sentence shortTitleOf(const Story& story) {
     if (!wanted || !Goals(Goal::Request, Goal::Deploy, Goal::Shrink).has(story.goal))
         return titleOf(story);
     return {"{name} ×{n}", {{"name", name}, number("n", *wanted)}};
+}
+
+WorkloadId workloadAskedBy(const Story& story) {
+    if (story.goal == Goal::Request) return workloadIn(cluster::valueOf("object", *story.action));
+    return ofWorkloads.has(story.goal) && story.workloads.size() == 1 ? story.workloads.front()
+                                                                      : WorkloadId{};
 }
 
 Conclusion stateOf(const Picture& now) {

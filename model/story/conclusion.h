@@ -13,6 +13,8 @@ Conclusion conclusionOf(const Story& story, const cluster::Picture& now);
 Conclusion closingOf(const Story& story, const Stories& all, const cluster::Picture& now);
 // For a list of actions: "web ×5".
 base::Sentence shortTitleOf(const Story& story);
+// The one workload that the action asks for. Its name is empty where there is none, or several.
+WorkloadId workloadAskedBy(const Story& story);
 // How the cluster is, where there is no story.
 Conclusion stateOf(const cluster::Picture& now);
 

@@ -49,6 +49,8 @@ struct Frame {
     std::shared_ptr<const story::Story> story;
     std::shared_ptr<const story::Step> step;
     story::Stories stories; // One for each recent action.
+    // Workloads' cards show these. Of several for one workload, the last counts.
+    std::vector<std::pair<story::WorkloadId, story::Outcome>> verdicts;
     // The Scheduler's decision that the caption tells, or null.
     std::shared_ptr<const cluster::SchedulerChoice> choice;
     QVector<Part> focus; // what to look at: everything else is dimmed; empty = everything counts

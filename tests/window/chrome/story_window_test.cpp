@@ -176,6 +176,25 @@ private Q_SLOTS:
         pass(5);
         QCOMPARE(stage_.picture().visitors.size(), visitors + 1);
     }
+
+    void aCardIsMarkedFromTheClickOn() {
+        open("en");
+        const auto isMarked = [&](story::Outcome outcome) {
+            return scene().frame().verdicts ==
+                   std::vector{std::pair(firstCard().workload, outcome)};
+        };
+        QVERIFY(scene().frame().verdicts.empty());
+
+        click("One more pod of " + QString::fromStdString(firstCard().workload.name));
+        rest();
+        QVERIFY(isMarked(story::Outcome::Open));
+        pass(60);
+        QVERIFY(isMarked(story::Outcome::Met));
+
+        click("Take a snapshot");
+        pass(5);
+        QVERIFY(scene().frame().verdicts.empty());
+    }
 };
 
 MAQUETA_TEST(StoryWindowTest)

@@ -2,6 +2,7 @@
 
 #include "story/workload_pods.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/caption_painter.h"
 #include "views/canvas/items/workers/choice_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
@@ -125,8 +126,19 @@ bool RecordItem::isTold() const {
                                [&](const story::Way& way) { return isOwn(way.back()); });
 }
 
+std::optional<story::Outcome> RecordItem::verdict() const {
+    const Frame& frame = canvas().frame();
+    if (frame.teaches || frame.asks) return {};
+
+    std::optional<story::Outcome> last;
+    for (const auto& [asked, outcome] : frame.verdicts)
+        if (story::isSame(asked, card_.workload)) last = outcome;
+    return last;
+}
+
 bool RecordItem::inFocus() const {
-    return PartItem::inFocus() || isTold() || canvas().spotlight().records;
+    return PartItem::inFocus() || isTold() || verdict() == story::Outcome::Open ||
+           canvas().spotlight().records;
 }
 
 // It is amber where that is not what the record asks for. An animation has only those.
@@ -150,28 +162,20 @@ void RecordItem::drawCount(Drawing& d, const QColor& hue) {
     d.label({pill.x() + 12 + 2 * r, pill.center().y()}, says, words);
 }
 
-void RecordItem::draw(Drawing& d) {
-    const Look& look = d.look();
+void RecordItem::drawButtons(Drawing& d) {
+    for (const diagram::Box& button : {card_.fewer, card_.more}) {
+        const QPointF at = toQt(button).center();
+        const double r = 0.2 * std::min(button.w, button.h);
+        d.dot(at, 2 * r, d(Tone::Hover), d(Tone::Border));
+        d.stroke(polyline({at - QPointF(r, 0), at + QPointF(r, 0)}), d(Tone::Ink), 1.6);
+        if (button == card_.more)
+            d.stroke(polyline({at - QPointF(0, r), at + QPointF(0, r)}), d(Tone::Ink), 1.6);
+    }
+}
+
+void RecordItem::drawWords(Drawing& d, bool besideButtons) {
     const QRectF b = box();
     const cluster::WorkloadPicture* known = workload();
-    const QColor hue =
-        workloadHue(canvas().hueOf(card_.workload.ns, card_.workload.name), look.theme);
-    if (!canvas().frame().asks) drawCount(d, hue);
-    if (known)
-        drawRecord(d, b, border(look, isTold() ? Tone::Ink : Tone::RecordLine),
-                   isTold() ? 2.6 : 1.2);
-    else
-        d.box(b, corner(), {}, d(Tone::InkSoft), 1.4, Qt::DashLine);
-    const bool buttons = known && canvas().hasButtons() && !card_.more.empty();
-    if (buttons)
-        for (const diagram::Box& button : {card_.fewer, card_.more}) {
-            const QPointF at = toQt(button).center();
-            const double r = 0.2 * std::min(button.w, button.h);
-            d.dot(at, 2 * r, d(Tone::Hover), d(Tone::Border));
-            d.stroke(polyline({at - QPointF(r, 0), at + QPointF(r, 0)}), d(Tone::Ink), 1.6);
-            if (button == card_.more)
-                d.stroke(polyline({at - QPointF(0, r), at + QPointF(0, r)}), d(Tone::Ink), 1.6);
-        }
     const QString name = toQString(card_.workload.name);
     const QString wanted = !known ? CanvasText::tr("no record")
                            : cluster::runsOnSchedule(known->kind)
@@ -182,18 +186,43 @@ void RecordItem::draw(Drawing& d) {
                 .ink = d(known ? Tone::Ink : Tone::InkSoft),
                 .align = Qt::AlignHCenter,
                 .widest = b.width() - 12};
-    if (b.height() <= 3 * look.px(12)) {
-        if (buttons) words.widest = b.width() - 2 * card_.more.w;
+
+    if (b.height() <= 3 * d.look().px(12)) {
+        if (besideButtons) words.widest = b.width() - 2 * card_.more.w;
         words.px = 12;
         d.label(b.center(), known ? name + ' ' + wanted : name, words);
         return;
     }
+
     if (!d.fits(name, words, words.widest)) words.px = 12;
     d.label({b.center().x(), b.y() + 0.27 * b.height()}, name, words);
     words.px = known && known->lasts() ? 16 : 12;
-    if (buttons) words.widest = b.width() - 1.7 * card_.more.w;
+    if (besideButtons) words.widest = b.width() - 1.7 * card_.more.w;
     if (!d.fits(wanted, words, words.widest)) words.px = 12;
     d.label({b.center().x(), b.y() + 0.74 * b.height()}, wanted, words);
+}
+
+void RecordItem::draw(Drawing& d) {
+    const Look& look = d.look();
+    if (!canvas().frame().asks)
+        drawCount(d,
+                  workloadHue(canvas().hueOf(card_.workload.ns, card_.workload.name), look.theme));
+
+    const std::optional<story::Outcome> outcome = verdict();
+    const bool isBlocked = outcome == story::Outcome::Partly || outcome == story::Outcome::Failed;
+    const Tone edge = isBlocked ? Tone::Pending : Tone::RecordLine;
+    if (workload())
+        drawRecord(d, box(), border(look, isTold() ? Tone::Ink : edge),
+                   isTold() || isBlocked ? 2.6 : 1.2);
+    else
+        d.box(box(), corner(), {}, d(Tone::InkSoft), 1.4, Qt::DashLine);
+
+    const bool hasButtons = workload() && canvas().hasButtons() && !card_.more.empty();
+    if (hasButtons) drawButtons(d);
+    drawWords(d, hasButtons);
+
+    // On the corner it takes no room from the name.
+    if (outcome) drawStepDisc(d, box().topLeft() + QPointF(3, 3), 9, 0, outcome);
 }
 
 } // namespace maqueta::views

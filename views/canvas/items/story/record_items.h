@@ -39,7 +39,10 @@ protected:
 private:
     const cluster::WorkloadPicture* workload() const; // Null when it has no record.
     bool isTold() const;
+    std::optional<story::Outcome> verdict() const;
     void drawCount(Drawing& d, const QColor& hue);
+    void drawButtons(Drawing& d);
+    void drawWords(Drawing& d, bool besideButtons);
 
     diagram::RecordCard card_;
     int running_ = 0; // Pods with a container.
