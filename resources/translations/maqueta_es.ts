@@ -22992,6 +22992,10 @@ GPL-3.0-or-later</translation>
         <source>What happened</source>
         <translation>Qué ha pasado</translation>
     </message>
+    <message>
+        <source>Comes later</source>
+        <translation>Viene después</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::WhatIfConnections</name>

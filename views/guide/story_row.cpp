@@ -3,6 +3,7 @@
 #include "views/canvas/caption_painter.h"
 #include "views/chrome/widgets.h"
 #include "views/style/fonts.h"
+#include "views/style/glyphs.h"
 
 #include <QAbstractItemView>
 
@@ -17,17 +18,31 @@ QFont storyTitleFont(const StoryRow& row) {
 std::pair<QRect, QRect> storyRowBoxes(const StoryRow& row, int width) {
     constexpr int mostLines = 3;
     const int left = scaled(row.step == 0 ? 27 : 37), room = std::max(1, width - left - 2);
-    const auto heightOf = [&](const QString& text, const QFont& font) {
+    const auto heightOf = [&](const QString& text, const QFont& font, int wide) {
         const QFontMetrics metrics(font);
-        const int whole = metrics.boundingRect(0, 0, room, 0, Qt::TextWordWrap, text).height();
+        const int whole = metrics.boundingRect(0, 0, wide, 0, Qt::TextWordWrap, text).height();
         return text.isEmpty() ? 0 : std::min(whole, mostLines * metrics.lineSpacing());
     };
 
-    const QRect title(left, scaled(3), room, heightOf(row.title, storyTitleFont(row)));
-    return {title, {left, title.bottom() + 1, room, heightOf(row.verdict, panelFont(13))}};
+    const int forTitle = row.step == 0 ? room - scaled(10) : room;
+    const QRect title(left, scaled(3), forTitle,
+                      heightOf(row.title, storyTitleFont(row), forTitle));
+    return {title, {left, title.bottom() + 1, room, heightOf(row.verdict, panelFont(13), room)}};
+}
+
+void drawFoldSign(Drawing& d, const QRect& button, bool unfolded) {
+    const QPainterPath sign =
+        unfolded ? polyline({{-4, -2}, {0, 2}, {4, -2}}) : polyline({{-2, -4}, {2, 0}, {-2, 4}});
+    d.strokeAt(QPointF(button.right() - scaled(6), button.center().y()), sign, d(Tone::InkSoft),
+               1.6);
 }
 
 } // namespace
+
+QRect foldButtonIn(const QRect& row) {
+    const int side = scaled(24);
+    return {row.right() + 1 - side, row.y(), side, side};
+}
 
 StoryRowDelegate::StoryRowDelegate(const QVector<StoryRow>& rows, QAbstractItemView* view)
     : QStyledItemDelegate(view), rows_(rows), view_(view) {}
@@ -57,6 +72,8 @@ void StoryRowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
     const auto [title, verdict] = storyRowBoxes(row, view_->viewport()->width());
     drawStepDisc(d, QPointF(title.x() - scaled(14), box.center().y()),
                  scaled(row.step == 0 ? 10 : 9), row.step, row.outcome);
+    if (row.steps != StoryRow::Steps::None)
+        drawFoldSign(d, foldButtonIn(box.toRect()), row.steps == StoryRow::Steps::Unfolded);
 
     painter->setFont(storyTitleFont(row));
     painter->setPen(d(row.outcome == Ended ? Tone::InkSoft : Tone::Ink));

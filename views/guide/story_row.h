@@ -14,9 +14,13 @@ struct StoryRow {
     QString verdict = {};
     QString details = {};
     std::optional<story::Outcome> outcome = {};
+    enum class Steps : std::uint8_t { None, Folded, Unfolded } steps = Steps::None;
 
     friend bool operator==(const StoryRow&, const StoryRow&) = default;
 };
+
+// A click in this part of a row folds or unfolds its steps.
+QRect foldButtonIn(const QRect& row);
 
 class StoryRowDelegate final : public QStyledItemDelegate {
 public:

@@ -4,8 +4,8 @@
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 
-#include <QEvent>
 #include <QLayout>
+#include <QMouseEvent>
 
 namespace maqueta::views {
 
@@ -28,6 +28,8 @@ WhatHappenedCard::WhatHappenedCard(QWidget* parent)
     list_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     list_->setMinimumHeight(scaled(40));
+    list_->viewport()->installEventFilter(this);
+
     auto* head = newRow(nullptr, {5, 0, 0, 1}, 4, {{title_, 1}, close_});
     newColumn(this, {3, 4, 3, 3}, 0, {head, {list_, 1}, storyboard_});
     connect(storyboard_, &QToolButton::clicked, this, &WhatHappenedCard::storyboardWanted);
@@ -55,6 +57,24 @@ void WhatHappenedCard::setRows(const QVector<StoryRow>& rows, int current, bool 
     if (moves || !list_->underMouse()) scrollToCurrent();
 }
 
+void WhatHappenedCard::setTelling(bool telling) {
+    if (std::exchange(telling_, telling) != telling) scrollToCurrent();
+}
+
+void WhatHappenedCard::hideStepsWithoutRoom(int firstRow) {
+    int excess = -list_->viewport()->height();
+    const auto heightOf = [&](int row) {
+        return list_->sizeHintForIndex(list_->model()->index(row, 0)).height();
+    };
+    for (int row = firstRow; row < rows_.size(); ++row) excess += heightOf(row);
+
+    for (int row = 0; row < rows_.size(); ++row) {
+        const bool givesWay = telling_ && excess > 0 && rows_[row].step > 0 && row < current_;
+        list_->setRowHidden(row, givesWay);
+        if (givesWay) excess -= heightOf(row);
+    }
+}
+
 // Finished rows scroll away first.
 void WhatHappenedCard::scrollToCurrent() {
     using enum story::Outcome;
@@ -63,6 +83,7 @@ void WhatHappenedCard::scrollToCurrent() {
     });
 
     layout()->activate(); // The storyboard's button may just have taken a part of the list's room.
+    hideStepsWithoutRoom(int(unfinished - rows_.begin()));
     list_->scrollToBottom();
     if (unfinished != rows_.end())
         list_->scrollToItem(list_->item(int(unfinished - rows_.begin())));
@@ -72,6 +93,21 @@ void WhatHappenedCard::scrollToCurrent() {
 void WhatHappenedCard::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange || event->type() == QEvent::StyleChange) fill();
     QFrame::changeEvent(event);
+}
+
+// The list must not see a click that folds, or it would go to that row's moment.
+bool WhatHappenedCard::eventFilter(QObject*, QEvent* event) {
+    const bool releases = event->type() == QEvent::MouseButtonRelease;
+    if (!releases && event->type() != QEvent::MouseButtonPress &&
+        event->type() != QEvent::MouseButtonDblClick)
+        return false;
+
+    const QPoint at = static_cast<QMouseEvent*>(event)->position().toPoint();
+    const QModelIndex index = list_->indexAt(at);
+    const bool folds = rows_.value(index.row()).steps != StoryRow::Steps::None &&
+                       foldButtonIn(list_->visualRect(index)).contains(at);
+    if (folds && releases) Q_EMIT foldWanted(index.row());
+    return folds;
 }
 
 // Rows are kept, because one may be under the pointer or have the keyboard's focus.

@@ -18,20 +18,25 @@ public:
     explicit WhatHappenedCard(QWidget* parent = nullptr);
 
     void setRows(const QVector<StoryRow>& rows, int current, bool offersStoryboard);
+    // While a story is told, its earlier steps give way to the rows of unfinished actions.
+    void setTelling(bool telling);
     const QVector<StoryRow>& rows() const { return rows_; }
     QSize sizeHint() const override;
 
 Q_SIGNALS:
     void rowWanted(int row);
+    void foldWanted(int row);
     void closeWanted();
     void storyboardWanted();
 
 protected:
     void changeEvent(QEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void fill();
     void scrollToCurrent();
+    void hideStepsWithoutRoom(int firstRow);
 
     QLabel* title_;
     QToolButton* close_;
@@ -39,6 +44,7 @@ private:
     QToolButton* storyboard_;
     QVector<StoryRow> rows_;
     int current_ = 0;
+    bool telling_ = false;
 };
 
 } // namespace maqueta::views

@@ -33,6 +33,7 @@ WhatHappened::WhatHappened(Workspace& workspace)
     connect(card_, &views::WhatHappenedCard::storyboardWanted, this,
             [this] { workspace_.pictures->exportPicture(true); });
     connect(card_, &views::WhatHappenedCard::rowWanted, this, &WhatHappened::goTo);
+    connect(card_, &views::WhatHappenedCard::foldWanted, this, &WhatHappened::fold);
 }
 
 std::vector<Action> WhatHappened::actions() {
@@ -67,6 +68,7 @@ void WhatHappened::goTo(int row) {
             : moment->frame.film->movieOf(story.steps[std::size_t(wanted.step - 1)]->beat->seq);
 
     visited_ = wanted.action;
+    unfolded_.reset();
     session().pause();
     if (movie) session().scrub(*movie);
 }
@@ -74,7 +76,7 @@ void WhatHappened::goTo(int row) {
 void WhatHappened::setMoment(const Moment& moment) {
     if (moment.playing || moment.shown < listedAt_ || moment.actions.empty()) visited_.reset();
     if (!visited_ || moment.frame.movieMs >= listedAt_) {
-        if (moment.actions.size() != listed_.size()) visited_.reset();
+        if (moment.actions.size() != listed_.size()) visited_ = unfolded_ = std::nullopt;
         listed_ = moment.actions;
         listedAt_ = moment.frame.movieMs;
         // Steps that were shown before going back stay in the list.
@@ -87,28 +89,54 @@ void WhatHappened::setMoment(const Moment& moment) {
     if (!card_->isHidden()) showRows(moment);
 }
 
+void WhatHappened::fold(int row) {
+    const views::StoryRow& wanted = card_->rows()[row];
+    unfolded_ = wanted.steps == views::StoryRow::Steps::Unfolded ? -1 : wanted.action;
+    if (const auto moment = session().latest()) showRows(*moment);
+}
+
+// Its verdict is that of the displayed moment, also after going back.
+views::StoryRow WhatHappened::rowOf(int index, const Moment& moment) const {
+    const JudgedAction& listed = listed_[std::size_t(index)];
+    const auto now = std::ranges::find_if(moment.actions, [&](const JudgedAction& action) {
+        return action.story->action->seq == listed.story->action->seq;
+    });
+    if (now == moment.actions.end())
+        return {listed.title, index, 0, tr("Comes later"), {}, story::Outcome::Ended};
+
+    const views::Caption& end = now->conclusion;
+    return {listed.title, index, 0, now->verdict, (end.bold + ' ' + end.rest).trimmed(),
+            end.outcome};
+}
+
 void WhatHappened::showRows(const Moment& moment) {
+    using enum views::StoryRow::Steps;
     const views::Frame& frame = moment.frame;
+    const auto told = std::ranges::find_if(listed_, [&](const JudgedAction& action) {
+        return frame.story && frame.story->action == action.story->action;
+    });
+    const int chosen = unfolded_ >= 0 ? *unfolded_ : visited_.value_or(int(told - listed_.begin()));
+    // Once they are told, steps give way to the other actions' verdicts.
+    const bool unfolds =
+        unfolded_ ? *unfolded_ >= 0 : visited_ || frame.step || listed_.size() == 1;
+
     QVector<views::StoryRow> rows;
     int current = -1;
     for (int i = 0; i < std::ssize(listed_); ++i) {
-        const JudgedAction& action = listed_[std::size_t(i)];
-        const views::Caption& end = action.conclusion;
-        rows.append({action.title, i, 0, action.verdict, (end.bold + ' ' + end.rest).trimmed(),
-                     end.outcome});
+        const auto& itsSteps = listed_[std::size_t(i)].story->steps;
+        if (i == chosen) current = int(rows.size());
+        rows.append(rowOf(i, moment));
+        if (!itsSteps.empty()) rows.last().steps = i == chosen && unfolds ? Unfolded : Folded;
+        if (rows.last().steps != Unfolded) continue;
 
-        const bool isTold = frame.story && frame.story->action == action.story->action;
-        if (visited_ ? visited_ != i : !isTold) continue;
-        current = int(rows.size()) - 1;
-
-        // Once they are told, steps give way to the other actions' verdicts.
-        if (!visited_ && !frame.step && listed_.size() > 1) continue;
-        for (int number = 0; const auto& step : action.story->steps) {
+        for (int number = 0; const auto& step : itsSteps) {
             if (frame.step && step->beat == frame.step->beat) current = int(rows.size());
             rows.append({views::sentenceText(step->title), i, ++number});
         }
     }
+
     card_->setRows(rows, current, frame.story && !frame.story->steps.empty() && !frame.step);
+    card_->setTelling(moment.playing && !unfolded_);
 }
 
 } // namespace maqueta::app

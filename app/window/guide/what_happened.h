@@ -19,14 +19,18 @@ public:
 private:
     void setOpen(bool open);
     void goTo(int row);
+    void fold(int row);
+    views::StoryRow rowOf(int index, const Moment& moment) const;
     void showRows(const Moment& moment);
 
     views::WhatHappenedCard* card_;
     bool open_;
     std::vector<JudgedAction> listed_;
     double listedAt_ = 0; // in movie time
-    // The action whose row the person has gone back to. The list stays as it was meanwhile.
+    // The action whose row the person has gone back to. Later actions stay in the list.
     std::optional<int> visited_;
+    // The action that the person has unfolded, or -1 after folding it. The next action ends that.
+    std::optional<int> unfolded_;
 };
 
 } // namespace maqueta::app

@@ -1,6 +1,7 @@
 // What the window shows of a story, and the gestures that begin one. The cluster is the blog.
 #include "views/canvas/drag/drag_item.h"
 #include "views/chrome/caption_strip.h"
+#include "views/guide/what_happened_card.h"
 #include "window/window_stage.h"
 
 #include <QAbstractButton>
@@ -194,6 +195,32 @@ private Q_SLOTS:
         click("Take a snapshot");
         pass(5);
         QVERIFY(scene().frame().verdicts.empty());
+    }
+
+    void aRowUnfoldsInPlaceAndAClickGoesBackToIt() {
+        open("en");
+        click("One more pod of " + QString::fromStdString(firstCard().workload.name));
+        pass(60);
+        click("Take a snapshot");
+        pass(60);
+        const auto* card = stage_.window().findChild<views::WhatHappenedCard*>();
+        auto* list = card->findChild<QListWidget*>();
+        const auto boxOf = [&](int row) {
+            list->scrollToItem(list->item(row));
+            return list->visualItemRect(list->item(row));
+        };
+        const sim::Time before = stage_.picture().now;
+
+        QTest::mouseClick(list->viewport(), Qt::LeftButton, {},
+                          views::foldButtonIn(boxOf(0)).center());
+        rest();
+        QCOMPARE(card->rows().size(), 2 + 4);
+        QVERIFY(stage_.picture().now == before);
+
+        QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, boxOf(2).center());
+        rest();
+        QVERIFY(card->rows().first().outcome == story::Outcome::Open);
+        QCOMPARE(card->rows().last().verdict, QString("Comes later"));
     }
 };
 
