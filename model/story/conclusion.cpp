@@ -148,7 +148,7 @@ Sentence rowOf(const Story& story, const Sentence& brief) {
 }
 
 // Where the cluster has got over several faults at once, one count alone would mislead.
-Sentence faultsOvercomeWith(const Story& told, const Stories& all, const Picture& now) {
+Result faultsOvercomeWith(const Story& told, const Stories& all, const Picture& now) {
     constexpr sim::Duration together = sim::minutes(1);
     Sentence rows;
     int count = 0;
@@ -161,7 +161,11 @@ Sentence faultsOvercomeWith(const Story& told, const Stories& all, const Picture
         rows = rows + rowOf(*story, end.brief);
         ++count;
     }
-    return count > 1 ? rows : Sentence{};
+
+    if (count < 2) return {};
+    return {
+        {MAQUETA_TEXT("Story", "The cluster has recovered from {n} faults."), {number("n", count)}},
+        rows};
 }
 
 // Each is there once, with its title in `brief`. Those that are blocked come first, and among them
@@ -198,8 +202,8 @@ Conclusion closingOf(const Story& story, const Stories& all, const Picture& now)
     if (out.outcome == Outcome::Open) return out;
     if (out.outcome == Outcome::Met && story.isSetUp) return stateOf(now);
     if (out.outcome == Outcome::Met && story.goal == Goal::Fault)
-        if (Sentence faults = faultsOvercomeWith(story, all, now); !faults.empty())
-            out.why = std::move(faults);
+        if (Result faults = faultsOvercomeWith(story, all, now); !faults.says.empty())
+            out = {out.outcome, faults.says, faults.why, out.brief};
 
     const Sentence visits = failingVisits(now) ? visitsNow(now) : Sentence{};
     if (out.outcome == Outcome::Met && !visits.empty() && story.goal != Goal::Follow) {

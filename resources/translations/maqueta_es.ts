@@ -17436,6 +17436,10 @@
         <source>Fault: {text}</source>
         <translation>Fallo: {text}</translation>
     </message>
+    <message>
+        <source>The cluster has recovered from {n} faults.</source>
+        <translation>El clúster se ha recuperado de {n} fallos.</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>

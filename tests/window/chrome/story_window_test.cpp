@@ -222,6 +222,16 @@ private Q_SLOTS:
         QVERIFY(card->rows().first().outcome == story::Outcome::Open);
         QCOMPARE(card->rows().last().verdict, QString("Comes later"));
     }
+
+    void twoFaultsAtOnceShareTheirConclusion() {
+        open("en");
+        stage_.session().act(cluster::PowerOff{"control-plane-1"});
+        pass(5);
+        stage_.session().act(
+            cluster::CrashProcess{"control-plane-2", cluster::ProcessKind::Scheduler, false});
+        pass(300);
+        QCOMPARE(stage_.now().conclusion.bold, QString("The cluster has recovered from 2 faults."));
+    }
 };
 
 MAQUETA_TEST(StoryWindowTest)
