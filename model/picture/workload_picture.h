@@ -68,6 +68,7 @@ struct WorkloadPicture {
     std::int32_t ready = 0;
     std::int32_t available = 0; // Only a Deployment counts fewer than are ready.
     std::int32_t updated = 0;
+    bool observed = true; // Its status is of the present spec (observedGeneration).
     Complaint complaint = {};
     // A Deployment's rolling update keeps at most so many pods, and at least so many available.
     std::int32_t most = 0;

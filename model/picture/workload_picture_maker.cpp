@@ -169,7 +169,8 @@ private:
                             .wanted = toInt32(counts.wanted),
                             .ready = toInt32(counts.ready),
                             .available = toInt32(counts.ready),
-                            .updated = toInt32(counts.updated)};
+                            .updated = toInt32(counts.updated),
+                            .observed = counts.observedGeneration >= object.meta.generation};
         if (d) {
             deployment(*d, out);
         } else {

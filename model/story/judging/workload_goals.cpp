@@ -79,9 +79,8 @@ Verdict judgeJob(const Picture& now, const Pods& pods) {
 }
 
 // Before that, the old pods of a new template count as the right ones.
-bool controllersHaveSeen(const Story& story, const Picture& now) {
-    const sim::Time stored = story.answer ? story.answer->at : story.action->at;
-    return story.tally.created > 0 || now.health.controllerManager.renewed > stored;
+bool controllerHasSeen(const cluster::WorkloadPicture& workload) {
+    return workload.observed && (!workload.isDeployment() || workload.updated >= workload.wanted);
 }
 
 // The record has another number of pods than the action wrote.
@@ -116,7 +115,7 @@ Verdict judgeWhole(const Story& story, const Picture& now, const Pods& pods) {
         return overruling(story, now, workload).value_or(Verdict{Finding::Done});
 
     if (workload.paused && workload.updated < workload.wanted) return {Finding::RolloutPaused};
-    return {controllersHaveSeen(story, now) ? Finding::Done : Finding::NoEvidence};
+    return {controllerHasSeen(workload) ? Finding::Done : Finding::NoEvidence};
 }
 
 Verdict judgeRollout(const Story& story, const Picture& now, const Pods& pods) {
@@ -131,7 +130,7 @@ Verdict judgeLasting(const Story& story, const Picture& now, const Pods& pods) {
     const cluster::WorkloadPicture& workload = *pods.workload;
     // Its controller counts the nodes, so without one the number says nothing.
     if (cluster::runsOnEachNode(workload.kind) && workload.wanted == 0 && pods.all.empty())
-        return {controllersHaveSeen(story, now) ? Finding::SuitsNoNode : Finding::NoEvidence};
+        return {controllerHasSeen(workload) ? Finding::SuitsNoNode : Finding::NoEvidence};
 
     const cluster::PodPicture* stuck = stuckAmong(now, pods);
     const bool mindsVersions =
