@@ -282,7 +282,7 @@ struct ClientRequest {
     }
 };
 
-using Intervention =
+using InterventionVariant =
     std::variant<AddMachine, RemoveMachine, PowerOff, PowerOn, CrashProcess, StartProcess,
                  PullCable, PlugCable, CutNetwork, HealNetwork, HealCut, InjectFault, HealFault,
                  HealEverything, SetUsage, Misbehave, SetVisitors, SendRequest, SaveSnapshot,
@@ -290,6 +290,29 @@ using Intervention =
                  UndoRollout, DeleteObject, Cordon, Drain, ClientRequest, EditObjects,
                  ChangeMachine, ExecInContainer, WriteToContainer, ConnectToPod, PublishImage,
                  DisarmAlarms, CommandOutput, ResizePod>;
+
+template <class Act, class Variant>
+inline constexpr bool isAlternativeOf = false;
+template <class Act, class... Acts>
+inline constexpr bool isAlternativeOf<Act, std::variant<Acts...>> = (std::is_same_v<Act, Acts> ||
+                                                                     ...);
+
+// Use it as a std::variant. Its members are defined in intervention_value.cpp, because they take
+// seconds to compile in each unit that has them inline.
+struct Intervention : InterventionVariant {
+    Intervention();
+    template <class Act, std::enable_if_t<isAlternativeOf<Act, InterventionVariant>, int> = 0>
+    Intervention(Act act);
+    Intervention(const Intervention& other);
+    Intervention(Intervention&& other) noexcept;
+    ~Intervention();
+
+    Intervention& operator=(const Intervention& other);
+    Intervention& operator=(Intervention&& other) noexcept;
+    bool operator==(const Intervention& other) const;
+    // Qt's meta types would find the variant's, which does not compile.
+    bool operator<(const Intervention&) const = delete;
+};
 
 // "kubectl", "helm": the first word of its User-Agent.
 std::string clientName(const ClientRequest& act);

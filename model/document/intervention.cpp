@@ -446,7 +446,7 @@ template <class Acts>
 constexpr bool allHaveRows = false;
 template <class... Acts>
 constexpr bool allHaveRows<std::variant<Acts...>> = (hasRow<Acts, decltype(tableOfActs)> && ...);
-static_assert(allHaveRows<Intervention>, "an act has no row in the table of acts");
+static_assert(allHaveRows<cluster::InterventionVariant>, "an act has no row in the table of acts");
 
 } // namespace
 
