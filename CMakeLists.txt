@@ -44,8 +44,6 @@ if(WIN32)
     # A program needs no DLL beside it, and each of its threads has as much stack as on Linux.
     add_link_options(-static LINKER:--stack,8388608)
 endif()
-# For every target with Qt's moc.
-set(CMAKE_AUTOMOC_MOC_OPTIONS --include ${CMAKE_SOURCE_DIR}/views/moc_prelude.h)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 include(packaging/jobs.cmake)
 include(packaging/libraries.cmake)

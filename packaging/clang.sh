@@ -53,8 +53,7 @@ ctest --tests-regex '^(history/fixed_runs|lessons/lessons)$' --no-tests=error --
 
 say "checking the syntax of every other unit"
 # What Qt's moc writes is included by the sources.
-find . -name AutogenInfo.json -exec cmake -E cmake_autogen {} Debug \;
-ninja --quiet test_mocs
+ninja --quiet mocs
 ninja -t commands history_tests lessons_tests >built.txt
 ninja -t commands | grep -vxFf built.txt | grep -vE ' -c .*/(\.qt/rcc|\.rcc|[a-z_]*_autogen)/' |
     sed -n 's/.*\/ccache\.sh"\{0,1\} \(.*\) -MD .* -c /\1 -Werror -fsyntax-only /p' >unbuilt.txt

@@ -51,8 +51,7 @@ cxx=$(dirname "$(x86_64-w64-mingw32-g++-posix -print-libgcc-file-name)")/include
 
 say "$tidy"
 # What Qt's moc writes is included by the sources.
-find build/tidy -name AutogenInfo.json -exec cmake -E cmake_autogen {} Debug \;
-ninja -C build/tidy -t targets all | sed -n 's/^\(.*\.pch\): .*/\1/p' | xargs ninja -C build/tidy --quiet test_mocs
+ninja -C build/tidy -t targets all | sed -n 's/^\(.*\.pch\): .*/\1/p' | xargs ninja -C build/tidy --quiet mocs
 sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -u |
     grep -vE '/(planted|planted_[a-z_]*\.dir|\.rcc|embedded|[a-z_]*_autogen)/|/cmake_pch\.' |
     GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -n 1 -P 2 "$tidy" --quiet -p build/tidy 2>>build/tidy/counts.log ||

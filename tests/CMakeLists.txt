@@ -42,9 +42,7 @@ if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")
 endif()
 set(MAQUETA_TEST_SLOWDOWN 1 CACHE STRING "Tests may take this many times as long as usual")
 
-# maqueta_test_mocs(PROGRAM FILE...) runs Qt's moc on tests. AUTOMOC would let it read every header that a test includes,
-# which takes two minutes in all. So no slot of a test may depend on a macro. The target test_mocs makes all of them.
-add_custom_target(test_mocs)
+# maqueta_test_mocs(PROGRAM FILE...) runs Qt's moc on tests, without include paths (packaging/moc.cmake).
 function(maqueta_test_mocs program)
     set(folder ${CMAKE_CURRENT_BINARY_DIR}/${program}_autogen/mocs)
     file(MAKE_DIRECTORY ${folder})
@@ -56,7 +54,7 @@ function(maqueta_test_mocs program)
     endforeach()
     add_custom_target(${program}_mocs DEPENDS ${mocs})
     add_dependencies(${program} ${program}_mocs)
-    add_dependencies(test_mocs ${program}_mocs)
+    add_dependencies(mocs ${program}_mocs)
     target_include_directories(${program} PRIVATE ${folder})
 endfunction()
 
