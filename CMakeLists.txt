@@ -132,7 +132,10 @@ const std::map<std::string_view, std::string_view>& @function@() {
     set_source_files_properties(${source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 endfunction()
 
-set(standard_headers <nlohmann/json.hpp> <algorithm> <functional> <map> <optional> <string> <variant> <vector>)
+# Two thirds of the units include each of these, so a change of one rebuilds little more than it would anyway.
+set(standard_headers packaging/precompiled.h model/acts/intervention.h model/api/kinds/node.h model/api/kinds/pod_rest.h
+    model/api/protocol.h)
+list(TRANSFORM standard_headers PREPEND ${CMAKE_SOURCE_DIR}/)
 maqueta_sources(model EXCEPT model_number.cpp)
 # A test is built with another number of the model. An archive lets its own function take the place of this one.
 add_library(maqueta_number STATIC model/cluster/model_number.cpp)
@@ -158,7 +161,7 @@ if(MAQUETA_GUI)
     if(MAQUETA_CHARTS)
         find_package(Qt6 REQUIRED COMPONENTS Charts)
     endif()
-    set(window_headers <QtWidgets> <nlohmann/json.hpp>)
+    set(window_headers <QtWidgets> ${standard_headers} ${CMAKE_SOURCE_DIR}/model/picture/picture.h)
     add_subdirectory(views)
 endif()
 add_subdirectory(app)

@@ -28,7 +28,7 @@ say "shellcheck"
 shellcheck -x packaging/*.sh packaging/*/*.sh .ci/run || found=1
 
 say "clang-format"
-find app model views tests \( -name '*.cpp' -o -name '*.h' \) -exec clang-format --dry-run --Werror {} + || found=1
+find app model views tests packaging/precompiled.h \( -name '*.cpp' -o -name '*.h' \) -exec clang-format --dry-run --Werror {} + || found=1
 
 tidy=$(command -v clang-tidy-22 || command -v clang-tidy)
 # clang-tidy reads only the precompiled headers of its own version of clang. libstdc++ 12 calls what it has deprecated

@@ -28,7 +28,7 @@ endfunction()
 maqueta_test_base(test_base test_headers.h)
 maqueta_test_base(test_base_cluster test_headers_cluster.h)
 if(MAQUETA_GUI)
-    maqueta_test_base(test_base_gui test_headers_cluster.h Qt6::Widgets)
+    maqueta_test_base(test_base_gui test_headers_window.h Qt6::Widgets)
 endif()
 # The folders of this checkout are known to one source only, so that a compiler's cache serves every checkout.
 set_source_files_properties(test_program.cpp PROPERTIES

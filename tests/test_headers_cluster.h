@@ -3,4 +3,14 @@
 
 #include "document/document.h"
 #include "history/history.h"
+#include "picture/picture.h"
 #include "test_headers.h"
+
+namespace maqueta::precompiled {
+
+inline void useClusters() {
+    useValues<cluster::Beat, cluster::Intervention, cluster::MachineSpec, cluster::Picture,
+              document::Document>();
+}
+
+} // namespace maqueta::precompiled
