@@ -45,6 +45,12 @@ def served_model(maqueta: str) -> Iterator[Client]:
                 server.terminate()
 
 
+@contextlib.contextmanager
+def real_server() -> Iterator[Client]:
+    with control_plane() as plane:
+        yield plane.client()
+
+
 def write(client: Client, method: str, path: str, body: object) -> None:
     answer = client.ask(method, path, body)
     if answer.code >= 300:
@@ -80,7 +86,7 @@ def compare(model: Client, real: Client, form: str, pairs: int) -> float:
             taken[client].append(milliseconds_of_list(client, FORMS[form]))
     ratio = statistics.median(ours / theirs for ours, theirs in zip(taken[model], taken[real]))
     print(
-        f"{form}: the model takes {statistics.median(taken[model]):.2f} ms and the real server "
+        f"{form}: the model takes {statistics.median(taken[model]):.2f} ms and the other server "
         f"{statistics.median(taken[real]):.2f} ms, {ratio:.2f} times as long; "
         f"the first list took {taken[model][0]:.2f} and {taken[real][0]:.2f} ms"
     )
@@ -91,15 +97,16 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("maqueta", help="the program")
     parser.add_argument("--pairs", type=int, default=15)
+    parser.add_argument("--against", help="another build, which takes the real server's place")
     options = parser.parse_args()
-    with control_plane() as plane, served_model(options.maqueta) as model:
-        real = plane.client()
+    other = served_model(options.against) if options.against else real_server()
+    with other as real, served_model(options.maqueta) as model:
         for client in (model, real):
             write(client, "POST", "/api/v1/namespaces", {"metadata": {"name": "listed"}})
             for number in range(COUNT):
                 write(client, "POST", COLLECTION, config_map(number, 0))
         ratios = [compare(model, real, form, options.pairs) for form in FORMS]
-    return 0 if max(ratios) <= AIM else 1
+    return 0 if options.against or max(ratios) <= AIM else 1
 
 
 if __name__ == "__main__":
