@@ -14,6 +14,7 @@ esac
 
 cd "$(dirname "$0")/.."
 . packaging/setup.sh
+. packaging/clients.sh
 export LC_ALL=C.UTF-8
 umask 022
 
@@ -25,7 +26,7 @@ if [ -z "$program" ]; then
     program=build/package/maqueta
 fi
 kubectl=build/kubectl
-fetch_kubectl
+fetch_kubectl || die "a package needs Debian's kubectl, which comes with its licences. Check the network, or try later"
 
 name=maqueta-$("$program" --version | cut -d ' ' -f 2)-linux-$(uname -m)
 work=build/bundle

@@ -29,18 +29,18 @@ fi
 
 cd "$(dirname "$0")/.."
 . packaging/setup.sh
+. packaging/clients.sh
 
 if [ -n "${WAYLAND_DISPLAY-}" ] && [ -z "${DISPLAY-}" ]; then
     window_packages="$window_packages qt6-wayland"
 fi
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
-install_missing $build_packages $window_packages
-install_kubectl
-# Debian 12 offers none. It is fetched while the compilers work.
-has kubectl || fetch_kubectl >/dev/null 2>&1 &
+install_missing $build_packages $window_packages curl ca-certificates
+# It is fetched while the compilers work.
+mkdir -p build
+provide_kubectl >build/kubectl.log 2>&1 &
 build_program release 840
-wait $! || say "kubectl could not be fetched, and the terminal needs one on the PATH"
-[ ! -x build/kubectl/kubectl ] || ln -sf ../kubectl/kubectl build/release/kubectl
+wait $! || cat build/kubectl.log >&2
 maqueta=build/release/maqueta
 [ -x "$maqueta" ] || die "$maqueta was not built"
 

@@ -11,6 +11,7 @@ esac
 
 cd "$(dirname "$0")/.."
 . packaging/setup.sh
+. packaging/clients.sh
 export QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8
 
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh

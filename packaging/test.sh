@@ -12,6 +12,7 @@ esac
 
 cd "$(dirname "$0")/.."
 . packaging/setup.sh
+. packaging/clients.sh
 
 # No display is needed (a test that wants one starts its own), and messages do not depend on the locale.
 export QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8
