@@ -14,6 +14,7 @@ esac
 
 cd "$(dirname "$0")/.."
 . packaging/setup.sh
+. packaging/progress.sh
 . packaging/clients.sh
 export LC_ALL=C.UTF-8
 umask 022
@@ -22,7 +23,7 @@ has dpkg-query || die "the archive is made of Debian's packages: run this on Deb
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
 install_missing $build_packages $window_packages qt6-wayland patchelf debian-archive-keyring
 if [ -z "$program" ]; then
-    build_program package 1400
+    build_program package
     program=build/package/maqueta
 fi
 kubectl=build/kubectl

@@ -4,11 +4,12 @@ set -eu
 
 cd "$(dirname "$0")/.."
 . packaging/setup.sh
+. packaging/progress.sh
 . packaging/clients.sh
 
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
 install_missing $build_packages dpkg-dev file debian-archive-keyring
 fetch_kubectl || die "a package needs Debian's kubectl, which comes with its licences. Check the network, or try later"
-build_program package 1400
+build_program package
 cpack --config build/package/CPackConfig.cmake -B build
 rm -rf build/_CPack_Packages

@@ -11,6 +11,7 @@ esac
 
 cd "$(dirname "$0")/.."
 . packaging/setup.sh
+. packaging/progress.sh
 umask 022
 
 [ "$(uname -s)" = Darwin ] || die "the app is made with Apple's tools: run this on a Mac"
@@ -26,7 +27,7 @@ spanish=$(qmake6 -query QT_INSTALL_TRANSLATIONS)/qtbase_es.qm
 [ -f "$spanish" ] || die "$spanish is missing"
 configure package
 cmake --preset package -D "MAQUETA_BUILT_IN_FILES=$fonts/*.ttf;$spanish" >/dev/null
-build_program package 1400
+build_program package
 
 # The environment has a codesign of its own, which cannot sign a bundle.
 PATH=/usr/bin:$PATH

@@ -29,6 +29,7 @@ fi
 
 cd "$(dirname "$0")/.."
 . packaging/setup.sh
+. packaging/progress.sh
 . packaging/clients.sh
 
 if [ -n "${WAYLAND_DISPLAY-}" ] && [ -z "${DISPLAY-}" ]; then
@@ -39,7 +40,7 @@ install_missing $build_packages $window_packages curl ca-certificates
 # It is fetched while the compilers work.
 mkdir -p build
 provide_kubectl >build/kubectl.log 2>&1 &
-build_program release 840
+build_program release
 wait $! || cat build/kubectl.log >&2
 maqueta=build/release/maqueta
 [ -x "$maqueta" ] || die "$maqueta was not built"

@@ -99,17 +99,3 @@ configure() {
 
 # jobs_of PRESET: how many compilers run at once in a configured build (jobs.cmake).
 jobs_of() { sed -n 's/^MAQUETA_JOBS:INTERNAL=//p' "build/$1/CMakeCache.txt"; }
-
-# build_program PRESET SECONDS: builds the program alone. A first build takes so many seconds of a recent processor.
-build_program() {
-    configure "$1"
-    if [ -x "build/$1/maqueta" ]; then
-        say "building what has changed"
-    else
-        jobs=$(jobs_of "$1")
-        # More jobs than this wait for the longest unit.
-        minutes=$(($2 / (jobs < 8 ? jobs : 8) / 60 + 1))
-        say "building with $jobs job(s): the first time takes about $minutes to $((minutes * 3 / 2 + 1)) minutes"
-    fi
-    NINJA_STATUS='[%f of %t steps, %e s] ' cmake --build --preset "$1" --target maqueta
-}

@@ -12,6 +12,7 @@ esac
 
 cd "$(dirname "$0")/.."
 . packaging/setup.sh
+. packaging/progress.sh
 . packaging/clients.sh
 
 # No display is needed (a test that wants one starts its own), and messages do not depend on the locale.
@@ -24,10 +25,10 @@ install_clients || say "clients: not all could be fetched; the tests that need t
 configure release
 jobs=$(jobs_of release)
 if [ -z "${CI-}" ]; then
-    say "building the tests. After run.sh, building and running them takes about 10 minutes on two cores"
-    cmake --build --preset release
-    say "testing the release preset: every test"
-    exec ctest --preset release --parallel "$jobs"
+    say "building and running every test, with $jobs job(s)"
+    { plan_build release all && plan_tests release; } >build/release/plan.txt
+    with_progress release sh -c "cmake --build --preset release && ctest --preset release --parallel $jobs"
+    exit
 fi
 
 # Many tests wait, and builds end on one core. The checks run beside them in the time that is left.

@@ -2,12 +2,13 @@
 # sh packaging/windows/zip.sh: builds the program for Windows and packs it. windows.sh runs this in its Debian.
 set -eu
 . packaging/setup.sh
+. packaging/progress.sh
 umask 022
 
 sh packaging/windows/libraries.sh
 # sid changes from day to day, so testing stands in when it fails.
 sh packaging/windows/kubectl.sh sid || sh packaging/windows/kubectl.sh testing
-build_program windows 2000
+build_program windows
 cmake --build --preset windows --target maqueta_launcher
 
 name=maqueta-$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' build/windows/CMakeCache.txt)-windows-x86_64
