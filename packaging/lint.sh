@@ -2,14 +2,13 @@
 # sh packaging/lint.sh [--changed]: clang-format, clang-tidy and shellcheck over the sources, tests and scripts included.
 # Prints what they found and exits with 1 when there is anything.
 #
-# clang-tidy's analyzer needs a quarter of a minute for each file. So it reads only the files that were added after the
-# commit below, or with --changed also those that were changed since.
+# clang-tidy's analyzer needs about 20 seconds for each source. So it reads the ten that were changed last, for at most
+# 90 seconds of processor time each, and says what it left out. With --changed it reads all of the last week, to the end.
 set -eu
 
-analyzed_since=3c2cbd14
 case "$#:${1-}" in
-0:) analyzed=A ;;
-1:--changed) analyzed=AM ;;
+0:) most_analyzed=10 most_seconds=90 ;;
+1:--changed) most_analyzed=100000 most_seconds=unlimited ;;
 *) echo "usage: sh packaging/lint.sh [--changed]" >&2 && exit 2 ;;
 esac
 
@@ -57,17 +56,10 @@ sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -u
     GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -n 1 -P 2 "$tidy" --quiet -p build/tidy 2>>build/tidy/counts.log ||
     found=1
 
-# The analyzer passes over files that a unit only includes, so each gets a command of its own. Its
-# optin checks are about style, such as the order of members.
-if git diff --name-only --diff-filter="$analyzed" $analyzed_since -- '*.cpp' >build/tidy/new; then
-    say "$tidy's analyzer"
-    cmake --preset tidy -DCMAKE_UNITY_BUILD=OFF -DCMAKE_CXX_COMPILER="$clang" >/dev/null
-    sed -n "s|^ *\"file\": \"$PWD/\(.*\)\".*|\1|p" build/tidy/compile_commands.json | sort -u | grep -xFf build/tidy/new |
-        xargs -r -n 1 -P 2 "$tidy" --quiet -p build/tidy --checks='-*,clang-analyzer-*,-clang-analyzer-optin.*' \
-            2>>build/tidy/counts.log || found=1
-else
-    say "the analyzer is left out: without the commit $analyzed_since, nothing tells which files are new"
-fi
+say "$tidy's analyzer"
+# The analyzer passes over files that a unit only includes, so each gets a command of its own.
+cmake --preset tidy -DCMAKE_UNITY_BUILD=OFF -DCMAKE_CXX_COMPILER="$clang" >/dev/null
+sh packaging/analyze.sh "$tidy" "$most_analyzed" "$most_seconds" || found=1
 
 [ "$found" -eq 0 ] || die "the findings are above"
 say "no findings"
