@@ -12,6 +12,11 @@ on:
 permissions:
   contents: read
 
+env:
+  CCACHE_MAXSIZE: 2G
+  # The compiler is installed anew in each run, so its date says nothing.
+  CCACHE_COMPILERCHECK: content
+
 concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
@@ -28,16 +33,28 @@ jobs:
     env:
       # With other flags than .ci/run has, packing would compile everything again.
       MAQUETA_WERROR: "ON"
+      CCACHE_DIR: /var/cache/maqueta
     steps:
-      # The history tells packaging/lint.sh which files are new.
-      - run: apt-get update && apt-get install --yes git && git config --global safe.directory '*'
+      # A cache is found only with the compression that saved it, so zstd comes first.
+      # The history tells packaging/lint.sh which files have changed.
+      - run: apt-get update && apt-get install --yes git zstd && git config --global safe.directory '*'
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0
           persist-credentials: false
+      - uses: actions/cache/restore@v5
+        with:
+          path: ${{ env.CCACHE_DIR }}
+          key: ccache-linux-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: ccache-linux-
       - run: .ci/run
       - run: sh packaging/bundle.sh
       - run: sh packaging/deb.sh
+      - if: ${{ !cancelled() }}
+        uses: actions/cache/save@v5
+        with:
+          path: ${{ env.CCACHE_DIR }}
+          key: ccache-linux-${{ github.run_id }}-${{ github.run_attempt }}
       - uses: actions/upload-artifact@v7
         with:
           name: package-linux
@@ -138,10 +155,16 @@ jobs:
     timeout-minutes: 150
     env:
       WINDOW_TESTS: ^(views|window|course)/
+      CCACHE_DIR: ${{ github.workspace }}/build/ccache
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - uses: actions/cache/restore@v5
+        with:
+          path: ${{ env.CCACHE_DIR }}
+          key: ccache-macos-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: ccache-macos-
       - run: brew install micromamba
       - run: micromamba create --yes --file packaging/environment.yml
       - run: micromamba run --name maqueta cmake --preset release
@@ -154,6 +177,11 @@ jobs:
       - run: micromamba run --name maqueta ctest --preset release --parallel 2 --tests-regex "$WINDOW_TESTS"
         continue-on-error: true
       - run: micromamba run --name maqueta sh packaging/macos.sh
+      - if: ${{ !cancelled() }}
+        uses: actions/cache/save@v5
+        with:
+          path: ${{ env.CCACHE_DIR }}
+          key: ccache-macos-${{ github.run_id }}-${{ github.run_attempt }}
       - uses: actions/upload-artifact@v7
         with:
           name: package-macos
