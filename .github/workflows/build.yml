@@ -68,16 +68,24 @@ jobs:
     timeout-minutes: 180
     env:
       LIBRARIES: ~/.cache/maqueta/windows/debian/opt/windows
+      CACHES: |
+        ~/.cache/ccache
+        ~/.cache/maqueta/windows/debian/root/.cache/ccache
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      # The Debian around the libraries belongs to root and is quickly made again, so they alone are kept.
+      # The Debian around the libraries belongs to root and is quickly made again, so it is not kept.
       - id: libraries
         uses: actions/cache/restore@v5
         with:
           path: ${{ env.LIBRARIES }}
           key: windows-${{ hashFiles('packaging/windows/libraries.sh', 'packaging/windows/mingw.cmake') }}
+      - uses: actions/cache/restore@v5
+        with:
+          path: ${{ env.CACHES }}
+          key: ccache-windows-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: ccache-windows-
       - run: sh packaging/windows.sh
       - if: steps.libraries.outputs.cache-hit != 'true'
         uses: actions/cache/save@v5
@@ -89,6 +97,11 @@ jobs:
         env:
           # It also builds the program for Linux, and a warning that only Ubuntu's g++ has must not stop that.
           CXXFLAGS: -w
+      - run: sudo chmod -R a+rX ~/.cache/maqueta/windows/debian/root
+      - uses: actions/cache/save@v5
+        with:
+          path: ${{ env.CACHES }}
+          key: ccache-windows-${{ github.run_id }}-${{ github.run_attempt }}
       - uses: actions/upload-artifact@v7
         with:
           name: package-windows

@@ -17,7 +17,8 @@ in_debian() {
         mount --rbind /dev "$0/dev"
         mount --rbind . "$0/src"
         cp /etc/resolv.conf "$0/etc"
-        exec chroot "$0" env -i -C /src HOME=/root PATH=/usr/sbin:/usr/bin LC_ALL=C.UTF-8 "$@"' "$debian" "$@"
+        exec chroot "$0" env -i -C /src HOME=/root PATH=/usr/sbin:/usr/bin LC_ALL=C.UTF-8 \
+            CCACHE_COMPILERCHECK=content "$@"' "$debian" "$@"
 }
 
 # make_debian [PACKAGE]...: installs that Debian where it is missing, and these packages besides the compilers.
