@@ -37,6 +37,10 @@ provide_kubectl() {
     mkdir -p build/release
     fits build/release/kubectl && return
     [ ! -L build/release/kubectl ] || rm build/release/kubectl
+    if [ -e build/release/kubectl ]; then
+        say "the terminal takes build/release/kubectl, which is no $fitting_kubectl. Remove it, and run this again"
+        return 1
+    fi
     if fits kubectl || link_kubectl kubectl || link_kubectl downloads; then return; fi
 
     ! has kubectl || say "$(command -v kubectl) is no $fitting_kubectl, so the terminal needs another"

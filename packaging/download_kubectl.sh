@@ -32,6 +32,7 @@ esac
 mkdir -p "$1"
 work=$(mktemp -d "$1/download.XXXXXX")
 trap 'rm -rf "$work"' EXIT
+trap 'exit 130' INT TERM
 address=${MAQUETA_KUBERNETES_MIRROR:-https://dl.k8s.io}/$version/kubernetes-client-$system.tar.gz
 has curl || die "curl is missing, so $address cannot be downloaded"
 curl --fail --silent --show-error --location --connect-timeout 15 --speed-time 30 --output "$work/client.tar.gz" "$address" ||

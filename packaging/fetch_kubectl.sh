@@ -10,6 +10,7 @@ mkdir -p "$1/licenses"
 out=$(cd "$1" && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
+trap 'exit 130' INT TERM
 cd "$work"
 suite=${2:-sid}
 own_apt deb "$suite"

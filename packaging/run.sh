@@ -39,8 +39,10 @@ fi
 install_missing $build_packages $window_packages curl ca-certificates
 # It is fetched while the compilers work.
 mkdir -p build
+end_jobs_on_interrupt
 provide_kubectl >build/kubectl.log 2>&1 &
 build_program release
+! kill -0 $! 2>/dev/null || say "waiting for kubectl; to go without the terminal, press Ctrl+C and start build/release/maqueta"
 wait $! || cat build/kubectl.log >&2
 maqueta=build/release/maqueta
 [ -x "$maqueta" ] || die "$maqueta was not built"

@@ -4,7 +4,7 @@
 # 24.04, to where Maqueta builds. It only defines lists and functions, and does nothing by itself. POSIX sh.
 
 # Each word is a dependency as apt reads it, without spaces. Of "a|b", apt takes the first that the system offers.
-build_packages="clang g++ cmake ninja-build ccache mold pkg-config
+build_packages="clang g++ cmake ninja-build ccache mold pkg-config procps
     qt6-base-dev qt6-charts-dev libqt6opengl6-dev|qt6-base-dev(>=6.5) qt6-svg-dev
     qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools linguist-qt6
     nlohmann-json3-dev libyaml-dev libexpat1-dev zlib1g-dev libmimalloc-dev libre2-dev
@@ -27,6 +27,18 @@ die() {
 }
 
 has() { command -v "$1" >/dev/null 2>&1; }
+
+# end_jobs_on_interrupt: a job that was started with & ignores Ctrl+C.
+end_jobs_on_interrupt() { trap 'end_children $$; exit 130' INT; }
+
+# A child is stopped first, so that it starts no other.
+end_children() {
+    for child in $(pgrep -P "$1"); do
+        kill -STOP "$child" 2>/dev/null || continue
+        (end_children "$child")
+        kill "$child" && kill -CONT "$child"
+    done
+}
 
 # plan DEPENDENCY...: prints what apt would install, and fails when it knows no way. It needs neither root nor a network.
 plan() { LC_ALL=C apt-get satisfy --simulate --no-install-recommends "$@" 2>/dev/null; }

@@ -32,10 +32,12 @@ if [ -z "${CI-}" ]; then
 fi
 
 # Many tests wait, and builds end on one core. The checks run beside them in the time that is left.
+end_jobs_on_interrupt
 nice -n 19 sh packaging/lint.sh >build/lint.log 2>&1 &
 lint=$!
 say "building the program and the tests"
-if ! cmake --build --preset release; then
+plan_build release all >build/release/plan.txt
+if ! with_progress release cmake --build --preset release; then
     wait
     die "the build has failed; see above"
 fi
