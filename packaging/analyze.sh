@@ -8,14 +8,23 @@ cd "$(dirname "$0")/.."
 [ $# -eq 3 ] || die "usage: sh packaging/analyze.sh CLANG_TIDY COUNT SECONDS"
 tidy=$1 count=$2 seconds=$3 lists=build/tidy
 
-# The newest come first: uncommitted files, and then those of the week before the last commit. The choice does not depend
-# on the day or the machine. A header stands for the source of its name.
+# The newest come first: uncommitted files, and then those of the last 100 commits, each by the size of its change. The
+# first commit of a shallow clone seems to add every file, so it does not count.
 changed_lately() {
-    {
-        git ls-files --others --exclude-standard
-        git diff --name-only --relative HEAD
-        git log --name-only --relative --format= --max-age=$((last_commit - 7 * 24 * 3600))
-    } | sed 's/\.h$/.cpp/' | awk '!seen[$0]++'
+    git ls-files --others --exclude-standard
+    git diff --name-only --relative HEAD
+    git log -100 --min-parents=1 --no-renames --numstat --relative --format=commit |
+        awk 'NF == 1 { ++age } NF == 3 { print age, $1, $3 }' | LC_ALL=C sort -k1,1n -k2,2nr | cut -d ' ' -f 3
+}
+
+# A header is read through the source of its name, or else through the first that includes it.
+sources_for() {
+    grep -E '\.(cpp|h)$' | awk '!seen[$0]++' | while read -r file; do
+        [ -f "$file" ] || continue
+        grep -xF "${file%.*}.cpp" $lists/sources.txt ||
+            xargs grep -lF "${file#*/}\"" <$lists/sources.txt | grep -m 1 . ||
+            echo "$file (in no source of this build directly)" >>$lists/left_out.txt
+    done | awk '!seen[$0]++'
 }
 
 # Reads names from its input. The optin checks are about style, such as the order of members.
@@ -26,30 +35,37 @@ analyze() {
         prlimit --core=0 --cpu="$seconds" "$tidy" --quiet -p $lists --checks='-*,clang-analyzer-*,-clang-analyzer-optin.*' \
             "$source" </dev/null 2>>$lists/counts.log || status=$?
         case $status in
-        0) echo "read: $source" ;;
-        137) echo "left out, because it was killed at its limit of time or memory: $source" ;;
-        *) echo "failed: $source" && result=1 ;;
+        0) echo "read: $source" | tee -a $lists/read.txt ;;
+        137) echo "$source (killed at its limit of time or memory)" | tee -a $lists/left_out.txt ;;
+        *) echo "failed: $source (see above, or $lists/counts.log)" && result=1 ;;
         esac
     done
     return $result
 }
 
-if ! last_commit=$(git log -1 --format=%ct); then
+if ! shallow=$(git rev-parse --is-shallow-repository); then
     say "every source is left out: without git's history, nothing tells which have changed"
     exit 0
 fi
-sed -n "s|^ *\"file\": \"$PWD/\(.*\)\".*|\1|p" $lists/compile_commands.json | grep -v ^build/ | sort -u >$lists/sources.txt
-[ -s $lists/sources.txt ] || die "$lists/compile_commands.json names no source"
-changed_lately | grep -xFf $lists/sources.txt >$lists/changed.txt || true
-head -n "$count" $lists/changed.txt >$lists/chosen.txt
-tail -n "+$((count + 1))" $lists/changed.txt >$lists/left_out.txt
+[ "$shallow" = false ] || say "this clone is shallow, so older changes are not known"
 
+awk -F '"' -v root="$PWD/" '$2 == "file" && index($4, root) == 1 { print substr($4, length(root) + 1) }' \
+    $lists/compile_commands.json | grep -v ^build/ | sort -u >$lists/sources.txt
+[ -s $lists/sources.txt ] || die "$lists/compile_commands.json names no source"
+: >$lists/read.txt
+: >$lists/left_out.txt
+changed_lately | sources_for >$lists/changed.txt
+head -n "$count" $lists/changed.txt >$lists/chosen.txt
+tail -n "+$((count + 1))" $lists/changed.txt >>$lists/left_out.txt
+
+say "analyzing $(wc -l <$lists/chosen.txt) sources, at about 20 seconds of processor time each"
 found=0
+end_jobs_on_interrupt
 awk 'NR % 2' $lists/chosen.txt | analyze &
 awk 'NR % 2 == 0' $lists/chosen.txt | analyze || found=1
 wait $! || found=1
 
-say "the analyzer took $(wc -l <$lists/chosen.txt) of $(wc -l <$lists/sources.txt) sources, those changed last"
+say "the analyzer passed $(wc -l <$lists/read.txt) of $(wc -l <$lists/sources.txt) sources, those changed last"
 [ ! -s $lists/left_out.txt ] ||
-    say "it left out $(wc -l <$lists/left_out.txt) more of the last week ($lists/left_out.txt); lint.sh --changed reads them"
+    say "it left out $(wc -l <$lists/left_out.txt) files of the last 100 commits ($lists/left_out.txt); see lint.sh --changed"
 exit $found
