@@ -10,9 +10,9 @@ weight_of() {
     unit=build/$1/${2%.*}
     case $1:$2 in
     *.pch | *.gch) echo 16 && return ;;
-    release:*_hot.dir/*) bytes_a_second=5000 ;;
-    release:*) bytes_a_second=16000 ;;
-    *) bytes_a_second=5000 ;;
+    release:*_hot.dir/*) bytes_a_second=3700 ;;
+    release:*) bytes_a_second=12000 ;;
+    *) bytes_a_second=3700 ;;
     esac
 
     bytes=$(sed -n 's/^#include "\(.*\)"$/\1/p' "$unit" 2>/dev/null | tr '\n' '\0' | xargs -0 cat 2>/dev/null | wc -c)
@@ -33,39 +33,23 @@ plan_tests() {
         awk 'NR == FNR { seconds[$1] = $2 } /^ *Test +#/ { print ($3 in seconds ? seconds[$3] : 1), $3 }' tests/durations.txt -
 }
 
-# say_progress FINISHED TOTAL SECONDS UNDER_WAY: all but SECONDS are weights.
-say_progress() {
-    percent=$((100 * $1 / $2))
-    minutes=$(((($2 - $1 - $4) * $3 / ($1 + $4) + 30) / 60))
-    if [ $percent -lt 5 ]; then
-        say "$percent % done, measuring this machine's pace"
-    elif [ $minutes -lt 1 ]; then
-        say "$percent % done, under a minute left"
-    else
-        say "$percent % done, about $minutes min left"
-    fi
-}
-
-# follow PLAN JOBS: copies the output of Ninja and ctest, and adds the progress every ten seconds at most.
+# follow FOLDER JOBS: copies the output of Ninja and ctest, and adds the progress every ten seconds at most.
 follow() {
-    total=$(awk '{ sum += $1 } END { print sum + 0 }' "$1")
-    began=$(date +%s) finished=0 steps=0 said=0
+    began=$(date +%s) said=0
+    : >"$1/finished.txt"
     while IFS= read -r line || [ -n "$line" ]; do
         printf '%s\n' "$line"
         case $line in
-        *'Building CXX object '*) name=${line##* } ;;
-        *' Test '*'#'*': '*' sec') name=${line#*: } && name=${name%% *} ;;
+        *'Building CXX object '*) echo "${line##* }" ;;
+        *' Test '*'#'*': '*' sec') echo "${line#*: }" | awk '{ print $1, $(NF - 1) }' ;;
         *) continue ;;
-        esac
+        esac >>"$1/finished.txt"
 
-        weight=$(awk -v name="$name" '$2 == name { print $1; exit }' "$1")
-        [ -n "$weight" ] || continue
-        finished=$((finished + weight)) steps=$((steps + 1)) seconds=$(($(date +%s) - began))
-        if [ $((seconds - said)) -ge 10 ] && [ $finished -lt "$total" ]; then
-            # Each other job is half through a step of the usual weight.
-            say_progress $finished "$total" $seconds $((($2 - 1) * finished / steps / 2))
-            said=$seconds
-        fi
+        elapsed=$(($(date +%s) - began))
+        [ $((elapsed - said)) -ge 10 ] || continue
+        said=$elapsed
+        sleep 0.2 # Ninja logs a step after it has printed it.
+        LC_ALL=C awk -v jobs="$2" -v elapsed=$elapsed -f packaging/progress.awk "$1/plan.txt" "$1/.ninja_log" "$1/finished.txt"
     done
 }
 
@@ -79,7 +63,7 @@ with_progress() (
         status=0
         "$@" || status=$?
         echo $status >"$folder/status.txt"
-    } | follow "$folder/plan.txt" "$jobs"
+    } | follow "$folder" "$jobs"
     exit "$(cat "$folder/status.txt")"
 )
 
