@@ -12,7 +12,7 @@ option(MAQUETA_SHELL "Run the person's own shell in the window (needs a pseudo-t
 option(MAQUETA_TESTS "Build the tests" ON)
 option(MAQUETA_SANITIZED_TESTS "Also run some tests under sanitizers (tests/sanitized.cmake)" OFF)
 option(MAQUETA_FUZZER "Build the fuzzer of the parsers (needs clang)" OFF)
-option(MAQUETA_QUICK_BUILD "Optimize only the code in which a run spends its time (packaging/units.cmake)" OFF)
+option(MAQUETA_QUICK_BUILD "Optimize only the code in which a run spends its time (packaging/hot_files)" OFF)
 option(MAQUETA_MIMALLOC "Let the programs take their memory from mimalloc" OFF)
 set(MAQUETA_BUILT_IN_FILES "" CACHE STRING "Patterns of fonts and of Qt's translations that go into the program")
 if(WIN32 AND MAQUETA_GUI AND MAQUETA_SHELL)
@@ -152,8 +152,10 @@ maqueta_embed(maqueta_simulation_api_rare maqueta::api bootstrapPolicyFiles mode
 # libarchive includes <windows.h>, whose macros must not reach other files.
 set_source_files_properties(model/base/bytes/archive.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # g++ takes an empty std::optional that a vector moves for one that was never set (GCC bug 80635).
-foreach(unit shell shell_rare)
-    target_compile_options(maqueta_simulation_${unit} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+foreach(unit shell shell_hot shell_rare shell_rare_hot)
+    if(TARGET maqueta_simulation_${unit})
+        target_compile_options(maqueta_simulation_${unit} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+    endif()
 endforeach()
 
 if(MAQUETA_GUI)

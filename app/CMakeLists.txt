@@ -20,7 +20,7 @@ maqueta_sources(${system} storage console input server import explain cli whatif
 maqueta_library(commands ABOVE model LINKS Boost::headers OpenSSL::SSL ${system_libraries} PRECOMPILED ${standard_headers})
 # Asio has a memory fence, of which g++ warns that the thread sanitizer does not see it.
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")
-    target_compile_options(maqueta_commands_listener PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)
+    target_compile_options(maqueta_commands_usage INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)
 endif()
 file(GLOB examples CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/examples/*.yaml)
 maqueta_embed(maqueta_commands_cli maqueta::app exampleFiles ${examples})

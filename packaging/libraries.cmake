@@ -3,16 +3,26 @@
 # A library contains those below it: simulation < model < commands, views < window. Each library NAME has these targets:
 #   maqueta_NAME          what a program links
 #   maqueta_NAME_usage    the include folders, options and third-party libraries of its sources and its users
-#   maqueta_NAME_UNIT     the objects of one row of the table
+#   maqueta_NAME_UNIT     the objects of one row of the table, without its hot files
+#   maqueta_NAME_UNIT_hot the objects of those, where MAQUETA_QUICK_BUILD is on
 
-# maqueta_unit(LIBRARY NAME LEVEL PATH...): a row of the table.
-function(maqueta_unit library name level)
-    if(NOT library MATCHES "^(simulation|model|commands|views|window)$" OR NOT level MATCHES "^(hot|cold)$")
-        message(FATAL_ERROR "packaging/units.cmake: the row ${name} has an unknown library or level")
+set(hot_list ${CMAKE_CURRENT_LIST_DIR}/hot_files/list.txt)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${hot_list})
+file(STRINGS ${hot_list} hot_files REGEX "^[^#]")
+foreach(file IN LISTS hot_files)
+    if(NOT EXISTS ${CMAKE_SOURCE_DIR}/${file})
+        message(FATAL_ERROR "${hot_list} names ${file}, which does not exist")
+    endif()
+    set_property(GLOBAL PROPERTY is_hot_${CMAKE_SOURCE_DIR}/${file} ${MAQUETA_QUICK_BUILD})
+endforeach()
+
+# maqueta_unit(LIBRARY NAME PATH...): a row of the table.
+function(maqueta_unit library name)
+    if(NOT library MATCHES "^(simulation|model|commands|views|window)$")
+        message(FATAL_ERROR "packaging/units.cmake: the row ${name} has an unknown library")
     endif()
     set(unit maqueta_${library}_${name})
     set_property(GLOBAL APPEND PROPERTY units_of_${library} ${unit})
-    set_property(GLOBAL PROPERTY level_of_${unit} ${level})
     foreach(path IN LISTS ARGN)
         if(NOT EXISTS ${CMAKE_SOURCE_DIR}/${path})
             message(FATAL_ERROR "packaging/units.cmake names ${path}, which does not exist")
@@ -51,13 +61,13 @@ function(maqueta_sources)
     endforeach()
 endfunction()
 
-# maqueta_level(TARGET LEVEL) optimizes a target as a row of the table says.
+# maqueta_level(TARGET LEVEL) sets how a target is optimized. LEVEL is hot or cold.
 function(maqueta_level target level)
-    if(level STREQUAL "hot")
+    if(level STREQUAL "hot" OR NOT MAQUETA_QUICK_BUILD)
         # g++ stops inlining when a unit has grown by 40 %, which a unit of many files soon has.
         target_compile_options(${target} PRIVATE
             $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:--param=inline-unit-growth=100>)
-    elseif(MAQUETA_QUICK_BUILD)
+    else()
         target_compile_options(${target} PRIVATE -O0)
     endif()
 endfunction()
@@ -115,27 +125,51 @@ function(maqueta_link_units target scope)
     endif()
 endfunction()
 
+# maqueta_objects(RESULT UNIT USAGE HEADER...) makes the targets of a row, and appends their names to RESULT.
+function(maqueta_objects result unit usage)
+    get_property(sources GLOBAL PROPERTY sources_of_${unit})
+    foreach(source IN LISTS sources)
+        get_property(is_hot GLOBAL PROPERTY is_hot_${source})
+        if(is_hot)
+            list(APPEND hot_sources ${source})
+        else()
+            list(APPEND cold_sources ${source})
+        endif()
+    endforeach()
+
+    foreach(pair "hot;${unit}_hot" "cold;${unit}")
+        list(POP_FRONT pair level target)
+        if("${${level}_sources}" MATCHES "[.]cpp(;|$)")
+            add_library(${target} OBJECT ${${level}_sources})
+            target_link_libraries(${target} PRIVATE ${usage})
+            set_property(GLOBAL PROPERTY level_of_${target} ${level})
+            maqueta_level(${target} ${level})
+            maqueta_precompiled(${target} ${level} ${ARGN})
+            list(APPEND ${result} ${target})
+        endif()
+    endforeach()
+    set(${result} ${${result}} PARENT_SCOPE)
+endfunction()
+
 # maqueta_library(NAME [ABOVE LIBRARY...] [MOC] [LINKS TARGET...] [PRECOMPILED HEADER...]) makes the targets of a library.
 function(maqueta_library name)
     cmake_parse_arguments(PARSE_ARGV 1 arg MOC "" "ABOVE;LINKS;PRECOMPILED")
     set(usage maqueta_${name}_usage)
     add_library(${usage} INTERFACE)
     target_link_libraries(${usage} INTERFACE ${arg_LINKS})
-    get_property(units GLOBAL PROPERTY units_of_${name})
-    foreach(unit IN LISTS units)
+
+    set(units "")
+    get_property(rows GLOBAL PROPERTY units_of_${name})
+    foreach(unit IN LISTS rows)
         if(arg_MOC)
             maqueta_moc(${unit})
         endif()
-        get_property(sources GLOBAL PROPERTY sources_of_${unit})
-        get_property(level GLOBAL PROPERTY level_of_${unit})
-        add_library(${unit} OBJECT ${sources})
-        target_link_libraries(${unit} PRIVATE ${usage})
-        maqueta_level(${unit} ${level})
-        maqueta_precompiled(${unit} ${level} ${arg_PRECOMPILED})
+        maqueta_objects(units ${unit} ${usage} ${arg_PRECOMPILED})
         if(arg_MOC)
             add_dependencies(${unit} ${unit}_moc)
         endif()
     endforeach()
+
     foreach(library IN LISTS arg_ABOVE)
         target_link_libraries(${usage} INTERFACE maqueta_${library}_usage)
         get_target_property(below maqueta_${library} MAQUETA_UNITS)

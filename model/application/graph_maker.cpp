@@ -11,6 +11,7 @@
 #include "application/finding/findings.h"
 #include "application/finding/quota_refusal.h"
 #include "base/strings.h"
+#include "manifest/as_manifest.h"
 #include "manifest/cluster_objects.h"
 #include "picture/picture.h"
 #include "traffic/rules.h"

@@ -74,25 +74,26 @@ plant(machines/containers/sandboxes_applications.cpp "void Sandboxes::onLoadsDue
 # 23: the commands of a saved state begin at the present moment.
 plant(machines/containers/sandboxes_resume.cpp "std::min(*age," "std::min(storm::planted == 23 ? sim::Duration{} : *age,")
 
-# A function may be inlined anywhere in its unit, so each unit with a planted file is built again as a whole.
-get_target_property(units maqueta_simulation MAQUETA_UNITS)
+# A function may be inlined anywhere in its unit, so the planted files have a unit of their own, which is built again.
+set(original maqueta_simulation_guarantees)
+get_property(sources GLOBAL PROPERTY sources_of_${original})
 foreach(file IN LISTS planted_files)
-    configure_file(${planted_folder}/${file}.draft ${planted_folder}/${file} COPYONLY)
-    maqueta_unit_of(unit ${CMAKE_SOURCE_DIR}/model/${file})
-    set(copy planted_${unit})
-    if(NOT TARGET ${copy})
-        get_property(sources GLOBAL PROPERTY sources_of_${unit})
-        add_library(${copy} OBJECT ${sources})
-        # The checkers are to find a bug, not the assertions.
-        target_compile_definitions(${copy} PRIVATE NDEBUG)
-        target_compile_options(${copy} PRIVATE "SHELL:-include ${CMAKE_CURRENT_LIST_DIR}/no_checks.h")
-        target_link_libraries(${copy} PRIVATE maqueta_simulation_usage)
-        target_link_libraries(storm_planted PRIVATE ${copy})
-        maqueta_level(${copy} cold)
-        list(REMOVE_ITEM units ${unit})
+    if(NOT ${CMAKE_SOURCE_DIR}/model/${file} IN_LIST sources)
+        message(FATAL_ERROR "tests/storm/planted: add model/${file} to the row guarantees of packaging/units.cmake")
     endif()
-    get_target_property(sources ${copy} SOURCES)
+    configure_file(${planted_folder}/${file}.draft ${planted_folder}/${file} COPYONLY)
     list(REMOVE_ITEM sources ${CMAKE_SOURCE_DIR}/model/${file})
-    set_target_properties(${copy} PROPERTIES SOURCES "${sources};${planted_folder}/${file}")
+    list(APPEND sources ${planted_folder}/${file})
 endforeach()
+
+add_library(planted_guarantees OBJECT ${sources})
+# The checkers are to find a bug, not the assertions.
+target_compile_definitions(planted_guarantees PRIVATE NDEBUG)
+target_compile_options(planted_guarantees PRIVATE "SHELL:-include ${CMAKE_CURRENT_LIST_DIR}/no_checks.h")
+target_link_libraries(planted_guarantees PRIVATE maqueta_simulation_usage)
+maqueta_level(planted_guarantees cold)
+
+get_target_property(units maqueta_simulation MAQUETA_UNITS)
+list(REMOVE_ITEM units ${original} ${original}_hot)
+target_link_libraries(storm_planted PRIVATE planted_guarantees)
 maqueta_link_units(storm_planted PRIVATE ${units})
