@@ -1,13 +1,15 @@
 #!/bin/sh
-# sh packaging/test.sh: the same set-up as run.sh, then every test of the release preset. Closes with ctest's
+# sh packaging/test.sh [--long]: the same set-up as run.sh, then every test of the release preset. Closes with ctest's
 # summary and exits with its status. Where CI is set, the checks of lint.sh and the tests of tests/sanitized.cmake
 # have to pass too, and only what tests/allowed_skips.txt lists may be skipped.
+# Random tests try a quick, fixed set of seeds, and with --long many more.
 set -eu
 
 case "$#:${1-}" in
-0:) ;;
-1:-h | 1:--help) echo "usage: sh packaging/test.sh" && exit 0 ;;
-*) echo "error: usage: sh packaging/test.sh" >&2 && exit 2 ;;
+0:) tests=release ;;
+1:--long) tests=long ;;
+1:-h | 1:--help) echo "usage: sh packaging/test.sh [--long]" && exit 0 ;;
+*) echo "error: usage: sh packaging/test.sh [--long]" >&2 && exit 2 ;;
 esac
 
 cd "$(dirname "$0")/.."
@@ -24,10 +26,11 @@ install_clients || say "clients: not all could be fetched; the tests that need t
 
 configure release
 jobs=$(jobs_of release)
+[ "$tests" = long ] || say "random tests try their quick set of seeds; --long tries all"
 if [ -z "${CI-}" ]; then
     say "building and running every test, with $jobs job(s)"
-    { plan_build release all && plan_tests release; } >build/release/plan.txt
-    with_progress release sh -c "cmake --build --preset release && ctest --preset release --parallel $jobs"
+    { plan_build release all && plan_tests "$tests"; } >build/release/plan.txt
+    with_progress release sh -c "cmake --build --preset release && ctest --preset $tests --parallel $jobs"
     exit
 fi
 
@@ -43,7 +46,7 @@ if ! with_progress release cmake --build --preset release; then
 fi
 say "testing the release preset: every test. The results come last"
 status=0
-ctest --preset release --parallel "$jobs" >build/tests.log 2>&1 || status=$?
+ctest --preset "$tests" --parallel "$jobs" >build/tests.log 2>&1 || status=$?
 failed=
 {
     grep '^SKIP  *: ' build/release/Testing/Temporary/LastTest.log

@@ -20,6 +20,12 @@ constexpr int waitMs = 600'000; // The sanitizers' presets run the model ten tim
 constexpr int waitMs = 60'000;
 #endif
 
+// How much a random test tries. `sh packaging/test.sh --long` runs the long set.
+template <class Number>
+Number quickOrLong(Number quick, Number all) {
+    return qEnvironmentVariableIsSet("MAQUETA_LONG") ? all : quick;
+}
+
 // The root of the sources, and the build folder.
 std::string sourceDir();
 std::string binaryDir();

@@ -155,7 +155,8 @@ class FigureRulesTest : public QObject {
 private Q_SLOTS:
     // MAQUETA_FIGURE_SEEDS tries more of them.
     void initTestCase() {
-        const int seeds = std::max(60, qEnvironmentVariableIntValue("MAQUETA_FIGURE_SEEDS"));
+        const int seeds = std::max(maqueta::tests::quickOrLong(15, 60),
+                                   qEnvironmentVariableIntValue("MAQUETA_FIGURE_SEEDS"));
         for (int seed = 1; seed <= seeds; ++seed)
             figures_.push_back(figure_rules::figureOf(std::uint64_t(seed)));
     }

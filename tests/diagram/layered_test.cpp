@@ -18,7 +18,7 @@ class LayeredTest : public QObject {
     using Placement = diagram::layered::Placement;
 
     static constexpr double page = 760;
-    static constexpr std::uint64_t seeds = 300;
+    static inline const std::uint64_t seeds = maqueta::tests::quickOrLong(30U, 300U);
 
     static std::size_t block(Input& input, const std::string& key, const std::string& group = {},
                              double width = 196, double height = 96) {

@@ -100,7 +100,8 @@ private Q_SLOTS:
         QVERIFY(folder_.isValid());
         QCOMPARE(QProcess::execute("sh", {"-c", QString::fromStdString(site())}), 0);
         const int seed = tests::numberFromEnvironment("MAQUETA_SEED", 1);
-        const int count = tests::numberFromEnvironment("MAQUETA_SCRIPTS", 150);
+        const int count =
+            tests::numberFromEnvironment("MAQUETA_SCRIPTS", tests::quickOrLong(50, 150));
         qInfo("The seed is %d, and there are %d configurations.", seed, count);
         tests::Grammar grammar(rules_, seed);
         int served = 0, differences = 0;

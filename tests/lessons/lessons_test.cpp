@@ -80,7 +80,9 @@ private Q_SLOTS:
         QFETCH(QString, path);
         const auto lesson = load(path);
         QVERIFY(lesson.ok());
-        const std::vector<lessons::Finding> findings = lessons::check(*lesson);
+        lessons::Checking how;
+        how.otherSeeds = tests::quickOrLong(1, how.otherSeeds);
+        const std::vector<lessons::Finding> findings = lessons::check(*lesson, how);
         QVERIFY(!findings.empty());
         for (const lessons::Finding& finding : findings)
             QVERIFY2(finding.level == lessons::Finding::Level::Passed, finding.says.text().c_str());

@@ -48,7 +48,7 @@ class OracleTest : public QObject {
     const QString busybox_ = QStandardPaths::findExecutable("busybox");
     const QTemporaryDir links_; // One link for each applet, so that no tool of the host runs.
     const int seed_ = tests::numberFromEnvironment("MAQUETA_SEED", 1);
-    const int count_ = tests::numberFromEnvironment("MAQUETA_SCRIPTS", 300);
+    const int count_ = tests::numberFromEnvironment("MAQUETA_SCRIPTS", tests::quickOrLong(60, 300));
     const tests::Grammar::Rules tools_ = tests::Grammar::read("tools.txt");
 
 private Q_SLOTS:

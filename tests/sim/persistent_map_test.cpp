@@ -48,7 +48,7 @@ private Q_SLOTS:
     void staysEqualToAPlainMap_data() {
         QTest::addColumn<quint64>("seed");
         QTest::addColumn<quint64>("keys");
-        for (quint64 seed = 1; seed <= 20; ++seed)
+        for (quint64 seed = 1; seed <= maqueta::tests::quickOrLong(4U, 20U); ++seed)
             QTest::addRow("seed %llu", static_cast<unsigned long long>(seed))
                 << seed << (seed % 4 == 0 ? 40ULL : 3000ULL);
     }

@@ -162,7 +162,7 @@ private Q_SLOTS:
     void nothingThatWasPromisedIsBroken() {
         const int seeds = qEnvironmentVariableIntValue("STORM_SEEDS") > 0
                               ? qEnvironmentVariableIntValue("STORM_SEEDS")
-                              : 200;
+                              : maqueta::tests::quickOrLong(40, 200);
         std::size_t written = 0, snapshots = 0, leaders = 0;
         for (int seed = 1; seed <= seeds; ++seed) {
             Storm storm(randomOptions(static_cast<std::uint64_t>(seed)),
@@ -180,7 +180,8 @@ private Q_SLOTS:
         }
         qInfo("%d storms: %zu acknowledged writes, %zu snapshots installed, %zu leaders", seeds,
               written, snapshots, leaders);
-        QVERIFY(written > 10'000 && snapshots > 20 && leaders > 400);
+        const auto storms = std::size_t(seeds);
+        QVERIFY(written > 50 * storms && snapshots > storms / 10 && leaders > 2 * storms);
     }
     void aStormIsTheSameTwice() {
         for (std::uint64_t seed = 1; seed <= 10; ++seed) {

@@ -176,8 +176,8 @@ private:
         Lesson other = lesson_;
         other.stage.expected.clear();
         std::optional<Sentence> elsewhere;
-        for (int i = 0; i < otherSeeds && !stopped(); ++i) {
-            if (how_.progress) how_.progress(i, otherSeeds);
+        for (int i = 0; i < how_.otherSeeds && !stopped(); ++i) {
+            if (how_.progress) how_.progress(i, how_.otherSeeds);
             const std::uint64_t seed = ++other.stage.cluster.seed;
             const auto withSeed = [&](Sentence why) -> Sentence {
                 return {MAQUETA_TEXT("Findings", "with seed {seed}, {why}"),
@@ -200,7 +200,7 @@ private:
         }
         say(Level::Passed,
             MAQUETA_TEXT("Findings", "The solution works with {number} other seeds, too."), {},
-            otherSeeds);
+            std::size_t(how_.otherSeeds));
         if (elsewhere)
             say(Level::Note,
                 MAQUETA_TEXT("Findings", "It depends on how the start happens to look, which a "

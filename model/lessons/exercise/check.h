@@ -12,8 +12,6 @@
 
 namespace maqueta::lessons {
 
-inline constexpr int otherSeeds = 20;
-
 struct Finding {
     enum class Level : std::uint8_t { Passed, Note, Failed } level = Level::Passed;
     base::Sentence says;
@@ -25,6 +23,7 @@ struct Checking {
     std::function<void(int done, int all)> progress = {};
     // If set, gets each mistake that would fail the check, and no finding mentions mistakes.
     std::function<void(std::size_t index)> badMistake = {};
+    int otherSeeds = 20;
 };
 
 // A lesson passes when no finding has failed. A check that was stopped has failed.

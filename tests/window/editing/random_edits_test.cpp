@@ -1,5 +1,5 @@
 // Random edits with undo and redo end in no crash, and form, YAML and board always agree.
-// MAQUETA_SEED chooses other edits, and MAQUETA_EDITS fewer of them.
+// MAQUETA_SEED chooses other edits, and MAQUETA_EDITS wanted of them.
 #include "window/window_stage.h"
 
 #include "application/editing/expose.h"
@@ -303,9 +303,9 @@ private Q_SLOTS:
         int seed = qEnvironmentVariableIsSet("MAQUETA_SEED")
                        ? qEnvironmentVariableIntValue("MAQUETA_SEED")
                        : 1;
-        const int fewer = qEnvironmentVariableIntValue("MAQUETA_EDITS");
-        for (int left = fewer > 0 ? std::min(fewer, allEdits) : allEdits; left > 0;
-             left -= editsOfOneSeed, ++seed)
+        const int wanted = qEnvironmentVariableIntValue("MAQUETA_EDITS");
+        for (int left = wanted > 0 ? wanted : tests::quickOrLong(editsOfOneSeed / 2, allEdits);
+             left > 0; left -= editsOfOneSeed, ++seed)
             QTest::addRow("seed%d", seed) << seed << std::min(left, editsOfOneSeed);
     }
     void formYamlAndBoardAlwaysAgree() {

@@ -140,7 +140,8 @@ private Q_SLOTS:
     void noTextOverlapsOrIsCutOrTooSmall_data() {
         QTest::addColumn<int>("seed");
         const int first = numberOr("MAQUETA_SEED", 1);
-        for (int seed = first; seed < first + numberOr("MAQUETA_CLUSTERS", 20); ++seed)
+        for (int seed = first;
+             seed < first + numberOr("MAQUETA_CLUSTERS", tests::quickOrLong(4, 20)); ++seed)
             QTest::addRow("seed%d", seed) << seed;
     }
     void noTextOverlapsOrIsCutOrTooSmall() {
