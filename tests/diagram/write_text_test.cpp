@@ -163,13 +163,13 @@ class WriteTextTest : public QObject {
 
     // What Graphviz makes of it; true where it is not installed.
     static bool graphvizReads(const std::string& dot) {
-        const QString program = QStandardPaths::findExecutable("dot");
+        const QString program = QStandardPaths::findExecutable("gc");
         if (program.isEmpty()) return true;
         QProcess graphviz;
-        graphviz.start(program, {"-Tcanon"}); // reads it, without the layout
+        graphviz.start(program, {"-n"}); // It has the parser of dot, and only counts the nodes.
         graphviz.write(QByteArray::fromStdString(dot));
         graphviz.closeWriteChannel();
-        if (!graphviz.waitForFinished(240'000)) return false;
+        if (!graphviz.waitForFinished(maqueta::tests::waitMs)) return false;
         const QByteArray errors = graphviz.readAllStandardError();
         if (!errors.isEmpty()) qWarning("%s", errors.constData());
         return graphviz.exitCode() == 0 && errors.isEmpty();
@@ -177,7 +177,7 @@ class WriteTextTest : public QObject {
 
 private Q_SLOTS:
     void initTestCase() {
-        if (QStandardPaths::findExecutable("dot").isEmpty())
+        if (QStandardPaths::findExecutable("gc").isEmpty())
             qInfo("Graphviz is not installed: what it would say of DOT is not tested");
     }
 
@@ -347,7 +347,7 @@ private Q_SLOTS:
 
     // What no line orders is put side by side by Graphviz: a page would show it too small to read.
     void graphvizDrawsItAsWideAsAPage() {
-        const QString program = QStandardPaths::findExecutable("dot");
+        const QString program = QStandardPaths::findExecutable("gc");
         if (program.isEmpty()) QSKIP("Graphviz is not installed");
         Picture picture = clusterOf(4);
         for (int i = 0; i < 20; ++i)

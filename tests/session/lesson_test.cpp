@@ -5,6 +5,7 @@
 #include "machines/options.h"
 #include "picture/picture.h"
 #include "test_program.h"
+#include "tests/lessons/performed_lesson.h"
 
 #include <QFile>
 #include <QTest>
@@ -22,14 +23,11 @@ class LessonPlayed : public QObject {
     };
 
     static Played start(const QString& id) {
-        QFile file(tests::sourcePath("resources/lessons/%1.maqueta-lesson").arg(id));
-        if (!file.open(QIODevice::ReadOnly)) return {};
-        const auto lesson = lessons::readLesson(file.readAll().toStdString(), id.toStdString());
-        const auto performance = lessons::perform(*lesson);
-        Played out{*lesson, *performance, nullptr};
-        out.player = std::make_unique<Player>(lessons::documentOf(*lesson, *performance),
-                                              *lesson->stage.cluster.settings.configuration());
-        out.player->lesson().start(*lesson, *performance);
+        const auto& [lesson, performance] = tests::performedLesson(id.toStdString());
+        Played out{lesson, performance, nullptr};
+        out.player = std::make_unique<Player>(lessons::documentOf(lesson, performance),
+                                              *lesson.stage.cluster.settings.configuration());
+        out.player->lesson().start(lesson, performance);
         [&] { QVERIFY(!out.player->playing()); }();
         out.player->play();
         return out;

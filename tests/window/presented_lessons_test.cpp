@@ -1,9 +1,9 @@
 // Every lesson as a class sees it at 1366x768: at each beat, at each question and in between, no
 // word is cut or covered. MAQUETA_LESSON_PICTURES names a folder for a picture of each step.
 #include "app/course/course.h"
-#include "app/course/lesson_file.h"
 #include "app/playback/player.h"
 #include "test_program.h"
+#include "tests/lessons/performed_lesson.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/lessons/lesson_offers.h"
 #include "window/word_checks.h"
@@ -74,12 +74,10 @@ private Q_SLOTS:
         wrong_.clear();
         stage_.preferences().setLanguage(language);
         stage_.settle();
-        const auto lesson = app::loadLesson(id.toStdString());
-        const auto performance = lessons::perform(*lesson);
-        QVERIFY(performance.ok());
-        app::Player player(lessons::documentOf(*lesson, *performance),
-                           *lesson->stage.cluster.settings.configuration());
-        player.lesson().start(*lesson, *performance);
+        const auto& [lesson, performance] = tests::performedLesson(id.toStdString());
+        app::Player player(lessons::documentOf(lesson, performance),
+                           *lesson.stage.cluster.settings.configuration());
+        player.lesson().start(lesson, performance);
         for (int steps = 0; steps < 40 && !player.moment()->lesson.finished; ++steps) {
             player.stepForward();
             for (int ticks = 1; ticks < 5000 && !player.moment()->rests; ++ticks) {
@@ -93,7 +91,7 @@ private Q_SLOTS:
                                                         .arg(folder, id, language)
                                                         .arg(steps, 2, 10, QChar('0'))));
         }
-        QCOMPARE(std::size_t(player.moment()->frame.caption.beat), performance->beats.size());
+        QCOMPARE(std::size_t(player.moment()->frame.caption.beat), performance.beats.size());
         QVERIFY2(wrong_.isEmpty(), qPrintable("\n  " + wrong_.join("\n  ")));
     }
 };

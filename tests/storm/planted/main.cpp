@@ -26,11 +26,12 @@ struct Bug {
 };
 constexpr Bug bugs[] = {
     {1, "a member votes for everybody who asks", storm::promise::electionSafety, 13},
-    {2, "a member votes for a candidate whose log is behind", storm::promise::leaderCompleteness},
+    {2, "a member votes for a candidate whose log is behind", storm::promise::leaderCompleteness,
+     5},
     {3, "a leader commits what it has itself", storm::promise::durability},
     {4, "a member acknowledges before its disk has synced", storm::promise::durability},
     {5, "a follower keeps conflicting entries", storm::promise::stateMachineSafety},
-    {6, "a follower appends without looking at the entry before", storm::promise::logMatching},
+    {6, "a follower appends without looking at the entry before", storm::promise::logMatching, 2},
     {7, "one member leaves out an entry now and then", storm::promise::stateMachineSafety},
     {8, "a compaction takes a revision back", storm::promise::monotonic, 4},
     {9, "reads are answered from what the member has", storm::promise::linearizability},
@@ -40,7 +41,7 @@ constexpr Bug bugs[] = {
     {13, "a watch tells a revision twice", storm::promise::watches},
     {14, "a leader reads without asking whether it leads", storm::promise::linearizability, 32},
     {15, "after the first elections nobody asks for votes", storm::promise::convergence},
-    {16, "a pod that has a node is bound again", storm::promise::boundOnce, 7},
+    {16, "a pod that has a node is bound again", storm::promise::boundOnce, 37},
     {17, "a kubelet admits a pod as if nothing else ran", storm::promise::admitted, 43},
     {18, "a resumed watch leaves out what came first", storm::promise::watches, 43},
     {19, "a resumed watch tells once more what it told before", storm::promise::watches},
