@@ -22,6 +22,11 @@ namespace {
 // Whether the way from a to b touches the box; roads run straight up, down, left and right, but
 // for short joints.
 bool touches(diagram::Point a, diagram::Point b, const QRectF& box) {
+    const double left = box.x(), top = box.y();
+    if ((a.x < left && b.x < left) || (a.y < top && b.y < top)) return false;
+    const double right = left + box.width(), bottom = top + box.height();
+    if ((a.x > right && b.x > right) || (a.y > bottom && b.y > bottom)) return false;
+
     const QLineF line(views::toQt(a), views::toQt(b));
     if (box.contains(line.p1()) || box.contains(line.p2())) return true;
     const QPointF corners[] = {box.topLeft(), box.topRight(), box.bottomRight(), box.bottomLeft()};
@@ -97,13 +102,19 @@ class RoadsTest : public QObject {
         canvas_->fit();
         const auto words = wordsSeen();
         const diagram::Router router(*frame.picture, scene().layout());
+        std::map<std::pair<std::uint32_t, std::uint32_t>, std::vector<diagram::Point>> roads;
+        for (const auto& from : frame.picture->processes)
+            for (const auto& to : frame.picture->processes)
+                if (talk(from, to))
+                    roads[{from.id.value, to.id.value}] = router.route(from.id, to.id).road.points;
+
         QStringList wrong;
         for (const views::Written& w : words) {
             const QRectF box = inScene(w.ink);
             if (onBridge(box) || ofAWait(w)) continue;
             const auto crossing = [&](const auto& from, const auto& to) {
                 if (!talk(from, to)) return false;
-                const auto points = router.route(from.id, to.id).road.points;
+                const auto& points = roads.at({from.id.value, to.id.value});
                 for (std::size_t i = 1; i < points.size(); ++i)
                     if (touches(points[i - 1], points[i], box)) return true;
                 return false;
