@@ -6,6 +6,7 @@
 #include "document/packed.h"
 #include "document/save_point/saved_runtime.h"
 #include "machines/etcd/snapshot_bytes.h"
+#include "node/imported.h"
 
 #include <algorithm>
 #include <array>
