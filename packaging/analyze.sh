@@ -13,8 +13,8 @@ tidy=$1 count=$2 seconds=$3 lists=build/tidy
 changed_lately() {
     git ls-files --others --exclude-standard
     git diff --name-only --relative HEAD
-    git log -100 --min-parents=1 --no-renames --numstat --relative --format=commit |
-        awk 'NF == 1 { ++age } NF == 3 { print age, $1, $3 }' | LC_ALL=C sort -k1,1n -k2,2nr | cut -d ' ' -f 3
+    git log -100 --min-parents=1 --no-renames --numstat --relative --format=%h >$lists/log.txt
+    awk 'NF == 1 { ++age } NF == 3 { print age, $1, $3 }' $lists/log.txt | LC_ALL=C sort -k1,1n -k2,2nr | cut -d ' ' -f 3
 }
 
 # A header is read through the source of its name, or else through the first that includes it.
@@ -54,7 +54,8 @@ awk -F '"' -v root="$PWD/" '$2 == "file" && index($4, root) == 1 { print substr(
 [ -s $lists/sources.txt ] || die "$lists/compile_commands.json names no source"
 : >$lists/read.txt
 : >$lists/left_out.txt
-changed_lately | sources_for >$lists/changed.txt
+changed_lately >$lists/files.txt
+sources_for <$lists/files.txt >$lists/changed.txt
 head -n "$count" $lists/changed.txt >$lists/chosen.txt
 tail -n "+$((count + 1))" $lists/changed.txt >>$lists/left_out.txt
 
@@ -67,5 +68,5 @@ wait $! || found=1
 
 say "the analyzer passed $(wc -l <$lists/read.txt) of $(wc -l <$lists/sources.txt) sources, those changed last"
 [ ! -s $lists/left_out.txt ] ||
-    say "it left out $(wc -l <$lists/left_out.txt) files of the last 100 commits ($lists/left_out.txt); see lint.sh --changed"
+    say "it left out $(wc -l <$lists/left_out.txt) files of the last 100 commits ($lists/left_out.txt). lint.sh --changed reads those with a source"
 exit $found
