@@ -5,9 +5,9 @@ FILENAME == ARGV[2] { logged[$4] = ($2 - $1) / 1000 }
 
 FILENAME == ARGV[3] && $1 in weight {
     seconds = NF > 1 ? $2 : logged[$1]
-    # What the compiler's cache had says nothing of the pace.
-    is_cached = NF == 1 && seconds < weight[$1] / 20
-    if (is_cached) {
+    # A hit of the compiler's cache, or a long test that skips, says nothing of the pace.
+    is_instant = weight[$1] > 1 && seconds < weight[$1] / 20
+    if (is_instant) {
         total -= weight[$1]
     } else {
         finished += weight[$1]

@@ -41,7 +41,9 @@ install_missing $build_packages $window_packages curl ca-certificates
 mkdir -p build
 end_jobs_on_interrupt
 provide_kubectl >build/kubectl.log 2>&1 &
+trap 'end_children $$' EXIT # A build that fails takes the download with it.
 build_program release
+trap - EXIT
 ! kill -0 $! 2>/dev/null || say "waiting for kubectl; to go without the terminal, press Ctrl+C and start build/release/maqueta"
 wait $! || cat build/kubectl.log >&2
 maqueta=build/release/maqueta

@@ -26,7 +26,11 @@ install_clients || say "clients: not all could be fetched; the tests that need t
 
 configure release
 jobs=$(jobs_of release)
-[ "$tests" = long ] || say "random tests try their quick set of seeds; --long tries all"
+if [ "$tests" = long ]; then
+    say "random tests try all their seeds. Their weights are those of the quick set, so the time left is rough"
+else
+    say "random tests try their quick set of seeds; --long tries all"
+fi
 if [ -z "${CI-}" ]; then
     say "building and running every test, with $jobs job(s)"
     { plan_build release all && plan_tests "$tests"; } >build/release/plan.txt

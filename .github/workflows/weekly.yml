@@ -19,7 +19,7 @@ jobs:
         command:
           - sh packaging/sanitize.sh asan
           - sh packaging/sanitize.sh tsan
-          - sh packaging/test.sh --long
+          - env -u CI sh packaging/test.sh --long
           - sh packaging/lint.sh --changed
     container:
       image: debian:12

@@ -35,15 +35,16 @@ def record(work: str, build: Path) -> None:
     perf += ["--output", str(build / f"{work}.perf"), "--", *command_of(work, build)]
     environment = {**os.environ, "QT_QPA_PLATFORM": "offscreen", "LC_ALL": "C.UTF-8"}
 
+    (build / f"{work}.json").unlink(missing_ok=True)
     lines = []
     with subprocess.Popen(perf, stdout=subprocess.PIPE, text=True, env=environment) as child:
         for line in child.stdout or ():
             print(line, end="", flush=True)
             lines.append((time.monotonic(), line))
 
-    (build / f"{work}.json").write_text(json.dumps(lines))
     if child.returncode != 0:
         sys.exit(f"error: the run of {work} under perf has failed; see above")
+    (build / f"{work}.json").write_text(json.dumps(lines))
 
 
 def printed_lines(work: str, build: Path) -> list[tuple[float, str]]:
