@@ -4,6 +4,7 @@
 #include "app/program.h"
 
 #include <QDir>
+#include <QScopedValueRollback>
 #include <QStandardPaths>
 #include <QStringEncoder>
 
@@ -106,6 +107,11 @@ private Q_SLOTS:
         }
     }
     void withoutThemItSaysWhatToInstall() {
+        // run.sh may have put a kubectl beside the program.
+        makeFolder("bin");
+        QVERIFY(QFile::copy(program_, folder_.filePath("bin/maqueta")));
+        const QScopedValueRollback<QString> alone(program_, folder_.filePath("bin/maqueta"));
+
         Ending ending = run("k of mine");
         QCOMPARE(ending.status, 1);
         QVERIFY2(ending.errors.startsWith("maqueta: k of mine: ") &&

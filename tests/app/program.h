@@ -22,7 +22,7 @@ protected:
     Ending start(const QStringList& words, const QByteArray& input = {}) const {
         QProcess process;
         process.setWorkingDirectory(folder_.path());
-        process.start(binaryPath("maqueta"), words);
+        process.start(program_, words);
         process.write(input);
         process.closeWriteChannel();
         if (!process.waitForFinished(60'000)) {
@@ -45,6 +45,7 @@ protected:
     }
 
     QTemporaryDir folder_;
+    QString program_ = binaryPath("maqueta");
 };
 
 } // namespace maqueta::tests
