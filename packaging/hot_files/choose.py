@@ -83,7 +83,7 @@ def write_durations(build: Path) -> None:
     log = "".join(line for _, line in printed_lines("tests", build))
     tests = re.findall(r"Test +#\d+: (\S+) .* Passed +([\d.]+) sec", log)
     lines = [f"{name} {float(taken):.0f}\n" for name, taken in sorted(tests) if float(taken) >= 2]
-    head = "# The seconds of the longer tests, from packaging/hot_files/choose.py.\n"
+    head = "# The seconds of the longer tests. packaging/hot_files/choose.py renews them.\n"
     DURATIONS.write_text(head + "".join(lines))
 
 
