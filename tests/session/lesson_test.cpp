@@ -35,7 +35,7 @@ class LessonPlayed : public QObject {
     // Ticks until the condition holds, passing questions over; wall milliseconds, or -1.
     template <class F>
     static double playUntil(Player& player, F&& holds, bool skip = true) {
-        for (double wall = 0; wall < 300'000; wall += 16) {
+        for (int wall = 0; wall < 300'000; wall += 16) {
             const auto moment = player.moment();
             if (holds(*moment)) return wall;
             if (skip && moment->frame.asks) player.play();

@@ -213,7 +213,8 @@ private Q_SLOTS:
         const views::Frame whole = busy.here(); // with every message
         canvas_->resize(1300, 640);
         int tokens = 0;
-        for (double movie = from; movie < whole.movieMs; movie += 700) {
+        for (int later = 0; from + later < whole.movieMs; later += 700) {
+            const double movie = from + later;
             views::Frame frame = busy.frameAt(movie);
             frame.beats = whole.beats;
             frame.transits = nullptr;
