@@ -59,7 +59,7 @@ sources_for <$lists/files.txt >$lists/changed.txt
 head -n "$count" $lists/changed.txt >$lists/chosen.txt
 tail -n "+$((count + 1))" $lists/changed.txt >>$lists/left_out.txt
 
-say "analyzing $(wc -l <$lists/chosen.txt) sources, at about 20 seconds of processor time each"
+say "analyzing $(wc -l <$lists/chosen.txt) sources, at about 35 seconds of processor time each"
 found=0
 end_jobs_on_interrupt
 awk 'NR % 2' $lists/chosen.txt | analyze &

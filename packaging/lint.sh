@@ -2,7 +2,7 @@
 # sh packaging/lint.sh [--changed]: clang-format, clang-tidy and shellcheck over the sources, tests and scripts included.
 # Prints what they found and exits with 1 when there is anything.
 #
-# clang-tidy's analyzer needs about 20 seconds for each source. So it reads the ten that were changed last, for at most
+# clang-tidy's analyzer needs about 35 seconds for each source. So it reads the ten that were changed last, for at most
 # 90 seconds of processor time each, and says what it left out. With --changed it reads those of the last 100 commits, to the end.
 set -eu
 

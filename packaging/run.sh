@@ -37,7 +37,7 @@ if [ -n "${WAYLAND_DISPLAY-}" ] && [ -z "${DISPLAY-}" ]; then
 fi
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
 install_missing $build_packages $window_packages curl ca-certificates
-# It is fetched while the compilers work.
+# kubectl is fetched while the compilers work.
 mkdir -p build
 end_jobs_on_interrupt
 provide_kubectl >build/kubectl.log 2>&1 &
