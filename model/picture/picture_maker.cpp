@@ -22,6 +22,23 @@
 namespace maqueta::cluster {
 namespace {
 
+std::vector<std::pair<std::string, std::int64_t>> keptKindsIn(const store::Table& table) {
+    std::vector<std::pair<std::string, std::int64_t>> kinds;
+    for (const api::KindInfo& k : api::allKinds()) {
+        if (!api::treatmentOf(k.kind).lacks) continue;
+        const base::Text prefix = api::prefixOf(k.kind);
+        auto count = table.rank(api::prefixEnd(prefix)) - table.rank(prefix);
+        if (k.group == api::authorization::rbacApiGroup)
+            api::forEachObject(table, k.kind, {}, [&](const api::Object& object) {
+                if (object.meta.labels.contains(api::authorization::bootstrapLabel) ||
+                    api::authorization::isBootstrapPolicy(object))
+                    --count;
+            });
+        if (count > 0) kinds.emplace_back(k.name, static_cast<std::int64_t>(count));
+    }
+    return kinds;
+}
+
 // Fills one picture from one world; what the API says is read from the store's newest committed
 // root.
 class Painter {
@@ -45,7 +62,6 @@ public:
         pods.paint(w_, root_, known, picture_);
         paintWorkloads(root_, picture_);
         paintTraffic(signs, known->rules, *w_.traffic(), picture_);
-        kept();
         faults();
         paintHealth(w_, picture_);
         picture_.queue = queueOf(w_);
@@ -212,22 +228,6 @@ private:
         return out;
     }
 
-    void kept() {
-        for (const api::KindInfo& k : api::allKinds()) {
-            if (!api::treatmentOf(k.kind).lacks) continue;
-            const base::Text prefix = api::prefixOf(k.kind);
-            auto count = root_.table.rank(api::prefixEnd(prefix)) - root_.table.rank(prefix);
-            if (k.group == api::authorization::rbacApiGroup)
-                api::forEachObject(root_.table, k.kind, {}, [&](const api::Object& object) {
-                    if (object.meta.labels.contains(api::authorization::bootstrapLabel) ||
-                        api::authorization::isBootstrapPolicy(object))
-                        --count;
-                });
-            if (count > 0)
-                picture_.keptKinds.emplace_back(k.name, static_cast<std::int64_t>(count));
-        }
-    }
-
     const World& w_;
     const store::Root& root_;
     MachinePictures& machines_;
@@ -254,6 +254,10 @@ Picture PictureMaker::make(const World& world, const PictureScope& scope) {
         signs_ = signsOf(traffic_->rules, root);
     Picture picture = Painter(world, root, machines_).paint(pods_, traffic_, signs_, scope);
     paintSnapshots(world, picture);
+
+    if (!std::exchange(counted_, root.table).shares(root.table))
+        keptKinds_ = keptKindsIn(root.table);
+    picture.keptKinds = keptKinds_;
     return picture;
 }
 

@@ -24,8 +24,10 @@ private:
     PictureScope scope_;
     MachinePictures machines_;
     PodPictures pods_;
-    base::Ref<const traffic::Known> traffic_;                         // The last picture had this.
-    Signs signs_;                                                     // Derived from `traffic_`.
+    base::Ref<const traffic::Known> traffic_; // The last picture had this.
+    Signs signs_;                             // Derived from `traffic_`.
+    store::Table counted_;                    // The source of keptKinds_.
+    std::vector<std::pair<std::string, std::int64_t>> keptKinds_;
     std::vector<std::pair<store::Table, SnapshotPicture>> snapshots_; // The last picture had these.
 };
 
