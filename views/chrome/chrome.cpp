@@ -395,7 +395,9 @@ private:
 void applyPanelLook(Theme theme, double textScale, bool presenting) {
     setPanelScale(textScale * (presenting ? presentingScale : 1));
     qApp->setPalette(chromePalette(theme));
-    qApp->setStyleSheet(chromeStyleSheet(theme));
+    // Qt polishes every widget again, even for the sheet that it has.
+    if (const QString sheet = chromeStyleSheet(theme); sheet != qApp->styleSheet())
+        qApp->setStyleSheet(sheet);
     // With a style sheet, Qt gives menus and lists the system's fonts again.
     qApp->setFont(panelFont(13));
 }
