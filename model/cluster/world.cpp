@@ -108,6 +108,7 @@ bool World::step(sim::Time until, Observer& observer) {
     TrafficStep step = beginStep(observer);
     const std::optional<sim::Event> event = step.nextEvent(until);
     if (!event) return false;
+    if (now() >= visits_.nextWatch) step.visits().watchNodes();
     if (base::recoverInCluster([&] { dispatch(step, *event); })) step.supervisor().panic(*event);
     return true;
 }

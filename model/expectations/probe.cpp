@@ -19,7 +19,7 @@ cluster::TrafficState presentTraffic(const cluster::World& world) {
     cluster::TrafficState present;
     present.objects = world.storeRoot().table;
     present.known = own.looks ? own.known : traffic::known(present.objects, own.known);
-    if (own.looks) present.stale = own.stale;
+    present.stale = own.stale;
     return present;
 }
 
@@ -231,7 +231,8 @@ Ways Probe::enterAt(network::MachineId node, const Address& to) const {
 Ways Probe::fromOutside(const Address& to, bool every) const {
     Ways ways;
     for (const network::MachineId node : w_.existingMachines()) {
-        if (w_.machine(node).spec.servesPods() && w_.linked(outsideOf(w_, node), node))
+        if (w_.machine(node).spec.servesPods() && w_.linked(outsideOf(w_, node), node) &&
+            traffic_->getsVisitors(node, w_.now()))
             ways.add(enterAt(node, to));
         if (ways.anyArrives && !every) break;
     }

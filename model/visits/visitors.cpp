@@ -72,4 +72,13 @@ ServingPod::ServingPod(const api::Pod& pod, network::MachineId on)
         for (const std::string_view call : splitCalls(*note)) calls.push_back(readCall(call));
 }
 
+bool TrafficState::getsVisitors(network::MachineId node, sim::Time now) const {
+    constexpr sim::Duration droppedAfter = sim::seconds(6);
+    const auto found = stale.find(node.value);
+    if (found == stale.end()) return true;
+
+    const sim::Time since = found->second.silentSince;
+    return since == sim::Time::never() ? found->second.hasRules : now < since + droppedAfter;
+}
+
 } // namespace maqueta::cluster

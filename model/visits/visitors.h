@@ -117,6 +117,7 @@ struct Visit {
 struct StaleNode {
     base::Ref<const traffic::Known> known;
     sim::Time silentSince = sim::Time::never(); // When the load balancer lost the node.
+    bool hasRules = true; // False until its kube-proxy has run since the node was switched on.
 };
 
 // The load that visits put on a pod.
@@ -148,8 +149,9 @@ struct TrafficState {
     std::map<network::Ip, ServingPodRef> pods;
     std::map<base::Text, std::map<std::string, std::vector<network::Ip>, std::less<>>> names;
     std::map<std::uint32_t, StaleNode> stale; // by machine
-    std::map<base::Text, PodWork> work;       // by uid
-    std::map<base::Text, PodLog> logs;        // by uid
+    std::vector<std::uint16_t> syncedLife; // By machine: the Machine::life in which it got rules.
+    std::map<base::Text, PodWork> work;    // by uid
+    std::map<base::Text, PodLog> logs;     // by uid
     sim::Time charged;
     // The latencies since `charged`, and the percentiles of the interval before it.
     Latencies latencies;
@@ -157,11 +159,16 @@ struct TrafficState {
     bool looks = false;              // look() runs once a second while there are requests.
     std::vector<RequestLeg> request; // The last followed request.
     std::uint16_t followed = 0;      // Its number.
+
+    // Whether the node passes the load balancer's checks.
+    bool getsVisitors(network::MachineId node, sim::Time now) const;
 };
 
 struct VisitsState {
     sim::Cow<TrafficState> traffic;
     sim::Slab<Visit, 64> underWay;
+    sim::Time nextWatch;
+    store::Table lastServed; // What kube-proxy had heard at the last Visits::watchNodes().
 };
 
 } // namespace maqueta::cluster

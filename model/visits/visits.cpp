@@ -4,7 +4,6 @@
 
 #include "api/kinds/pod.h"
 #include "api/names.h"
-#include "machines/containers/kube_proxy.h"
 #include "visits/day_curve.h"
 
 #include <algorithm>
@@ -35,27 +34,19 @@ base::Status Visits::set(const SetVisitors& wish) {
     return {};
 }
 
-// The balancer has found out long ago which nodes are silent.
 void Visits::resume(const std::vector<SetVisitors>& saved) {
+    resumeNodes();
     for (const SetVisitors& wish : saved) static_cast<void>(set(wish));
-    for (auto& [machine, node] : state().stale)
-        if (node.silentSince != sim::Time::never()) node.silentSince = now() - sim::longestRun;
 }
 
-// Rules are read, and nodes looked at, only while somebody asks for something.
+// Rules are read only while somebody asks for something.
 void Visits::begin() {
     if (state().looks) return;
     state().rng = sim::Rng::stream(w_.seed() ^ static_cast<std::uint64_t>(now().ns), "visitors");
     state().charged = now();
+    lookAtNodes();
     readRules();
     state().looks = true;
-    lookAtNodes();
-    // The balancer's checks are faster than the Controller Manager's, also without any visit.
-    const api::ClusterView view(w_.storeRoot());
-    for (auto& [machine, stale] : state().stale)
-        if (const api::Node* node = view.node(w_.machine(network::MachineId{machine}).spec.name);
-            stale.silentSince != sim::Time::never() && !(node && node->ready()))
-            stale.silentSince = now() - sim::longestRun;
     schedule(EventKind::TrafficLook, now() + sim::seconds(1));
 }
 
@@ -183,41 +174,21 @@ void Visits::look() {
     schedule(EventKind::TrafficLook, now() + sim::seconds(1));
 }
 
-void Visits::lookAtNodes() {
-    for (const network::MachineId id : w_.existingMachines()) {
-        const Machine& m = w_.machine(id);
-        if (!m.spec.servesPods()) continue;
-        const bool reached = w_.linked(outsideOf(w_, id), id);
-        if (reached && kubeProxyRuns(w_, id)) {
-            state().stale.erase(id.value);
-            continue;
-        }
-        sim::Time& since =
-            state().stale.try_emplace(id.value, StaleNode{seen().known}).first->second.silentSince;
-        since = reached ? sim::Time::never() : std::min(since, now());
-    }
+void Visits::setKnown(const store::Table& objects) {
+    const auto before = std::exchange(state().known, traffic::known(objects, seen().known));
+    if (before.get() != seen().known.get()) state().names.clear();
 }
 
 // The rules of all nodes that can be reached are the same: kube-proxy hears of a change within a
 // second, as it does with its usual settings.
 void Visits::readRules() {
     constexpr std::size_t mostRemembered = 500; // More pods would cost more than they save.
-    const store::Root* newest = nullptr;
-    for (const network::ProcessId id : w_.processesOf(ProcessKind::ApiServer)) {
-        const Process& p = w_.process(id);
-        // kube-proxy asks through the load balancer.
-        if (!p.running || !w_.linked(outsideOf(w_, p.machine), p.machine)) continue;
-        const store::Root& root = w_.apiServer(p).picture();
-        if (root.table.empty()) continue; // it has just started, and serves nothing yet
-        if (!newest || root.revision > newest->revision) newest = &root;
-    }
     TrafficState& now = state();
-    if (newest)
-        now.objects = newest->table;
+    if (const store::Table* served = servedObjects())
+        now.objects = *served;
     else if (!now.looks) // nodes made their rules before the first visit came
         now.objects = w_.storeRoot().table;
-    const auto before = std::exchange(now.known, traffic::known(now.objects, now.known));
-    if (before.get() != now.known.get()) now.names.clear();
+    setKnown(now.objects);
     auto older = std::exchange(now.pods, {});
     now.known->rules.forEachService([&](const traffic::Service& service) {
         for (const traffic::Endpoint& each : service.endpoints) {

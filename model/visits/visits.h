@@ -28,7 +28,8 @@ public:
     void arrive(std::uint32_t group, std::uint16_t life);
     void goOn(std::uint32_t slot);
     void tell(std::uint64_t answer, std::uint16_t life); // Reports a step of the followed request.
-    void look(); // Once a second: reads the rules, silent nodes and the pods' usage.
+    void look();       // Once a second: reads the rules, silent nodes and the pods' usage.
+    void watchNodes(); // Once a second, also without visits. It needs no event of its own.
 
 private:
     friend class Exchanges; // The connections of programs travel as visits.
@@ -80,8 +81,14 @@ private:
     std::optional<sim::Time> carry(network::MachineId from, network::MachineId to, sim::Time at);
     std::optional<sim::Time> workOff(const Visit& visit, const node::PodRecord& record,
                                      const node::ContainerRecord& server);
-    void readRules();
+    // visits_nodes.cpp
+    const store::Table* servedObjects() const;
     void lookAtNodes();
+    void freezeRules(network::MachineId id, bool reached);
+    void resumeNodes();
+
+    void setKnown(const store::Table& objects);
+    void readRules();
     void charge();
     void writeLogs();
     ServingPodRef servingPod(const traffic::End& end) const; // Null when the end is no pod.

@@ -4,11 +4,6 @@
 #include "visits/traffic_step.h"
 
 namespace maqueta::cluster {
-namespace {
-
-constexpr sim::Duration nodeCheck = sim::seconds(6); // A balancer drops a silent node then.
-
-} // namespace
 
 Entrance Visits::entranceOf(std::string_view to, std::int32_t port) {
     const traffic::Known& known = *seen().known;
@@ -72,13 +67,9 @@ void Visits::enter(Visit&& visit, const Entrance& entrance) {
 network::MachineId Visits::entryNode(const traffic::Service* service) {
     std::vector<network::MachineId> nodes, skipped;
     nodes.reserve(w_.machineCount());
-    const auto& stale = seen().stale;
     for (const network::MachineId id : w_.existingMachines()) {
         const Machine& m = w_.machine(id);
-        if (!m.spec.servesPods()) continue;
-        const auto found = stale.find(id.value);
-        if (found == stale.end() || found->second.silentSince == sim::Time::never() ||
-            now() < found->second.silentSince + nodeCheck)
+        if (m.spec.servesPods() && seen().getsVisitors(id, now()))
             (service && service->balancerSkips(m.spec.name) ? skipped : nodes).push_back(id);
     }
     if (nodes.empty()) nodes = std::move(skipped);

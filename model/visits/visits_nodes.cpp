@@ -1,0 +1,81 @@
+// Each node has rules of its own. They follow the API while its kube-proxy runs and is reached,
+// freeze when that ends, and are lost with the power.
+#include "api/serving/server.h"
+#include "machines/containers/kube_proxy.h"
+#include "visits/traffic_step.h"
+
+namespace maqueta::cluster {
+
+// kube-proxy asks through the load balancer. Null while no API server serves it.
+const store::Table* Visits::servedObjects() const {
+    const store::Root* newest = nullptr;
+    for (const network::ProcessId id : w_.processesOf(ProcessKind::ApiServer)) {
+        const Process& server = w_.process(id);
+        if (!server.running || !w_.linked(outsideOf(w_, server.machine), server.machine)) continue;
+
+        const store::Root& root = w_.apiServer(server).picture();
+        const bool hasReadStore = !root.table.empty();
+        if (hasReadStore && (!newest || root.revision > newest->revision)) newest = &root;
+    }
+    return newest ? &newest->table : nullptr;
+}
+
+void Visits::watchNodes() {
+    own_.nextWatch = now() + sim::seconds(1);
+    if (!seen().looks) lookAtNodes();
+    if (const store::Table* served = servedObjects()) own_.lastServed = *served;
+}
+
+// It writes only what has changed, because copies of a world share the state until then.
+void Visits::lookAtNodes() {
+    if (seen().syncedLife.size() < w_.machineCount()) state().syncedLife.resize(w_.machineCount());
+    const network::MachineId balancer = outsideOf(w_, {});
+
+    for (const network::MachineId id : w_.existingMachines()) {
+        const Machine& machine = w_.machine(id);
+        if (!machine.spec.isNode()) continue;
+
+        const bool reached = w_.linked(balancer.valid() ? balancer : id, id);
+        if (!reached || !kubeProxyRuns(w_, id)) {
+            freezeRules(id, reached);
+        } else if (seen().syncedLife[id.value] != machine.life || seen().stale.contains(id.value)) {
+            state().syncedLife[id.value] = machine.life;
+            state().stale.erase(id.value);
+        }
+    }
+}
+
+void Visits::freezeRules(network::MachineId id, bool reached) {
+    const Machine& machine = w_.machine(id);
+    const bool needsProxy = w_.configuration().apiServer.addOns;
+    const bool hasRules =
+        !needsProxy || (machine.on && seen().syncedLife[id.value] == machine.life);
+
+    const auto before = seen().stale.find(id.value);
+    if (before == seen().stale.end() || (before->second.hasRules && !hasRules)) {
+        if (hasRules && !seen().looks) setKnown(own_.lastServed);
+        StaleNode& node = state().stale[id.value];
+        node.known = hasRules ? seen().known : traffic::known({}, nullptr);
+        node.hasRules = hasRules;
+    }
+
+    const bool wasReached = seen().stale.at(id.value).silentSince == sim::Time::never();
+    if (reached != wasReached)
+        state().stale[id.value].silentSince = reached ? sim::Time::never() : now();
+}
+
+// A saved state has no rules, so each node goes on with those of that moment. The balancer has
+// found out long ago which nodes are silent.
+void Visits::resumeNodes() {
+    own_.lastServed = w_.storeRoot().table;
+    state().stale.clear();
+    state().syncedLife.clear();
+    for (std::uint32_t i = 0; i < w_.machineCount(); ++i)
+        state().syncedLife.push_back(w_.machine({i}).life);
+
+    lookAtNodes();
+    for (auto& [machine, node] : state().stale)
+        if (node.silentSince != sim::Time::never()) node.silentSince = now() - sim::longestRun;
+}
+
+} // namespace maqueta::cluster
