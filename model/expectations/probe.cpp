@@ -82,18 +82,29 @@ Probe::Probe(const cluster::World& world, Answerer answerer)
     , known_(*traffic_->known)
     , dataplane_(world, traffic_) {}
 
+Ways Probe::toApi(const traffic::Client& client, network::MachineId machine) const {
+    Ways ways;
+    for (const network::ProcessId id : listedApiServers(w_, traffic_->objects)) {
+        const traffic::Fate fate =
+            cluster::endAtApi(w_.hostOf(id).ip, known_.policies, client).fate;
+        if (fate != traffic::Fate::Served)
+            ways.add(stoppedBy(fate));
+        else if (!w_.linked(machine, w_.process(id).machine))
+            ways.add(lostOnTheWay());
+        else
+            ways.add(w_.process(id).running ? Ways{true} : stoppedBy(traffic::Fate::NobodyListens));
+    }
+    return ways.anyArrives || !ways.firstFailure.empty() ? ways
+                                                         : stoppedBy(traffic::Fate::NoEndpoints);
+}
+
 Ways Probe::connect(const traffic::Client& client, network::MachineId machine, network::Ip to,
                     const traffic::Port& port, std::string_view passesTo) const {
     const traffic::Route route = traffic::route(dataplane_, client, to, port);
-    // The model keeps no endpoints for the Service of the API.
     if (route.fate == traffic::Fate::NoEndpoints &&
-        cluster::isApiService(route.service->ns, route.service->name)) {
-        const network::ProcessId id = cluster::readyApiServer(w_);
-        if (!id.valid() || !w_.process(id).running) return stoppedBy(route.fate);
-        const traffic::Fate fate = endAtApi(w_, known_.policies, client)->fate;
-        if (fate != traffic::Fate::Served) return stoppedBy(fate);
-        return w_.linked(machine, w_.process(id).machine) ? Ways{true} : lostOnTheWay();
-    }
+        cluster::isApiService(route.service->ns, route.service->name))
+        return toApi(client, machine);
+
     Ways ways;
     if (route.ends.empty() || route.ends.size() < route.among) ways = stoppedBy(route.fate);
     for (const traffic::End& end : route.ends) {

@@ -46,6 +46,7 @@ private:
     // Each pod that is reached calls `passesTo` in turn, unless that is empty.
     Ways connect(const traffic::Client& client, network::MachineId machine, network::Ip to,
                  const traffic::Port& port, std::string_view passesTo = {}) const;
+    Ways toApi(const traffic::Client& client, network::MachineId machine) const;
     Ways arriveAt(const traffic::End& end) const;
     Ways enter(network::MachineId node, const cluster::Entrance& entrance) const;
     Ways enterByProxy(network::MachineId node, const traffic::Proxy* proxy,

@@ -82,6 +82,9 @@ public:
         return !machine.valid() ||
                (w.machine(machine).on && w.linked(w.process(self_).machine, machine));
     }
+    std::vector<base::Text> renewEndpointLease() override {
+        return step_.supervisor().renewEndpointLease(self_);
+    }
     void sendToStore(api::ToStore message) override {
         std::visit([&](auto& m) { step_.carrier().sendAsClient(self_, Body(std::move(m)), {}); },
                    message);

@@ -96,7 +96,7 @@ bool Rules::follow(const store::Table& before, const store::Table& now) {
         for (const Object* slice : {was, is}) {
             const Text* of =
                 slice ? slice->meta.labels.find(api::names::labelServiceName) : nullptr;
-            // Calls of the API go to a server that is ready now, which its slice tells too late.
+            // The API servers are no pods here. Visits find them by listedApiServers().
             if (!of || (*of == "kubernetes" && slice->meta.ns == "default")) continue;
             const std::pair key{Name{slice->meta.ns, *of}, slice->meta.name};
             changed.insert(key.first);

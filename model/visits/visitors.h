@@ -107,6 +107,7 @@ struct Visit {
     std::vector<VisitedPod> pods;
     base::Text passesTo;           // The backend that an Ingress controller forwards to.
     base::Text serviceNs, service; // The Service called last.
+    network::ProcessId apiServer;  // The endpoint that a call of the API has got.
     bool blamed = false;           // The flow log already has its failure.
     bool seeksServer = false;      // No server has received its exchange yet.
     std::uint64_t exchange = 0;    // The connection carried (exchanges/exchange.h).

@@ -61,6 +61,7 @@ private:
     // Routes one connection of this client. A turn takes the place of kube-proxy's draw.
     traffic::Route routeOf(const traffic::Client& client, network::Ip to, const traffic::Port& port,
                            std::optional<std::size_t> turn = {});
+    void drawApiServer(Visit& visit, const traffic::Client& client, traffic::Route& way);
     // Sends the visit from a machine to a pod at the destination. `at` may be in the future.
     void send(Visit&& visit, const traffic::Client& client, network::MachineId from,
               const Destination& destination, sim::Time at);

@@ -43,6 +43,15 @@ traffic::Route Visits::routeOf(const traffic::Client& client, network::Ip to,
         });
 }
 
+void Visits::drawApiServer(Visit& visit, const traffic::Client& client, traffic::Route& way) {
+    const std::vector<network::ProcessId> servers = listedApiServers(w_, seen().objects);
+    if (servers.empty()) return;
+
+    visit.apiServer = servers[state().rng.below(servers.size())];
+    way.among = servers.size();
+    way.drawn = endAtApi(w_.hostOf(visit.apiServer).ip, dataplane().policies(), client);
+}
+
 void Visits::send(Visit&& visit, const traffic::Client& client, network::MachineId from,
                   const Destination& destination, sim::Time at) {
     traffic::Route way = routeOf(client, destination.address, tcpPort(destination.port),
@@ -52,7 +61,7 @@ void Visits::send(Visit&& visit, const traffic::Client& client, network::Machine
     visit.service = service ? service->name : base::Text();
     const bool toApi = visit.seeksServer && way.fate == traffic::Fate::NoEndpoints &&
                        isApiService(visit.serviceNs, visit.service);
-    if (toApi) way.drawn = endAtApi(w_, dataplane().policies(), client);
+    if (toApi) drawApiServer(visit, client, way);
     if (!way.drawn) {
         tellWhich(visit, way, nullptr, at);
         const bool empty =
@@ -96,7 +105,7 @@ void Visits::send(Visit&& visit, const traffic::Client& client, network::Machine
 void Visits::leave(Visit&& visit, const traffic::Client& client, network::MachineId from,
                    const traffic::End& end, sim::Time at) {
     const bool far = traffic::isPublic(end.address);
-    const network::MachineId machine = far ? from : w_.process(readyApiServer(w_)).machine;
+    const network::MachineId machine = far ? from : w_.process(visit.apiServer).machine;
     const auto arrives = !far               ? carry(from, machine, at)
                          : w_.plugged(from) ? std::optional(at + traffic::internetRoundTrip)
                                             : std::nullopt;

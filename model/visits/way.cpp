@@ -1,4 +1,6 @@
 #include "visits/way.h"
+#include "api/serving/presence.h"
+#include "api/view/cluster_view.h"
 #include "base/strings.h"
 #include "traffic/names.h"
 #include "visits/exchanges/api_calls.h"
@@ -46,12 +48,26 @@ bool isApiService(std::string_view ns, std::string_view name) {
     return ns == "default" && name == "kubernetes";
 }
 
-std::optional<traffic::End> endAtApi(const Machines& world, const traffic::Policies& policies,
-                                     const traffic::Client& client) {
+std::vector<network::ProcessId> listedApiServers(const Machines& world,
+                                                 const store::Table& objects) {
+    std::vector<network::ProcessId> servers;
+    const api::Object* endpoints =
+        api::ClusterView(objects).get(api::Kind::Endpoints, "default", "kubernetes");
+    if (endpoints && world.configuration().apiServer.addOns) {
+        const std::vector<base::Text> listed = api::addressesIn(*endpoints);
+        for (const network::ProcessId id : world.processesOf(ProcessKind::ApiServer))
+            if (base::isAmong(base::Text(world.hostOf(id).ip.text()), listed))
+                servers.push_back(id);
+    }
+
+    if (const network::ProcessId ready = readyApiServer(world); servers.empty() && ready.valid())
+        servers.push_back(ready);
+    return servers;
+}
+
+traffic::End endAtApi(network::Ip address, const traffic::Policies& policies,
+                      const traffic::Client& client) {
     constexpr std::int32_t securePort = 6443;
-    const network::ProcessId server = readyApiServer(world);
-    if (!server.valid()) return std::nullopt;
-    const network::Ip address = world.hostOf(server).ip;
     const bool allowed =
         policies.mayCall({client.pod, client.address}, {nullptr, address}, tcpPort(securePort));
     return traffic::End{nullptr, address, securePort,

@@ -41,8 +41,11 @@ const traffic::ServicePort* servicePortOf(const Entrance& entrance);
 std::optional<Destination> destinationOf(const Entrance& entrance, const Machine& entry);
 // The load balancer's machine, or else the node itself.
 network::MachineId outsideOf(const Machines& w, network::MachineId node);
-// The model keeps no endpoints for the Service of the API, so its end is found here.
-std::optional<traffic::End> endAtApi(const Machines& world, const traffic::Policies& policies,
-                                     const traffic::Client& client);
+// The endpoints of the Service of the API, which a lost server leaves only after a while. An
+// imported cluster lists machines that the model lacks, so there it is one that is ready.
+std::vector<network::ProcessId> listedApiServers(const Machines& world,
+                                                 const store::Table& objects);
+traffic::End endAtApi(network::Ip address, const traffic::Policies& policies,
+                      const traffic::Client& client);
 
 } // namespace maqueta::cluster

@@ -3,6 +3,7 @@
 #include "api/codec/parts.h"
 #include "api/kinds/kept.h"
 #include "api/kinds/lease.h"
+#include "api/kinds/network/service.h"
 #include "api/names.h"
 #include "api/registry/registry.h"
 #include "api/view/manifests.h"
@@ -24,6 +25,26 @@ ObjectRef identityLease(const Text& hostname, sim::Time startedAt) {
     lease->holderIdentity = name + "_" + newUid(own);
     lease->leaseDurationSeconds = static_cast<std::int32_t>(identityDuration.wholeSeconds());
     return lease;
+}
+
+base::Ref<Object> endpointsOfApiServers(const std::vector<Text>& addresses) {
+    base::Json subset;
+    for (const Text& ip : addresses) subset["addresses"].push_back({{"ip", ip.view()}});
+    subset["ports"].push_back({{"name", "https"}, {"port", 6443}, {"protocol", "TCP"}});
+
+    const auto endpoints = base::makeRef<Kept>(Kind::Endpoints);
+    endpoints->meta.ns = "default";
+    endpoints->meta.name = "kubernetes";
+    endpoints->meta.labels.set("endpointslice.kubernetes.io/skip-mirror", "true");
+    endpoints->rest = base::shareJson({{"subsets", base::Json::array({subset})}});
+    return endpoints;
+}
+
+std::vector<Text> addressesIn(const Object& endpoints) {
+    std::vector<Text> addresses;
+    for (const EndpointSubset& subset : readEndpoints(endpoints).subsets)
+        for (const EndpointAddress& address : subset.addresses) addresses.push_back(address.ip);
+    return addresses;
 }
 
 base::Ref<Object> sliceOfApiServers(const Object& endpoints) {

@@ -12,7 +12,9 @@ inline constexpr sim::Duration identityRenewal = sim::minutes(10);
 
 // Each start of a server gives another holder.
 ObjectRef identityLease(const Text& hostname, sim::Time startedAt);
-// The EndpointSlice of the Service "kubernetes".
+// The Endpoints and the EndpointSlice of the Service "kubernetes".
+base::Ref<Object> endpointsOfApiServers(const std::vector<Text>& addresses);
+std::vector<Text> addressesIn(const Object& endpoints);
 base::Ref<Object> sliceOfApiServers(const Object& endpoints);
 
 } // namespace maqueta::api

@@ -39,6 +39,9 @@ public:
     virtual bool scrape(const Text& node, MetricsScrape question) = 0;
     // Whether a pod on that node would get a call now.
     virtual bool reaches(const Text& /*node*/) const { return true; }
+    // Renews this server's lease on its endpoint, and returns the addresses whose leases hold.
+    // Kubernetes keeps them in etcd, which would add many writes to an idle cluster.
+    virtual std::vector<Text> renewEndpointLease() { return {}; }
     virtual void setTimer(sim::Time at, std::uint64_t token) = 0;
     virtual void record(Note note) = 0;
 };

@@ -177,6 +177,7 @@ void ApiServer::ensurePresence(ServerOutbox& out) {
         const sim::MaybeTime renewed = objectAs<Lease>(*lease.object).renewTime;
         return !renewed || *renewed <= now - age;
     };
+    const std::vector<Text> servers = out.renewEndpointLease();
     if (!identity_) identity_ = identityLease(hostname_, now);
     const Versioned held = cached(identity_->key());
     if (!held || holder(held.object) != holder(identity_) || isOlder(held, identityRenewal)) {
@@ -188,11 +189,14 @@ void ApiServer::ensurePresence(ServerOutbox& out) {
                 other->meta.labels.contains(identityLabel) && isOlder(other, identityDuration))
                 txn.success.push_back({store::Op::Type::DeleteRange, other->key(), {}, {}, 0});
         });
-    } else if (const Versioned endpoints =
-                   cached(keyOf(Kind::Endpoints, "default", "kubernetes"))) {
+    } else if (!servers.empty()) {
+        const Versioned listed = cached(keyOf(Kind::Endpoints, "default", "kubernetes"));
         const Versioned slice = cached(keyOf(Kind::EndpointSlice, "default", "kubernetes"));
-        if (slice.resourceVersion < endpoints.resourceVersion)
-            put(sliceOfApiServers(*endpoints.object), slice);
+        if (!listed || !slice || addressesIn(*listed.object) != servers) {
+            const base::Ref<Object> endpoints = endpointsOfApiServers(servers);
+            put(endpoints, listed);
+            put(sliceOfApiServers(*endpoints), slice);
+        }
     }
     if (txn.success.empty()) return;
     const base::Ref<store::Request> ask(new store::Request);

@@ -1,6 +1,5 @@
 #include "controllers/endpoints/endpoints.h"
 
-#include "api/import_marks.h"
 #include "api/kinds/kept.h"
 #include "controllers/endpoints/service_pods.h"
 #include "controllers/endpoints/slices.h"
@@ -20,7 +19,6 @@ using api::Versioned;
 using base::Json;
 using base::JsonRef;
 
-constexpr const char* apiServerPrefix = "kube-apiserver-";
 constexpr const char* skipMirrorLabel = "endpointslice.kubernetes.io/skip-mirror";
 
 // Only what an endpoint shows of its pod. A pod without an address has no endpoint.
@@ -153,32 +151,12 @@ JsonRef endpointsContent(Sync& sync, const api::Object& object) {
     return JsonRef::joinMap({{"subsets", JsonRef::joinList(std::move(contents))}});
 }
 
-bool isServiceOfApi(const Key& key) {
-    return key.ns == "default" && key.name == "kubernetes";
-}
-
-// Real API servers enter themselves (pkg/controlplane/reconcilers). Their mirror pods tell the
-// same.
-Json apiEndpointsContent(const Seen& seen) {
-    Json addresses = Json::array();
-    seen.forEachWithPrefix(Kind::Pod, api::names::systemNamespace, apiServerPrefix,
-                           [&](const api::Object& object) {
-                               const Pod& pod = api::objectAs<Pod>(object);
-                               if (pod.ready())
-                                   addresses.push_back({{"ip", pod.status.podIp.view()}});
-                           });
-    if (addresses.empty()) return Json::object();
-    const Json port = {{"name", "https"}, {"port", 6443}, {"protocol", "TCP"}};
-    return {{"subsets", Json::array({{{"addresses", addresses}, {"ports", Json::array({port})}}})}};
-}
-
 // Creates the Endpoints of a Service, or changes those that are there.
 Outcome putEndpoints(Sync& sync, const api::Object& service, const Versioned& there) {
     // Only the request needs the content, so it is not joined again when the answer has come.
     JsonRef content;
     if (sync.live()) {
-        content = isServiceOfApi(sync.key()) ? base::shareJson(apiEndpointsContent(sync.seen()))
-                                             : endpointsContent(sync, service);
+        content = endpointsContent(sync, service);
         if (there &&
             (there->rest ? content.digest() == there->rest.digest() : !content.contains("subsets")))
             return Outcome::Done;
@@ -193,7 +171,6 @@ Outcome putEndpoints(Sync& sync, const api::Object& service, const Versioned& th
         wanted->meta.labels = service.meta.labels;
         if (sync.step().state().options.version.has(api::Feature::EndpointsDeprecated))
             wanted->meta.labels.set("endpoints.kubernetes.io/managed-by", "endpoint-controller");
-        if (isServiceOfApi(sync.key())) wanted->meta.labels = {{skipMirrorLabel, "true"}};
         return createRequest(wanted);
     });
     if (!answer) return Outcome::Waiting;
@@ -220,10 +197,6 @@ bool mirrors(const Versioned& endpoints, const Versioned& service) {
 void onChangeForEndpoints(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     onChangeForServices(step, Loop::Endpoints, kind, before, now);
     if (kind == Kind::Service && !now) step.state().addresses.forget(keyFor(before));
-    if (kind != Kind::Pod) return;
-    const api::ObjectMeta& meta = (now ? now : before)->meta;
-    if (meta.name.view().starts_with(apiServerPrefix))
-        step.add(Loop::Endpoints, {"default", "kubernetes"});
 }
 
 void onChangeForSlices(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
@@ -249,9 +222,7 @@ Outcome reconcileEndpoints(Sync& sync) {
         if (!there) return Outcome::Done;
         return doneIfOkOrGone(sync.remove(Kind::Endpoints, key.ns, key.name));
     }
-    if (there && there->meta.annotations.contains(api::heldMark)) return Outcome::Done;
-    if (!api::readService(*service.object).hasSelector() && !isServiceOfApi(key))
-        return Outcome::Done;
+    if (!api::readService(*service.object).hasSelector()) return Outcome::Done;
     return putEndpoints(sync, *service.object, there);
 }
 

@@ -2,7 +2,7 @@
 // EndpointSlices and in the older Endpoints (pkg/controller/endpointslice, endpoint,
 // endpointslicemirroring).
 //
-// The Endpoints of the Service "kubernetes" are made from the API servers' mirror pods.
+// The Endpoints of the Service "kubernetes" are written by the API servers.
 #pragma once
 
 #include "controllers/loop/registry.h"

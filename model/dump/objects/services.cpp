@@ -94,9 +94,6 @@ std::map<std::string, double> placeServices(Objects& objects, document::Origin& 
             giveNext(*object);
             given.insert(qualifiedName(*object));
         }
-    // The model's controller would write the addresses of mirror pods, which a cluster may lack.
-    if (api::Object* endpoints = objects.find(Kind::Endpoints, "default", "kubernetes"))
-        endpoints->meta.annotations.set(api::heldMark, "true");
 
     tellOf(origin.assumed,
            MAQUETA_TEXT("Import",

@@ -25,6 +25,7 @@ public:
     void removeMachine(network::MachineId machine, std::string_view who = {});
     void changeMachine(network::MachineId id, const ChangeMachine& act);
     void serve(const controllers::CloudRequest& request); // as the cloud
+    std::vector<base::Text> renewEndpointLease(network::ProcessId server);
     void setParting(network::MachineId id, Parting parting) {
         own_.machines.write(id.value).parting = parting;
     }

@@ -232,4 +232,17 @@ void Supervisor::startEmptyMember(network::MachineId id) {
     etcdOperator().watchMembership();
 }
 
+// pkg/controlplane/reconcilers/lease.go
+std::vector<base::Text> Supervisor::renewEndpointLease(network::ProcessId server) {
+    constexpr sim::Duration timeToLive = sim::seconds(15);
+    own_.machines.write(w_.process(server).machine.value).endpointLeaseEnds = now() + timeToLive;
+
+    std::vector<base::Text> addresses;
+    for (const network::ProcessId each : w_.processesOf(ProcessKind::ApiServer))
+        if (const Machine& host = w_.hostOf(each); host.endpointLeaseEnds > now())
+            addresses.emplace_back(host.ip.text());
+    std::sort(addresses.begin(), addresses.end());
+    return addresses;
+}
+
 } // namespace maqueta::cluster

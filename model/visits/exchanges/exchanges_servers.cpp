@@ -115,7 +115,7 @@ void Exchanges::beyondPods(Visit&& visit) {
     exchange->waiting = std::move(visit);
     const shell::Dial& dial = exchange->dial;
     if (toApi && dial.kind == shell::Dial::Kind::Exchange)
-        return askApi(ticket, *exchange, readyApiServer(w_));
+        return askApi(ticket, *exchange, exchange->waiting->apiServer);
     const auto request = shell::http::readRequest(dial.bytes);
     replied({}, {ticket, answerTo(dial.bytes, pageOfInternet(request ? hostOf(*request) : ""))});
 }
