@@ -71,20 +71,28 @@ sim::Time MomentMaker::trailBegin() const {
 }
 
 void MomentMaker::closeRequest() {
-    const cluster::Picture picture = pictures_.make(history_.world());
-    if (picture.request.empty()) return;
-    closedRequest_ = picture.request.front().began;
+    const std::vector<cluster::RequestLeg>& request = history_.world().traffic()->request;
+    if (request.empty() || request.front().began == closedRequest_) return;
+    closedRequest_ = request.front().began;
     // Its steps take milliseconds, and the film would stop at each to tell what nobody sees.
     const sim::Time told = closedRequest_ + sim::seconds(1);
     if (playhead_.playing_ && !playhead_.inLesson() && history_.now() < told) playhead_.seek(told);
+}
+
+// A request stays on the diagram until it is closed, or the caption tells of something later.
+bool MomentMaker::isClosed(const cluster::RequestLeg& request) const {
+    if (request.began == closedRequest_) return true;
+
+    const auto story = lookahead_.director().storyAt(movie_);
+    return story && story->goal != story::Goal::Follow && !story->steps.empty() &&
+           story->steps.back()->beat->at > request.began;
 }
 
 std::shared_ptr<Moment> MomentMaker::moment() {
     auto out = std::make_shared<Moment>();
     auto picture = std::make_shared<cluster::Picture>(pictures_.make(history_.world()));
     if (picture->now < closedRequest_) closedRequest_ = sim::Time::never();
-    if (!picture->request.empty() && picture->request.front().began == closedRequest_)
-        picture->request.clear();
+    if (!picture->request.empty() && isClosed(picture->request.front())) picture->request.clear();
     if (lesson_) lesson_->select(*picture, playhead_.told());
     const sim::Time trail = trailBegin();
     const auto& transits = history_.transits();

@@ -30,6 +30,7 @@ public:
     }
 
 private:
+    bool isClosed(const cluster::RequestLeg& request) const;
     sim::Time trailBegin() const;
     void tell(Moment& moment);
     void addChoice(views::Frame& frame, const diagram::Director::Told& told);

@@ -51,7 +51,7 @@ bool isShortWait(const Moment& moment, const diagram::Director& director) {
 bool givesACauseAway(const story::Step& step) {
     using enum story::Milestone;
     return step.milestone == Unfit || step.milestone == Failed || step.milestone == Blocked ||
-           step.milestone == InnerFailure;
+           (step.milestone == RequestEnds && step.beat->get(cluster::field::leg) > 0);
 }
 
 // An unmet wish keeps its mark. A met or a refused one has it only while the caption tells of it.

@@ -78,7 +78,6 @@ void MainWindow::compose() {
     w.canvas->setFrameShape(QFrame::NoFrame);
     w.canvas->setAccessibleName(tr("The cluster"));
     w.buttons = new views::PictureButtons(*w.canvas);
-    w.request = new views::RequestPanel(centre);
     w.compare = new ComparePane(w.canvas, centre);
     w.inspector = new views::Inspector(centre);
     w.dock = new DockPages(session_, centre);
@@ -87,8 +86,7 @@ void MainWindow::compose() {
     w.timeline = new views::TimelineBar(centre);
     w.question = new views::QuestionBar(w.timeline);
     w.layout = new WindowLayout(
-        centre,
-        {recovery, w.canvas, w.request, w.compare, w.caption, w.timeline, w.palette, w.dock},
+        centre, {recovery, w.canvas, w.compare, w.caption, w.timeline, w.palette, w.dock},
         w.preferences->settings());
     w.files = new DocumentFiles(w, recovery);
     w.pictures = new PictureSaver(w);
@@ -222,7 +220,7 @@ bool MainWindow::pressEnter(QObject* watched, const QKeyEvent& pressed) {
 bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
     // Qt would give the focus of a panel that closes to the next button, and Space would press it.
     if (event->type() == QEvent::Hide && !event->spontaneous() && isVisible() &&
-        (watched == dock() || watched == workspace_.request || watched->objectName() == "side") &&
+        (watched == dock() || watched->objectName() == "side") &&
         static_cast<QWidget*>(watched)->isAncestorOf(focusWidget()))
         canvas()->setFocus();
     const bool key = event->type() == QEvent::KeyPress || event->type() == QEvent::KeyRelease;

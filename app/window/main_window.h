@@ -12,7 +12,6 @@
 #include "views/inspector/inspector.h"
 #include "views/lessons/question_bar.h"
 #include "views/palette/palette_view.h"
-#include "views/request/request_panel.h"
 #include "views/timeline/run_strip.h"
 #include "views/timeline/timeline_bar.h"
 

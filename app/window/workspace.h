@@ -13,7 +13,6 @@ class Inspector;
 class PaletteView;
 class PictureButtons;
 class QuestionBar;
-class RequestPanel;
 class TimelineBar;
 class TopBar;
 struct Part;
@@ -49,7 +48,6 @@ struct Workspace {
     views::PaletteView* palette = nullptr;
     views::CanvasView* canvas = nullptr;
     views::PictureButtons* buttons = nullptr;
-    views::RequestPanel* request = nullptr;
     ComparePane* compare = nullptr;
     views::Inspector* inspector = nullptr;
     DockPages* dock = nullptr;

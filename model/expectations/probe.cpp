@@ -157,15 +157,11 @@ Ways Probe::from(const api::Pod& pod, const Address& to) const {
                                      {{"why", dns.firstFailure}}};
             if (!dns.anyArrives) return ways;
         }
-        const auto ask = [&](traffic::RecordType type) {
-            return traffic::resolve(known_.rules, resolver, host, type).records;
-        };
-        for (const std::string& record : ask(traffic::RecordType::A))
+        for (const std::string& record :
+             traffic::resolve(known_.rules, resolver, host, traffic::RecordType::A).records)
             addresses.push_back(network::readIp(record));
         if (addresses.empty()) {
-            const std::vector<std::string> alias = ask(traffic::RecordType::Cname);
-            const network::Ip far =
-                traffic::addressOnInternet(known_.rules, alias.empty() ? host : alias.front());
+            const network::Ip far = cluster::addressOutside(known_.rules, pod, host);
             if (!far.valid()) return unknownName(host);
             addresses.push_back(far);
         }

@@ -39,10 +39,15 @@ struct MachinePicture {
     std::int64_t allocatableCpuMilli = 0;
     std::int64_t allocatableMemory = 0;
     enum class Proxy : std::uint8_t { NotInstalled, Stopped, Runs } proxy = Proxy::NotInstalled;
-    std::int32_t services = 0; // Services that its kube-proxy knows.
-    bool dns = false;          // a pod of the cluster's DNS answers there
-    sim::Time lastRenewal;     // of its node Lease, as the store has it
-    std::int32_t pods = 0;     // Bound pods that have not ended, in all namespaces.
+    enum class Rules : std::uint8_t {
+        Current,
+        Frozen,
+        None
+    } rules = Rules::Current;  // kube-proxy's
+    bool getsVisitors = false; // It passes the load balancer's checks.
+    std::int32_t dnsPods = 0, readyDnsPods = 0;
+    sim::Time lastRenewal; // of its node Lease, as the store has it
+    std::int32_t pods = 0; // Bound pods that have not ended, in all namespaces.
     std::int32_t allocatablePods = 0;
     std::string device; // Its first extended resource, such as "nvidia.com/gpu".
     std::int64_t requestedDevices = 0;

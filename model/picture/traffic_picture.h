@@ -14,6 +14,14 @@
 
 namespace maqueta::cluster {
 
+struct EndpointPicture {
+    std::string address;
+    std::string node;
+    bool ready = true;
+
+    friend bool operator==(const EndpointPicture&, const EndpointPicture&) = default;
+};
+
 struct ServicePicture {
     std::string ns;
     std::string name;
@@ -23,8 +31,12 @@ struct ServicePicture {
     std::vector<std::string> ports; // "80/TCP"
     std::int32_t ready = 0;         // of its endpoints
     std::int32_t all = 0;
-    std::vector<std::string> workloads = {};  // whose pods these are
-    std::vector<std::int32_t> nodePorts = {}; // One for each of `ports`; 0 means none.
+    std::vector<std::string> workloads = {};     // whose pods these are
+    std::vector<std::int32_t> nodePorts = {};    // One for each of `ports`; 0 means none.
+    std::string selector = {};                   // "app=db"
+    std::string balancer = {};                   // The address of its load balancer.
+    bool localOutside = false;                   // externalTrafficPolicy: Local
+    std::vector<EndpointPicture> endpoints = {}; // The first 32.
 
     bool leadsTo(std::string_view podNs, std::string_view workload) const;
     friend bool operator==(const ServicePicture&, const ServicePicture&) = default;
@@ -48,6 +60,7 @@ struct VisitorsPicture {
     // Answered visits per thousand that ended in the last ten seconds; nothing when none ended.
     std::optional<std::int64_t> answeredOfThousand;
     FlowLog flows = {}; // Where the visits went.
+    sim::Time lastLostVisit = {};
 };
 
 // All groups of visitors together.

@@ -1,6 +1,7 @@
 #include "picture/traffic_picture_maker.h"
 
 #include "api/kinds/network/gateway_objects.h"
+#include "api/kinds/network/service.h"
 #include "api/kinds/pod.h"
 #include "api/names.h"
 #include "api/system_objects.h"
@@ -13,6 +14,41 @@
 
 namespace maqueta::cluster {
 namespace {
+
+void addRecord(const traffic::Service& service, const api::ClusterView& view, ServicePicture& out) {
+    constexpr std::size_t mostEndpoints = 32;
+    for (const traffic::Endpoint& each :
+         std::span(service.endpoints).first(std::min(service.endpoints.size(), mostEndpoints)))
+        out.endpoints.push_back({each.address.text(), each.node.str(), each.ready});
+
+    if (const api::Object* stored = view.get(api::Kind::Service, service.ns, service.name))
+        out.selector = api::LabelSelector{api::readService(*stored).selector, {}}.text();
+    if (!service.balancerAddresses.empty()) out.balancer = service.balancerAddresses.front().text();
+    out.localOutside = service.localOutside;
+}
+
+void paintNodeRules(const traffic::Rules& rules, const TrafficState& traffic, Picture& picture) {
+    using enum MachinePicture::Rules;
+    for (MachinePicture& machine : picture.machines) {
+        machine.getsVisitors = machine.exists && machine.spec.servesPods() &&
+                               traffic.getsVisitors(machine.id, picture.now);
+        if (!machine.on)
+            machine.rules = None;
+        else if (const auto stale = traffic.stale.find(machine.id.value);
+                 stale != traffic.stale.end())
+            machine.rules = stale->second.hasRules ? Frozen : None;
+    }
+
+    const traffic::Service* dns = rules.find(api::names::systemNamespace, "kube-dns");
+    if (!dns) return;
+    for (const traffic::Endpoint& each : dns->endpoints) {
+        const std::int32_t index = picture.machineIndex(each.node);
+        if (index < 0) continue;
+        MachinePicture& machine = picture.machines[static_cast<std::size_t>(index)];
+        ++machine.dnsPods;
+        machine.readyDnsPods += each.ready;
+    }
+}
 
 ServicePicture pictureOf(const traffic::Service& service, const store::Root& root) {
     ServicePicture out{.ns = service.ns.str(),
@@ -31,6 +67,7 @@ ServicePicture pictureOf(const traffic::Service& service, const store::Root& roo
         std::count_if(service.endpoints.begin(), service.endpoints.end(),
                       [](const traffic::Endpoint& each) { return each.ready; }));
     const api::ClusterView view(root);
+    addRecord(service, view, out);
     WorkloadFinder workloads(root);
     constexpr std::size_t looked = 100; // endpoints: nearly always they are of one workload
     for (std::size_t i = 0; i < std::min(service.endpoints.size(), looked); ++i) {
@@ -52,6 +89,7 @@ RequestLeg seenAt(RequestLeg leg, sim::Time now) {
         hide(leg.toNs, leg.toPod, leg.toWorkload, leg.toNode, leg.toAddress);
     for (RequestAnswer& answer : leg.answers)
         if (!answer.given(now)) answer = {};
+    if (!leg.hop.given(now)) leg.hop = {};
     return leg;
 }
 
@@ -76,26 +114,12 @@ Signs signsOf(const traffic::Rules& rules, const store::Root& root) {
 
 void paintTraffic(const Signs& signs, const traffic::Rules& rules, const TrafficState& traffic,
                   Picture& picture) {
-    if (const traffic::Service* dns = rules.find(api::names::systemNamespace, "kube-dns"))
-        for (const traffic::Endpoint& each : dns->endpoints)
-            if (const std::int32_t at = picture.machineIndex(each.node); each.ready && at >= 0)
-                picture.machines[static_cast<std::size_t>(at)].dns = true;
+    paintNodeRules(rules, traffic, picture);
     for (const ServicePicture& service : signs.services)
         if (picture.scope.shows(service.ns, api::isAddOn("Service", service.ns, service.name)))
             picture.services.push_back(service);
     for (const RouterPicture& router : signs.routers)
         if (picture.scope.shows(router.ns, false)) picture.routers.push_back(router);
-    for (MachinePicture& machine : picture.machines) {
-        machine.services = static_cast<std::int32_t>(picture.services.size());
-        const auto stale =
-            machine.exists ? traffic.stale.find(machine.id.value) : traffic.stale.end();
-        if (stale == traffic.stale.end()) continue;
-        machine.services = 0;
-        stale->second.known->rules.forEachService([&](const traffic::Service& each) {
-            machine.services +=
-                picture.scope.shows(each.ns, api::isAddOn("Service", each.ns, each.name));
-        });
-    }
     for (const RequestLeg& leg : traffic.request)
         if (leg.began <= picture.now) picture.request.push_back(seenAt(leg, picture.now));
     for (const VisitorGroup& group : traffic.groups) {
@@ -114,7 +138,8 @@ void paintTraffic(const Signs& signs, const traffic::Rules& rules, const Traffic
              .p99 = group.latencies.percentile(99),
              .answeredOfThousand =
                  ended > 0 ? std::optional(lately.answered * 1000 / ended) : std::nullopt,
-             .flows = group.flows});
+             .flows = group.flows,
+             .lastLostVisit = group.lastLostVisit});
     }
 }
 

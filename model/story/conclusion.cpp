@@ -219,7 +219,8 @@ Conclusion closingOf(const Story& story, const Stories& all, const Picture& now)
     const Outcome outcome = first.outcome == Outcome::Open ? Outcome::Open : Outcome::Partly;
     const Sentence both = out.says + first.says,
                    more = inBrief(std::span(unmet).subspan(1)) + visits;
-    if (both.text().size() > longestLine) return {outcome, out.says, first.says + more};
+    if (story.goal == Goal::Follow || both.text().size() > longestLine)
+        return {outcome, out.says, first.says + more};
     return completed({outcome, both, more.empty() ? first.why : more}, {{}, out.why});
 }
 

@@ -160,6 +160,10 @@ void aim(Story& story, const Beat& beat) {
         beat.get(field::question) == whatComesBack)
         story.answer = std::make_shared<const Beat>(beat);
 
+    if (requestEventOf(beat) == cluster::RequestEvent::Redirect)
+        story.answer = std::make_shared<const Beat>(beat);
+    if (!story.failure && isFailure(requestEventOf(beat)))
+        story.failure = std::make_shared<const Beat>(beat);
     if (conditions::byPerson(beat)) return noteWrite(story, beat);
     if (const auto goal = goalOfHand(beat)) noteHand(story, beat, *goal);
 }

@@ -57,8 +57,8 @@ bool writesSameObject(const Story& newer, const Story& older) {
 
 bool supersedes(const Story& newer, const Story& older) {
     using enum Goal;
-    if (newer.goal == Restore)
-        return older.goal == Restore || (older.answer && older.goal != Follow);
+    if (older.goal == Follow) return newer.goal == Follow && !older.answer && !older.failure;
+    if (newer.goal == Restore) return older.goal == Restore || older.answer;
     if (deletesNodeOf(newer, older) || (newer.goal == Repair && deletesNodeOf(older, newer)))
         return true;
     if (conditions::machines.has(older.goal)) return supersedesOnMachines(newer, older);

@@ -131,30 +131,4 @@ inline bool isFatalProbe(const Beat& b) {
     return b.get(field::probe) != "Readiness";
 }
 
-// The first request of those that are followed, at one of its four questions.
-template <int question, bool well>
-bool answers(const Beat& b) {
-    return b.get(field::leg) == 0 && b.get(field::question) == question && b.get(field::ok) == well;
-}
-inline bool isInnerFailure(const Beat& b) {
-    return b.get(field::leg) > 0 && !b.get(field::ok);
-}
-inline bool fromOutside(const Beat& b) {
-    return answers<1, true>(b) && b.get(field::how) == "outside";
-}
-inline bool atRouter(const Beat& b) {
-    return b.get(field::leg) == 0 && b.get(field::question) == 1 &&
-           (b.part == "visitor" || base::isAmong(b.get(field::how), {"gateway", "rule"}));
-}
-template <int question>
-bool passesNoService(const Beat& b) {
-    return answers<question, true>(b) && b.get(field::how) == "direct";
-}
-inline bool endsAtNoPod(const Beat& b) {
-    return answers<2, true>(b) && b.get(field::workload).empty();
-}
-inline bool isFenced(const Beat& b) {
-    return answers<3, true>(b) && !b.get(field::policy).empty();
-}
-
 } // namespace maqueta::story::conditions

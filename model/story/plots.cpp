@@ -1,6 +1,7 @@
 #include "story/plots.h"
 
 #include "story/plot_conditions.h"
+#include "story/request_plots.h"
 
 namespace maqueta::story {
 namespace conditions {
@@ -104,6 +105,24 @@ constexpr Plot ofReactions[] = {
          "Story",
          "It compares the measured load with its target, and changes only the desired state."),
      MAQUETA_TEXT("Story", "{to}, not {from}")},
+    // Visitors.
+    {BeatKind::VisitsFail, When(field::node, "*"), harms, Milestone::StillListed, Move::Routes,
+     MAQUETA_TEXT("Story", "It still gets requests"),
+     MAQUETA_TEXT("Story", "[kube-proxy's rules] still send visits to the pods on {node}."),
+     MAQUETA_TEXT(
+         "Story",
+         "They get no answer. A pod stays an endpoint until its node is marked NotReady.")},
+    {BeatKind::EndpointsDropped, When(field::available, "0"), harms, Milestone::Dropped,
+     Move::Routes, MAQUETA_TEXT("Story", "The Service drops its pods"),
+     MAQUETA_TEXT("Story", "The Service [{service}] drops its {count|pod|pods} on {node}."),
+     MAQUETA_TEXT("Story",
+                  "It has no other, so its visits are refused until a replacement is Ready.")},
+    {BeatKind::EndpointsDropped, nullptr, harms, Milestone::Dropped, Move::Routes,
+     MAQUETA_TEXT("Story", "The Service drops its pods"),
+     MAQUETA_TEXT("Story", "The Service [{service}] drops its {count|pod|pods} on {node}."),
+     MAQUETA_TEXT("Story", "kube-proxy rewrites the rules, so no more visits go there. No pod has "
+                           "been replaced yet.")},
+
     // The pod that goes.
     {BeatKind::EvictionBlocked, nullptr, Goals(Drain), Milestone::Blocked, Move::Hand,
      MAQUETA_TEXT("Story", "A budget holds a pod"),
@@ -297,64 +316,12 @@ constexpr Plot ofReactions[] = {
          "Story",
          "The node has room for it. No container restarts, and the pod keeps its address."),
      newSize},
-    // A request that is followed. Its answer is the conclusion.
-    {BeatKind::RequestStep, isInnerFailure, all, Milestone::InnerFailure, Move::Routes,
-     MAQUETA_TEXT("Story", "A call behind it fails"),
-     MAQUETA_TEXT("Story", "[{from}] calls {name} in turn, and that fails."),
-     MAQUETA_TEXT("Story", "The cause: {text}.")},
-    {BeatKind::RequestStep, fromOutside, all, Milestone::Action, Move::Routes,
-     MAQUETA_TEXT("Story", "Where is {name}?"),
-     MAQUETA_TEXT("Story", "The name [{name}] leads to {address}."),
-     MAQUETA_TEXT("Story", "Visitors from outside come in at this address.")},
-    {BeatKind::RequestStep, atRouter, all, Milestone::Action, Move::Routes,
-     MAQUETA_TEXT("Story", "Where is {name}?"),
-     MAQUETA_TEXT("Story", "The request for [{name}] meets a router's rules."),
-     MAQUETA_TEXT("Story", "The result: {text}.")},
-    {BeatKind::RequestStep, passesNoService<1>, all, Milestone::Action, Move::Routes,
-     MAQUETA_TEXT("Story", "Where is {name}?"),
-     MAQUETA_TEXT("Story", "[{from}] looks for {name}: {text}."),
-     MAQUETA_TEXT("Story", "No Service has this address.")},
-    {BeatKind::RequestStep, answers<1, true>, all, Milestone::Action, Move::Routes,
-     MAQUETA_TEXT("Story", "Where is {name}?"),
-     MAQUETA_TEXT("Story", "[{from}] looks for {name}: {text}."),
-     MAQUETA_TEXT("Story", "This address belongs to the Service, not to a pod.")},
-    {BeatKind::RequestStep, answers<1, false>, all, Milestone::Action, Move::Routes,
-     MAQUETA_TEXT("Story", "Where is {name}?"),
-     MAQUETA_TEXT("Story", "[{from}] looks for {name}: {text}."),
-     MAQUETA_TEXT("Story", "Without an address nothing is sent.")},
-    {BeatKind::RequestStep, endsAtNoPod, all, Milestone::Endpoint, Move::Routes,
-     MAQUETA_TEXT("Story", "Which pod gets it?"),
-     MAQUETA_TEXT("Story", "The request goes to [{address}]."),
-     MAQUETA_TEXT("Story", "No pod has this address.")},
-    {BeatKind::RequestStep, passesNoService<2>, all, Milestone::Endpoint, Move::Routes,
-     MAQUETA_TEXT("Story", "Which pod gets it?"),
-     MAQUETA_TEXT("Story", "The request goes straight to a pod of [{workload}]."),
-     MAQUETA_TEXT("Story", "No Service picks one for it.")},
-    {BeatKind::RequestStep, answers<2, true>, all, Milestone::Endpoint, Move::Routes,
-     MAQUETA_TEXT("Story", "Which pod gets it?"),
-     MAQUETA_TEXT("Story", "[{node}] picks a ready pod (endpoint) out of {count}."),
-     MAQUETA_TEXT("Story", "A Service is a rule on every worker, not a machine.")},
-    {BeatKind::RequestStep, answers<2, false>, all, Milestone::Endpoint, Move::Routes,
-     MAQUETA_TEXT("Story", "Which pod gets it?"),
-     MAQUETA_TEXT("Story", "[{node}] has no pod (endpoint) for this request."),
-     MAQUETA_TEXT("Story", "So it refuses the request at once.")},
-    {BeatKind::RequestStep, isFenced, all, Milestone::Policy, Move::Routes,
-     MAQUETA_TEXT("Story", "Is that allowed?"),
-     MAQUETA_TEXT("Story", "The NetworkPolicy [{policy}] lets the request pass."),
-     MAQUETA_TEXT("Story", "It blocks whatever no rule allows.")},
-    {BeatKind::RequestStep, answers<3, true>, all, Milestone::Policy, Move::Routes,
-     MAQUETA_TEXT("Story", "Is that allowed?"),
-     MAQUETA_TEXT("Story", "The request from [{node}] is allowed."),
-     MAQUETA_TEXT("Story", "No NetworkPolicy holds it back.")},
-    {BeatKind::RequestStep, answers<3, false>, all, Milestone::Policy, Move::Routes,
-     MAQUETA_TEXT("Story", "Is that allowed?"),
-     MAQUETA_TEXT("Story", "The NetworkPolicy [{policy}] blocks the request."),
-     MAQUETA_TEXT("Story", "The sender is not told, and keeps waiting.")},
 };
 
 } // namespace conditions
 
 const Plot* plotFor(const cluster::Beat& beat, Goal goal) {
+    if (isOfRequest(beat)) return requestPlotFor(beat);
     for (const auto plots : {actionPlots(), std::span<const Plot>(conditions::ofReactions)})
         for (const Plot& plot : plots)
             if (plot.kind == beat.kind && plot.goals.has(goal) && plot.when.holds(beat))

@@ -8,6 +8,8 @@ namespace maqueta::story {
 // The pattern is cut before it is filled, so that brackets in a user's text mark nothing.
 Said saidOf(const base::Sentence& says, const std::function<std::string(const char*)>& localOf) {
     const std::string pattern = localOf(says.pattern);
+    if (pattern.find('[') == std::string::npos) return {says.text(localOf), {}, {}};
+
     const auto filled = [&](std::string_view part) {
         return says.text([&](const char* asked) {
             return asked == says.pattern ? std::string(part) : localOf(asked);
@@ -34,6 +36,9 @@ base::Sentence titleOf(const Story& story) {
             story.goal == Goal::Drain ? stepAt(story, Milestone::Deleted) : nullptr)
         return {MAQUETA_TEXT("Story", "You drain {node}"),
                 {{"node", std::string(eviction->beat->get(cluster::field::node))}}};
+    if (story.goal == Goal::Follow)
+        return {MAQUETA_TEXT("Story", "A request to {name}"),
+                {{"name", std::string(story.action->get(cluster::field::name))}}};
     if (story.goal == Goal::Restore) return {MAQUETA_TEXT("Story", "You restore a snapshot")};
     if (story.steps.empty())
         return {MAQUETA_TEXT("Story", "You: {text}"), {}, {{"text", sentenceIn(*story.action)}}};

@@ -58,7 +58,9 @@ enum class Milestone : std::uint8_t {
     Restarted,
     Learner,
     Member,
+    StillListed, // Visits go to a lost node.
     NodeLost,
+    Dropped, // Its pods are no endpoints any more.
     Toleration,
     NodeReady,
     Autoscaled,
@@ -75,10 +77,13 @@ enum class Milestone : std::uint8_t {
     Failed,
     ResizeWaits,
     Resized,
-    // These concern a request that is followed.
+    // These concern a request that is followed, which may pass them again.
+    RouterRule,
     Endpoint,
-    Policy,
-    InnerFailure
+    Packet,
+    Arrival,
+    FurtherCall,
+    RequestEnds
 };
 
 // Its kind is empty where only a container tells of it, and then stands for any kind.
@@ -164,8 +169,9 @@ struct Meanwhile {
 struct Story {
     Goal goal = Goal::Other;
     BeatRef action;
-    BeatRef effect = {}; // The first thing that the action itself changed.
-    BeatRef answer = {}; // A refusal that stands, or else the last answer to a request.
+    BeatRef effect = {};  // The first thing that the action itself changed.
+    BeatRef answer = {};  // A refusal that stands, or else the last answer to a request.
+    BeatRef failure = {}; // Where a followed request has died.
     std::vector<std::shared_ptr<const Step>> steps = {}; // Their times never decrease.
     std::vector<WorkloadId> workloads = {};              // That it asks for, or takes pods from.
     Named followed = {}, lost = {};                      // Pods.
@@ -191,7 +197,7 @@ enum class Outcome : std::uint8_t { Open, Met, Partly, Failed, Ended };
 // Its sentences must not outlive its story.
 struct Conclusion {
     Outcome outcome = Outcome::Open;
-    base::Sentence says = {}; // It is empty while there is nothing to add to the last step.
+    base::Sentence says = {}; // Empty while there is nothing to add. It may mark an actor.
     base::Sentence why = {};
     base::Sentence brief = {}; // For the action's row, in about 22 characters.
 };

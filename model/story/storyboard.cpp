@@ -17,10 +17,10 @@ constexpr std::size_t panelsBeforeTheLast = 3;
 // what it evicts.
 std::ptrdiff_t importanceOf(const Step& step, Goal goal) {
     using enum Milestone;
-    constexpr std::array order{Rebuilt,   Snapshot, Changes, Action,    Leader,
-                               NodeLost,  Failed,   Unfit,   Blocked,   Scheduled,
-                               NodeReady, Deleted,  Created, Scheduler, ControllerManager,
-                               Started,   Stopped};
+    constexpr std::array order{Rebuilt,           Snapshot,  Changes, Action,  Leader,
+                               Dropped,           NodeLost,  Failed,  Unfit,   Blocked,
+                               Scheduled,         NodeReady, Deleted, Created, Scheduler,
+                               ControllerManager, Started,   Stopped};
     if (goal == Goal::Drain && step.milestone == Deleted) return 0;
     const bool late = (goal == Goal::Restore || goal == Goal::Drain) && step.milestone == Action;
     return late ? std::ssize(order) : std::ranges::find(order, step.milestone) - order.begin();
@@ -90,12 +90,32 @@ Panel lastPanel(const Story& story, sim::Time shown, sim::Time now, const Pictur
                 end.says};
 }
 
+// A request changes nothing, so it needs no panel before or after. Its end is always shown.
+std::vector<Panel> requestPanels(const Story& story, const PictureAt& pictureAt) {
+    using enum Milestone;
+    auto steps = story.steps;
+    for (const Milestone spare : {FurtherCall, Packet, Arrival, Endpoint})
+        for (auto step = steps.begin();
+             step != steps.end() && steps.size() > panelsBeforeTheLast + 1;)
+            step = (*step)->milestone == spare ? steps.erase(step) : step + 1;
+
+    std::vector<Panel> panels;
+    panels.reserve(steps.size());
+    for (const auto& step : steps) panels.push_back({pictureAt(step->beat->at), step, step->title});
+    return panels;
+}
+
 } // namespace
 
 Storyboard storyboardOf(std::shared_ptr<const Story> story, sim::Time now,
                         const PictureAt& pictureAt, const Stories& all) {
     MAQUETA_CHECK(story && !story->steps.empty());
     Storyboard out{.story = story, .title = titleOf(*story), .panels = {}};
+    if (story->goal == Goal::Follow) {
+        out.panels = requestPanels(*story, pictureAt);
+        return out;
+    }
+
     auto steps = story->steps;
     // What breaks or returns is seen only beside what was before.
     const bool compares =

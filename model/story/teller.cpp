@@ -6,6 +6,7 @@
 #include "story/overlap.h"
 #include "story/plot_conditions.h"
 #include "story/plots.h"
+#include "story/request_plots.h"
 #include "story/tally.h"
 #include "story/words.h"
 #include "trace/beat_object.h"
@@ -124,6 +125,9 @@ std::string_view taintedNodeOf(const Story& story) {
 
 bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
     using enum Milestone;
+    if (isOfRequest(beat)) return hasRoomFor(story, milestone);
+    // The two steps of the network take their room.
+    if ((milestone == Created || milestone == Started) && stepAt(story, Dropped)) return false;
     if (stepAt(story, milestone) || story.steps.size() == mostSteps) return false;
     if (milestone == Action) return story.steps.empty();
     // The drain of a node that is cordoned already begins with an eviction.
@@ -158,6 +162,12 @@ bool opensRequest(const Story& story, const Beat& beat) {
 const Beat& beatOfRequest(const Story& story, const Beat& answer) {
     const Plot* plot = story.effect ? plotFor(*story.effect, story.goal) : nullptr;
     return plot && plot->milestone == Milestone::Action ? *story.effect : answer;
+}
+
+// A followed request begins its own story, because a typed one has no action.
+bool hasOnlySent(const Story& story) {
+    return story.goal == Goal::Other && story.steps.empty() &&
+           effectOf(*story.action) == cluster::ActEffect::OwnBeat;
 }
 
 // Stories are shared with earlier tellers, so a change makes a copy.
@@ -209,6 +219,8 @@ bool Teller::begin(const Beat& beat) {
         return false;
     }
 
+    if (isOfRequest(beat) && !stories_.empty() && hasOnlySent(*stories_.back()))
+        stories_.pop_back();
     if (!stories_.empty()) edited(stories_.back()).meanwhile.actedAgain = true;
     const auto spare = std::ranges::find(stories_, true, &Story::superseded);
     if (stories_.size() == mostStories && spare != stories_.end()) stories_.erase(spare);

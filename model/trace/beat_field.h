@@ -155,6 +155,7 @@ using Ages = std::vector<std::optional<std::int64_t>>;
     X(bound, bool, "bound")                                                                        \
     /* A request that somebody follows. */                                                         \
     X(question, std::int64_t, "question")                                                          \
+    X(event, std::int64_t, "event")                                                                \
     X(leg, std::int64_t, "leg")                                                                    \
     X(service, std::string, "service")                                                             \
     X(policy, std::string, "policy")                                                               \

@@ -107,7 +107,11 @@ BecauseMemory::Link BecauseMemory::controlPlaneCause(const Beat& beat) const {
         const bool off = own.kind == PowerLost || own.kind == CablePulled;
         return off ? own : newest({own, doneTo(balancer_, {})});
     }
-    case RequestStep: return last(topic::request);
+    case RequestStep:
+    case RequestHop: return last(topic::request);
+    case VisitsFail:
+    case EndpointsDropped:
+        return beat.get(field::node).empty() ? Link{} : doneTo(beat.get(field::node), {});
     default: return {};
     }
 }

@@ -12,6 +12,7 @@
 #include "network/fabric.h"
 #include "sim/time.h"
 #include "trace/beat_field.h"
+#include "trace/request_event.h"
 
 #include <array>
 #include <cstdint>
@@ -182,7 +183,7 @@ struct Transit {
                             (running) */                                                           \
     /* Jobs and visitors. */                                                                       \
     X(JobEnded)          /* ok, reason, message */                                                 \
-    X(VisitsFail)        /* name, reason (late, refused) */                                        \
+    X(VisitsFail)        /* name, reason (late, refused), node (that did not answer) */            \
     X(VisitsAnswered)    /* name, reason, count (of failed visits) */                              \
     X(RequestStep)       /* question (1 where is it, 2 which pod gets it, 3 is that allowed, 4     \
                             what comes back), ok, and as they apply: name (asked for), from,       \
@@ -190,7 +191,11 @@ struct Transit {
                             count (candidate pods), policy, seconds, why (unknown, no-dns,         \
                             dns-forbidden, dns-lost, dropped, lost, no-host, late, refused,        \
                             inner), leg (0 for the first request, more for those that it makes) */ \
-    X(Maintenance)       /* machine: what a manifest, systemctl or etcdctl has brought about */
+    X(Maintenance)       /* machine: what a manifest, systemctl or etcdctl has brought about */   \
+    X(RequestHop)        /* The packet is on its way. As RequestStep, without question. Both also  \
+                            have event (a RequestEvent), and the facts of request_facts.cpp */     \
+    X(EndpointsDropped)  /* service, node (that is lost), count (of its pods), available (pods     \
+                            that are left). Only where visits have failed */
 // clang-format on
 
 enum class BeatKind : std::uint8_t {
@@ -235,6 +240,10 @@ Beat plainBeat(BeatKind kind, std::string part, std::string object, std::string 
 
 inline ActEffect effectOf(const Beat& acted) {
     return static_cast<ActEffect>(acted.get(field::effect).value_or(0));
+}
+
+inline RequestEvent requestEventOf(const Beat& beat) {
+    return static_cast<RequestEvent>(beat.get(field::event).value_or(0));
 }
 
 // The reason of BackendDown.

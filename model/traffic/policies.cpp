@@ -50,30 +50,42 @@ bool Policies::matches(const api::NetworkPolicyPeer& peer, const Party& party,
     return labels != namespaces_.end() && peer.namespaceSelector->matches(labels->second);
 }
 
-bool Policies::allows(const Party& caller, const Party& called, const Port& port, Way way) const {
+Policies::Decision Policies::decide(const Party& caller, const Party& called, const Port& port,
+                                    Way way) const {
     const api::Pod* self = way == Way::In ? called.pod : caller.pod;
     const Party& other = way == Way::In ? caller : called;
     // Pods on the network of their node are outside of what most network plugins judge.
-    if (!self || self->spec->hostNetwork) return true;
+    if (!self || self->spec->hostNetwork) return {};
     const auto found = byNamespace_.find(self->meta.ns);
-    if (found == byNamespace_.end()) return true;
+    if (found == byNamespace_.end()) return {};
     const auto portFits = [&](const auto& each) { return covers(each, port, called.pod); };
     const auto peerFits = [&](const auto& peer) { return matches(peer, other, self->meta.ns); };
-    const auto fits = [&](const api::NetworkPolicyRule& rule) {
-        return (rule.ports.empty() ||
-                std::any_of(rule.ports.begin(), rule.ports.end(), portFits)) &&
-               (rule.peers.empty() || std::any_of(rule.peers.begin(), rule.peers.end(), peerFits));
+
+    Decision best;
+    int bestRank = -1;
+    const auto offer = [&](const Decision& decision, int rank) {
+        if (rank > std::exchange(bestRank, std::max(rank, bestRank))) best = decision;
     };
-    bool isolated = false;
+    const auto tryRules = [&](const api::Object* policy, const auto& rules) {
+        offer({false, policy}, 0);
+        for (const api::NetworkPolicyRule& rule : rules) {
+            const bool peer = rule.peers.empty() || std::ranges::any_of(rule.peers, peerFits);
+            const bool allowed =
+                peer && (rule.ports.empty() || std::ranges::any_of(rule.ports, portFits));
+            offer({allowed, policy, peer}, 1 + int(peer) + int(allowed));
+        }
+    };
+
     for (const api::ObjectRef& object : found->second) {
         const api::NetworkPolicy& policy = api::readNetworkPolicy(*object);
         if (!judges(policy, *self, way)) continue;
-        isolated = true;
-        if (way == Way::In ? std::any_of(policy.ingress.begin(), policy.ingress.end(), fits)
-                           : std::any_of(policy.egress.begin(), policy.egress.end(), fits))
-            return true;
+        if (way == Way::In)
+            tryRules(object.get(), policy.ingress);
+        else
+            tryRules(object.get(), policy.egress);
+        if (best.allowed) break;
     }
-    return !isolated;
+    return best;
 }
 
 std::vector<Text> Policies::judging(const api::Pod& pod, Way way) const {
@@ -91,11 +103,11 @@ Text Policies::firstJudging(const api::Pod* pod, Way way) const {
 }
 
 bool Policies::mayCall(const Party& caller, const Party& called, const Port& port) const {
-    return allows(caller, called, port, Way::Out);
+    return decide(caller, called, port, Way::Out).allowed;
 }
 
 bool Policies::mayBeCalled(const Party& caller, const Party& called, const Port& port) const {
-    return allows(caller, called, port, Way::In);
+    return decide(caller, called, port, Way::In).allowed;
 }
 
 } // namespace maqueta::traffic

@@ -37,10 +37,17 @@ public:
     // The policy to name to the user; empty when there is no policy or no pod.
     Text firstJudging(const api::Pod* pod, Way way) const;
 
+    struct Decision {
+        bool allowed = true;
+        // The one that allows it, or else the one that comes nearest. Null when none judges.
+        const api::Object* policy = nullptr;
+        bool peerFits = false;
+    };
+    Decision decide(const Party& caller, const Party& called, const Port& port, Way way) const;
+
 private:
     bool matches(const api::NetworkPolicyPeer& peer, const Party& party,
                  const Text& ownNamespace) const;
-    bool allows(const Party& caller, const Party& called, const Port& port, Way way) const;
 
     std::map<Text, std::vector<api::ObjectRef>> byNamespace_;
     std::map<Text, api::StringMap> namespaces_; // Labels by namespace.

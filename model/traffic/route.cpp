@@ -143,6 +143,7 @@ private:
     }
 
     void judge(const Endpoint& endpoint, const Backend& backend) {
+        if (!draw_) route_.candidates.push_back(endpoint.address);
         consider(dataplane_.podAt(endpoint.address, endpoint.target), endpoint.address,
                  backend.port);
     }

@@ -68,6 +68,7 @@ struct End {
 struct Route {
     Fate fate = Fate::NobodyListens;
     std::vector<End> ends;            // Without a draw, all of these may get it.
+    std::vector<Ip> candidates;       // Without a draw, the rule chooses among these.
     std::optional<End> drawn;         // kube-proxy's choice, regardless of policies.
     std::size_t among = 0;            // Number of candidates in the draw.
     const api::Pod* judged = nullptr; // The pod whose NetworkPolicy forbids it.

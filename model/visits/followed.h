@@ -6,8 +6,8 @@
 
 #include "base/sentence.h"
 #include "sim/time.h"
+#include "trace/request_event.h"
 
-#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <string>
@@ -22,8 +22,29 @@ struct RequestAnswer {
     sim::Time at = sim::Time::never(); // never: nobody got as far as this question
     bool good = true;
     base::Sentence says = {}; // "DNS says 10.96.0.44"
+    RequestEvent event = RequestEvent::None;
 
     bool given(sim::Time now) const { return at <= now; }
+};
+
+// The NetworkPolicy that has decided.
+struct RequestPolicy {
+    std::string ns, name;
+    bool ofSender = false;
+    std::string selector;  // Of the pods that it protects. Empty means all.
+    base::Sentence allows; // The peers and ports of its rules.
+    std::string other;     // What it sees of the other end: labels, or an address.
+    std::int32_t port = 0;
+    bool otherFits = false; // Then only the port can be wrong.
+};
+
+// The rule of an Ingress or an HTTPRoute.
+struct RequestRule {
+    std::string asked;   // "shop.example/blog/news"
+    std::string match;   // "shop.example/blog"
+    std::string backend; // "blog:80"
+    int percent = 100;
+    int status = 0; // Of the proxy's own answer.
 };
 
 struct RequestLeg {
@@ -39,24 +60,34 @@ struct RequestLeg {
     std::string dns, dnsNode;      // The DNS pod that answered.
     std::string serviceNs, service;
     std::string toNs, toPod, toWorkload, toNode, toAddress; // The receiver.
+
+    std::string fromNode, fromAddress; // A visitor and the person's computer have no node.
+    std::string fullName, alias;       // As DNS knows the name, and what it stands for.
+    std::string namedNs, named;        // The Service of that name.
+    std::vector<std::string> records;  // The first addresses in the answer of DNS.
+    std::string dialled;               // The address in the packet, before any rule.
+    std::int32_t port = 0, toPort = 0;
+    // What the node's own rule chooses among: the first ones, and always the chosen one.
+    std::vector<std::string> endpoints;
+    std::size_t endpointCount = 0;
+    bool frozen = false; // The node's rules no longer follow the API.
+    bool sticky = false;
+    std::string selector;  // The Service's.
+    std::string openPorts; // Those of the Service or the pod, where another was asked for.
+    std::string range;     // The receiver's node gives its pods these addresses.
+    std::string lostOn;    // The machine at which it ends without an answer.
+    RequestPolicy policy;
+    RequestRule rule;
+    // A picture hides what is decided later, but not these: a diagram has to keep room for them.
+    std::string headsForNode, headsForPod;
+
     sim::Time began;
-    sim::Time givesUp = sim::Time::never(); // When it times out.
     std::array<RequestAnswer, questionCount> answers = {};
+    RequestAnswer hop; // The way over the network, between Which and Allowed.
 
     RequestAnswer& operator[](Question q) { return answers[static_cast<std::size_t>(q)]; }
     const RequestAnswer& operator[](Question q) const {
         return answers[static_cast<std::size_t>(q)];
-    }
-    // Whether the answer is overdue.
-    bool waits(sim::Time now) const {
-        constexpr sim::Duration usual = sim::seconds(1);
-        const RequestAnswer& allowed = (*this)[Question::Allowed];
-        return allowed.given(now) && now > allowed.at + usual &&
-               !(*this)[Question::Back].given(now);
-    }
-    // Returns the time until the timeout, rounded up.
-    std::int64_t secondsLeft(sim::Time now) const {
-        return std::max<std::int64_t>(1, (givesUp - now + sim::milliseconds(999)).wholeSeconds());
     }
     // The index of the last answered question, or -1.
     int answered(sim::Time now) const {

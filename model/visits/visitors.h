@@ -63,6 +63,7 @@ struct VisitorGroup {
     // An outage lasts from a failure until none has come for a while.
     bool failing = false;
     sim::Time lastFailure;
+    sim::Time lastLostVisit; // When it began.
     std::int64_t failures = 0;
     VisitEnd lastWhy = VisitEnd::TimedOut;
     FlowSecond flowing; // The current second; look() moves it into `flows`.
@@ -108,6 +109,7 @@ struct Visit {
     base::Text passesTo;           // The backend that an Ingress controller forwards to.
     base::Text serviceNs, service; // The Service called last.
     network::ProcessId apiServer;  // The endpoint that a call of the API has got.
+    network::MachineId lostOn;     // A machine with endpoints, which did not answer.
     bool blamed = false;           // The flow log already has its failure.
     bool seeksServer = false;      // No server has received its exchange yet.
     std::uint64_t exchange = 0;    // The connection carried (exchanges/exchange.h).

@@ -95,7 +95,9 @@ void Visits::goOn(std::uint32_t slot) {
     case Visit::Stage::GivesUp: return end(visit, VisitEnd::TimedOut, now());
     case Visit::Stage::Arrives: return atPod(std::move(visit));
     case Visit::Stage::Works: return worked(std::move(visit));
-    case Visit::Stage::Leaves: return exchanges().beyondPods(std::move(visit));
+    case Visit::Stage::Leaves:
+        if (visit.seeksServer) return exchanges().beyondPods(std::move(visit));
+        return answerFromOutside(std::move(visit));
     }
 }
 
@@ -113,7 +115,7 @@ void Visits::end(const Visit& visit, VisitEnd how, sim::Time at) {
                                      : counts->refused) += visit.stands;
     if (how != VisitEnd::Answered) {
         group.failures += visit.stands;
-        return tellFailure(group, how);
+        return tellFailure(group, visit, how);
     }
     group.latencies.add(at - visit.began, visit.stands);
     state().latencies.add(at - visit.began, visit.stands);
@@ -144,15 +146,18 @@ void Visits::noteFlow(Visit& visit, std::size_t callers, std::string_view to, Fl
         visit.stands);
 }
 
-void Visits::tellFailure(VisitorGroup& group, VisitEnd how) {
+void Visits::tellFailure(VisitorGroup& group, const Visit& visit, VisitEnd how) {
+    group.lastLostVisit = std::max(group.lastLostVisit, visit.began);
     group.lastFailure = now();
     group.lastWhy = how;
     if (std::exchange(group.failing, true)) return;
     const bool late = how == VisitEnd::TimedOut;
-    beat(plainBeat(
-        BeatKind::VisitsFail, "visitors", group.wish.to,
-        late ? "get no answer in time" : "are refused",
-        {{field::name, nameOfAim(group.wish.to)}, {field::reason, late ? "late" : "refused"}}));
+    beat(
+        plainBeat(BeatKind::VisitsFail, "visitors", group.wish.to,
+                  late ? "get no answer in time" : "are refused",
+                  {{field::name, nameOfAim(group.wish.to)},
+                   {field::reason, late ? "late" : "refused"},
+                   {field::node, visit.lostOn.valid() ? w_.machine(visit.lostOn).spec.name : ""}}));
 }
 
 void Visits::look() {
@@ -176,7 +181,10 @@ void Visits::look() {
 
 void Visits::setKnown(const store::Table& objects) {
     const auto before = std::exchange(state().known, traffic::known(objects, seen().known));
-    if (before.get() != seen().known.get()) state().names.clear();
+    if (before.get() == seen().known.get()) return;
+
+    state().names.clear();
+    if (before && seen().looks) tellDroppedEndpoints(before->rules);
 }
 
 // The rules of all nodes that can be reached are the same: kube-proxy hears of a change within a

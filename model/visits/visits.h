@@ -65,8 +65,12 @@ private:
     // Sends the visit from a machine to a pod at the destination. `at` may be in the future.
     void send(Visit&& visit, const traffic::Client& client, network::MachineId from,
               const Destination& destination, sim::Time at);
+    void endAtRule(Visit&& visit, const Destination& destination, traffic::Fate fate, sim::Time at);
+    void sendToPod(Visit&& visit, const traffic::Client& client, network::MachineId from,
+                   const traffic::End& chosen, sim::Time at);
     void leave(Visit&& visit, const traffic::Client& client, network::MachineId from,
                const traffic::End& end, sim::Time at);
+    void answerFromOutside(Visit&& visit);
     void atPod(Visit&& visit);
     void worked(Visit&& visit);
     void ask(Visit&& visit, const ServingPod& pod, network::MachineId from, const CallAim& call);
@@ -77,7 +81,7 @@ private:
     void wait(Visit&& visit, Visit::Stage stage, sim::Time at);
     void giveUp(Visit&& visit); // Nobody answers, so the visit times out.
     void end(const Visit& visit, VisitEnd how, sim::Time at);
-    void tellFailure(VisitorGroup& group, VisitEnd how);
+    void tellFailure(VisitorGroup& group, const Visit& visit, VisitEnd how);
     // Returns when a packet that is sent then arrives, or nothing when it is lost.
     std::optional<sim::Time> carry(network::MachineId from, network::MachineId to, sim::Time at);
     std::optional<sim::Time> workOff(const Visit& visit, const node::PodRecord& record,
@@ -87,6 +91,7 @@ private:
     void lookAtNodes();
     void freezeRules(network::MachineId id, bool reached);
     void resumeNodes();
+    void tellDroppedEndpoints(const traffic::Rules& before);
 
     void setKnown(const store::Table& objects);
     void readRules();
@@ -101,15 +106,24 @@ private:
     void beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from,
                   std::string_view asks);
     void tellDoor(const Visit& visit, const Entrance& entrance, const traffic::Service* service);
+    void tellNoEntry(const Visit& visit);
     void tellRule(const Visit& visit, const Entrance& entrance);
-    void tellWhere(const Visit& visit, const NameAnswer& name, std::string_view host);
-    void tellWhich(const Visit& visit, const traffic::Route& way, const traffic::End* chosen,
-                   sim::Time at);
+    void tellController(const Visit& visit, const traffic::Proxy& proxy,
+                        const traffic::HttpWay& way, std::string asked);
+    RequestEvent noteDns(RequestLeg& leg, const ServingPod& pod, const NameAnswer& name) const;
+    void tellWhere(const Visit& visit, const ServingPod& pod, const NameAnswer& name,
+                   std::string_view host);
+    const traffic::Service* noteDestination(RequestLeg& leg, const traffic::Client& client,
+                                            const Destination& destination) const;
+    void tellWhich(const Visit& visit, const traffic::Client& client,
+                   const Destination& destination, const traffic::Route& way, sim::Time at);
     void tellAllowed(const Visit& visit, const traffic::Client& client, const traffic::End& chosen,
-                     sim::Time at);
+                     sim::Time at, bool getsThere);
+    void tellOpenPorts(const Visit& visit, const api::Pod& pod);
     void tellAnswer(const Visit& visit, sim::Time at);
     void tellLost(const Visit& visit, network::MachineId machine);
     void tellEnd(const Visit& visit, VisitEnd how, sim::Time at);
+    void planHop(const Visit& visit, RequestEvent event);
     RequestLeg* legOf(const Visit& visit) const;
     void plan(const Visit& visit, Question question, bool good, base::Sentence says, sim::Time at);
     TrafficState& state() const { return own_.traffic.write(); }

@@ -11,8 +11,11 @@ Entrance Visits::entranceOf(std::string_view to, std::int32_t port) {
     if (aim.kind == VisitAim::Kind::Ingress) {
         const traffic::HttpRequest request{base::lowerCase(aim.first), aim.second};
         const traffic::Proxy* proxy = known.proxies->forVisitor(request);
-        return proxy ? entranceBy(known.rules, *proxy, drawWay(*proxy, request), aim.first)
-                     : Entrance{aim.first};
+        Entrance entrance =
+            proxy ? entranceBy(known.rules, *proxy, drawWay(*proxy, request), aim.first)
+                  : Entrance{aim.first};
+        entrance.path = aim.second.empty() ? "/" : aim.second;
+        return entrance;
     }
     Entrance entrance = entranceTo(known.rules, aim);
     entrance.port = port;
@@ -34,6 +37,7 @@ void Visits::enter(Visit&& visit, const Entrance& entrance) {
     visit.entry = entryNode(entrance.service);
     if (visit.followed != 0) beginLeg(visit, nullptr, visit.entry, entrance.name);
     if (!visit.entry.valid()) {
+        tellNoEntry(visit);
         noteFlow(visit, 0, {}, FlowEnd::NodeLost);
         return giveUp(std::move(visit));
     }
@@ -48,6 +52,8 @@ void Visits::enter(Visit&& visit, const Entrance& entrance) {
     visit.passesTo = entrance.passesTo;
     const auto at = carry(outsideOf(w_, entry), entry, now());
     if (!at) {
+        const auto isOnEntry = [&](const auto& pod) { return pod.second->machine == entry; };
+        if (std::ranges::any_of(seen().pods, isOnEntry)) visit.lostOn = entry;
         tellLost(visit, entry);
         noteFlow(visit, 0, w_.machine(entry).spec.name, FlowEnd::NodeLost);
         return giveUp(std::move(visit));

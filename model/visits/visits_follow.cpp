@@ -1,20 +1,25 @@
 // A request that somebody follows gets an answer at each of its four questions. The answers are
 // written down as the visit finds its way, each with the moment at which it is given; a beat tells
 // it then. For all other visits these functions do nothing.
-#include "api/codec/codec.h"
+#include "acts/container_acts.h"
 #include "api/kinds/network/networking.h"
-#include "api/kinds/node.h"
 #include "api/kinds/pod.h"
 #include "api/view/cluster_view.h"
+#include "base/strings.h"
+#include "images/catalogue.h"
 #include "traffic/http/router_outline.h"
+#include "visits/dns_service.h"
+#include "visits/request_facts.h"
 #include "visits/traffic_step.h"
 
 #include <algorithm>
+#include <set>
 
 namespace maqueta::cluster {
 namespace {
 
 constexpr std::size_t mostLegs = 12;
+constexpr std::size_t answersOfLeg = questionCount + 1; // The hop is the last.
 // Separates two answers at one place, so that each has a time of its own.
 constexpr sim::Duration betweenSteps = sim::microseconds(10);
 
@@ -28,6 +33,11 @@ std::string lengthText(sim::Duration length) {
     if (ms < 1000) return numberText(ms) + " ms";
     return numberText(ms / 1000) + (ms % 1000 >= 100 ? "." + numberText(ms % 1000 / 100) : "") +
            " s";
+}
+
+// The first event stands, as the first answer does.
+void noteEvent(RequestAnswer& answer, RequestEvent event) {
+    if (answer.event == RequestEvent::None && answer.at == sim::Time::never()) answer.event = event;
 }
 
 } // namespace
@@ -85,7 +95,16 @@ void Visits::beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from
     leg.asks = asks;
     if (from.valid()) leg.node = w_.machine(from).spec.name;
     leg.began = now();
-    leg.givesUp = visit.began + visitTimeout;
+
+    if (pod && w_.machine(from).spec.isNode()) leg.fromNode = leg.node;
+    if (leg.pod.starts_with(machinePrefix))
+        leg.workload = leg.fromNode.empty() ? "terminal" : leg.node;
+    // An Ingress controller passes the request on, by the rule that it has matched.
+    if (visit.pods.size() == 1 && !visit.passesTo.empty()) {
+        leg.routers = std::exchange(legs.front().routers, {});
+        leg.rule = legs.front().rule;
+        leg[Question::Where].event = RequestEvent::RouterRule;
+    }
     legs.push_back(std::move(leg));
 }
 
@@ -107,44 +126,83 @@ void Visits::plan(const Visit& visit, Question question, bool good, base::Senten
         if (std::none_of(says.fields.begin(), says.fields.end(),
                          [&](const auto& each) { return each.first == fact.first; }))
             says.fields.push_back(fact);
-    leg[question] = {at, good, std::move(says)};
+    leg[question] = {at, good, std::move(says), leg[question].event};
     schedule(EventKind::RequestTold, at,
-             static_cast<std::uint64_t>(visit.leg) * questionCount +
+             static_cast<std::uint64_t>(visit.leg) * answersOfLeg +
                  static_cast<std::uint64_t>(question),
              0, visit.followed);
 }
 
+// It comes before the next question is answered.
+void Visits::planHop(const Visit& visit, RequestEvent event) {
+    RequestLeg& leg = *legOf(visit);
+    const RequestAnswer& last =
+        leg[leg[Question::Which].says.empty() ? Question::Where : Question::Which];
+    if (last.says.empty()) return;
+
+    leg.hop = {last.at + betweenSteps / 2,
+               !isFailure(event),
+               {MAQUETA_TEXT("Interventions", "a packet is sent to {address}"),
+                {{"address", leg.toAddress.empty() ? leg.address : leg.toAddress},
+                 {"name", leg.asks},
+                 {"service", leg.service}}},
+               event};
+    schedule(EventKind::RequestTold, leg.hop.at,
+             static_cast<std::uint64_t>(visit.leg) * answersOfLeg + questionCount, 0,
+             visit.followed);
+}
+
 void Visits::tell(std::uint64_t answer, std::uint16_t life) {
     if (life != seen().followed) return;
-    const RequestLeg& leg = seen().request[answer / questionCount];
-    const auto question = static_cast<std::int64_t>(answer % questionCount);
-    const RequestAnswer& given = leg.answers[static_cast<std::size_t>(question)];
+    const RequestLeg& leg = seen().request[answer / answersOfLeg];
+    const std::size_t question = answer % answersOfLeg;
+    const bool isHop = question == questionCount;
+    const RequestAnswer& given = isHop ? leg.hop : leg.answers[question];
+
     Beat b;
-    b.kind = BeatKind::RequestStep;
+    b.kind = isHop ? BeatKind::RequestHop : BeatKind::RequestStep;
     b.part = leg.pod.empty() ? "visitor" : leg.workload;
     b.object = leg.service.empty() ? "" : "Service " + leg.serviceNs + "/" + leg.service;
     b.setSentence(given.says);
-    b.fields.emplace_back(field::question, question + 1);
+
+    if (!isHop) b.fields.emplace_back(field::question, question + 1);
     b.fields.emplace_back(field::ok, given.good);
-    b.fields.emplace_back(field::leg, answer / questionCount);
+    b.fields.emplace_back(field::leg, answer / answersOfLeg);
+    b.fields.emplace_back(field::event, static_cast<int>(given.event));
+    for (BeatField& fact : captionFieldsOf(leg))
+        if (!b.field(fact.name)) b.fields.push_back(std::move(fact));
     beat(std::move(b));
 }
 
 // --- 1. Where is it?
+
+void Visits::tellNoEntry(const Visit& visit) {
+    if (!legOf(visit)) return;
+    noteEvent((*legOf(visit))[Question::Where], RequestEvent::NoLiveNode);
+    plan(visit, Question::Where, false,
+         {MAQUETA_TEXT("Interventions", "no node takes requests from outside")},
+         now() + betweenSteps);
+}
 
 // Somebody outside knows the address at which the cluster can be reached.
 void Visits::tellDoor(const Visit& visit, const Entrance& entrance,
                       const traffic::Service* service) {
     RequestLeg* leg = legOf(visit);
     if (!leg) return;
-    if (entrance.proxy && (entrance.proxy->gateway || !entrance.way.service))
-        return tellRule(visit, entrance);
+    RequestAnswer& where = (*leg)[Question::Where];
+    if (!entrance.path.empty()) leg->rule.asked = entrance.name + entrance.path;
+    if (entrance.proxy) {
+        const RequestEvent event = noteRouter(*leg, *entrance.proxy, entrance.way, leg->rule.asked);
+        if (entrance.passesTo.empty()) noteEvent(where, event);
+        if (entrance.proxy->gateway || !entrance.way.service) return tellRule(visit, entrance);
+    }
+
+    if (entrance.service) noteService(*leg, *entrance.service, seen().objects);
+    noteEvent(where, entranceEventOf(entrance, service));
     if (!service)
         return plan(visit, Question::Where, false,
                     {MAQUETA_TEXT("Interventions", "nobody knows the name {name}")},
                     now() + betweenSteps);
-    leg->serviceNs = service->ns.str();
-    leg->service = service->name.str();
     const network::Ip node = w_.machine(visit.entry).ip;
     leg->address = !service->balancerAddresses.empty() ? service->balancerAddresses.front().text()
                    : service->type == "NodePort"       ? node.text()
@@ -163,15 +221,9 @@ void Visits::tellRule(const Visit& visit, const Entrance& entrance) {
     if (const api::ObjectRef& gateway = entrance.proxy->gateway) {
         const auto& addresses = api::gateway::readGateway(*gateway).addresses;
         if (!addresses.empty()) leg.address = addresses.front().value.str();
-        leg.routers.push_back({"Gateway", gateway->meta.ns.str(), gateway->meta.name.str()});
         facts.emplace_back("gateway", gateway->meta.name.str());
     }
-    if (way.rule) {
-        const api::Object& source = *way.rule->source;
-        leg.routers.push_back(
-            {api::kindNameOf(source), source.meta.ns.str(), source.meta.name.str()});
-        facts.emplace_back("route", source.meta.name.str());
-    }
+    if (way.rule) facts.emplace_back("route", leg.routers.back().name);
     facts.emplace_back("how", way.service ? "gateway" : "rule");
     if (!way.service) {
         const char* pattern =
@@ -193,7 +245,43 @@ void Visits::tellRule(const Visit& visit, const Entrance& entrance) {
          now() + betweenSteps);
 }
 
-void Visits::tellWhere(const Visit& visit, const NameAnswer& name, std::string_view host) {
+// For the pod of an Ingress controller, which has read the request itself.
+void Visits::tellController(const Visit& visit, const traffic::Proxy& proxy,
+                            const traffic::HttpWay& way, std::string asked) {
+    RequestLeg* leg = legOf(visit);
+    if (!leg) return;
+
+    const RequestEvent event = noteRouter(*leg, proxy, way, std::move(asked));
+    if (!way.hasEndpoints())
+        noteEvent((*leg)[Question::Back], way.service ? RequestEvent::NoBackend : event);
+}
+
+RequestEvent Visits::noteDns(RequestLeg& leg, const ServingPod& pod, const NameAnswer& name) const {
+    using NameTrouble = NameAnswer::Trouble;
+    if (!name.asked) return RequestEvent::Address;
+    if (name.trouble == NameTrouble::None || name.trouble == NameTrouble::Unknown)
+        return noteName(leg, seen().known->rules, *pod.object, name.addresses);
+
+    const network::Ip service = dnsServiceAddress(w_.configuration());
+    leg.dialled = service.text();
+    leg.port = dnsPort().number;
+    leg.frozen = seen().stale.contains(pod.machine.value);
+    if (seen().known->rules.at(service) && !dataplane().rulesOf(leg.node).at(service))
+        return RequestEvent::DnsWithoutRule;
+    if (name.trouble == NameTrouble::NoServer || !name.server) return RequestEvent::DnsDown;
+
+    if (name.forbidden) {
+        const traffic::End server{name.server, network::readIp(name.server->status.podIp),
+                                  leg.port};
+        notePolicy(leg, seen().known->policies, clientOf(pod), server, dnsPort().protocol);
+        return RequestEvent::DnsForbidden;
+    }
+    leg.lostOn = w_.plugged(pod.machine) ? leg.dnsNode : leg.node;
+    return RequestEvent::DnsLost;
+}
+
+void Visits::tellWhere(const Visit& visit, const ServingPod& pod, const NameAnswer& name,
+                       std::string_view host) {
     using NameTrouble = NameAnswer::Trouble;
     RequestLeg* leg = legOf(visit);
     if (!leg) return;
@@ -203,6 +291,9 @@ void Visits::tellWhere(const Visit& visit, const NameAnswer& name, std::string_v
         leg->dnsNode = name.server->nodeName.str();
     }
     if (!name.addresses.empty()) leg->address = name.addresses.front().text();
+    leg->fromAddress = pod.address.text();
+    noteEvent((*leg)[Question::Where], noteDns(*leg, pod, name));
+
     const bool ofService =
         !name.addresses.empty() && seen().known->rules.at(name.addresses.front());
     switch (name.trouble) {
@@ -235,105 +326,89 @@ void Visits::tellWhere(const Visit& visit, const NameAnswer& name, std::string_v
 
 // --- 2. Which pod gets it?
 
-void Visits::tellWhich(const Visit& visit, const traffic::Route& way, const traffic::End* chosen,
-                       sim::Time at) {
-    using traffic::Fate;
+// The Service that the API has at the destination, whatever the node's rules say.
+const traffic::Service* Visits::noteDestination(RequestLeg& leg, const traffic::Client& client,
+                                                const Destination& destination) const {
+    const base::Text dialledNode = dataplane().nodeAt(destination.address);
+    if (!dialledNode.empty()) leg.node = dialledNode.str();
+    leg.fromAddress = client.address.text();
+    leg.dialled = destination.address.text();
+    leg.port = destination.port;
+    leg.frozen = seen().stale.contains(w_.findMachine(leg.node).value);
+
+    const traffic::Rules& rules = seen().known->rules;
+    return dialledNode.empty() ? rules.at(destination.address)
+                               : rules.atNodePort(destination.port, "TCP").service;
+}
+
+void Visits::tellWhich(const Visit& visit, const traffic::Client& client,
+                       const Destination& destination, const traffic::Route& way, sim::Time at) {
     RequestLeg* leg = legOf(visit);
     if (!leg) return;
-    if (way.service) {
-        leg->serviceNs = way.service->ns.str();
-        leg->service = way.service->name.str();
-    }
-    at = at + betweenSteps * 2;
-    if (!chosen) {
-        const char* pattern =
-            way.fate == Fate::NoEndpoints
-                ? MAQUETA_TEXT("Interventions", "none: no pod of {service} is ready")
-            : way.fate == Fate::NoSuchPort
-                ? MAQUETA_TEXT("Interventions", "none: {service} has no such port")
-            : way.fate == Fate::NoLocalEndpoints
-                ? MAQUETA_TEXT("Interventions", "none: {service} wants a pod on {node} itself")
-                : MAQUETA_TEXT("Interventions", "none: nobody listens there");
-        return plan(visit, Question::Which, false, {pattern}, at);
-    }
-    leg->toAddress = chosen->address.text();
-    const auto namesPod = [&](const traffic::Endpoint& endpoint) {
-        return endpoint.address == chosen->address && !endpoint.target.empty();
+    const auto say = [&](RequestEvent event, base::Sentence says) {
+        noteEvent((*leg)[Question::Which], event);
+        plan(visit, Question::Which, !isFailure(event), std::move(says), at + betweenSteps * 2);
     };
-    if (!chosen->pod && way.service && std::ranges::any_of(way.service->endpoints, namesPod))
-        return plan(visit, Question::Which, true,
-                    {MAQUETA_TEXT("Interventions", "the one at {address}, which has gone"),
-                     {{"address", leg->toAddress},
-                      {"count", numberText(static_cast<std::int64_t>(way.among))}}},
-                    at);
-    if (!chosen->pod && isApiService(leg->serviceNs, leg->service))
-        return plan(visit, Question::Which, true,
-                    {MAQUETA_TEXT("Interventions", "the API server at {address}"),
-                     {{"address", leg->toAddress}}},
-                    at);
-    if (!chosen->pod)
-        for (const api::Node* node : api::ClusterView(seen().objects).all<api::Node>())
-            if (api::Cidr pods;
-                read(base::Json(node->podCidr.str()), pods) && pods.contains(chosen->address))
-                return plan(visit, Question::Which, true,
-                            {MAQUETA_TEXT("Interventions",
-                                          "none: {address} is for pods of {to}, but none has it"),
-                             {{"address", leg->toAddress}, {"to", node->meta.name.str()}}},
-                            at);
-    if (!chosen->pod)
-        return plan(visit, Question::Which, true,
-                    {MAQUETA_TEXT("Interventions", "none: {address} is outside of the cluster"),
-                     {{"how", "outside"}, {"address", leg->toAddress}}},
-                    at);
-    const api::Pod& pod = *chosen->pod;
-    leg->toNs = pod.meta.ns.str();
-    leg->toPod = pod.meta.name.str();
-    leg->toNode = pod.nodeName.str();
-    leg->toWorkload = api::ClusterView(seen().objects).workloadOf(pod).name;
-    const auto all = static_cast<std::int64_t>(way.among);
-    base::SentenceFields facts = {
-        {"pod", leg->toPod}, {"to", leg->toNode}, {"count", numberText(all)}};
-    if (!way.service || way.service->headless()) {
-        facts.emplace_back("how", "direct");
-        return plan(visit, Question::Which, true,
-                    {MAQUETA_TEXT("Interventions", "the address is that of {pod} itself"),
-                     std::move(facts)},
-                    at);
+
+    const traffic::Service* stored = noteDestination(*leg, client, destination);
+    if (way.service || stored)
+        noteService(*leg, way.service ? *way.service : *stored, seen().objects);
+    if (stored && !way.service)
+        return say(RequestEvent::NoRule,
+                   {MAQUETA_TEXT("Interventions", "none: {node} has no rule for {service}")});
+    if (!way.drawn) {
+        const auto [event, pattern] = refusalAtRule(way.fate);
+        return say(event, {pattern});
     }
-    plan(visit, Question::Which, true,
-         {all == 1 ? MAQUETA_TEXT("Interventions", "the one on {to}, no other is ready")
-                   : MAQUETA_TEXT("Interventions", "the one on {to}, of {count} that are ready"),
-          std::move(facts)},
-         at);
+
+    noteReceiver(*leg, *way.drawn, seen().objects);
+    if (!way.service) return say(RequestEvent::NoRuleNeeded, receiverInWords(*leg, way));
+
+    if (isApiService(leg->serviceNs, leg->service))
+        leg->toNode = leg->headsForNode = dataplane().nodeAt(way.drawn->address).str();
+    noteEndpoints(*leg, way.candidates.empty()
+                            ? traffic::route(dataplane(), client, destination.address,
+                                             tcpPort(destination.port))
+                                  .candidates
+                            : way.candidates);
+    const bool onNode = w_.machine(w_.findMachine(leg->node)).spec.isNode();
+    say(onNode ? RequestEvent::Picked : RequestEvent::PickedByModel, receiverInWords(*leg, way));
 }
 
 // --- 3. Is that allowed?
 
 void Visits::tellAllowed(const Visit& visit, const traffic::Client& client,
-                         const traffic::End& chosen, sim::Time at) {
+                         const traffic::End& chosen, sim::Time at, bool getsThere) {
     using traffic::Fate;
-    if (!legOf(visit)) return;
+    RequestLeg* leg = legOf(visit);
+    if (!leg || hasFailed(*leg)) return;
+
     const traffic::Policies& policies = seen().known->policies;
-    using Way = traffic::Policies::Way;
-    const std::string in = policies.firstJudging(chosen.pod, Way::In).str();
-    const std::string sent = policies.firstJudging(client.pod, Way::Out).str();
+    const RequestEvent event = notePolicy(*leg, policies, client, chosen, "TCP");
+    if (getsThere && event != RequestEvent::NotLetOut) planHop(visit, hopOf(*leg));
+    // The rule that a controller matches says more than the arrival at its pod.
+    const bool isNews = isFailure(event) || !traffic::runsIngressController(chosen.pod);
+    if (event == RequestEvent::NotLetOut || (getsThere && isNews))
+        noteEvent((*leg)[Question::Allowed], event);
+
+    const std::string& policy = leg->policy.name;
     at = at + betweenSteps * 3;
     const bool out = chosen.fate == Fate::EgressForbidden;
     if (out || chosen.fate == Fate::IngressForbidden) {
         plan(visit, Question::Allowed, false,
              {out ? MAQUETA_TEXT("Interventions", "no: {policy} does not let it out")
                   : MAQUETA_TEXT("Interventions", "no: {policy} does not let it in"),
-              {{"policy", out ? sent : in}}},
+              {{"policy", policy}}},
              at);
         return plan(visit, Question::Back, false,
                     {MAQUETA_TEXT("Interventions", "nothing: the packet was dropped"),
                      {{"why", "dropped"}}},
                     visit.began + visitTimeout);
     }
-    if (client.isOnNodeOf(chosen.pod) && !in.empty())
+    if (client.isOnNodeOf(chosen.pod) &&
+        !policies.firstJudging(chosen.pod, traffic::Policies::Way::In).empty())
         return plan(visit, Question::Allowed, true,
                     {MAQUETA_TEXT("Interventions", "yes: a pod's own node may always ask it")}, at);
-    const std::string& policy = in.empty() ? sent : in;
     plan(visit, Question::Allowed, true,
          {!policy.empty() ? MAQUETA_TEXT("Interventions", "yes: {policy} lets it pass")
                           : MAQUETA_TEXT("Interventions", "yes: no policy forbids it"),
@@ -344,17 +419,46 @@ void Visits::tellAllowed(const Visit& visit, const traffic::Client& client,
 // --- 4. What comes back?
 
 void Visits::tellAnswer(const Visit& visit, sim::Time at) {
-    const RequestLeg* leg = legOf(visit);
+    RequestLeg* leg = legOf(visit);
     if (!leg) return;
+    const bool isLate = visit.exchange == 0 && at > visit.began + visitTimeout;
+    noteEvent((*leg)[Question::Back], isLate ? RequestEvent::TooLate : RequestEvent::Answered);
     plan(visit, Question::Back, true,
          {MAQUETA_TEXT("Interventions", "an answer after {seconds}"),
           {{"seconds", lengthText(at - leg->began)}, {"pod", leg->toPod}}},
          at + betweenSteps);
 }
 
+// The pod refuses the connection. A person wants to know where it would have listened.
+void Visits::tellOpenPorts(const Visit& visit, const api::Pod& pod) {
+    RequestLeg* leg = legOf(visit);
+    if (!leg) return;
+
+    std::set<std::int32_t> ports;
+    for (const api::Container& container : pod.spec->containers) {
+        ports.insert(images::configOf(container.image).port);
+        for (const api::ContainerPort& port : container.ports) ports.insert(port.containerPort);
+    }
+    std::erase_if(ports,
+                  [&](std::int32_t port) { return !dataplane().listens(pod, tcpPort(port)); });
+    leg->openPorts = base::joined(ports, ", ", numberText);
+}
+
 // For a visit on its way to or from an unreachable machine.
 void Visits::tellLost(const Visit& visit, network::MachineId machine) {
-    if (!legOf(visit)) return;
+    RequestLeg* leg = legOf(visit);
+    if (!leg) return;
+
+    if (!hasFailed(*leg)) {
+        const RequestEvent event =
+            machine.valid() ? RequestEvent::MachineLost : RequestEvent::NoSuchAddress;
+        if (machine.valid()) leg->lostOn = w_.machine(machine).spec.name;
+        if (leg->hop.says.empty())
+            planHop(visit, event);
+        else
+            noteEvent((*leg)[Question::Back], event);
+    }
+
     const sim::Time at = visit.began + visitTimeout;
     if (!machine.valid())
         return plan(
@@ -374,6 +478,10 @@ void Visits::tellLost(const Visit& visit, network::MachineId machine) {
 void Visits::tellEnd(const Visit& visit, VisitEnd how, sim::Time at) {
     if (how == VisitEnd::Answered || !legOf(visit)) return;
     const bool late = how == VisitEnd::TimedOut;
+    if (!hasFailed(*legOf(visit)))
+        noteEvent((*legOf(visit))[Question::Back],
+                  late ? RequestEvent::TooLate : RequestEvent::NobodyListens);
+
     const RequestAnswer& where = (*legOf(visit))[Question::Where];
     if (!late && where.at != sim::Time::never() && !where.good)
         plan(visit, Question::Back, false,

@@ -1,10 +1,40 @@
 // Each node has rules of its own. They follow the API while its kube-proxy runs and is reached,
 // freeze when that ends, and are lost with the power.
 #include "api/serving/server.h"
+#include "base/strings.h"
 #include "machines/containers/kube_proxy.h"
+#include "trace/beat_text.h"
 #include "visits/traffic_step.h"
 
+#include <algorithm>
+
 namespace maqueta::cluster {
+namespace {
+
+// As "namespace/name". Those that visitors ask themselves come first.
+std::vector<std::string_view> servicesThatLoseVisits(const TrafficState& traffic, sim::Time now) {
+    constexpr sim::Duration lately = sim::seconds(30);
+    std::vector<std::string_view> services;
+    for (const VisitorGroup& group : traffic.groups)
+        for (const auto& second : group.flows.seconds)
+            for (const FlowSecond::Flow& flow : second->flows) {
+                const FlowStep<std::string_view> step = second->stepOf(flow);
+                if (step.end == FlowEnd::Lost && now - second->ended < lately &&
+                    !base::isAmong(step.service, services))
+                    services.insert(step.from.empty() ? services.begin() : services.end(),
+                                    step.service);
+            }
+    return services;
+}
+
+std::ptrdiff_t readyEndpointsOn(const traffic::Service* service, std::string_view node) {
+    if (!service) return 0;
+    return std::ranges::count_if(service->endpoints, [&](const traffic::Endpoint& each) {
+        return each.ready && each.node == node;
+    });
+}
+
+} // namespace
 
 // kube-proxy asks through the load balancer. Null while no API server serves it.
 const store::Table* Visits::servedObjects() const {
@@ -76,6 +106,35 @@ void Visits::resumeNodes() {
     lookAtNodes();
     for (auto& [machine, node] : state().stale)
         if (node.silentSince != sim::Time::never()) node.silentSince = now() - sim::longestRun;
+}
+
+void Visits::tellDroppedEndpoints(const traffic::Rules& before) {
+    if (seen().stale.empty()) return;
+
+    for (const std::string_view each : servicesThatLoseVisits(seen(), now())) {
+        const auto [ns, name] = base::cut(each, '/');
+        const traffic::Service* service = seen().known->rules.find(ns, name);
+        if (!service) continue;
+
+        for (const auto& [machine, stale] : seen().stale) {
+            const std::string& node = w_.machine({machine}).spec.name;
+            const std::ptrdiff_t had = readyEndpointsOn(before.find(ns, name), node);
+            if (stale.silentSince == sim::Time::never() || had == 0 ||
+                readyEndpointsOn(service, node) > 0)
+                continue;
+
+            Beat b = plainBeat(BeatKind::EndpointsDropped, "kube-proxy",
+                               objectText("Service", ns, name), {});
+            b.setSentence(
+                {MAQUETA_TEXT("Interventions", "no longer leads to {node}"), {{"node", node}}});
+            b.fields.insert(b.fields.end(),
+                            {{field::service, name},
+                             {field::count, had},
+                             {field::available, std::ranges::count(service->endpoints, true,
+                                                                   &traffic::Endpoint::ready)}});
+            beat(std::move(b));
+        }
+    }
 }
 
 } // namespace maqueta::cluster

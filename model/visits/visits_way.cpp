@@ -49,46 +49,70 @@ void Visits::drawApiServer(Visit& visit, const traffic::Client& client, traffic:
 
     visit.apiServer = servers[state().rng.below(servers.size())];
     way.among = servers.size();
+    for (const network::ProcessId id : servers) way.candidates.push_back(w_.hostOf(id).ip);
     way.drawn = endAtApi(w_.hostOf(visit.apiServer).ip, dataplane().policies(), client);
 }
 
 void Visits::send(Visit&& visit, const traffic::Client& client, network::MachineId from,
                   const Destination& destination, sim::Time at) {
+    // A node's port is served by the rules of that node, so the packet has to get there first.
+    const bool mayDialLostNode = !destination.fromOutside && !seen().stale.empty();
+    const network::MachineId dialled = mayDialLostNode
+                                           ? w_.findMachine(dataplane().nodeAt(destination.address))
+                                           : network::MachineId();
+    if (dialled.valid() && !w_.linked(from, dialled)) {
+        tellLost(visit, w_.plugged(from) ? dialled : from);
+        noteFlow(visit, visit.pods.size(), w_.machine(dialled).spec.name, FlowEnd::NodeLost);
+        return giveUp(std::move(visit));
+    }
+
     traffic::Route way = routeOf(client, destination.address, tcpPort(destination.port),
                                  visit.seeksServer ? exchanges().turnOf(visit) : std::nullopt);
     const traffic::Service* service = way.service ? way.service : destination.service;
     visit.serviceNs = service ? service->ns : base::Text();
     visit.service = service ? service->name : base::Text();
-    const bool toApi = visit.seeksServer && way.fate == traffic::Fate::NoEndpoints &&
+
+    const bool mayLeave = visit.seeksServer || client.pod;
+    const bool toApi = mayLeave && way.fate == traffic::Fate::NoEndpoints &&
                        isApiService(visit.serviceNs, visit.service);
     if (toApi) drawApiServer(visit, client, way);
-    if (!way.drawn) {
-        tellWhich(visit, way, nullptr, at);
-        const bool empty =
-            way.fate == traffic::Fate::NoEndpoints || way.fate == traffic::Fate::NoLocalEndpoints;
-        if (empty)
-            noteFlow(visit, visit.pods.size(), {}, FlowEnd::NoEndpoints);
-        else
-            noteFlow(visit, visit.pods.size(),
-                     (service ? service->name.str() : destination.address.text()) + ":" +
-                         std::to_string(destination.port),
-                     FlowEnd::NoName);
-        if (traffic::isRefused(way.fate)) return end(visit, VisitEnd::Refused, at);
-        return giveUp(std::move(visit)); // dropped
-    }
+    tellWhich(visit, client, destination, way, at);
+    if (!way.drawn) return endAtRule(std::move(visit), destination, way.fate, at);
+
     const traffic::End& chosen = *way.drawn;
-    tellWhich(visit, way, &chosen, at);
-    if (visit.seeksServer && !chosen.pod && chosen.fate == traffic::Fate::Served &&
-        (toApi || traffic::isPublic(chosen.address)))
+    const bool isBeyondPods = !chosen.pod && (toApi || traffic::isPublic(chosen.address));
+    if (mayLeave && isBeyondPods && chosen.fate == traffic::Fate::Served)
         return leave(std::move(visit), client, from, chosen, at);
+    sendToPod(std::move(visit), client, from, chosen, at);
+}
+
+void Visits::endAtRule(Visit&& visit, const Destination& destination, traffic::Fate fate,
+                       sim::Time at) {
+    const std::string host =
+        visit.service.empty() ? destination.address.text() : visit.service.str();
+    if (fate == traffic::Fate::NoEndpoints || fate == traffic::Fate::NoLocalEndpoints)
+        noteFlow(visit, visit.pods.size(), {}, FlowEnd::NoEndpoints);
+    else
+        noteFlow(visit, visit.pods.size(), host + ":" + std::to_string(destination.port),
+                 FlowEnd::NoName);
+
+    if (traffic::isRefused(fate)) return end(visit, VisitEnd::Refused, at);
+    giveUp(std::move(visit)); // dropped
+}
+
+void Visits::sendToPod(Visit&& visit, const traffic::Client& client, network::MachineId from,
+                       const traffic::End& chosen, sim::Time at) {
     ServingPodRef pod = servingPod(chosen);
     const network::MachineId machine = pod ? pod->machine : network::MachineId();
     const bool forbidden = chosen.fate == traffic::Fate::EgressForbidden ||
                            chosen.fate == traffic::Fate::IngressForbidden;
     const auto arrives = machine.valid() && !forbidden ? carry(from, machine, at) : std::nullopt;
-    tellAllowed(visit, client, chosen, arrives.value_or(at));
+    const bool getsThere = arrives || (forbidden && w_.linked(from, machine));
+    tellAllowed(visit, client, chosen, arrives.value_or(at), getsThere);
+
     if (!arrives || visit.pods.size() >= mostPods) {
-        if (!forbidden) tellLost(visit, machine);
+        if (!getsThere) visit.lostOn = machine;
+        if (!getsThere) tellLost(visit, w_.plugged(from) ? machine : from);
         noteFlow(visit, visit.pods.size(), pod ? pod->target : chosen.address.text(),
                  chosen.fate == traffic::Fate::EgressForbidden ? FlowEnd::NotLetOut
                  : forbidden                                   ? FlowEnd::NotLetIn
@@ -96,6 +120,7 @@ void Visits::send(Visit&& visit, const traffic::Client& client, network::Machine
                                                                : FlowEnd::NoName);
         return giveUp(std::move(visit));
     }
+
     visit.pods.reserve(usualPods);
     visit.pods.push_back({machine, std::move(pod), chosen.port, 0, visit.leg});
     wait(std::move(visit), Visit::Stage::Arrives, *arrives);
@@ -109,10 +134,23 @@ void Visits::leave(Visit&& visit, const traffic::Client& client, network::Machin
     const auto arrives = !far               ? carry(from, machine, at)
                          : w_.plugged(from) ? std::optional(at + traffic::internetRoundTrip)
                                             : std::nullopt;
-    tellAllowed(visit, client, end, at);
+    tellAllowed(visit, client, end, at, arrives.has_value());
     if (arrives) return wait(std::move(visit), Visit::Stage::Leaves, *arrives);
     tellLost(visit, machine);
     giveUp(std::move(visit));
+}
+
+// A call without a program has no bytes, so to get there is to be answered.
+void Visits::answerFromOutside(Visit&& visit) {
+    if (isApiService(visit.serviceNs, visit.service) && !w_.process(visit.apiServer).running) {
+        noteFlow(visit, visit.pods.size(), visit.service, FlowEnd::NoEndpoints);
+        return end(visit, VisitEnd::Refused, now());
+    }
+
+    tellAnswer(visit, now());
+    if (visit.pods.empty()) return end(visit, VisitEnd::Answered, now());
+    visit.leg = visit.pods.back().leg;
+    wait(std::move(visit), Visit::Stage::Works, now());
 }
 
 ServingPodRef Visits::servingPod(const traffic::End& end) const {
@@ -152,6 +190,7 @@ void Visits::atPod(Visit&& visit) {
             ? dataplane().listener(*pod.pod->object, pod.machine, record, tcpPort(pod.port))
             : nullptr;
     if (!server) {
+        tellOpenPorts(visit, *pod.pod->object);
         note(FlowEnd::Lost);
         return end(visit, VisitEnd::Refused, now());
     }
@@ -215,21 +254,27 @@ void Visits::worked(Visit&& visit) {
 void Visits::ask(Visit&& visit, const ServingPod& pod, network::MachineId from,
                  const CallAim& call) {
     beginLeg(visit, pod.object.get(), from, call.host);
-    const NameAnswer name = resolve(pod, from, call.host);
-    tellWhere(visit, name, call.host);
+    NameAnswer name = resolve(pod, from, call.host);
+    if (name.trouble == NameAnswer::Trouble::Unknown)
+        if (const network::Ip far = addressOutside(seen().known->rules, *pod.object, call.host);
+            far.valid()) {
+            name.addresses = {far};
+            name.trouble = NameAnswer::Trouble::None;
+        }
+    if (!name.addresses.empty())
+        std::swap(name.addresses.front(), name.addresses[state().rng.below(name.addresses.size())]);
+    tellWhere(visit, pod, name, call.host);
+
     visit.service = {};
     if (name.addresses.empty())
         noteFlow(visit, visit.pods.size(), call.host,
                  name.trouble == NameAnswer::Trouble::Unknown ? FlowEnd::NoName : FlowEnd::NoDns);
     if (name.trouble == NameAnswer::Trouble::Silent) return giveUp(std::move(visit));
     if (name.addresses.empty()) return end(visit, VisitEnd::Refused, name.at);
-    Destination destination{name.addresses[state().rng.below(name.addresses.size())], call.port,
-                            false};
-    if (destination.port == 0) {
-        const traffic::Service* service =
-            dataplane().rulesOf(pod.object->nodeName).at(destination.address);
-        if (service && !service->ports.empty()) destination.port = service->ports.front().port;
-    }
+
+    const network::Ip address = name.addresses.front();
+    const Destination destination{
+        address, call.port != 0 ? call.port : usualPortAt(seen().known->rules, address)};
     send(std::move(visit), clientOf(pod), from, destination, name.at);
 }
 

@@ -2,6 +2,7 @@
 #include "api/serving/presence.h"
 #include "api/view/cluster_view.h"
 #include "base/strings.h"
+#include "traffic/internet.h"
 #include "traffic/names.h"
 #include "visits/exchanges/api_calls.h"
 
@@ -128,6 +129,22 @@ std::optional<Destination> destinationOf(const Entrance& entrance, const Machine
             return Destination{service.endpoints[backend.endpoint].address, backend.port, false,
                                &service};
     return std::nullopt;
+}
+
+network::Ip addressOutside(const traffic::Rules& rules, const api::Pod& asker,
+                           std::string_view name) {
+    const auto alias =
+        traffic::resolve(rules, traffic::resolverOf(asker), name, traffic::RecordType::Cname)
+            .records;
+    return traffic::addressOnInternet(rules,
+                                      alias.empty() ? name : std::string_view(alias.front()));
+}
+
+std::int32_t usualPortAt(const traffic::Rules& rules, network::Ip address) {
+    constexpr std::int32_t http = 80;
+    const traffic::Service* service = rules.at(address);
+    if (!service) service = serviceAt(rules, address);
+    return service && !service->ports.empty() ? service->ports.front().port : http;
 }
 
 } // namespace maqueta::cluster

@@ -30,6 +30,7 @@ struct Entrance {
     const traffic::Proxy* proxy = nullptr; // The proxy that chose `way`.
     traffic::HttpWay way = {};
     base::Text passesTo = {}; // The backend that an Ingress controller forwards to.
+    std::string path = {};    // Of a request for an Ingress or a Gateway.
 };
 
 // For a Service or a name. The host of an Ingress needs entranceBy().
@@ -47,5 +48,11 @@ std::vector<network::ProcessId> listedApiServers(const Machines& world,
                                                  const store::Table& objects);
 traffic::End endAtApi(network::Ip address, const traffic::Policies& policies,
                       const traffic::Client& client);
+
+// The address on the internet of a name, or of the ExternalName behind it. It may be invalid.
+network::Ip addressOutside(const traffic::Rules& rules, const api::Pod& asker,
+                           std::string_view name);
+// For a call that names no port.
+std::int32_t usualPortAt(const traffic::Rules& rules, network::Ip address);
 
 } // namespace maqueta::cluster

@@ -1862,48 +1862,8 @@
         <translation>Services: %1</translation>
     </message>
     <message>
-        <source>dns</source>
-        <translation>dns</translation>
-    </message>
-    <message>
-        <source>knows %1 Services</source>
-        <translation>conoce %1 Services</translation>
-    </message>
-    <message>
-        <source>%1 Services</source>
-        <translation>%1 Services</translation>
-    </message>
-    <message>
-        <source>no pod</source>
-        <translation>ningún pod</translation>
-    </message>
-    <message>
-        <source>no answer</source>
-        <translation>sin respuesta</translation>
-    </message>
-    <message>
-        <source>no answer yet, gives up in %1 s</source>
-        <translation>aún sin respuesta, desiste en %1 s</translation>
-    </message>
-    <message>
-        <source>to %1</source>
-        <translation>a %1</translation>
-    </message>
-    <message>
-        <source>one request</source>
-        <translation>una petición</translation>
-    </message>
-    <message>
-        <source>%1 per s</source>
-        <translation>%1 por s</translation>
-    </message>
-    <message>
         <source>Visitors</source>
         <translation>Visitantes</translation>
-    </message>
-    <message>
-        <source>asks</source>
-        <translation>pide</translation>
     </message>
     <message>
         <source>%1: %2 counted, %3 run</source>
@@ -1920,14 +1880,6 @@
     <message>
         <source>%1 more</source>
         <translation>%1 más</translation>
-    </message>
-    <message>
-        <source>knows 1 Service</source>
-        <translation>conoce 1 Service</translation>
-    </message>
-    <message>
-        <source>1 Service</source>
-        <translation>1 Service</translation>
     </message>
     <message>
         <source>CPU %1 % · Memory %2 %</source>
@@ -2236,30 +2188,6 @@
         <translation>0 pods</translation>
     </message>
     <message>
-        <source>port %1</source>
-        <translation>puerto %1</translation>
-    </message>
-    <message>
-        <source>ports %1</source>
-        <translation>puertos %1</translation>
-    </message>
-    <message>
-        <source>headless: no address</source>
-        <translation>headless: sin dirección</translation>
-    </message>
-    <message>
-        <source>any host</source>
-        <translation>cualquier host</translation>
-    </message>
-    <message>
-        <source>ask</source>
-        <translation>piden</translation>
-    </message>
-    <message>
-        <source>arrows that are left out: %1</source>
-        <translation>flechas omitidas: %1</translation>
-    </message>
-    <message>
         <source>init container</source>
         <translation>contenedor init</translation>
     </message>
@@ -2414,10 +2342,6 @@
     <message>
         <source>reserved</source>
         <translation>reservado</translation>
-    </message>
-    <message>
-        <source>%1 (point at a Service to see its arrows)</source>
-        <translation>%1 (apunta a un Service para ver sus flechas)</translation>
     </message>
     <message>
         <source>repairs it</source>
@@ -2610,6 +2534,14 @@
     <message>
         <source>this pod&apos;s request</source>
         <translation>lo que pide este pod</translation>
+    </message>
+    <message>
+        <source>kube-proxy&apos;s rules are frozen</source>
+        <translation>las reglas de kube-proxy están congeladas</translation>
+    </message>
+    <message>
+        <source>has no rules of kube-proxy</source>
+        <translation>no tiene reglas de kube-proxy</translation>
     </message>
 </context>
 <context>
@@ -8415,6 +8347,50 @@
         <source>resize {object}</source>
         <translation>redimensionar {object}</translation>
     </message>
+    <message>
+        <source>{range} except {others}</source>
+        <translation>{range} salvo {others}</translation>
+    </message>
+    <message>
+        <source>pods of its namespace</source>
+        <translation>pods de su namespace</translation>
+    </message>
+    <message>
+        <source>{pods} in any namespace</source>
+        <translation>{pods} en cualquier namespace</translation>
+    </message>
+    <message>
+        <source>{pods} in namespace {spaces}</source>
+        <translation>{pods} en el namespace {spaces}</translation>
+    </message>
+    <message>
+        <source>anybody</source>
+        <translation>cualquiera</translation>
+    </message>
+    <message>
+        <source>{peers} on port {ports}</source>
+        <translation>{peers} en el puerto {ports}</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>nadie</translation>
+    </message>
+    <message>
+        <source>a packet is sent to {address}</source>
+        <translation>se envía un paquete a {address}</translation>
+    </message>
+    <message>
+        <source>no node takes requests from outside</source>
+        <translation>ningún nodo recibe peticiones de fuera</translation>
+    </message>
+    <message>
+        <source>none: {node} has no rule for {service}</source>
+        <translation>ninguno: {node} no tiene regla para {service}</translation>
+    </message>
+    <message>
+        <source>no longer leads to {node}</source>
+        <translation>ya no lleva a {node}</translation>
+    </message>
 </context>
 <context>
     <name>KubectlRun</name>
@@ -13483,60 +13459,16 @@
         <translation>La gente de fuera del clúster envía sus peticiones desde aquí.</translation>
     </message>
     <message>
-        <source>Service</source>
-        <translation>Service</translation>
-    </message>
-    <message>
-        <source>One address for many pods. It tells its type, its port and how many pods are ready.</source>
-        <translation>Una dirección para varios pods. Indica su tipo, su puerto y cuántos pods están listos.</translation>
-    </message>
-    <message>
-        <source>Service without endpoints</source>
-        <translation>Service sin endpoints</translation>
-    </message>
-    <message>
-        <source>No ready pod stands behind it. An empty hexagon means that it selects none.</source>
-        <translation>No hay ningún pod listo detrás. Un hexágono vacío significa que no selecciona ninguno.</translation>
-    </message>
-    <message>
-        <source>Ingress</source>
-        <translation>Ingress</translation>
-    </message>
-    <message>
-        <source>The way in from outside. It picks a Service by host and path.</source>
-        <translation>La entrada desde fuera. Elige un Service según el host y la ruta.</translation>
-    </message>
-    <message>
         <source>The rules on this node that send a request for a Service to one of its pods.</source>
         <translation>Las reglas de este nodo que llevan una petición para un Service a uno de sus pods.</translation>
-    </message>
-    <message>
-        <source>Call</source>
-        <translation>Llamada</translation>
-    </message>
-    <message>
-        <source>The pods at the tail send requests to the Service at the head.</source>
-        <translation>Los pods del origen envían peticiones al Service de la punta.</translation>
     </message>
     <message>
         <source>sends requests to</source>
         <translation>envía peticiones a</translation>
     </message>
     <message>
-        <source>Blocked call</source>
-        <translation>Llamada bloqueada</translation>
-    </message>
-    <message>
-        <source>A NetworkPolicy does not let these requests through.</source>
-        <translation>Una NetworkPolicy no deja pasar estas peticiones.</translation>
-    </message>
-    <message>
         <source>a policy blocks it</source>
         <translation>una política la bloquea</translation>
-    </message>
-    <message>
-        <source>NetworkPolicy</source>
-        <translation>NetworkPolicy</translation>
     </message>
     <message>
         <source>Fence</source>
@@ -13557,14 +13489,6 @@
     <message>
         <source>gets no requests</source>
         <translation>no recibe peticiones</translation>
-    </message>
-    <message>
-        <source>Steps of a followed request</source>
-        <translation>Pasos de una petición seguida</translation>
-    </message>
-    <message>
-        <source>Each number is where one question is decided: answered, failed, or still to come.</source>
-        <translation>Cada número marca dónde se decide una pregunta: resuelta, fallida o pendiente.</translation>
     </message>
     <message>
         <source>The application</source>
@@ -14027,10 +13951,6 @@
         <translation>Elige un Service por host, ruta y peso.</translation>
     </message>
     <message>
-        <source>Service, its ports and ready pods</source>
-        <translation>Service, sus puertos y sus pods listos</translation>
-    </message>
-    <message>
         <source>pod</source>
         <translation>pod</translation>
     </message>
@@ -14097,10 +14017,6 @@
     <message>
         <source>Broken link</source>
         <translation>Enlace roto</translation>
-    </message>
-    <message>
-        <source>It says whom it protects, and whom it lets in or out.</source>
-        <translation>Dice a quién protege y a quién deja entrar o salir.</translation>
     </message>
     <message>
         <source>A NetworkPolicy controls the traffic of this pod.</source>
@@ -14229,6 +14145,42 @@
     <message>
         <source>The Scheduler compares the nodes that fit. Each says what counted most.</source>
         <translation>El Scheduler compara los nodos que sirven. Cada uno dice qué pesó más.</translation>
+    </message>
+    <message>
+        <source>Record</source>
+        <translation>Registro</translation>
+    </message>
+    <message>
+        <source>A Service, Ingress, Gateway, HTTPRoute or NetworkPolicy. A click opens it.</source>
+        <translation>Un Service, Ingress, Gateway, HTTPRoute o NetworkPolicy. Un clic lo abre.</translation>
+    </message>
+    <message>
+        <source>Record with a problem</source>
+        <translation>Registro con un problema</translation>
+    </message>
+    <message>
+        <source>It has no endpoint, or names something that does not exist.</source>
+        <translation>No tiene endpoints, o nombra algo que no existe.</translation>
+    </message>
+    <message>
+        <source>The address of a pod, as the Service&apos;s record lists it.</source>
+        <translation>La dirección de un pod, tal como figura en el registro del Service.</translation>
+    </message>
+    <message>
+        <source>endpoint of a Service</source>
+        <translation>endpoint de un Service</translation>
+    </message>
+    <message>
+        <source>Way of a packet</source>
+        <translation>Camino de un paquete</translation>
+    </message>
+    <message>
+        <source>One step of the request that is followed.</source>
+        <translation>Un paso de la petición que se sigue.</translation>
+    </message>
+    <message>
+        <source>the packet&apos;s way</source>
+        <translation>camino del paquete</translation>
     </message>
 </context>
 <context>
@@ -14693,20 +14645,8 @@
         <translation>Su autoescalador midió {use}, busca {aim} y se mantiene entre {least} y {most} pods.</translation>
     </message>
     <message>
-        <source>The request fails.</source>
-        <translation>La petición falla.</translation>
-    </message>
-    <message>
-        <source>What comes back is {text}.</source>
-        <translation>Lo que vuelve es {text}.</translation>
-    </message>
-    <message>
         <source>{name} answers after {span}.</source>
         <translation>{name} responde tras {span}.</translation>
-    </message>
-    <message>
-        <source>Every request goes through these steps.</source>
-        <translation>Toda petición pasa por estos pasos.</translation>
     </message>
     <message>
         <source>Visitors lost nothing.</source>
@@ -15785,112 +15725,20 @@
         <translation>La sonda de readiness falla, y el pod no recibe peticiones hasta que vuelva a superarla.</translation>
     </message>
     <message>
-        <source>A call behind it fails</source>
-        <translation>Falla una llamada interna</translation>
-    </message>
-    <message>
-        <source>[{from}] calls {name} in turn, and that fails.</source>
-        <translation>[{from}] llama a su vez a {name}, y eso falla.</translation>
-    </message>
-    <message>
-        <source>The cause: {text}.</source>
-        <translation>La causa: {text}.</translation>
-    </message>
-    <message>
-        <source>Where is {name}?</source>
-        <translation>¿Dónde está {name}?</translation>
-    </message>
-    <message>
-        <source>The name [{name}] leads to {address}.</source>
-        <translation>El nombre [{name}] lleva a {address}.</translation>
-    </message>
-    <message>
-        <source>Visitors from outside come in at this address.</source>
-        <translation>Los visitantes de fuera entran por esta dirección.</translation>
-    </message>
-    <message>
-        <source>The request for [{name}] meets a router&apos;s rules.</source>
-        <translation>La petición a [{name}] pasa por las reglas de un router.</translation>
-    </message>
-    <message>
-        <source>[{from}] looks for {name}: {text}.</source>
-        <translation>[{from}] busca {name}: {text}.</translation>
-    </message>
-    <message>
         <source>No Service has this address.</source>
         <translation>Ningún Service tiene esta dirección.</translation>
-    </message>
-    <message>
-        <source>This address belongs to the Service, not to a pod.</source>
-        <translation>Esta dirección es del Service, no de un pod.</translation>
     </message>
     <message>
         <source>Without an address nothing is sent.</source>
         <translation>Sin dirección no se envía nada.</translation>
     </message>
     <message>
-        <source>Which pod gets it?</source>
-        <translation>¿Qué pod la recibe?</translation>
-    </message>
-    <message>
-        <source>The request goes to [{address}].</source>
-        <translation>La petición va a [{address}].</translation>
-    </message>
-    <message>
-        <source>No pod has this address.</source>
-        <translation>Ningún pod tiene esta dirección.</translation>
-    </message>
-    <message>
-        <source>The request goes straight to a pod of [{workload}].</source>
-        <translation>La petición va directa a un pod de [{workload}].</translation>
-    </message>
-    <message>
-        <source>No Service picks one for it.</source>
-        <translation>Ningún Service lo elige por ella.</translation>
-    </message>
-    <message>
-        <source>[{node}] picks a ready pod (endpoint) out of {count}.</source>
-        <translation>[{node}] elige un pod listo (endpoint) de entre {count}.</translation>
-    </message>
-    <message>
-        <source>A Service is a rule on every worker, not a machine.</source>
-        <translation>Un Service es una regla en cada worker, no una máquina.</translation>
-    </message>
-    <message>
-        <source>[{node}] has no pod (endpoint) for this request.</source>
-        <translation>[{node}] no tiene pod (endpoint) para esta petición.</translation>
-    </message>
-    <message>
-        <source>So it refuses the request at once.</source>
-        <translation>Así que rechaza la petición en el acto.</translation>
-    </message>
-    <message>
-        <source>Is that allowed?</source>
-        <translation>¿Está permitido?</translation>
-    </message>
-    <message>
         <source>The NetworkPolicy [{policy}] lets the request pass.</source>
         <translation>La NetworkPolicy [{policy}] deja pasar la petición.</translation>
     </message>
     <message>
-        <source>It blocks whatever no rule allows.</source>
-        <translation>Bloquea todo lo que ninguna regla permite.</translation>
-    </message>
-    <message>
-        <source>The request from [{node}] is allowed.</source>
-        <translation>La petición desde [{node}] está permitida.</translation>
-    </message>
-    <message>
         <source>No NetworkPolicy holds it back.</source>
         <translation>Ninguna NetworkPolicy la retiene.</translation>
-    </message>
-    <message>
-        <source>The NetworkPolicy [{policy}] blocks the request.</source>
-        <translation>La NetworkPolicy [{policy}] bloquea la petición.</translation>
-    </message>
-    <message>
-        <source>The sender is not told, and keeps waiting.</source>
-        <translation>Nadie avisa al remitente, que sigue esperando.</translation>
     </message>
     <message>
         <source>The records change, and the containers follow. The snapshot stays as it was.</source>
@@ -17440,6 +17288,630 @@
         <source>The cluster has recovered from {n} faults.</source>
         <translation>El clúster se ha recuperado de {n} fallos.</translation>
     </message>
+    <message>
+        <source>It still gets requests</source>
+        <translation>Sigue recibiendo peticiones</translation>
+    </message>
+    <message>
+        <source>[kube-proxy&apos;s rules] still send visits to the pods on {node}.</source>
+        <translation>[Las reglas de kube-proxy] siguen enviando visitas a los pods de {node}.</translation>
+    </message>
+    <message>
+        <source>They get no answer. A pod stays an endpoint until its node is marked NotReady.</source>
+        <translation>No reciben respuesta. Un pod sigue siendo endpoint hasta que su nodo se marca NotReady.</translation>
+    </message>
+    <message>
+        <source>The Service drops its pods</source>
+        <translation>El Service retira sus pods</translation>
+    </message>
+    <message>
+        <source>The Service [{service}] drops its {count|pod|pods} on {node}.</source>
+        <translation>El Service [{service}] retira {count|su pod|sus pods} de {node}.</translation>
+    </message>
+    <message>
+        <source>It has no other, so its visits are refused until a replacement is Ready.</source>
+        <translation>No tiene más, así que sus visitas se rechazan hasta que un reemplazo esté Ready.</translation>
+    </message>
+    <message>
+        <source>kube-proxy rewrites the rules, so no more visits go there. No pod has been replaced yet.</source>
+        <translation>kube-proxy reescribe las reglas y ya no van más visitas allí. Aún no se ha reemplazado ningún pod.</translation>
+    </message>
+    <message>
+        <source>DNS gives the Service&apos;s address</source>
+        <translation>DNS da la dirección del Service</translation>
+    </message>
+    <message>
+        <source>[CoreDNS] tells {caller} the address of the Service {named}.</source>
+        <translation>[CoreDNS] le dice a {caller} la dirección del Service {named}.</translation>
+    </message>
+    <message>
+        <source>No pod and no machine has this address. It stays the same while pods come and go.</source>
+        <translation>Ningún pod ni máquina tiene esta dirección. No cambia aunque los pods vayan y vengan.</translation>
+    </message>
+    <message>
+        <source>DNS gives pods&apos; addresses</source>
+        <translation>DNS da direcciones de pods</translation>
+    </message>
+    <message>
+        <source>[CoreDNS] answers {caller} with the addresses of pods.</source>
+        <translation>[CoreDNS] responde a {caller} con direcciones de pods.</translation>
+    </message>
+    <message>
+        <source>The Service {named} is headless: it has no address. The caller itself takes one from the answer.</source>
+        <translation>El Service {named} es headless: no tiene dirección. Quien llama elige una de la respuesta.</translation>
+    </message>
+    <message>
+        <source>DNS gives another name</source>
+        <translation>DNS da otro nombre</translation>
+    </message>
+    <message>
+        <source>[CoreDNS] tells {caller} that {named} means {alias}.</source>
+        <translation>[CoreDNS] le dice a {caller} que {named} significa {alias}.</translation>
+    </message>
+    <message>
+        <source>An ExternalName is only an alias in DNS (CNAME). It has no pods and no rule.</source>
+        <translation>Un ExternalName es solo un alias en DNS (CNAME). No tiene pods ni regla.</translation>
+    </message>
+    <message>
+        <source>DNS gives an address</source>
+        <translation>DNS da una dirección</translation>
+    </message>
+    <message>
+        <source>[DNS] tells {caller} the address of {name}.</source>
+        <translation>[DNS] le dice a {caller} la dirección de {name}.</translation>
+    </message>
+    <message>
+        <source>No name to look up</source>
+        <translation>No hay nombre que buscar</translation>
+    </message>
+    <message>
+        <source>[{caller}] calls the address {name}.</source>
+        <translation>[{caller}] llama a la dirección {name}.</translation>
+    </message>
+    <message>
+        <source>It has an address already, so it does not ask DNS.</source>
+        <translation>Ya tiene una dirección, así que no pregunta a DNS.</translation>
+    </message>
+    <message>
+        <source>The load balancer picks a node</source>
+        <translation>El balanceador elige un nodo</translation>
+    </message>
+    <message>
+        <source>The [load balancer] of {service} hands the request to {node}.</source>
+        <translation>El [balanceador] de {service} entrega la petición a {node}.</translation>
+    </message>
+    <message>
+        <source>It stands outside the cluster, at {address}. It knows nodes, and no pods.</source>
+        <translation>Está fuera del clúster, en {address}. Conoce nodos, no pods.</translation>
+    </message>
+    <message>
+        <source>A visitor calls a node&apos;s port</source>
+        <translation>Un visitante llama al puerto de un nodo</translation>
+    </message>
+    <message>
+        <source>A [visitor] calls the port that {service} has on {node}.</source>
+        <translation>Un [visitante] llama al puerto que {service} tiene en {node}.</translation>
+    </message>
+    <message>
+        <source>A NodePort is open on every node, also on those without a pod of the Service.</source>
+        <translation>Un NodePort está abierto en todos los nodos, también en los que no tienen pods del Service.</translation>
+    </message>
+    <message>
+        <source>A visitor starts on a node</source>
+        <translation>Un visitante empieza en un nodo</translation>
+    </message>
+    <message>
+        <source>A [visitor] asks for {service}, from {node}.</source>
+        <translation>Un [visitante] pide {service} desde {node}.</translation>
+    </message>
+    <message>
+        <source>A real visitor could not reach this Service. The model lets it start on a node.</source>
+        <translation>Un visitante real no llegaría a este Service. El modelo lo deja empezar en un nodo.</translation>
+    </message>
+    <message>
+        <source>A rule matches host and path</source>
+        <translation>Una regla coincide con host y ruta</translation>
+    </message>
+    <message>
+        <source>The {routerKind} [{router}] sends this request to {backend}.</source>
+        <translation>El {routerKind} [{router}] envía esta petición a {backend}.</translation>
+    </message>
+    <message>
+        <source>Of all rules, {match} fits {asked} best.</source>
+        <translation>De todas las reglas, {match} es la que mejor encaja con {asked}.</translation>
+    </message>
+    <message>
+        <source>A rule redirects it</source>
+        <translation>Una regla la redirige</translation>
+    </message>
+    <message>
+        <source>The {routerKind} [{router}] answers with a redirect.</source>
+        <translation>El {routerKind} [{router}] responde con una redirección.</translation>
+    </message>
+    <message>
+        <source>Its rule {match} names another address. No Service is asked.</source>
+        <translation>Su regla {match} indica otra dirección. No se pregunta a ningún Service.</translation>
+    </message>
+    <message>
+        <source>An old rule picks a pod</source>
+        <translation>Una regla antigua elige un pod</translation>
+    </message>
+    <message>
+        <source>[kube-proxy&apos;s rules] on {rulesOf} pick an endpoint, from an old list.</source>
+        <translation>[Las reglas de kube-proxy] en {rulesOf} eligen un endpoint de una lista antigua.</translation>
+    </message>
+    <message>
+        <source>They are frozen: kube-proxy does not run there, or does not reach the API server.</source>
+        <translation>Están congeladas: kube-proxy no corre allí, o no llega al servidor de la API.</translation>
+    </message>
+    <message>
+        <source>A rule picks an endpoint</source>
+        <translation>Una regla elige un endpoint</translation>
+    </message>
+    <message>
+        <source>[kube-proxy&apos;s rules] on {rulesOf} replace that address with {toAddress}.</source>
+        <translation>[Las reglas de kube-proxy] en {rulesOf} cambian esa dirección por {toAddress}.</translation>
+    </message>
+    <message>
+        <source>It is listed as an endpoint of {service}.</source>
+        <translation>Figura como endpoint de {service}.</translation>
+    </message>
+    <message>
+        <source>A rule picks a pod</source>
+        <translation>Una regla elige un pod</translation>
+    </message>
+    <message>
+        <source>[kube-proxy&apos;s rules] on {rulesOf} replace that address with a pod&apos;s.</source>
+        <translation>[Las reglas de kube-proxy] en {rulesOf} cambian esa dirección por la de un pod.</translation>
+    </message>
+    <message>
+        <source>A Service is not a machine. This node picks a Ready pod, once for each connection.</source>
+        <translation>Un Service no es una máquina. Este nodo elige un pod Ready, una vez por conexión.</translation>
+    </message>
+    <message>
+        <source>The model picks a pod</source>
+        <translation>El modelo elige un pod</translation>
+    </message>
+    <message>
+        <source>The [model] picks an endpoint, as the rules on a node would.</source>
+        <translation>El [modelo] elige un endpoint, como harían las reglas de un nodo.</translation>
+    </message>
+    <message>
+        <source>Your computer is no node. A real one has no rules, and cannot reach a ClusterIP.</source>
+        <translation>Tu equipo no es un nodo. Uno real no tiene reglas y no llega a una ClusterIP.</translation>
+    </message>
+    <message>
+        <source>No rule applies</source>
+        <translation>No se aplica ninguna regla</translation>
+    </message>
+    <message>
+        <source>[kube-proxy&apos;s rules] leave the address {dialled} as it is.</source>
+        <translation>[Las reglas de kube-proxy] dejan la dirección {dialled} como está.</translation>
+    </message>
+    <message>
+        <source>They change only the addresses of Services.</source>
+        <translation>Solo cambian las direcciones de los Services.</translation>
+    </message>
+    <message>
+        <source>The network carries the packet</source>
+        <translation>La red lleva el paquete</translation>
+    </message>
+    <message>
+        <source>The [virtual network] carries the packet to {toNode}.</source>
+        <translation>La [red virtual] lleva el paquete a {toNode}.</translation>
+    </message>
+    <message>
+        <source>Each node has its own range of pod addresses. All in {range} are on {toNode}.</source>
+        <translation>Cada nodo tiene su rango de direcciones de pods. Todas las de {range} están en {toNode}.</translation>
+    </message>
+    <message>
+        <source>The packet stays on the node</source>
+        <translation>El paquete se queda en el nodo</translation>
+    </message>
+    <message>
+        <source>[{toNode}] delivers the packet itself.</source>
+        <translation>[{toNode}] entrega el paquete por sí mismo.</translation>
+    </message>
+    <message>
+        <source>The address {toAddress} is on this node, so it does not cross the network.</source>
+        <translation>La dirección {toAddress} está en este nodo, así que no cruza la red.</translation>
+    </message>
+    <message>
+        <source>The receiver has the address {toAddress} on that machine.</source>
+        <translation>El destinatario tiene la dirección {toAddress} en esa máquina.</translation>
+    </message>
+    <message>
+        <source>The packet leaves the cluster</source>
+        <translation>El paquete sale del clúster</translation>
+    </message>
+    <message>
+        <source>The [network] carries the packet out of the cluster.</source>
+        <translation>La [red] saca el paquete del clúster.</translation>
+    </message>
+    <message>
+        <source>No node has {toAddress}. The model has no internet, and assumes an answer.</source>
+        <translation>Ningún nodo tiene {toAddress}. El modelo no tiene internet y supone una respuesta.</translation>
+    </message>
+    <message>
+        <source>The packet arrives</source>
+        <translation>El paquete llega</translation>
+    </message>
+    <message>
+        <source>The packet reaches [{receiver}], on port {toPort}.</source>
+        <translation>El paquete llega a [{receiver}], al puerto {toPort}.</translation>
+    </message>
+    <message>
+        <source>A policy lets it pass</source>
+        <translation>Una política lo deja pasar</translation>
+    </message>
+    <message>
+        <source>One of its rules fits {other} on port {toPort}. It blocks whatever no rule allows.</source>
+        <translation>Una de sus reglas encaja con {other} en el puerto {toPort}. Bloquea lo que ninguna regla permite.</translation>
+    </message>
+    <message>
+        <source>DNS has no address</source>
+        <translation>DNS no tiene dirección</translation>
+    </message>
+    <message>
+        <source>[CoreDNS] has no address for the Service {named}.</source>
+        <translation>[CoreDNS] no tiene dirección para el Service {named}.</translation>
+    </message>
+    <message>
+        <source>A headless Service needs a Ready pod, and an ExternalName a name that exists.</source>
+        <translation>Un Service headless necesita un pod Ready, y un ExternalName un nombre que exista.</translation>
+    </message>
+    <message>
+        <source>The name is unknown</source>
+        <translation>El nombre no existe</translation>
+    </message>
+    <message>
+        <source>[DNS] does not know the name {name}.</source>
+        <translation>[DNS] no conoce el nombre {name}.</translation>
+    </message>
+    <message>
+        <source>Check its spelling, or create the Service. One in another namespace is NAME.NAMESPACE.</source>
+        <translation>Revisa cómo se escribe, o crea el Service. Uno de otro namespace es NOMBRE.NAMESPACE.</translation>
+    </message>
+    <message>
+        <source>DNS is down</source>
+        <translation>DNS no funciona</translation>
+    </message>
+    <message>
+        <source>No pod of [CoreDNS] answers the question for {name}.</source>
+        <translation>Ningún pod de [CoreDNS] responde a la pregunta por {name}.</translation>
+    </message>
+    <message>
+        <source>Get the Deployment coredns in kube-system running. Addresses work without it.</source>
+        <translation>Pon en marcha el Deployment coredns de kube-system. Las direcciones funcionan sin él.</translation>
+    </message>
+    <message>
+        <source>A policy drops the question</source>
+        <translation>Una política descarta la pregunta</translation>
+    </message>
+    <message>
+        <source>The NetworkPolicy [{policy}] keeps {caller} from asking DNS.</source>
+        <translation>La NetworkPolicy [{policy}] impide que {caller} pregunte a DNS.</translation>
+    </message>
+    <message>
+        <source>A question to CoreDNS is a packet like any other.</source>
+        <translation>Una pregunta a CoreDNS es un paquete como cualquier otro.</translation>
+    </message>
+    <message>
+        <source>Add a rule to {policy} for port 53, UDP and TCP.</source>
+        <translation>Añade a {policy} una regla para el puerto 53, UDP y TCP.</translation>
+    </message>
+    <message>
+        <source>The question to DNS is lost</source>
+        <translation>La pregunta a DNS se pierde</translation>
+    </message>
+    <message>
+        <source>The question to CoreDNS is lost at [{lostOn}].</source>
+        <translation>La pregunta a CoreDNS se pierde en [{lostOn}].</translation>
+    </message>
+    <message>
+        <source>CoreDNS runs in pods, and is reached over the network as they are.</source>
+        <translation>CoreDNS corre en pods, y se llega a él por la red como a ellos.</translation>
+    </message>
+    <message>
+        <source>Restore the power or the network of {lostOn}.</source>
+        <translation>Restablece la corriente o la red de {lostOn}.</translation>
+    </message>
+    <message>
+        <source>No rule leads to DNS</source>
+        <translation>Ninguna regla lleva a DNS</translation>
+    </message>
+    <message>
+        <source>[{rulesOf}] has no rule for the address of CoreDNS.</source>
+        <translation>[{rulesOf}] no tiene regla para la dirección de CoreDNS.</translation>
+    </message>
+    <message>
+        <source>CoreDNS is behind a Service, too. A node boots without rules, and kube-proxy writes them.</source>
+        <translation>CoreDNS también está tras un Service. Un nodo arranca sin reglas, y kube-proxy las escribe.</translation>
+    </message>
+    <message>
+        <source>Start kube-proxy on {rulesOf}: its DaemonSet belongs in kube-system.</source>
+        <translation>Arranca kube-proxy en {rulesOf}: su DaemonSet va en kube-system.</translation>
+    </message>
+    <message>
+        <source>No node takes it</source>
+        <translation>Ningún nodo la recibe</translation>
+    </message>
+    <message>
+        <source>No [node] takes the request for {name}.</source>
+        <translation>Ningún [nodo] recibe la petición para {name}.</translation>
+    </message>
+    <message>
+        <source>A request from outside needs a node that answers, and that has rules.</source>
+        <translation>Una petición de fuera necesita un nodo que responda y tenga reglas.</translation>
+    </message>
+    <message>
+        <source>Check the load balancer, the workers and their kube-proxy.</source>
+        <translation>Revisa el balanceador, los workers y su kube-proxy.</translation>
+    </message>
+    <message>
+        <source>No rule matches</source>
+        <translation>Ninguna regla coincide</translation>
+    </message>
+    <message>
+        <source>No [Ingress or route] takes {asked}.</source>
+        <translation>Ningún [Ingress ni ruta] acepta {asked}.</translation>
+    </message>
+    <message>
+        <source>A rule has to match both host and path. The answer is 404.</source>
+        <translation>Una regla debe coincidir en host y ruta. La respuesta es 404.</translation>
+    </message>
+    <message>
+        <source>Add a rule for this host and path, and check that a controller or Gateway serves it.</source>
+        <translation>Añade una regla para este host y esta ruta, y comprueba que la sirve un controlador o un Gateway.</translation>
+    </message>
+    <message>
+        <source>The rule leads nowhere</source>
+        <translation>La regla no lleva a nada</translation>
+    </message>
+    <message>
+        <source>The {routerKind} [{router}] has no backend that could answer.</source>
+        <translation>El {routerKind} [{router}] no tiene un backend que pueda responder.</translation>
+    </message>
+    <message>
+        <source>Its rule {match} matches, so the proxy answers with an error.</source>
+        <translation>Su regla {match} coincide, así que el proxy responde con un error.</translation>
+    </message>
+    <message>
+        <source>Let the rule {match} name a Service and a port that exist, with a Ready pod.</source>
+        <translation>Haz que la regla {match} nombre un Service y un puerto que existan, con un pod Ready.</translation>
+    </message>
+    <message>
+        <source>The old rule has no pod</source>
+        <translation>La regla antigua no tiene pod</translation>
+    </message>
+    <message>
+        <source>[kube-proxy&apos;s rules] on {rulesOf} are frozen, without a pod of {service}.</source>
+        <translation>[Las reglas de kube-proxy] en {rulesOf} están congeladas, sin pods de {service}.</translation>
+    </message>
+    <message>
+        <source>The node refuses the connection at once.</source>
+        <translation>El nodo rechaza la conexión enseguida.</translation>
+    </message>
+    <message>
+        <source>kube-proxy has to run on {rulesOf}, and to reach the API server.</source>
+        <translation>kube-proxy debe correr en {rulesOf} y llegar al servidor de la API.</translation>
+    </message>
+    <message>
+        <source>The rule has no pod</source>
+        <translation>La regla no tiene pod</translation>
+    </message>
+    <message>
+        <source>The Service [{service}] has no Ready pod (endpoint).</source>
+        <translation>El Service [{service}] no tiene ningún pod Ready (endpoint).</translation>
+    </message>
+    <message>
+        <source>It selects {selector}. Make such a pod Ready, or correct the selector.</source>
+        <translation>Selecciona {selector}. Haz que un pod así esté Ready, o corrige el selector.</translation>
+    </message>
+    <message>
+        <source>It has no selector. Give it one, or write its EndpointSlice yourself.</source>
+        <translation>No tiene selector. Dale uno, o escribe tú su EndpointSlice.</translation>
+    </message>
+    <message>
+        <source>No pod on this node</source>
+        <translation>No hay pod en este nodo</translation>
+    </message>
+    <message>
+        <source>[kube-proxy&apos;s rules] find no pod of {service} on {rulesOf} itself.</source>
+        <translation>[Las reglas de kube-proxy] no encuentran pods de {service} en el propio {rulesOf}.</translation>
+    </message>
+    <message>
+        <source>Its traffic policy is Local, so the node drops the packet.</source>
+        <translation>Su política de tráfico es Local, así que el nodo descarta el paquete.</translation>
+    </message>
+    <message>
+        <source>Run one of its pods on {rulesOf}, or set the traffic policy to Cluster.</source>
+        <translation>Pon uno de sus pods en {rulesOf}, o cambia la política de tráfico a Cluster.</translation>
+    </message>
+    <message>
+        <source>The Service has no such port</source>
+        <translation>El Service no tiene ese puerto</translation>
+    </message>
+    <message>
+        <source>The Service [{service}] has no TCP port {port}.</source>
+        <translation>El Service [{service}] no tiene el puerto TCP {port}.</translation>
+    </message>
+    <message>
+        <source>A rule is for one address and one port.</source>
+        <translation>Una regla vale para una dirección y un puerto.</translation>
+    </message>
+    <message>
+        <source>It has {openPorts}. Call that, or add port {port} to the Service.</source>
+        <translation>Tiene {openPorts}. Llama ahí, o añade el puerto {port} al Service.</translation>
+    </message>
+    <message>
+        <source>The Service [{service}] has no port for visitors.</source>
+        <translation>El Service [{service}] no tiene puerto para visitantes.</translation>
+    </message>
+    <message>
+        <source>Only pods can look its name up.</source>
+        <translation>Solo los pods pueden buscar su nombre.</translation>
+    </message>
+    <message>
+        <source>Send the request from a pod.</source>
+        <translation>Envía la petición desde un pod.</translation>
+    </message>
+    <message>
+        <source>The node has no rule</source>
+        <translation>El nodo no tiene regla</translation>
+    </message>
+    <message>
+        <source>[{rulesOf}] has no rule for the Service {service}.</source>
+        <translation>[{rulesOf}] no tiene regla para el Service {service}.</translation>
+    </message>
+    <message>
+        <source>The record alone does nothing. kube-proxy has not written the rule on this node.</source>
+        <translation>El registro por sí solo no hace nada. kube-proxy no ha escrito la regla en este nodo.</translation>
+    </message>
+    <message>
+        <source>The port is closed</source>
+        <translation>El puerto está cerrado</translation>
+    </message>
+    <message>
+        <source>Nothing listens on port {port} of [{rulesOf}].</source>
+        <translation>Nada escucha en el puerto {port} de [{rulesOf}].</translation>
+    </message>
+    <message>
+        <source>Call the nodePort of a Service. kubectl get service lists it.</source>
+        <translation>Llama al nodePort de un Service. kubectl get service lo muestra.</translation>
+    </message>
+    <message>
+        <source>A policy drops it</source>
+        <translation>Una política lo descarta</translation>
+    </message>
+    <message>
+        <source>The NetworkPolicy [{policy}] keeps {caller} from calling {receiver}.</source>
+        <translation>La NetworkPolicy [{policy}] impide que {caller} llame a {receiver}.</translation>
+    </message>
+    <message>
+        <source>The packet is dropped as it leaves the pod. Nobody tells the caller, which waits in vain.</source>
+        <translation>El paquete se descarta al salir del pod. Nadie avisa a quien llama, que espera en vano.</translation>
+    </message>
+    <message>
+        <source>No egress rule allows {other} on port {toPort}. Add one to {policy}.</source>
+        <translation>Ninguna regla de egress permite {other} en el puerto {toPort}. Añade una a {policy}.</translation>
+    </message>
+    <message>
+        <source>The NetworkPolicy [{policy}] keeps {caller} out of {receiver}.</source>
+        <translation>La NetworkPolicy [{policy}] no deja entrar a {caller} en {receiver}.</translation>
+    </message>
+    <message>
+        <source>{toNode} drops the packet in front of the pod. Nobody tells the caller, which waits in vain.</source>
+        <translation>{toNode} descarta el paquete delante del pod. Nadie avisa a quien llama, que espera en vano.</translation>
+    </message>
+    <message>
+        <source>No ingress rule allows {other} on port {toPort}. Add one to {policy}.</source>
+        <translation>Ninguna regla de ingress permite {other} en el puerto {toPort}. Añade una a {policy}.</translation>
+    </message>
+    <message>
+        <source>The packet is lost</source>
+        <translation>El paquete se pierde</translation>
+    </message>
+    <message>
+        <source>The packet is lost at [{lostOn}].</source>
+        <translation>El paquete se pierde en [{lostOn}].</translation>
+    </message>
+    <message>
+        <source>A rule does not test its pods. A pod stays listed until its node is marked NotReady.</source>
+        <translation>Una regla no comprueba sus pods. Un pod sigue en la lista hasta que su nodo se marca NotReady.</translation>
+    </message>
+    <message>
+        <source>Restore the power or the network of {lostOn}. Another try may get another pod.</source>
+        <translation>Restablece la corriente o la red de {lostOn}. Otro intento puede dar con otro pod.</translation>
+    </message>
+    <message>
+        <source>Nobody tells the caller, which waits in vain.</source>
+        <translation>Nadie avisa a quien llama, que espera en vano.</translation>
+    </message>
+    <message>
+        <source>Nobody has that address</source>
+        <translation>Nadie tiene esa dirección</translation>
+    </message>
+    <message>
+        <source>No pod has the address [{toAddress}].</source>
+        <translation>Ningún pod tiene la dirección [{toAddress}].</translation>
+    </message>
+    <message>
+        <source>The rules on {rulesOf} are frozen, and pods have come and gone since.</source>
+        <translation>Las reglas de {rulesOf} están congeladas, y desde entonces los pods han cambiado.</translation>
+    </message>
+    <message>
+        <source>A pod&apos;s address goes with the pod. Call a Service whose selector finds the pods.</source>
+        <translation>La dirección de un pod se va con él. Llama a un Service cuyo selector encuentre los pods.</translation>
+    </message>
+    <message>
+        <source>Nothing listens on that port</source>
+        <translation>Nada escucha en ese puerto</translation>
+    </message>
+    <message>
+        <source>Nothing in [{receiver}] listens on port {toPort}.</source>
+        <translation>Nada en [{receiver}] escucha en el puerto {toPort}.</translation>
+    </message>
+    <message>
+        <source>The packet has arrived, and the connection is refused.</source>
+        <translation>El paquete ha llegado, y la conexión se rechaza.</translation>
+    </message>
+    <message>
+        <source>The pod listens on {openPorts}. The Service&apos;s targetPort, or a direct call, has to name that.</source>
+        <translation>El pod escucha en {openPorts}. El targetPort del Service, o la llamada directa, debe indicarlo.</translation>
+    </message>
+    <message>
+        <source>Check the port, and the program&apos;s log. A readiness probe keeps such a pod out of a Service.</source>
+        <translation>Revisa el puerto y el log del programa. Una sonda de readiness deja un pod así fuera del Service.</translation>
+    </message>
+    <message>
+        <source>No answer in time</source>
+        <translation>Sin respuesta a tiempo</translation>
+    </message>
+    <message>
+        <source>[{name}] does not answer in time.</source>
+        <translation>[{name}] no responde a tiempo.</translation>
+    </message>
+    <message>
+        <source>The caller gives up.</source>
+        <translation>Quien llama desiste.</translation>
+    </message>
+    <message>
+        <source>Its program is slow, or has too much to do. Read its log, or give it more pods.</source>
+        <translation>Su programa es lento o tiene demasiado trabajo. Lee su log, o dale más pods.</translation>
+    </message>
+    <message>
+        <source>{caller} calls {name}</source>
+        <translation>{caller} llama a {name}</translation>
+    </message>
+    <message>
+        <source>[{caller}] needs {name} for its answer, and calls it.</source>
+        <translation>[{caller}] necesita a {name} para responder, y lo llama.</translation>
+    </message>
+    <message>
+        <source>This call takes the same steps: name, rule, packet and arrival.</source>
+        <translation>Esta llamada da los mismos pasos: nombre, regla, paquete y llegada.</translation>
+    </message>
+    <message>
+        <source>A request to {name}</source>
+        <translation>Una petición a {name}</translation>
+    </message>
+    <message>
+        <source>The answer takes the same way back.</source>
+        <translation>La respuesta vuelve por el mismo camino.</translation>
+    </message>
+    <message>
+        <source>Answered</source>
+        <translation>Respondida</translation>
+    </message>
+    <message>
+        <source>Visits failed for {span}, until the Service dropped the lost pods: {n} in all.</source>
+        <translation>Fallaron visitas durante {span}, hasta que el Service retiró los pods perdidos: {n} en total.</translation>
+    </message>
+    <message>
+        <source>Visits failed for {span}: {n} in all.</source>
+        <translation>Fallaron visitas durante {span}: {n} en total.</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>
@@ -17499,12 +17971,16 @@
         <translation>Así está construida la aplicación.</translation>
     </message>
     <message>
-        <source>Right-click a Service, or drag a pod to one.</source>
-        <translation>Haz clic derecho en un Service, o arrastra un pod hasta uno.</translation>
-    </message>
-    <message>
         <source>Click an object to edit it, or drag from its handle to connect it.</source>
         <translation>Haz clic en un objeto para editarlo, o arrastra desde su tirador para conectarlo.</translation>
+    </message>
+    <message>
+        <source>Send one to the open record, or drag a pod onto a Service.</source>
+        <translation>Envía una al registro abierto, o arrastra un pod a un Service.</translation>
+    </message>
+    <message>
+        <source>Send a request</source>
+        <translation>Enviar una petición</translation>
     </message>
 </context>
 <context>
@@ -17552,6 +18028,241 @@
     <message>
         <source>restore</source>
         <translation>restauración</translation>
+    </message>
+</context>
+<context>
+    <name>Traffic</name>
+    <message>
+        <source>Visitor</source>
+        <translation>Visitante</translation>
+    </message>
+    <message>
+        <source>You</source>
+        <translation>Tú</translation>
+    </message>
+    <message>
+        <source>kube-proxy&apos;s rules</source>
+        <translation>reglas de kube-proxy</translation>
+    </message>
+    <message>
+        <source>the node</source>
+        <translation>el nodo</translation>
+    </message>
+    <message>
+        <source>on no node</source>
+        <translation>en ningún nodo</translation>
+    </message>
+    <message>
+        <source>Virtual network</source>
+        <translation>Red virtual</translation>
+    </message>
+    <message>
+        <source>{n} down</source>
+        <translation>{n} con fallo</translation>
+    </message>
+    <message>
+        <source>frozen rules</source>
+        <translation>reglas congeladas</translation>
+    </message>
+    <message>
+        <source>no rules</source>
+        <translation>sin reglas</translation>
+    </message>
+    <message>
+        <source>only a name in DNS</source>
+        <translation>solo un nombre en DNS</translation>
+    </message>
+    <message>
+        <source>no selector</source>
+        <translation>sin selector</translation>
+    </message>
+    <message>
+        <source>selects {labels}</source>
+        <translation>selecciona {labels}</translation>
+    </message>
+    <message>
+        <source>policy</source>
+        <translation>política</translation>
+    </message>
+    <message>
+        <source>{address} (not Ready)</source>
+        <translation>{address} (no Ready)</translation>
+    </message>
+    <message>
+        <source>from</source>
+        <translation>de</translation>
+    </message>
+    <message>
+        <source>to</source>
+        <translation>a</translation>
+    </message>
+    <message>
+        <source>The answer to “Where is {name}?”</source>
+        <translation>La respuesta a «¿Dónde está {name}?»</translation>
+    </message>
+    <message>
+        <source>has no address</source>
+        <translation>no tiene dirección</translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation>sin respuesta</translation>
+    </message>
+    <message>
+        <source>is</source>
+        <translation>es</translation>
+    </message>
+    <message>
+        <source>request</source>
+        <translation>petición</translation>
+    </message>
+    <message>
+        <source>The rules of Ingresses and routes</source>
+        <translation>Las reglas de Ingress y rutas</translation>
+    </message>
+    <message>
+        <source>no rule matches</source>
+        <translation>ninguna regla coincide</translation>
+    </message>
+    <message>
+        <source>rule</source>
+        <translation>regla</translation>
+    </message>
+    <message>
+        <source>is no Service, and stays as it is</source>
+        <translation>no es un Service y se queda igual</translation>
+    </message>
+    <message>
+        <source>has no endpoint</source>
+        <translation>no tiene endpoints</translation>
+    </message>
+    <message>
+        <source>has no endpoint on this node</source>
+        <translation>no tiene endpoints en este nodo</translation>
+    </message>
+    <message>
+        <source>has no rule for this port</source>
+        <translation>no tiene regla para este puerto</translation>
+    </message>
+    <message>
+        <source>has no rule here</source>
+        <translation>no tiene regla aquí</translation>
+    </message>
+    <message>
+        <source>becomes the only one</source>
+        <translation>pasa a ser la única</translation>
+    </message>
+    <message>
+        <source>becomes one of {n}, by the caller</source>
+        <translation>pasa a ser una de {n}, según el origen</translation>
+    </message>
+    <message>
+        <source>becomes one of {n}, by chance</source>
+        <translation>pasa a ser una de {n}, al azar</translation>
+    </message>
+    <message>
+        <source>The rules on {node}</source>
+        <translation>Las reglas en {node}</translation>
+    </message>
+    <message>
+        <source>The rule for {service}, on {node}</source>
+        <translation>La regla de {service}, en {node}</translation>
+    </message>
+    <message>
+        <source>The endpoints of {service}</source>
+        <translation>Los endpoints de {service}</translation>
+    </message>
+    <message>
+        <source>on port {port}</source>
+        <translation>en el puerto {port}</translation>
+    </message>
+    <message>
+        <source>this is</source>
+        <translation>esto es</translation>
+    </message>
+    <message>
+        <source>{name} has</source>
+        <translation>{name} tiene</translation>
+    </message>
+    <message>
+        <source>this goes</source>
+        <translation>esto va</translation>
+    </message>
+    <message>
+        <source>NetworkPolicy {name}, around all pods</source>
+        <translation>NetworkPolicy {name}, para todos los pods</translation>
+    </message>
+    <message>
+        <source>NetworkPolicy {name}, around {labels}</source>
+        <translation>NetworkPolicy {name}, para {labels}</translation>
+    </message>
+    <message>
+        <source>lets out to</source>
+        <translation>deja salir a</translation>
+    </message>
+    <message>
+        <source>lets in</source>
+        <translation>deja entrar a</translation>
+    </message>
+    <message>
+        <source>a visitor</source>
+        <translation>un visitante</translation>
+    </message>
+    <message>
+        <source>The answer</source>
+        <translation>La respuesta</translation>
+    </message>
+    <message>
+        <source>The packet</source>
+        <translation>El paquete</translation>
+    </message>
+    <message>
+        <source>{name} listens on</source>
+        <translation>{name} escucha en</translation>
+    </message>
+    <message>
+        <source>was {address}</source>
+        <translation>era {address}</translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <translation>Balanceador</translation>
+    </message>
+    <message>
+        <source>picked</source>
+        <translation>elegido</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s records</source>
+        <translation>registros de etcd</translation>
+    </message>
+    <message>
+        <source>{n} more</source>
+        <translation>{n} más</translation>
+    </message>
+    <message>
+        <source>{address} is still listed, until {node} is NotReady</source>
+        <translation>{address} sigue en la lista hasta que {node} esté NotReady</translation>
+    </message>
+    <message>
+        <source>Visitors</source>
+        <translation>Visitantes</translation>
+    </message>
+    <message>
+        <source>{n} a second</source>
+        <translation>{n} por segundo</translation>
+    </message>
+    <message>
+        <source>to its pods&apos; nodes</source>
+        <translation>a nodos con pods</translation>
+    </message>
+    <message>
+        <source>to any live node</source>
+        <translation>a un nodo activo</translation>
+    </message>
+    <message>
+        <source>{rate} lost</source>
+        <translation>pierde {rate}</translation>
     </message>
 </context>
 <context>
@@ -20511,6 +21222,14 @@
     <message>
         <source>Your YAML for %1 is not applied yet. Edit YAML shows it.</source>
         <translation>Tu YAML de %1 aún no está aplicado. Editar YAML lo muestra.</translation>
+    </message>
+    <message>
+        <source>There is no Service yet.</source>
+        <translation>Aún no hay ningún Service.</translation>
+    </message>
+    <message>
+        <source>Send a request</source>
+        <translation>Enviar una petición</translation>
     </message>
 </context>
 <context>
@@ -25304,73 +26023,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Check: %1 to fix</source>
         <translation>Comprobación: %1 por arreglar</translation>
-    </message>
-</context>
-<context>
-    <name>maqueta::views::RequestPanel</name>
-    <message>
-        <source>%1 in all</source>
-        <translation>%1 en total</translation>
-    </message>
-    <message>
-        <source>%1 so far</source>
-        <translation>%1 hasta ahora</translation>
-    </message>
-    <message>
-        <source>Visitor</source>
-        <translation>Visitante</translation>
-    </message>
-    <message>
-        <source>Where is %1?</source>
-        <translation>¿Dónde está %1?</translation>
-    </message>
-    <message>
-        <source>Which pod gets it?</source>
-        <translation>¿Qué pod la recibe?</translation>
-    </message>
-    <message>
-        <source>Is that allowed?</source>
-        <translation>¿Está permitido?</translation>
-    </message>
-    <message>
-        <source>What comes back?</source>
-        <translation>¿Qué vuelve?</translation>
-    </message>
-    <message>
-        <source>DNS knows</source>
-        <translation>Lo sabe el DNS</translation>
-    </message>
-    <message>
-        <source>The rules of the node say</source>
-        <translation>Lo dicen las reglas del nodo</translation>
-    </message>
-    <message>
-        <source>Network policies decide</source>
-        <translation>Deciden las políticas de red</translation>
-    </message>
-    <message>
-        <source>The answer, and its time</source>
-        <translation>La respuesta, y su tiempo</translation>
-    </message>
-    <message>
-        <source>No answer yet, gives up in %1 s</source>
-        <translation>Aún sin respuesta, desiste en %1 s</translation>
-    </message>
-    <message>
-        <source>One request</source>
-        <translation>Una petición</translation>
-    </message>
-    <message>
-        <source>Close; the request goes on</source>
-        <translation>Cerrar; la petición sigue</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Cerrar</translation>
-    </message>
-    <message>
-        <source>The name is enough</source>
-        <translation>Basta el nombre</translation>
     </message>
 </context>
 <context>

@@ -81,7 +81,7 @@ struct Yard {
 
 // Returns whether all parts of a card lie inside it, and none on another.
 bool isTidy(const WorkerCard& card) {
-    std::vector<Box> parts{card.head, card.proxy, card.load, card.why, card.more, card.taintBox};
+    std::vector<Box> parts{card.head, card.load, card.why, card.more, card.taintBox};
     for (const auto& note : card.notes) parts.push_back(note.box);
     for (const PodSlot& slot : card.pods) {
         const double r = slot.radius;
@@ -203,7 +203,7 @@ private Q_SLOTS:
                     yard.add(Yard::podOf(name), chance.bounded(workers));
             }
             const Box room = seed % 2 == 0 ? Box{0, 0, 2300, 300} : Box{0, 0, 1700, 600};
-            yard.place(room.w, room.h, 24, Fold::Least, {.proxyRow = seed % 3 == 0});
+            yard.place(room.w, room.h, 24, Fold::Least, {.kubelet = seed % 3 == 0});
             QVERIFY(yard.grid.height(yard.workers.size()) <= room.h + 0.01);
             QVERIFY(yard.grid.width(yard.grid.columns) <= room.w);
             for (const WorkerCard& card : yard.layout.workers) {
@@ -229,7 +229,7 @@ private Q_SLOTS:
                 yard.add(Yard::troubled("api", PodLook::Starting, "ErrImagePull"), 0, pods / 4);
                 for (int i = 0; i < pods / 3; ++i)
                     yard.add(Yard::podOf("a-long-name-" + std::to_string(i)), 0);
-                yard.place(1500, 220, 19, fold, {.proxyRow = pods % 2 == 0});
+                yard.place(1500, 220, 19, fold, {.kubelet = pods % 2 == 0});
                 const WorkerCard& card = yard.layout.workers[0];
                 std::size_t shown = card.podsUnseen;
                 for (const PodSlot& slot : card.pods) shown += slot.standsFor;

@@ -135,7 +135,7 @@ private Q_SLOTS:
             const cluster::RequestLeg& leg = picture.request.front();
             if (leg.toNode != victim) continue;
             QVERIFY(!leg[Question::Back].given(picture.now));
-            QCOMPARE(leg.givesUp - leg.began, sim::seconds(5));
+            QCOMPARE(leg.lostOn, victim);
             story.run(sim::seconds(5));
             const auto later = story.picture();
             QCOMPARE(says(later.request.front(), Question::Back),

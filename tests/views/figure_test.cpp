@@ -555,7 +555,7 @@ private Q_SLOTS:
         QCOMPARE(places(), before);
     }
 
-    void theTrafficFigureLeadsFromTheVisitorsThroughTheLoadBalancer() {
+    void theTrafficFigureOpensEveryService() {
         tests::Stage stage(cluster::makeTopology(1, 2, 0));
         stage.story().boot();
         stage.act(cluster::ApplyObjects{
@@ -567,15 +567,10 @@ private Q_SLOTS:
         stage.run(sim::seconds(30));
         views::Frame frame = stage.here();
         frame.application = application::GraphMaker().make(stage.story().world().storeRoot(), {});
-        const diagram::Layout layout = views::frameLayout(views::figureFrame(
-            frame, {.subject = cluster::Subject::Traffic, .figure = views::FigureOptions()}));
-        QStringList calls;
-        for (const diagram::CallEdge& call : layout.signs()->callEdges)
-            calls << QString::fromStdString(layout.signs()->signs[call.from].name + '>' +
-                                            layout.signs()->signs[call.to].name);
-        QCOMPARE(calls, QStringList({"web-out>recommendationservice", ">web-out"}));
         const DrawnFigure figure(frame, cluster::Subject::Traffic);
-        QVERIFY(figure.texts.contains("Visitors") && !figure.says("1 of 1"));
+        QCOMPARE(frame.picture->services.size(), std::size_t{3});
+        for (const cluster::ServicePicture& service : frame.picture->services)
+            QVERIFY(figure.says(service.address.c_str()));
     }
 };
 

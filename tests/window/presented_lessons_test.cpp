@@ -16,7 +16,6 @@ class PresentedLessonsTest : public tests::WordChecks {
     // The window's own session rests. This player goes through a lesson without waiting for it.
     void check(const app::Moment& moment) {
         app::MainWindow& window = stage_.window();
-        window.findChild<views::RequestPanel*>()->setPicture(*moment.frame.picture);
         window.findChild<views::QuestionBar*>()->setAnswers(moment.lesson.answers);
         window.findChild<views::LessonOffers*>()->setState(moment.lesson);
         window.captionStrip()->notify({}, false);
@@ -29,9 +28,6 @@ class PresentedLessonsTest : public tests::WordChecks {
         checkPanels();
         // The first lessons have up to three workers, and some show a single card.
         checkCanvas(moment.frame.picture->machines.size() <= 6 ? 3 : 25);
-        for (const auto* step : window.findChildren<views::QuestionStep*>())
-            if (step->isVisible() && step->width() < step->sizeHint().width())
-                complain("the answer is cut: " + step->accessibleDescription());
         checkOneThingMoves(moment.frame);
         for (const views::Part& part : stage_.canvas()->parts())
             if (part.kind == views::Part::Kind::Pod &&

@@ -117,20 +117,15 @@ private Q_SLOTS:
         stage_.key(Qt::Key_1);
     }
 
-    void aFollowedRequestTakesItsRoomFromThePanel() {
+    void aRequestGivesTheViewBack() {
         cluster::SendRequest request;
         request.to = "service/default/web";
         stage_.session().act(request);
-        auto* panel = stage_.window().findChild<views::RequestPanel*>();
-        QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible(), waitMs);
-        togglePage(Page::Events);
-        stage_.settle();
-        QVERIFY(stage_.canvas()->height() >= 400);
-        QVERIFY(!stage_.window().timeline()->isVisible());
-        togglePage(Page::Events);
+        QTRY_COMPARE_WITH_TIMEOUT(stage_.canvas()->subject(), cluster::Subject::Traffic, waitMs);
+
         stage_.session().change(&app::MomentMaker::closeRequest);
-        QTRY_VERIFY_WITH_TIMEOUT(!panel->isVisible(), waitMs);
-        stage_.key(Qt::Key_1);
+        QTRY_COMPARE_WITH_TIMEOUT(stage_.canvas()->subject(), cluster::Subject::ControlPlane,
+                                  waitMs);
     }
 
     void sixWorkersStayNamed() {

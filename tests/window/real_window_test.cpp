@@ -243,30 +243,21 @@ private Q_SLOTS:
         }
     }
 
-    void aFollowedRequestGoesWithItsPanel() {
-        auto* panel = window_->findChild<views::RequestPanel*>();
+    void escapeClosesAFollowedRequest() {
         const auto drawn = [&] {
             return !window_->canvas()->currentFrame().picture->request.empty();
         };
-        for (const bool byKey : {false, true}) {
-            window_->session().act(
-                cluster::SendRequest{.pod = {}, .workload = "web", .to = "http://api"});
-            QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible() && drawn(), waitMs);
-            settle();
-            if (byKey)
-                xdotool({"key", "Escape"});
-            else
-                for (const QToolButton* button : panel->findChildren<QToolButton*>())
-                    if (button->accessibleName() == "Close") {
-                        click(button->mapToGlobal(button->rect().center()));
-                        break;
-                    }
-            QTRY_VERIFY_WITH_TIMEOUT(!panel->isVisible() && !drawn(), waitMs);
-            const sim::Time later = picture().now + sim::seconds(20);
-            window_->session().seek(later);
-            QTRY_VERIFY_WITH_TIMEOUT(picture().now >= later, waitMs);
-            QVERIFY(picture().request.empty());
-        }
+        window_->session().act(
+            cluster::SendRequest{.pod = {}, .workload = "web", .to = "http://api"});
+        QTRY_VERIFY_WITH_TIMEOUT(drawn(), waitMs);
+        settle();
+
+        xdotool({"key", "Escape"});
+        QTRY_VERIFY_WITH_TIMEOUT(!drawn(), waitMs);
+        const sim::Time later = picture().now + sim::seconds(20);
+        window_->session().seek(later);
+        QTRY_VERIFY_WITH_TIMEOUT(picture().now >= later, waitMs);
+        QVERIFY(picture().request.empty());
     }
 
     void deadKeysTypeInTheTerminal() {

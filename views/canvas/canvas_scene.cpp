@@ -6,6 +6,7 @@
 #include "views/canvas/items/gauge_item.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/sync/scene_sync.h"
+#include "views/canvas/traffic_focus.h"
 #include "views/canvas/words.h"
 #include "views/style/trace_words.h"
 
@@ -36,31 +37,42 @@ void CanvasScene::setFrame(const Frame& frame) {
     const bool ofPlane = frame.options().subject == cluster::Subject::ControlPlane;
     diagram::StoryParts told = diagram::partsOf(ofPlane ? frame.story.get() : nullptr);
     told.reports = ofPlane && frame.step && frame.step->reports();
-    const bool arranged = std::exchange(told_, told) != told || frame.layout != frame_.layout ||
-                          frame.whatIf != frame_.whatIf || frame.machines != frame_.machines ||
-                          frame.teaches != frame_.teaches ||
-                          ((board() || layout_.signs()) && frame.application != frame_.application);
+    const bool arranged =
+        std::exchange(told_, told) != told || frame.layout != frame_.layout ||
+        frame.whatIf != frame_.whatIf || frame.machines != frame_.machines ||
+        frame.teaches != frame_.teaches ||
+        ((board() || !layout_.shapes.shapes.empty()) && frame.application != frame_.application);
     frame_ = frame;
+    taught_ = frame.focus;
     if (empty()) return;
+
     spotlight_ = ofPlane && frame.step ? spotlightOf(*frame.step, picture()) : Spotlight{};
     if (ofPlane && frame.teaches)
         spotlight_ = spotlightOf(frame.focus, std::move(spotlight_), frame.asks);
     if (!spotlight_.lit.isEmpty()) frame_.focus = spotlight_.lit;
-    if (arranged || frame_.picture != before) {
-        follow(arranged ? nullptr : before.get());
-        followRequest();
-    }
+
+    if (takeTrafficFocus() || arranged)
+        follow(nullptr);
+    else if (frame_.picture != before)
+        follow(before.get());
+    lightRequest();
     followSelection();
     takePose();
 }
 
-void CanvasScene::followRequest() {
-    requestPath_.reset();
-    if (!layout_.as<diagram::TrafficLayout>()) return;
-    const auto leg = diagram::legNow(picture());
-    if (!leg) return;
-    followed_ = *leg;
-    requestPath_ = diagram::pathOf(picture(), layout_, picture().request[*leg]);
+bool CanvasScene::takeTrafficFocus() {
+    if (frame_.options().subject != cluster::Subject::Traffic) return false;
+    const diagram::TrafficFocus focus = trafficFocusOf(frame_, taught_, marks_.selected);
+    return std::exchange(trafficFocus_, focus) != focus;
+}
+
+void CanvasScene::lightRequest() {
+    const auto* traffic = layout_.as<diagram::TrafficLayout>();
+    if (!traffic) return;
+
+    spotlight_ = spotlightOf(*traffic, picture());
+    frame_.focus =
+        spotlight_.lit.isEmpty() || frame_.asks ? taught_ + spotlight_.lit : spotlight_.lit;
 }
 
 void CanvasScene::follow(const cluster::Picture* before) {
@@ -88,11 +100,12 @@ void CanvasScene::takePose() {
     static const diagram::MovieMap still;
     static const std::vector<cluster::Beat> noBeats;
     static const std::vector<cluster::Transit> noTransits;
+    const bool showsMessages = frame_.messages && !layout_.as<diagram::TrafficLayout>();
     pose_ = diagram::poseAt(
         {.picture = picture(),
          .layout = layout_,
          .beats = frame_.beats ? *frame_.beats : noBeats,
-         .transits = frame_.transits && frame_.messages ? *frame_.transits : noTransits,
+         .transits = frame_.transits && showsMessages ? *frame_.transits : noTransits,
          .film = frame_.film ? *frame_.film : still,
          .movie = frame_.movieMs,
          .straight = frame_.speed > 4,
@@ -116,6 +129,7 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
     diagram::LayoutOptions options = frame_.options();
     options.whatIf = frame_.whatIf;
     options.told = told_;
+    options.traffic = trafficFocus_;
     options.wider *= wider();
     if (!room_.empty()) options.room = room();
     if (!options.local) options.local = modelText;
@@ -152,6 +166,7 @@ void CanvasScene::relayout() {
         if (const QString zone = toQString(m.spec.zone); !zone.isEmpty() && !zones_.contains(zone))
             zones_ << zone;
     setSceneRect(toQt(layout_.bounds).adjusted(-400, -300, 400, 300));
+    lightRequest();
     bringIntoLine();
 }
 
@@ -165,7 +180,8 @@ void CanvasScene::bringIntoLine() {
     syncItems();
     const auto gone = [&](const Part& part) {
         // A pod may have given way to a number, or to a tile.
-        if ((board() || layout_.fleet) && part.kind == Part::Kind::Pod &&
+        if ((board() || layout_.fleet || layout_.as<diagram::TrafficLayout>()) &&
+            part.kind == Part::Kind::Pod &&
             picture().pod(part.object.ns.toStdString(), part.object.name.toStdString()))
             return false;
         // A workload has no plate there, and lights the tiles of its pods.
@@ -210,7 +226,6 @@ void CanvasScene::drag(const DragItem& item) {
     }
     if (moves) {
         relayout();
-        followRequest();
         takePose(); // it follows the places
     }
     update();
@@ -229,7 +244,6 @@ void CanvasScene::setLook(const Look& look) {
         boardZoom_.follow();
     } else if (larger && !empty()) { // Cards and badges make room for their words.
         placePods();
-        followRequest();
         takePose(); // Pods on their way have other places to go to.
         syncItems();
     }
@@ -298,6 +312,10 @@ void CanvasScene::layOutBoard() {
 }
 
 void CanvasScene::followSelection() {
+    if (!empty() && takeTrafficFocus()) {
+        relayout();
+        takePose();
+    }
     if (!empty() && board() && marks_.selected != followedSelection_) relayout();
     // A selected tile shows its faults.
     if (layout_.fleet && std::exchange(followedSelection_, marks_.selected) != marks_.selected &&
@@ -341,7 +359,6 @@ CanvasScene::Fit CanvasScene::fitInto(QSizeF room, double largest) {
     const diagram::Room wanted{room.width(), room.height(), largest, look_.lettering()};
     if (std::exchange(room_, wanted) != wanted) {
         relayout();
-        followRequest();
         takePose();
     }
     Look look = look_;

@@ -6,7 +6,6 @@
 #include "diagram/layout/layout.h"
 #include "diagram/motion/gauge.h"
 #include "diagram/motion/pose.h"
-#include "diagram/motion/request_path.h"
 #include "views/canvas/arrange.h"
 #include "views/canvas/board_zoom.h"
 #include "views/canvas/drag/drop.h"
@@ -84,18 +83,10 @@ public:
     // Words are others now: badges get the room that they need.
     void fitWords();
     const diagram::Pose& pose() const { return pose_; }
-    // It is empty unless a step is told in the view of the control plane. Frame::focus has its
+    // It is empty unless a step is told in the Control plane or Traffic view. Frame::focus has its
     // parts.
     const Spotlight& spotlight() const { return spotlight_; }
     const std::optional<diagram::Gauge>& gauge() const { return gauge_; }
-    // The leg of a followed request that the board tells of, and its way; nullptr when there is
-    // none, or when traffic is not the subject.
-    const cluster::RequestLeg* followed() const {
-        return requestPath_ ? &picture().request[followed_] : nullptr;
-    }
-    const diagram::RequestPath* requestPath() const {
-        return requestPath_ ? &*requestPath_ : nullptr;
-    }
 
     void setLook(const Look& look);
     const Look& look() const { return look_; }
@@ -159,7 +150,8 @@ private:
     void placePods(); // and the bars of cards, for words as large as they are drawn
     void bringIntoLine();
     void takePose();
-    void followRequest();
+    bool takeTrafficFocus(); // Returns whether it has changed.
+    void lightRequest();
     // Of the machine that this item would be; none when it is no machine of this cluster.
     std::optional<cluster::Role> arriving(const DragItem& item) const;
     void makeRoomFor(cluster::Role role);
@@ -171,8 +163,8 @@ private:
     diagram::StoryParts told_;
     Spotlight spotlight_;
     std::optional<diagram::Gauge> gauge_; // of the picture
-    std::optional<diagram::RequestPath> requestPath_;
-    std::size_t followed_ = 0; // index into Picture::request
+    QVector<Part> taught_;                // Frame::focus, before the spotlight has replaced it.
+    diagram::TrafficFocus trafficFocus_;
     Look look_;
     Marks marks_;
     QRectF newcomer_;

@@ -62,10 +62,9 @@ struct Frame {
     bool settled = false;       // time stands still: what fades in or flashes is seen as it will be
     bool messages = true;       // Without them, only the arrow of the step is drawn.
     bool teaches = false;       // `focus` is what a lesson speaks of.
-    bool asks = false;        // a lesson asks a question: the picture does not give the answer away
-    bool requestSteps = true; // The steps of a followed request stand below the canvas.
-    bool switches = true;     // An exercise may forbid switching machines off.
-    bool machines = true;     // It may also forbid adding machines, and snapshots.
+    bool asks = false;    // a lesson asks a question: the picture does not give the answer away
+    bool switches = true; // An exercise may forbid switching machines off.
+    bool machines = true; // It may also forbid adding machines, and snapshots.
 
     const diagram::LayoutOptions& options() const {
         static const diagram::LayoutOptions none;

@@ -26,6 +26,7 @@ Part SceneItems::partAt(QPointF at) const {
     if (best->part().kind == Part::Kind::Machine)
         for (const diagram::WorkerCard& card : scene_.layout().workers) {
             if (card.look != diagram::WorkerLook::Cards ||
+                scene_.layout().as<diagram::TrafficLayout>() ||
                 scene_.picture().machines[card.machine].spec.name !=
                     best->part().machine.toStdString())
                 continue;
@@ -160,7 +161,7 @@ const PartItem* SceneItems::itemOf(const Part& part) const {
     const PartItem* best = nullptr;
     for (const PartItem* item : byKey) {
         if (!(item->part() == part)) continue;
-        if (!scene_.board()) return item;
+        if (!scene_.board() && item->walkable()) return item;
         if (!best || rank(item) < rank(best)) best = item;
     }
     return best;

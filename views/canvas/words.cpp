@@ -321,16 +321,17 @@ QString labelText(const char* label) {
 }
 
 Caption captionText(const story::Step& step) {
-    const story::Said said = story::saidOf(step.says, modelText);
-    return {.bold = toQString(said.text()),
-            .rest = sentenceText(step.why),
-            .actorAt = toQString(said.before).size(),
-            .actorLength = toQString(said.actor).size()};
+    Caption caption = captionText(story::Conclusion{.says = step.says, .why = step.why});
+    caption.outcome.reset();
+    return caption;
 }
 
 Caption captionText(const story::Conclusion& conclusion) {
-    return {.bold = sentenceText(conclusion.says),
+    const story::Said said = story::saidOf(conclusion.says, modelText);
+    return {.bold = toQString(said.text()),
             .rest = sentenceText(conclusion.why),
+            .actorAt = said.actor.empty() ? 0 : toQString(said.before).size(),
+            .actorLength = toQString(said.actor).size(),
             .outcome = conclusion.outcome};
 }
 

@@ -202,6 +202,7 @@ QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFo
         diagram::layoutOf(*frame.picture, screenLayout(frame, options), frame.application);
     std::size_t plates = 0;
     for (const diagram::MoreNote& more : layout.more) plates += more.count;
+    plates += layout.shapes.recordsLeftOut;
     if (plates > 0)
         lines << ExportText::tr("Workloads and Services that have no room: %1").arg(plates);
     return lines.join('\n');

@@ -50,6 +50,8 @@ MarkStyle markStyle(BeatKind kind) {
     case BeatKind::JobEnded:
     case BeatKind::VisitsAnswered:
     case BeatKind::RequestStep:
+    case BeatKind::RequestHop:
+    case BeatKind::EndpointsDropped:
     case BeatKind::RolloutComplete: return {Lane::ControlPlane, Sign::Dot, Tone::Running};
     case BeatKind::VisitsFail:
     case BeatKind::RolloutFailed: return {Lane::ControlPlane, Sign::Dot, Tone::Failed};

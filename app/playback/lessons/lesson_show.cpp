@@ -1,5 +1,6 @@
 #include "app/playback/lessons/lesson_show.h"
 
+#include "story/request_plots.h"
 #include "views/lessons/lesson_words.h"
 #include "views/style/texts.h"
 
@@ -157,7 +158,7 @@ void LessonShow::select(cluster::Picture& picture, const Told* told) const {
     if (bookmark_
             ? !picture.request.empty() && picture.request.front().began <
                                               bookmark_->film.film().simulatedAt(bookmark_->movie)
-            : !lesson_.exercise && (!told || told->beat.kind != cluster::BeatKind::RequestStep))
+            : !lesson_.exercise && (!told || !story::isOfRequest(told->beat)))
         picture.request.clear();
     for (const lessons::PerformedBeat& beat : performance_.beats)
         for (const std::string& eye : beat.eye)
@@ -167,8 +168,6 @@ void LessonShow::select(cluster::Picture& picture, const Told* told) const {
 
 void LessonShow::drawOver(views::Frame& frame, const Told* told) const {
     if (isLeft() || lesson_.exercise) return;
-    // They speak of Services and policies, and may tell an answer.
-    frame.requestSteps = lesson_.subject == cluster::Subject::Traffic && !asking_;
     if (beatsTold(told) == 0) return;
     for (const std::string& eye : performance_.beats[beatsTold(told) - 1].eye)
         if (const QString label = QString::fromStdString(eye).section(" = ", 1); !label.isEmpty())

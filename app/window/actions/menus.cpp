@@ -61,7 +61,8 @@ std::vector<Action> MenuTable::rows() {
         menu("theme", tr("Theme"), "systemTheme lightTheme darkTheme"),
         menu("language", tr("Language"), "english spanish"),
         menu("cluster", tr("&Cluster"),
-             "addWorker add deploy - break repair - takeSnapshot snapshots - whatIf whoTalks "
+             "addWorker add deploy - break repair - takeSnapshot snapshots - whatIf sendRequest "
+             "whoTalks "
              "connect - selected settings"),
         menu("background", {},
              "addWorker add deploy - break repair - takeSnapshot snapshots - whoTalks"),

@@ -1,5 +1,6 @@
 #include "app/window/containers/container_shell_page.h"
 
+#include "app/playback/player.h"
 #include "app/window/course/browser/path_sorter.h"
 #include "views/chrome/widgets.h"
 
@@ -106,7 +107,10 @@ void ContainerShellPage::type(const QByteArray& keys) {
     } else if (keys == "\x1a") { // Ctrl+Z. The model lets no process stand still.
         session_.undo();
     } else if (bar_->isHidden()) {
-        if (keys.contains('\r')) copied_->hide();
+        if (keys.contains('\r')) {
+            copied_->hide();
+            session_.change(&MomentMaker::closeRequest);
+        }
         service_.typeInShell(request_.id, keys);
     } else if (keys == "\r") {
         Q_EMIT anotherWanted();

@@ -2,10 +2,12 @@
 
 #include "app/window/actions/object_acts.h"
 #include "app/window/editing/subject_caption.h"
+#include "app/window/editing/traffic_offer.h"
 #include "app/window/files/document_files.h"
 #include "app/window/frame/selection.h"
 #include "app/window/frame/view_commands.h"
 #include "app/window/panels/dock_pages.h"
+#include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/controls/board_controls.h"
 #include "views/canvas/fleet/fleet_tool.h"
@@ -109,18 +111,42 @@ void EditorConnections::connectBoard() {
     });
     connect(workspace_.caption, &views::CaptionStrip::problemWanted, canvas,
             &CanvasView::showProblem);
-    connect(workspace_.caption, &views::CaptionStrip::offerTaken, this, [this] {
-        const QPoint at = workspace_.caption->mapToGlobal(QPoint());
-        workspace_.canvas->setFocus();
-        if (hasWorkloads(workspace_.canvas->currentFrame())) return objects_.askExpose({}, at);
-        objects_.create("Service");
-    });
+    connect(workspace_.caption, &views::CaptionStrip::offerTaken, this,
+            &EditorConnections::takeOffer);
+}
+
+void EditorConnections::takeOffer() {
+    const views::Frame frame = workspace_.canvas->currentFrame();
+    workspace_.canvas->setFocus();
+    if (frame.picture->services.empty()) {
+        if (hasWorkloads(frame))
+            return objects_.askExpose({}, workspace_.caption->mapToGlobal(QPoint()));
+        return objects_.create("Service");
+    }
+
+    if (const application::Wire fix = fixOfBlockedRequest(frame))
+        session().edit(fix.act);
+    else
+        sendRequest();
+}
+
+void EditorConnections::sendRequest() {
+    const views::Frame frame = workspace_.canvas->currentFrame();
+    if (!frame.picture || frame.picture->services.empty())
+        return refuse(tr("There is no Service yet."));
+
+    const auto* traffic = static_cast<const views::CanvasScene*>(workspace_.canvas->scene())
+                              ->layout()
+                              .as<diagram::TrafficLayout>();
+    session().act(firstRequestTo(traffic ? traffic->open : views::idOf(selected().object), frame));
+    session().play();
 }
 
 std::vector<Action> EditorConnections::actions() {
     using enum diagram::Note::Kind;
     constexpr auto ctrlShift = Qt::CTRL | Qt::SHIFT;
     return {
+        {"sendRequest", tr("Send a request"), {}, [this] { sendRequest(); }},
         {"editObject", tr("Edit in a form…"), {Qt::CTRL | Qt::Key_J}, [this] { edit(selected()); }},
         {"editYaml", tr("Edit YAML…"), {ctrlShift | Qt::Key_Y}, [this] { editYaml(selected()); }},
         {"editLabels", tr("Edit labels…"), {}, [this] { edit(selected(), "/metadata/labels"); }},

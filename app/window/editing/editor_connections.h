@@ -42,6 +42,8 @@ private:
     void editYaml(const Part& part);
     void editTaints(const Part& part);
     bool bringUp(const Part& part);
+    void takeOffer();
+    void sendRequest();
     void openPanel();
     void addNote(diagram::Note::Kind kind);
     void showAnswer(const views::EditAnswer& answer);

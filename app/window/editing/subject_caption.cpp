@@ -1,5 +1,6 @@
 #include "app/window/editing/subject_caption.h"
 
+#include "app/window/editing/traffic_offer.h"
 #include "application/graph.h"
 #include "views/canvas/object_ids.h"
 #include "views/style/trace_words.h"
@@ -35,15 +36,24 @@ views::Caption problemCaption(const std::vector<application::Problem>& problems,
 }
 
 void tellOfTraffic(Display& display) {
-    if (display.frame.picture->services.empty()) {
+    const views::Frame& frame = display.frame;
+    if (frame.step) return;
+
+    if (frame.picture->services.empty()) {
+        if (!frame.picture->request.empty()) return;
         display.tell({SubjectText::tr("There is no Service yet."),
                       SubjectText::tr("A Service gives pods one address.")});
         display.offer = hasWorkloads(display.frame) ? SubjectText::tr("Expose a workload…")
                                                     : SubjectText::tr("Create a Service");
-    } else if (display.frame.caption.welcomes) {
-        display.tell({SubjectText::tr("How does a request find its way?"),
-                      SubjectText::tr("Right-click a Service, or drag a pod to one.")});
+        return;
     }
+
+    if (frame.caption.welcomes)
+        display.tell(
+            {SubjectText::tr("How does a request find its way?"),
+             SubjectText::tr("Send one to the open record, or drag a pod onto a Service.")});
+    const application::Wire fix = fixOfBlockedRequest(frame);
+    display.offer = fix ? views::sentenceText(fix.says) : SubjectText::tr("Send a request");
 }
 
 } // namespace

@@ -9,7 +9,6 @@
 #include "views/canvas/canvas_view.h"
 #include "views/inspector/inspector.h"
 #include "views/lessons/question_bar.h"
-#include "views/request/request_panel.h"
 #include "views/style/system_keys.h"
 #include "views/timeline/timeline_bar.h"
 

@@ -6,7 +6,6 @@
 #include "app/window/preferences/preferences.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/controls/picture_buttons.h"
-#include "views/request/request_panel.h"
 #include "views/style/as_is.h"
 #include "views/style/system_keys.h"
 #include "views/terminal/shell_view.h"
@@ -28,9 +27,6 @@ ViewCommands::ViewCommands(Workspace& workspace) : Feature(workspace) {
             places.push_back({machine.toStdString(), std::pair{at.x(), at.y()}});
         moveCards(std::move(places));
     });
-    connect(workspace.request, &views::RequestPanel::momentWanted, &session(), &Session::seek);
-    connect(workspace.request, &views::RequestPanel::closeWanted, &session(),
-            session().slot(&MomentMaker::closeRequest));
     connect(&session(), &Session::openedWhileBuilding, this,
             [this] { show(Subject::Application); });
     scope_.system = workspace.preferences->settings().value("systemPods", false).toBool();
@@ -116,7 +112,6 @@ std::vector<Action> ViewCommands::actions() {
     };
 }
 
-// A request that somebody has just begun to follow brings Traffic forward, once.
 void ViewCommands::prepare(const Moment&, Display& display) {
     display.frame.messages = display.frame.messages || messages_;
 }
@@ -124,15 +119,28 @@ void ViewCommands::prepare(const Moment&, Display& display) {
 void ViewCommands::setMoment(const Moment&) {
     const views::Frame& frame = workspace_.canvas->currentFrame();
     workspace_.top->tabs()->setFrame(frame);
-    static const cluster::Picture none;
-    workspace_.request->setPicture(frame.requestSteps ? *frame.picture : none);
+    followRequest(frame);
+}
+
+// A new request brings Traffic forward. When it closes, the view before it returns, unless somebody
+// has chosen one meanwhile.
+void ViewCommands::followRequest(const views::Frame& frame) {
     const auto& request = frame.picture->request;
+    if (request.empty() && beforeRequest_) {
+        setSubject(*beforeRequest_);
+        workspace_.refresh();
+        return;
+    }
     if (request.empty() || request.front().began == followed_) return;
+
+    const Subject before = beforeRequest_.value_or(workspace_.canvas->subject());
     followed_ = request.front().began;
     setSubject(Subject::Traffic);
+    if (!frame.teaches && before != Subject::Traffic) beforeRequest_ = before;
 }
 
 void ViewCommands::setSubject(Subject subject) {
+    beforeRequest_.reset();
     const bool builds = subject == Subject::Application;
     workspace_.canvas->setSubject(subject);
     workspace_.top->tabs()->setSubject(subject);

@@ -22,6 +22,7 @@ public:
     void setMoment(const Moment& moment) override;
 
 private:
+    void followRequest(const views::Frame& frame);
     void showByKey(cluster::Subject subject);
     void applyScope();
     void arrange(views::Arrangement how, const QString& label = {});
@@ -32,6 +33,7 @@ private:
     cluster::PictureScope scope_;
     bool messages_ = false;                   // Every message is drawn, also outside of a lesson.
     sim::Time followed_ = sim::Time::never(); // the beginning of the request that was shown last
+    std::optional<cluster::Subject> beforeRequest_;
 };
 
 } // namespace maqueta::app

@@ -45,7 +45,7 @@ WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& setti
     , views_(views)
     , settings_(settings) {
     canvasRow_->addWidget(views.canvas, 1);
-    auto* board = views::newColumn({{canvasRow_, 1}, views.request});
+    auto* board = views::newColumn({{canvasRow_, 1}});
     rows_->addLayout(views::newRow({{board, 1}, {views.compare, 1}}), 1);
     rows_->addWidget(views.dock);
     middle_->addLayout(rows_, 1);
@@ -244,12 +244,11 @@ void WindowLayout::shareHeight(int leastHeight) {
     const int bottom = roomTakenBy(bottomPanels_).height();
     const int timeline = bottom > 0 ? 0 : roomOf(views_.timeline).height();
     int height = centre_->height() - timeline - bottom; // The canvas and the dock share it.
-    for (const QWidget* bar : {views_.recovery, views_.request, views_.caption})
+    for (const QWidget* bar : {views_.recovery, views_.caption})
         height -= roomTakenBy(bar).height();
     height -= roomTakenBy(bars_).height();
 
-    const bool crowded = below ? height - leastHeight < views::scaled(usefulDockHeight)
-                               : height < leastHeight && !views_.request->isHidden();
+    const bool crowded = below && height - leastHeight < views::scaled(usefulDockHeight);
     views_.timeline->setHidden(crowded || bottom > 0);
     if (crowded) height += timeline;
     if (below) dock->setLength(std::min(wanted, height - leastHeight));

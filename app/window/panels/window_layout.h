@@ -23,7 +23,7 @@ public:
     // All of these are placed in the central widget. The layout shows and hides the palette and the
     // timeline, and leaves that to their owners for the others.
     struct Views {
-        QWidget *recovery, *canvas, *request, *compare, *caption, *timeline;
+        QWidget *recovery, *canvas, *compare, *caption, *timeline;
         views::PaletteView* palette;
         views::Dock* dock;
     };

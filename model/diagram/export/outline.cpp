@@ -4,7 +4,6 @@
 #include "base/strings.h"
 #include "base/utf8.h"
 #include "diagram/export/outline_draft.h"
-#include "diagram/layout/calls.h"
 #include "diagram/layout/workers/pod_grid.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
@@ -56,7 +55,7 @@ private:
                             .box = layout_.highway});
         }
         std::visit([this](const auto& subject) { outline(subject); }, layout_.subject);
-        if (only_.empty()) signsAndNotes();
+        if (only_.empty()) recordsAndNotes();
         for (const ControlPlaneCard& card : layout_.controlPlanes()) controlPlane(card);
         if (const Tray* shown = layout_.tray();
             shown &&
@@ -177,26 +176,33 @@ private:
         }
     }
     void outline(const ApplicationLayout&) {} // It has no machines.
-    void outline(const TrafficLayout&) {} // It has only signs, which other subjects have on paper.
+    // Mermaid and DOT have room for the workers that the layout only counts.
+    void outline(const TrafficLayout& traffic) {
+        if (traffic.folded.empty()) return;
+        if (only_.empty())
+            add({.id = "more/workers",
+                 .name = say({MAQUETA_TEXT("Outline", "{count} more"),
+                              {{"count", std::to_string(traffic.folded.size())}}}),
+                 .box = traffic.foldedBox,
+                 .shown = Shown::WherePlaced});
 
-    Shape signShape(const Sign& sign) const {
-        Shape shape = plateShape({sign.kindName(), sign.ns, sign.name}, sign.box);
-        switch (sign.kind) {
-        case Sign::Kind::Visitors:
-            shape.kind = ShapeKind::Pill;
-            shape.name = say({MAQUETA_TEXT("Outline", "Visitors {name}"), {{"name", sign.name}}});
-            break;
-        case Sign::Kind::Service: tellService(sign, shape); break;
-        case Sign::Kind::Router: shape.detail = routerAt(picture_, sign.number)->hostsText(); break;
+        const std::size_t shapes = draft_.outline.shapes.size(),
+                          lines = draft_.outline.lines.size();
+        for (const std::uint32_t machine : std::set(traffic.folded.begin(), traffic.folded.end())) {
+            WorkerCard tile;
+            tile.machine = machine;
+            tile.box = traffic.foldedBox;
+            tile.look = WorkerLook::Tiles;
+            worker(tile);
         }
-        return shape;
+        for (Shape& shape : std::span(draft_.outline.shapes).subspan(shapes))
+            shape.shown = Shown::WhereUnplaced;
+        for (Line& each : std::span(draft_.outline.lines).subspan(lines))
+            each.shown = Shown::WhereUnplaced;
     }
-    void signsAndNotes() {
-        if (const SignBand* band = layout_.signs()) {
-            const std::size_t first = draft_.outline.shapes.size();
-            for (const Sign& sign : band->signs) add(signShape(sign));
-            calls(*band, first);
-        }
+
+    void recordsAndNotes() {
+        outlineTraffic(draft_, picture_, layout_, options_);
         for (const MoreNote& more : layout_.more)
             add({.id = "more/plates",
                  .kind = ShapeKind::Note,
@@ -204,41 +210,10 @@ private:
                               {{"count", std::to_string(more.count)}}}),
                  .box = more.box});
     }
-    // Every call gets a line, also where the band has no room for its arrow. The shapes of the
-    // signs begin at `first`.
-    void calls(const SignBand& band, std::size_t first) {
-        const std::string asks = say({MAQUETA_TEXT("Outline", "asks")});
-        for (const CallEdge& call : band.callEdges)
-            draft_.add(Line{.id = "asks/" + draft_.outline.shapes[first + call.from].id + "/" +
-                                  band.signs[call.to].name,
-                            .from = first + call.from,
-                            .to = first + call.to,
-                            .road = call.road,
-                            .says = call.percent ? std::to_string(*call.percent) + " %" : asks,
-                            .kind = LineKind::Asks,
-                            // Arrows that go over other signs lie too close together for a word.
-                            .quiet = call.road.points.size() > 2});
-    }
     std::string readiness(std::int64_t ready, std::int64_t all) const {
         return say({MAQUETA_TEXT("Outline", "{ready} of {all} ready"),
                     {{"ready", std::to_string(ready)}, {"all", std::to_string(all)}}});
     }
-    // Its address, its pods, and the policies that judge them.
-    void tellService(const Sign& sign, Shape& shape) const {
-        const cluster::ServicePicture* service = picture_.service(sign.ns, sign.name);
-        if (!service) return;
-        shape.detail = service->address + " · " + readiness(service->ready, service->all);
-        if (service->ready == 0 && service->type != "ExternalName")
-            shape.state = ShapeState::Trouble;
-        std::set<std::string> policies;
-        for (const PodPicture& pod : picture_.pods)
-            if (service->leadsTo(pod.ns, pod.workload))
-                policies.insert(pod.policies.begin(), pod.policies.end());
-        for (const std::string& policy : policies)
-            shape.detail +=
-                " · " + say({MAQUETA_TEXT("Outline", "policy {name}"), {{"name", policy}}});
-    }
-
     void process(std::size_t parent, std::uint32_t machine, ProcessKind kind, const char* name,
                  const Box& box) {
         for (const ProcessPicture& p : picture_.processes) {

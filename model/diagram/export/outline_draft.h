@@ -30,6 +30,9 @@ void outlineBoard(OutlineDraft& draft, const Board& board, const OutlineOptions&
 // its layout has no place for stands in rows below it.
 void outlineStructure(OutlineDraft& draft, const cluster::Picture& picture,
                       const OutlineOptions& options);
+// Adds the records and visitors, and who calls whom.
+void outlineTraffic(OutlineDraft& draft, const cluster::Picture& picture, const Layout& layout,
+                    const OutlineOptions& options);
 void outlineNotes(OutlineDraft& draft, const cluster::Picture& picture, const Layout& layout,
                   const OutlineOptions& options);
 

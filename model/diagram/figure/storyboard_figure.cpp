@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "diagram/board/text_layout.h"
 #include "diagram/figure/machine_cards.h"
+#include "diagram/figure/request_panel.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
 #include "story/words.h"
@@ -121,6 +122,10 @@ public:
 
     // Returns its lower edge.
     double draw(const PanelPlaces& places, double top) {
+        if (board_.story->goal == story::Goal::Follow)
+            if (const auto request = toldRequestOf(now_, requestMomentOf(*panel_.step->beat)))
+                return addCaption(addRequestPanel(sketch_, *request, top, options_.pageWidth) + 8);
+
         for (const auto& [name, box] : places.cards) addCard(name, box.movedBy({0, top}));
         for (const auto& [name, box] : places.rows) addRow(name, box.movedBy({0, top}));
         if (places.uncounted > 0)
@@ -445,7 +450,7 @@ private:
         if (base::isAmong(step->milestone,
                           std::array{story::Milestone::Action, story::Milestone::Changes,
                                      story::Milestone::Scheduled}) &&
-            !step->why.empty())
+            !step->why.empty() && board_.story->goal != story::Goal::Follow)
             return sketch_.say(step->why);
         return story::saidOf(step->says,
                              [&](const char* pattern) {
@@ -504,6 +509,7 @@ Board storyboardFigure(const story::Storyboard& storyboard, const LayoutOptions&
     double y = 0;
     for (std::size_t i = 0; i < storyboard.panels.size(); ++i)
         y = PanelDrawer(sketch, storyboard, i, options).draw(places, y);
+    if (storyboard.story->goal == story::Goal::Follow) return board;
     board.common =
         sketch.say({MAQUETA_TEXT("Board", "Each panel marks what has changed. The rest is pale.")});
     return board;

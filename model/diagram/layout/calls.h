@@ -2,7 +2,6 @@
 #pragma once
 
 #include "application/graph.h"
-#include "diagram/layout/signs.h"
 #include "picture/picture.h"
 
 #include <cstddef>
@@ -12,6 +11,12 @@
 #include <vector>
 
 namespace maqueta::diagram {
+
+struct CallEdge {
+    std::size_t from = 0, to = 0;
+    bool refused = false;            // A policy does not let the call through.
+    std::optional<int> percent = {}; // Its share of a rule's requests.
+};
 
 // Signs are numbered: first the picture's Services, then its routers.
 struct Asking {

@@ -6,6 +6,7 @@
 #include "diagram/layout/word_width.h"
 #include "diagram/layout/workers/card_words.h"
 #include "diagram/layout/workers/tray.h"
+#include "diagram/traffic/service_band.h"
 
 #include <algorithm>
 #include <cmath>
@@ -82,7 +83,7 @@ double FrameBuilder::lowest() const {
     if (options.room.empty()) return 0;
     const double legend = legendHeight();
     const double below = belowCards() + (legend > 0 ? legend + belowLegend : 0);
-    return frameTop - frameMargin + options.room.h / layout.fit.scale - below - signsBelow_;
+    return frameTop - frameMargin + options.room.h / layout.fit.scale - below - recordsHeight_;
 }
 
 Fitting FrameBuilder::fitting() const {
@@ -207,19 +208,47 @@ double FrameBuilder::placeCards(const Band& band) {
     return bottom;
 }
 
-bool FrameBuilder::hasSignsBelow() const {
-    if (onPage() || layout.as<TrafficLayout>() || roadless()) return false;
-    if (options.onPaper) return !picture.services.empty() || !picture.routers.empty();
-    return std::ranges::any_of(picture.routers,
-                               [](const auto& it) { return it.kind == "Gateway"; });
+// Paper has no tabs, so it shows all. A window shows only what belongs to a Gateway.
+const TrafficRecords& FrameBuilder::recordsBelow() const {
+    return counted.once<TrafficRecords>([&] {
+        const bool hasGateway =
+            base::findBy(picture.routers, &cluster::RouterPicture::kind, "Gateway");
+        if (onPage() || roadless() || (!options.onPaper && !hasGateway)) return TrafficRecords();
+
+        TrafficRecords records = trafficRecordsOf(picture, graph);
+        if (options.onPaper) return records;
+
+        std::set<const cluster::ServicePicture*> routed;
+        for (const TrafficRecord& record : records)
+            if (record.id.kind == "HTTPRoute")
+                for (const auto* service : servicesBehind(record, picture)) routed.insert(service);
+        std::erase_if(records, [&](const TrafficRecord& record) {
+            return record.id.group.empty() && !routed.contains(record.service);
+        });
+        return records;
+    });
+}
+
+bool FrameBuilder::opensRecordsBelow() const {
+    return options.onPaper && layout.fit.band == Fold::None;
+}
+
+double FrameBuilder::placeRecordsBelow(double y) {
+    const Box box{left, y + rampHeight, width_, recordsHeight_ - rampHeight};
+    const ServiceBand band{picture, recordsBelow(), &recordsBelow().front()};
+    TrafficSketch sketch(layout.shapes, words, options.local);
+    if (opensRecordsBelow())
+        addOpenBand(sketch, band, box);
+    else
+        addServiceBand(sketch, band, box);
+    return box.bottom();
 }
 
 void FrameBuilder::placeWorkers() {
-    if (hasSignsBelow()) {
-        FrameBuilder trial = *this;
-        trial.measuring = true;
-        signsBelow_ = placeSigns(trial, bandAt(rampHeight)).bottom;
-    }
+    if (!recordsBelow().empty())
+        recordsHeight_ =
+            rampHeight +
+            (opensRecordsBelow() ? openBandHeight(recordsBelow(), width_, words) : 3.6 * words);
     const double y = layout.highway.bottom() + (roadless()  ? 0
                                                 : asTiles() ? rampHeight / 2
                                                             : rampHeight);
@@ -294,11 +323,7 @@ void FrameBuilder::finish() {
         layout.bounds = all;
         return;
     }
-    if (hasSignsBelow()) {
-        signsBelow_ = 0; // The signs get the band in which they were measured.
-        layout.signsBelow = placeSigns(*this, bandAt(all.bottom() + rampHeight));
-        all.h = layout.signsBelow->bottom - all.y;
-    }
+    if (recordsHeight_ > 0) all.h = placeRecordsBelow(all.bottom()) - all.y;
     // The legend also stays below whatever the user has moved down.
     if (!layout.legend.empty())
         layout.legend.y = std::max(layout.legend.y, all.bottom() + belowCards());

@@ -6,6 +6,7 @@
 #include "diagram/layout/card_grid.h"
 #include "diagram/layout/layout.h"
 #include "diagram/layout/workers/worker_grid.h"
+#include "diagram/traffic/records.h"
 
 #include <any>
 #include <deque>
@@ -48,7 +49,7 @@ public:
     void placeHighway(const Box& box);
     // Places the cards, their ramps and the legend. Ramps pass beside the cards that are there.
     void placeWorkers();
-    // Adds gaps, pods, zones and the signs of a picture on paper, and measures the bounds.
+    // Adds gaps, pods, zones and the Services of a picture on paper, and measures the bounds.
     void finish();
 
     // What stands above the network says what it loses at this size.
@@ -79,7 +80,7 @@ public:
     const cluster::Picture& picture;
     const LayoutOptions& options;
     const double words;                        // Largest size of small text.
-    const application::Graph* graph = nullptr; // The source of the calls between signs.
+    const application::Graph* graph = nullptr; // The source of policies and problems.
     Counted& counted;
     bool measuring = false; // Only the bounds will be read, so pods and ramps get no places.
     Stretch::Rows measured; // Filled by placeWorkers().
@@ -91,7 +92,9 @@ private:
     // The network has a position but no height.
     bool roadless() const { return layout.highway.w > 0 && layout.highway.empty(); }
     bool asTiles() const;
-    bool hasSignsBelow() const;
+    const TrafficRecords& recordsBelow() const;
+    bool opensRecordsBelow() const;
+    double placeRecordsBelow(double y); // Returns the y below them.
     const CardContents& contents() const;
     double legendHeight() const;
     CardGrid gridBeside(double button, const Band& band) const;
@@ -101,7 +104,7 @@ private:
     std::vector<std::uint32_t> workers_;
     WorkerRows rows_;
     double width_;
-    double signsBelow_ = 0; // Height of the Services below the workers.
+    double recordsHeight_ = 0; // Height of the Services below the workers.
     Fitting above_ = Fitting::Whole;
     Fitting cards_ = Fitting::Whole;
     double bottom_ = 0; // The workers end here, unless somebody moved them.

@@ -16,8 +16,8 @@ void layOut(FrameBuilder& frame) {
     switch (frame.options.subject) {
     case cluster::Subject::ControlPlane: layOutControlPlane(frame); break;
     case cluster::Subject::Workloads: layOutWorkloads(frame); break;
-    case cluster::Subject::Traffic: layOutTraffic(frame); break;
-    case cluster::Subject::Application: break; // This view has no network or workers to lay out.
+    case cluster::Subject::Traffic:
+    case cluster::Subject::Application: break; // These two need no builder.
     }
 }
 
@@ -34,6 +34,13 @@ Layout layoutOf(const Picture& picture, const LayoutOptions& options,
                 const std::shared_ptr<const application::Graph>& graph) {
     if (options.subject == cluster::Subject::Application)
         return layoutAround(boardOf(&picture, options, graph), picture, options);
+    if (options.subject == cluster::Subject::Traffic) {
+        Layout layout = trafficLayoutOf(picture, options, graph.get());
+        layout.graph = graph;
+        makeRoomForNotes(picture, options, layout);
+        return layout;
+    }
+
     Counted counted;
     const auto measure = [&](const LayoutOptions& with, const Fit& tried) {
         FrameBuilder frame(picture, with, tried, counted);
@@ -70,11 +77,6 @@ Tray* Layout::tray() {
 
 const Tray* Layout::tray() const {
     return trayOf(*this);
-}
-
-const SignBand* Layout::signs() const {
-    if (const auto* shown = as<TrafficLayout>()) return &shown->band;
-    return signsBelow ? &*signsBelow : nullptr;
 }
 
 std::span<const ControlPlaneCard> Layout::controlPlanes() const {

@@ -54,7 +54,8 @@ struct LayoutOptions {
     std::shared_ptr<const WhatIfMarks> whatIf; // A scene takes it from its frame.
     // Deployments ("namespace/name") that show their ReplicaSets even without a rollout.
     std::set<std::string> opened;
-    StoryParts told; // A scene takes it from its frame.
+    StoryParts told;      // A scene takes it from its frame.
+    TrafficFocus traffic; // A scene takes it from its frame and its selection.
     Room room;
     bool legend = true;
     cluster::Subject subject = cluster::Subject::ControlPlane;
@@ -112,8 +113,8 @@ struct Layout {
     std::vector<WorkerCard> workers;
     std::optional<Fleet> fleet;  // Set when the workers are tiles.
     std::vector<ZoneArea> zones; // Two at least, or none.
-    // Services below the workers, outside the Traffic view.
-    std::optional<SignBand> signsBelow;
+    // Those of the Traffic view. Other views may have its records, below their workers.
+    TrafficShapes shapes;
     std::vector<MoreNote> more;
     Box addWorker; // Empty unless the room asks for it and the cards leave a place.
     Box legend;    // Below everything else. May be empty.
@@ -126,7 +127,6 @@ struct Layout {
     // Null, or no cards, when the layout has no such thing.
     Tray* tray();
     const Tray* tray() const;
-    const SignBand* signs() const;
     std::span<const ControlPlaneCard> controlPlanes() const;
     const ControlPlaneCard* controlPlane(std::uint32_t machine) const;
     const WorkerCard* worker(std::uint32_t machine) const;
@@ -142,7 +142,7 @@ struct Layout {
     Box boxOf(std::uint32_t machine) const;
 };
 
-// Without a graph the board is empty, and Services have no calls, policies or broken references.
+// Without a graph the board is empty, and Traffic has no policies or broken references.
 Layout layoutOf(const cluster::Picture& picture, const LayoutOptions& options = {},
                 const std::shared_ptr<const application::Graph>& graph = {});
 

@@ -15,8 +15,9 @@ bool stands(const MachinePicture& a, const MachinePicture& b) {
     return a.id == b.id && a.exists == b.exists && a.on == b.on && a.plugged == b.plugged &&
            a.spec.name == b.spec.name && a.spec.role == b.spec.role && a.spec.zone == b.spec.zone &&
            a.labels == b.labels && a.taints == b.taints && a.ready == b.ready &&
-           a.unschedulable == b.unschedulable && a.nodeGroup == b.nodeGroup &&
-           isFull(a) == isFull(b);
+           a.unschedulable == b.unschedulable && a.nodeGroup == b.nodeGroup && a.rules == b.rules &&
+           a.getsVisitors == b.getsVisitors && a.dnsPods == b.dnsPods &&
+           a.readyDnsPods == b.readyDnsPods && isFull(a) == isFull(b);
 }
 bool stands(const cluster::ProcessPicture& a, const cluster::ProcessPicture& b) {
     return a.id == b.id && a.kind == b.kind && a.machine == b.machine && a.running == b.running &&
@@ -60,10 +61,23 @@ bool sameWorkloads(const Picture& before, const Picture& now) {
                                          a.complaint == b.complaint;
                               }) &&
            before.services == now.services && before.routers == now.routers &&
-           before.request.empty() == now.request.empty() &&
+
            std::ranges::equal(before.visitors, now.visitors, [](const auto& a, const auto& b) {
                return a.name == b.name && a.to == b.to;
            });
+}
+
+// The rates of visits change once a second.
+bool sameTraffic(const Picture& before, const Picture& now) {
+    const auto sameFlows = [](const auto& a, const auto& b) {
+        return a.perSecond == b.perSecond && a.flows.seconds == b.flows.seconds;
+    };
+    const auto sameProgress = [&](const cluster::RequestLeg& a, const cluster::RequestLeg& b) {
+        return a.began == b.began && a.asks == b.asks && a.hop.event == b.hop.event &&
+               a.answered(before.now) == b.answered(now.now);
+    };
+    return std::ranges::equal(before.visitors, now.visitors, sameFlows) &&
+           std::ranges::equal(before.request, now.request, sameProgress);
 }
 
 bool sameOnBoard(const Picture& before, const Picture& now) {
@@ -81,6 +95,7 @@ LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& 
     // A board has the state in its words. It finds out by itself which places it can keep.
     if (layout.as<ApplicationLayout>())
         return sameOnBoard(before, now) ? LayoutReuse::All : LayoutReuse::None;
+    if (layout.as<TrafficLayout>() && !sameTraffic(before, now)) return LayoutReuse::None;
     if (before.etcdRole != now.etcdRole || !allStand(before.machines, now.machines) ||
         !allStand(before.processes, now.processes) || !allStand(before.snapshots, now.snapshots) ||
         !allStand(before.faults, now.faults))
@@ -93,7 +108,7 @@ LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& 
     // Tiles keep their places whatever their pods do, and a record is read from the picture.
     return layout.fleet && layout.as<ControlPlaneLayout>() &&
                    before.workloads.size() == now.workloads.size() &&
-                   before.routers == now.routers && !layout.signs()
+                   before.routers == now.routers && layout.shapes.shapes.empty()
                ? LayoutReuse::AllButPods
                : LayoutReuse::None;
 }

@@ -90,7 +90,7 @@ void Director::watch(const cluster::Beat& beat, double shown) {
         film.afterReading = beat.at > film_.simulatedAt(film_.fixedEnd());
         film.interrupts = step && before && before->action->seq > teller_.story()->action->seq &&
                           !told_.empty() && beat.at - told_.back().beat.at > sim::seconds(1);
-        film.brisk = !step && beat.kind != cluster::BeatKind::RequestStep;
+        film.brisk = !step;
     }
     film_.add(film, shown);
     if (step || cue) tell(beat, cue);

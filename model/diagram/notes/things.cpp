@@ -65,14 +65,7 @@ public:
         if (const auto* workloads = layout_.as<WorkloadsLayout>())
             for (const WorkloadPlate& plate : workloads->plates)
                 add(application::ObjectId{plate.kind, plate.ns, plate.name}.text(), plate.box);
-        if (const SignBand* band = layout_.signs()) {
-            for (const Sign& sign : band->signs)
-                add(sign.kind == Sign::Kind::Visitors
-                        ? "Visitors/" + sign.name
-                        : application::ObjectId{sign.kindName(), sign.ns, sign.name}.text(),
-                    sign.box);
-            for (const CallEdge& call : band->callEdges) keepRoadInSight(call.road, things_);
-        }
+        traffic();
         for (const MoreNote& more : layout_.more) things_.others.push_back(more.box);
         things_.others.push_back(layout_.addWorker);
         // A legend that has given way to the notes must not push them further.
@@ -94,6 +87,19 @@ private:
                 squareAround(slot.at, slot.radius));
         }
     }
+    // A note on a worker without a card holds on to their count.
+    void traffic() {
+        for (const TrafficShape& shape : layout_.shapes.shapes) {
+            if (shape.object.empty() || shape.spoken.empty())
+                things_.others.push_back(shape.box);
+            else
+                add(shape.object.text(), shape.box);
+        }
+        if (const auto* shown = layout_.as<TrafficLayout>())
+            for (const std::uint32_t machine : shown->folded)
+                add("Machine/" + picture_.machines[machine].spec.name, shown->foldedBox);
+    }
+
     void machines() {
         using cluster::ProcessKind;
         for (std::uint32_t i = 0; i < picture_.machines.size(); ++i)

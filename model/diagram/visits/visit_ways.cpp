@@ -29,21 +29,8 @@ bool isCalled(std::string_view whole, const std::string& ns, const std::string& 
            whole.ends_with(name);
 }
 
-const Sign* signCalled(const Layout& layout, std::string_view service) {
-    if (const auto* traffic = layout.as<TrafficLayout>())
-        for (const Sign& sign : traffic->band.signs)
-            if (sign.kind == Sign::Kind::Service && isCalled(service, sign.ns, sign.name))
-                return &sign;
-    return nullptr;
-}
-
 Point shoulderOf(Point at, double radius) {
     return at - Point{0.8, 0.8} * radius;
-}
-
-// No words stand in the tip of a sign.
-Point tipOfSign(const Sign& sign) {
-    return {sign.box.right(), sign.box.centre().y};
 }
 
 // Leads from the highway to the pod. Among tiles it ends at their zone.
@@ -67,9 +54,6 @@ Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const Vi
     PodPlace to;
     if (step.end == FlowEnd::NodeLost) {
         to.card = layout.workerOrNone(picture.machineIndex(step.to));
-    } else if (step.end == FlowEnd::NoEndpoints) {
-        if (const Sign* sign = signCalled(layout, step.service))
-            last.points = {{tipOfSign(*sign).x, layout.highway.y}, tipOfSign(*sign)};
     } else if (step.end == FlowEnd::Served || blamedPod(step) == step.to) {
         to = placeOfPod(picture, layout, step.to);
         if (!to.card && step.end == FlowEnd::Served) return {};
@@ -86,8 +70,6 @@ Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const Vi
             road.to(roadToPod(*to.card, *to.slot));
             return road;
         }
-    } else if (const auto* traffic = layout.as<TrafficLayout>()) {
-        road = traffic->visitorsRoad;
     }
     if (road.points.empty()) road.to({layout.highway.x, layout.podLane});
     const double start = road.points.back().x;
@@ -177,11 +159,6 @@ std::optional<Point> placeOfLoss(const cluster::Picture& picture, const Layout& 
                                  const VisitStep& step) {
     if (const auto* application = layout.as<ApplicationLayout>())
         return lossOnBoard(picture, *application->board, step);
-    if (step.end == FlowEnd::NoEndpoints) {
-        const Sign* sign = signCalled(layout, step.service);
-        if (!sign) return std::nullopt;
-        return tipOfSign(*sign);
-    }
     const PodPlace place = step.end == FlowEnd::NodeLost
                                ? PodPlace{layout.workerOrNone(picture.machineIndex(step.to))}
                                : placeOfPod(picture, layout, blamedPod(step));

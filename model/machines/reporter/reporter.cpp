@@ -65,7 +65,7 @@ namespace {
 bool isOfSystem(const Beat& b, const Machines& w, const BecauseMemory& told) {
     const auto [kind, place] = base::cut(b.object, ' ');
     const auto [ns, name] = base::cut(place, '/');
-    const bool asked = b.part == "kubectl" || b.kind == BeatKind::RequestStep;
+    const bool asked = b.part == "kubectl" || b.field(field::leg.name);
     if (ns != api::names::systemNamespace || asked || b.field(field::name.name)) return false;
     const api::ClusterView view = w.storeRoot();
     const api::Object* object = view.get(api::info(kind).kind, ns, name);

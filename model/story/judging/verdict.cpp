@@ -15,9 +15,12 @@ namespace {
 using cluster::Picture;
 namespace field = cluster::field;
 
-Verdict judgeFollowing(const Story& story) {
-    if (!story.answer) return {};
-    return {story.answer->get(field::ok) ? Finding::Done : Finding::RequestLost};
+Verdict judgeFollowing(const Story& story, const Picture& now) {
+    if (story.failure) return {Finding::RequestLost};
+
+    // nslookup asks for the name, and sends nothing.
+    const bool onlyAsked = story.steps.size() == 1 && now.now - story.action->at > sim::seconds(1);
+    return story.answer || onlyAsked ? Verdict{Finding::Done} : Verdict{};
 }
 
 // A write that has timed out may be stored all the same, and then makes no beat.
@@ -47,7 +50,7 @@ Verdict judgeGoal(const Story& story, const Picture& now) {
     case Goal::Maintenance: return judgeRepair(story, now);
     case Goal::Snapshot: return judgeSnapshot(story, now);
     case Goal::Restore: return judgeRestore(story, now);
-    case Goal::Follow: return judgeFollowing(story);
+    case Goal::Follow: return judgeFollowing(story, now);
     case Goal::Other: break;
     }
     return verdictOf(now);

@@ -2,6 +2,7 @@
 
 #include "story/judging/visit_checks.h"
 #include "story/judging/workload_goals.h"
+#include "story/request_plots.h"
 #include "story/wording/findings.h"
 #include "story/wording/machine_results.h"
 #include "story/wording/request_results.h"
@@ -9,6 +10,7 @@
 #include "story/wording/workload_results.h"
 #include "story/words.h"
 #include "story/workload_pods.h"
+#include "trace/beat_object.h"
 
 #include <algorithm>
 
@@ -21,18 +23,22 @@ using cluster::Picture;
 namespace field = cluster::field;
 
 Result afterFollowing(const Story& story) {
-    if (!story.answer) return {};
+    if (story.steps.empty()) return {};
+    if (story.failure) {
+        const Step end = causeAndFixOf(story.failure);
+        return {end.says, end.why, end.title};
+    }
+
+    const Step& last = *story.steps.back();
+    if (!story.answer || last.milestone == Milestone::RouterRule) return {last.says, last.why};
+
     const Beat& back = *story.answer;
-    if (!back.get(field::ok))
-        return {{MAQUETA_TEXT("Story", "The request fails.")},
-                {MAQUETA_TEXT("Story", "What comes back is {text}."),
-                 {},
-                 {{"text", sentenceIn(back)}}}};
-    const std::string_view who =
-        back.get(back.get(field::workload).empty() ? field::address : field::workload);
+    const Step* arrival = stepAt(story, Milestone::Arrival);
+    const std::string who = cluster::valueOf("receiver", arrival ? *arrival->beat : back);
     return {{MAQUETA_TEXT("Story", "{name} answers after {span}."),
-             {{"name", std::string(who)}, {"span", std::string(back.get(field::took))}}},
-            {MAQUETA_TEXT("Story", "Every request goes through these steps.")}};
+             {{"name", who}, {"span", std::string(back.get(field::took))}}},
+            {MAQUETA_TEXT("Story", "The answer takes the same way back.")},
+            {MAQUETA_TEXT("Story", "Answered")}};
 }
 
 Result afterVisitors(const Story& story, const Picture& now) {

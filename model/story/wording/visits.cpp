@@ -36,6 +36,27 @@ Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture&
             fields};
 }
 
+// From the fault to the last visit that failed. Empty where the story has not seen one fail.
+Sentence outageOf(const Story& story, const Picture& now, std::int64_t lost) {
+    const Step* dropped = stepAt(story, Milestone::Dropped);
+    if (!dropped && !stepAt(story, Milestone::StillListed)) return {};
+
+    sim::Time last = story.action->at;
+    for (const cluster::VisitorsPicture& group : now.visitors)
+        last = std::max(last, group.lastLostVisit);
+    const bool endedByDrop = dropped && last <= dropped->beat->at + sim::seconds(2);
+    if (!endedByDrop && story.meanwhile.actedAgain) return {};
+
+    return {
+        endedByDrop
+            ? MAQUETA_TEXT(
+                  "Story",
+                  "Visits failed for {span}, until the Service dropped the lost pods: {n} in all.")
+            : MAQUETA_TEXT("Story", "Visits failed for {span}: {n} in all."),
+        {number("n", lost)},
+        {{"span", spanOf(last - story.action->at)}}};
+}
+
 } // namespace
 
 Sentence visitsNow(const Picture& now) {
@@ -58,6 +79,7 @@ Sentence visitsSince(const Story& story, const Picture& now) {
         return visitsNow(now);
     if (lost <= 0 && story.goal == Goal::Deploy) return {}; // Nobody expects a loss then.
     if (lost <= 0) return {MAQUETA_TEXT("Story", "Visitors lost nothing.")};
+    if (Sentence outage = outageOf(story, now, lost); !outage.empty()) return outage;
     return {MAQUETA_TEXT("Story", "Since your action, {n} {n|visit|visits} failed in all."),
             {number("n", lost)}};
 }

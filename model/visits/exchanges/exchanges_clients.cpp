@@ -169,7 +169,7 @@ bool Exchanges::lookUp(Visit& visit, const ServingPod& pod, sim::Time& at) {
                   name.addresses[visits_.state().rng.below(name.addresses.size())]);
         result.address = name.addresses.front().text();
     }
-    visits_.tellWhere(visit, name, dial.host);
+    visits_.tellWhere(visit, pod, name, dial.host);
     at = name.at;
     if (wantsRecords ? !result.name.empty() : !name.addresses.empty()) return true;
     if (visit.followed != 0) ++state().followedInRow;

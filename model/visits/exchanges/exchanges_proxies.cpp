@@ -86,11 +86,14 @@ void Exchanges::enterBy(Visit&& visit, const traffic::Proxy* proxy, const std::s
     // A controller's pod reads the rules when the request arrives there.
     if (const auto* pods = proxy ? proxy->serviceIn(visits_.seen().known->rules) : nullptr)
         return visits_.enter(std::move(visit), {host, pods, traffic::httpPortOf(*pods)});
+    const auto request = shell::http::readRequest(find(visit.exchange)->dial.bytes);
     const traffic::HttpWay way = passProxy(*find(visit.exchange), proxy);
     if (!way.hasEndpoints()) finish(visit.exchange, Fate::Answered, now());
-    visits_.enter(std::move(visit), proxy
-                                        ? entranceBy(visits_.seen().known->rules, *proxy, way, host)
-                                        : Entrance{host});
+
+    Entrance entrance =
+        proxy ? entranceBy(visits_.seen().known->rules, *proxy, way, host) : Entrance{host};
+    entrance.path = request ? request->target : "/";
+    visits_.enter(std::move(visit), entrance);
 }
 
 traffic::HttpWay Exchanges::passProxy(Exchange& exchange, const traffic::Proxy* proxy) {

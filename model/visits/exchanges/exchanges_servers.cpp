@@ -83,7 +83,10 @@ void Exchanges::atServer(Visit&& visit, const node::PodRecord& record,
     const traffic::Known& known = *visits_.seen().known;
     if (const traffic::Proxy* proxy = known.proxies->inPod(*pod.pod->object, pod.port, known.rules);
         proxy && !exchange->toIngress) {
+        const auto request = shell::http::readRequest(exchange->dial.bytes);
         const traffic::HttpWay way = passProxy(*exchange, proxy);
+        visits_.tellController(visit, *proxy, way,
+                               request ? std::string(hostOf(*request)) + request->target : "");
         if (!way.hasEndpoints()) return visits_.answer(std::move(visit));
         visit.passesTo = callTo(*way.service, way.port);
         exchange->from = pod.pod->address.text();

@@ -216,9 +216,9 @@ private Q_SLOTS:
             const diagram::Layout layout =
                 diagram::layoutOf(story.picture(), options,
                                   application::GraphMaker().make(story.world().storeRoot(), {}));
-            QVERIFY(layout.signs());
             QStringList names;
-            for (const diagram::Sign& sign : layout.signs()->signs) names << sign.name.c_str();
+            for (const diagram::TrafficShape& shape : layout.shapes.shapes)
+                if (!shape.spoken.empty()) names << shape.object.name.c_str();
             names.sort();
             QCOMPARE(names.join(' '), "blue edge green guest red shop");
         }

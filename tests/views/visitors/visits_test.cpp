@@ -85,8 +85,7 @@ private Q_SLOTS:
             QVERIFY2(std::abs(gets - share) < 0.35 * share, qPrintable(QString::number(gets)));
         }
         QVERIFY(rates.losses.empty());
-        for (const auto subject : {cluster::Subject::ControlPlane, cluster::Subject::Workloads,
-                                   cluster::Subject::Traffic}) {
+        for (const auto subject : {cluster::Subject::ControlPlane, cluster::Subject::Workloads}) {
             const auto dots = dotsOf(under(subject, stage.here()));
             QVERIFY(std::ranges::count(dots, false, &diagram::VisitDot::call) >= 8);
             QVERIFY(std::ranges::count(dots, true, &diagram::VisitDot::call) >= 4);
@@ -96,7 +95,7 @@ private Q_SLOTS:
                          std::string(dot.call ? "api" : "web"));
             }
         }
-        const QStringList words = drawn(under(cluster::Subject::Traffic, stage.here())).words;
+        const QStringList words = drawn(under(cluster::Subject::Workloads, stage.here())).words;
         QCOMPARE(words.filter(QRegularExpression("^\\d+/s$")).size(), 6);
         QVERIFY(words.contains("1 dot = 5 visits"));
     }
@@ -108,7 +107,7 @@ private Q_SLOTS:
         const std::int32_t dead = podOf(before, "api").machine;
         stage.act(cluster::PowerOff{before.machines[std::size_t(dead)].spec.name});
         stage.run(sim::seconds(20));
-        const views::Frame frame = under(cluster::Subject::Traffic, stage.here());
+        const views::Frame frame = under(cluster::Subject::Workloads, stage.here());
         const diagram::VisitRates rates = diagram::visitRatesOf(*frame.picture);
         QStringList blamed;
         for (const diagram::VisitLoss& loss : rates.losses) {
@@ -133,8 +132,33 @@ private Q_SLOTS:
         stage.run(sim::seconds(50));
         const cluster::Picture after = stage.story().picture();
         QVERIFY(diagram::visitRatesOf(after).losses.empty());
-        QCOMPARE(drawn(under(cluster::Subject::Traffic, stage.here())).words.count("0/s"),
+        QCOMPARE(drawn(under(cluster::Subject::Workloads, stage.here())).words.count("0/s"),
                  blamed.size());
+    }
+
+    void trafficDrawsTheStreamsOfTheOpenService() {
+        using Kind = diagram::TrafficLine::Kind;
+        tests::Stage stage;
+        open(stage);
+        const auto now = [&] { return under(cluster::Subject::Traffic, stage.here()); };
+        const auto lines = [&](Kind kind) {
+            const views::Frame frame = now();
+            return std::ranges::count(
+                diagram::layoutOf(*frame.picture, frame.options()).shapes.lines, kind,
+                &diagram::TrafficLine::kind);
+        };
+        // To the way in, to four nodes, and to four pods.
+        QCOMPARE(lines(Kind::Stream), 9);
+        QCOMPARE(drawn(now()).words.filter(QRegularExpression("^\\d+/s$")).size(), 4);
+
+        stage.act(cluster::PowerOff{"worker-2"});
+        stage.run(sim::seconds(20));
+        QCOMPARE(lines(Kind::Loss), 3);
+        QCOMPARE(drawn(now()).words.filter("is still listed, until worker-2").size(), 1);
+
+        stage.run(sim::seconds(50));
+        QCOMPARE(lines(Kind::Loss), 0);
+        QCOMPARE(lines(Kind::Stream), 7);
     }
 
     void theRoadSaysWhyVisitsAreRefused() {
@@ -177,7 +201,7 @@ private Q_SLOTS:
     void withReducedMotionTheFiguresStayAndNothingTravels() {
         tests::Stage stage;
         open(stage);
-        views::Frame frame = under(cluster::Subject::Traffic, stage.here()), earlier = frame;
+        views::Frame frame = under(cluster::Subject::Workloads, stage.here()), earlier = frame;
         frame.transits = earlier.transits = nullptr;
         earlier.movieMs -= 100;
         QVERIFY(drawn(frame).image != drawn(earlier).image);

@@ -72,7 +72,9 @@ class RandomClustersTest : public tests::WordChecks {
     }
     QStringList missingOn(Subject subject, const tests::DrawnWords& all) const {
         QStringList missing;
-        if (subject != Subject::Application) missing = missingOnWorkers(all);
+        // Traffic folds its bystanders. views/drawn_requests checks what it has to show.
+        if (subject == Subject::ControlPlane || subject == Subject::Workloads)
+            missing = missingOnWorkers(all);
         const auto need = [&](const std::string& kind, const auto& object, int ready, int wanted) {
             const views::Part part = views::objectPart(kind, object.ns, object.name);
             QRectF box = stage_.canvas()->boxOf(part);
@@ -95,13 +97,6 @@ class RandomClustersTest : public tests::WordChecks {
         const cluster::Picture& picture = stage_.picture();
         if (subject == Subject::Workloads || subject == Subject::Application) {
             for (const auto& w : picture.workloads) need(w.kindName(), w, w.ready, w.wanted);
-        }
-        if (subject != Subject::Traffic) return missing;
-        for (const auto& s : picture.services) {
-            // A sign without endpoints counts the pods that its selector finds.
-            const auto selected =
-                std::ranges::count(picture.pods, s.name, &cluster::PodPicture::workload);
-            need("Service", s, s.ready, s.all > 0 ? s.all : int(selected));
         }
         return missing;
     }

@@ -213,9 +213,12 @@ void PictureButtons::drawAddCard(Drawing& d) const {
     const QRectF box = toQt(scene().layout().addWorker);
     d.box(box, 12, d(add_->underMouse() ? Tone::Hover : Tone::Canvas), d(Tone::InkSoft), 1.5,
           Qt::CustomDashLine);
-    const QPointF plus = box.center() - QPointF(0, 16);
-    d.dot(plus, 16, d(Tone::Ink));
+    const bool hasWords = box.width() > 5 * d.look().px(12);
+    const QPointF plus = box.center() - QPointF(0, hasWords ? 16 : 0);
+    d.dot(plus, hasWords ? 16 : 12, d(Tone::Ink));
     d.strokeAt(plus, plusGlyph(), d(Tone::Canvas), 1.6, 1.3);
+    if (!hasWords) return;
+
     const Words words{.px = 13, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
     const QString name = add_->accessibleName();
     const qsizetype space = name.lastIndexOf(' ');

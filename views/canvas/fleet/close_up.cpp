@@ -35,11 +35,10 @@ void CloseUp::place() {
     }
     mirror();
     const double k = magnified_, words = inner_.look().px(diagram::smallWords);
-    // An empty Traffic layout has nothing but workers, so it can hold the cards.
+    // An Application layout without a board has nothing but workers, so it can hold the cards.
     diagram::Layout cards;
-    cards.subject = diagram::TrafficLayout{};
+    cards.subject = diagram::ApplicationLayout{};
     cards.fit = {.scale = inner_.look().scale, .words = words};
-    const diagram::WorkerRows rows{.proxyRow = layout.as<diagram::TrafficLayout>() != nullptr};
     std::vector<diagram::WorkerCard> all;
     // Cards that are filled together have to be of one size.
     for (const auto& [pool, tiles] : tilesOfPools) {
@@ -47,8 +46,8 @@ void CloseUp::place() {
         for (const diagram::WorkerCard* tile : tiles) {
             const diagram::Box& b = tile->box;
             cards.workers.push_back(diagram::workerCardAt(outer_.picture(), tile->machine,
-                                                          {b.x * k, b.y * k, b.w * k, b.h * k},
-                                                          rows, {.words = words}));
+                                                          {b.x * k, b.y * k, b.w * k, b.h * k}, {},
+                                                          {.words = words}));
         }
         diagram::placeCardsFor(outer_.picture(), words, cards);
         all.insert(all.end(), cards.workers.begin(), cards.workers.end());

@@ -74,8 +74,12 @@ void RoadsItem::draw(Drawing& d) {
         for (const auto& card : layout.workers)
             drawRamp(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
     }
-    if (const auto* shown = layout.as<diagram::TrafficLayout>(); shown && !d.look().paper)
-        drawRamp(d, shown->visitorsRoad, 4, false);
+    if (const auto* traffic = layout.as<diagram::TrafficLayout>();
+        traffic && !traffic->folded.empty()) {
+        const diagram::Box& box = traffic->foldedBox;
+        drawRamp(d, {{{box.centre().x, box.y}, {box.centre().x, layout.highway.bottom()}}}, 6,
+                 false);
+    }
     for (const auto& card : layout.controlPlanes())
         drawRamp(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
 }
@@ -143,6 +147,8 @@ void HighwayItem::count() {
 
 QString HighwayItem::spoken() const {
     QStringList said{partName(part()), workersReady_, podsRunning_};
+    if (const auto* traffic = canvas().layout().as<diagram::TrafficLayout>())
+        said << toQString(traffic->spoken).simplified();
     said.removeAll(QString());
     return said.join(", ");
 }
@@ -156,7 +162,7 @@ Words signWords(const Look& look) {
 
 // The network's name stands at the right then.
 bool visitorsComeFromTheLeft(const CanvasScene& scene) {
-    return scene.layout().as<diagram::TrafficLayout>() || !scene.picture().visitors.empty();
+    return !scene.picture().visitors.empty();
 }
 
 void writeSign(Drawing& d, const NetworkSign& sign) {
@@ -166,7 +172,7 @@ void writeSign(Drawing& d, const NetworkSign& sign) {
 } // namespace
 
 NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
-    if (scene.requestPath()) return {}; // a followed request needs the whole road
+    if (scene.layout().as<diagram::TrafficLayout>()) return {}; // It is one of its shapes.
     const diagram::Layout& layout = scene.layout();
     const QRectF b = toQt(layout.highway);
     double firstRamp = b.right();
@@ -380,6 +386,15 @@ void RailItem::draw(Drawing& d) {
         d.stroke(polyline({{line, b.y() + 8}, {line, b.bottom() - 8}}), look(Tone::InkSoft),
                  look.stroke(1.4));
     }
+}
+
+void MoreNotesItem::draw(Drawing& d) {
+    const Words words = softWords(d, Qt::AlignHCenter);
+    for (const diagram::MoreNote& more : canvas().layout().more)
+        if (d.look().px(words.px) <= more.box.h)
+            d.label(toQt(more.box.centre()),
+                    d.firstThatFits({CanvasText::tr("%1 more").arg(more.count)}, words, more.box.w),
+                    words);
 }
 
 } // namespace maqueta::views

@@ -56,6 +56,11 @@ QString MachineItem::spoken() const {
     if (const base::Sentence why = canvas().picture().why(m, cluster::Wording::Plain);
         !why.empty() && m.on && m.plugged)
         facts << sentenceText(why);
+    if (m.on && m.rules != cluster::MachinePicture::Rules::Current &&
+        canvas().layout().as<diagram::TrafficLayout>())
+        facts << (m.rules == cluster::MachinePicture::Rules::Frozen
+                      ? CanvasText::tr("kube-proxy's rules are frozen")
+                      : CanvasText::tr("has no rules of kube-proxy"));
     if (m.unschedulable) facts << CanvasText::tr("cordoned");
     if (m.leaving) facts << CanvasText::tr("its etcd member leaves first");
     return facts.join(", ");
@@ -102,7 +107,9 @@ void MachineItem::drawGround(Drawing& d) {
     const auto side = sideOfCut();
     const Part kubelet{.kind = Part::Kind::Process, .machine = part().machine};
     const QVector<Part>& lit = canvas().spotlight().lit;
-    const bool told = lit.contains(part()) || lit.contains(kubelet);
+    // In Traffic, a dark border would look like a part of the way.
+    const bool told = (lit.contains(part()) || lit.contains(kubelet)) &&
+                      !canvas().layout().as<diagram::TrafficLayout>();
     d.box(box(), corner(), look(machine().on ? Tone::Panel : Tone::DarkMachine),
           border(look, !machine().on && machine().exists ? Tone::Failed
                        : told                            ? Tone::Ink

@@ -207,7 +207,6 @@ void VisitsItem::drawDots(Drawing& d) {
     const Frame& frame = canvas().frame();
     const cluster::Picture& picture = canvas().picture();
     const Look& look = d.look();
-    const double strength = canvas().requestPath() ? 0.2 : 1;
     // Dots pass below words, and below whatever else is read.
     QVector<QRectF> covered = canvas().wordBoxes();
     for (const diagram::WorkerCard& card : canvas().layout().workers)
@@ -224,7 +223,7 @@ void VisitsItem::drawDots(Drawing& d) {
         // A ring spreads from a lost dot. It grows in steps, so the stock has each of them.
         const double spread = dot.lost ? 1 + std::round(*dot.lost * 8) / 10 : 1;
         const double radius = dot.lost ? lostVisitRadius(look) : visitDotRadius(look);
-        const double opacity = strength * clearOfWords(at, radius * spread, covered);
+        const double opacity = clearOfWords(at, radius * spread, covered);
         if (opacity <= 0) continue;
         if (dot.lost) {
             d.painter().setOpacity(opacity * (1 - *dot.lost));
@@ -253,9 +252,8 @@ void VisitsItem::draw(Drawing& d) {
     if (picture.visitors.empty()) return;
     const diagram::VisitRates rates = diagram::visitRatesOf(picture);
     const std::vector<std::int32_t> said = drawFigures(d, rates);
-    // A followed request needs the whole road.
-    if (!canvas().board() && !canvas().requestPath() && 1.2 * d.look().px(12) <= layout.highway.h) {
-        if (!layout.as<diagram::TrafficLayout>()) drawEntrance(d);
+    if (!canvas().board() && 1.2 * d.look().px(12) <= layout.highway.h) {
+        drawEntrance(d);
         std::vector<diagram::VisitLoss> unsaid = rates.losses;
         std::erase_if(unsaid, [&](const diagram::VisitLoss& loss) {
             return (loss.step.end == FlowEnd::Lost || loss.step.end == FlowEnd::AnswerLost) &&

@@ -4,7 +4,6 @@
 #include "diagram/layout/workers/card_plan.h"
 #include "picture/words/workload_trouble.h"
 #include "views/canvas/canvas_scene.h"
-#include "views/canvas/items/request_item.h"
 #include "views/canvas/items/workers/choice_signs.h"
 #include "views/canvas/items/workers/taint_signs.h"
 #include "views/canvas/items/workers/why_words.h"
@@ -70,7 +69,7 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     const QString host = toQString(diagram::hostOf(m.spec.name)), wide = withWideDigits(host);
     Words name = boldWords(d);
     const double leastName = std::min(d.width(wide, name), 7 * look.px(12));
-    double right = box().right() - 10 - (m.exists ? diagram::switchRoom : 0);
+    double right = card.head.right() - 10 - (m.exists ? diagram::switchRoom : 0);
     Tone tone = Tone::Running;
     const QString says = badgeBeside(d, right - nameX - leastName - 6, tone);
     const double badge = d.width(says, {.px = 12, .weight = semiBold}) + 28;
@@ -117,10 +116,9 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
                         d.fits(withWideDigits(whole), name, name.widest) ? whole : host, name);
     if (zoneFirst) return;
     const auto textOf = [](const QString& zone) { return CanvasText::tr("zone %1").arg(zone); };
-    // A request comes into the card at its entry. Beside a card that says "zone a", one without
-    // "zone b" would seem to be in none, so all zones have to fit.
-    const double from =
-        std::max({nameEnd, nameX + d.width(wide, name), card.rows.proxyRow ? card.entry.x : 0});
+    // Beside a card that says "zone a", one without "zone b" would seem to be in none, so all zones
+    // have to fit.
+    const double from = std::max(nameEnd, nameX + d.width(wide, name));
     const auto fits = [&](const QString& text) {
         return d.fits(text, soft, right - 4 - from - 10);
     };
@@ -133,7 +131,7 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
 }
 
 void WorkerItem::drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card) {
-    const double line = card.head.centre().y + 5, edge = box().right() - 12;
+    const double line = card.head.centre().y + 5, edge = card.head.right() - 12;
     double right = edge;
     const double nameEnd = drawPageHead(d, line, right);
     const auto* kubelet = findKubelet();
@@ -263,7 +261,6 @@ void WorkerItem::draw(Drawing& d) {
         drawCordonTape(d, {box().x() + corner(), box().y() + 1, box().width() - 2 * corner(), 5});
     d.look().paper ? drawHeaderOnPage(d, *card) : drawHeader(d, *card);
     const double px = d.look().px(12);
-    if (px <= card->proxy.h) drawProxy(d, canvas(), index(), toQt(card->proxy));
     if (!card->load.empty() && !loadCovered_) {
         Drawing undimmed(d.painter(), d.look());
         if (shownChoice(canvas()))

@@ -94,22 +94,4 @@ void drawCrownOrKey(Drawing& d, QPointF at, bool crown, const QColor& ink, doubl
         d.strokeAt(at, keyGlyph(), ink, d.look().stroke(2.2), scale);
 }
 
-QPainterPath proxyGlyph() {
-    return polyline({{-6, 8}, {-6, -7}, {4, -7}, {8, -2.5}, {4, 2}, {-6, 2}});
-}
-
-void drawQuestionMark(Drawing& d, QPointF at, int number, bool answered, bool good) {
-    const Look& look = d.look();
-    const double r = std::max(9.0, look.px(12) * 0.68);
-    const QColor ink = answered && !good ? look(Tone::Failed) : look(Tone::Ink);
-    d.dot(at, r, answered ? ink : look(Tone::Panel),
-          answered ? look(Tone::Panel) : look(Tone::InkSoft), 1.4);
-    d.label(at, QString::number(number),
-            {.px = 12,
-             .weight = semiBold,
-             .ink = answered ? look(Tone::Panel) : look(Tone::Ink),
-             .align = Qt::AlignHCenter,
-             .above = true});
-}
-
 } // namespace maqueta::views

@@ -22,9 +22,5 @@ void drawMissedHeartbeat(Drawing& d, QPointF at, double scale);
 void drawEmptyingRing(Drawing& d, QPointF at, double radius, double left, const QColor& ink);
 void drawHourglass(Drawing& d, QPointF at, double left, double scale);
 void drawCrownOrKey(Drawing& d, QPointF at, bool crown, const QColor& ink, double scale);
-// The pennant that stands for kube-proxy. To be stroked.
-QPainterPath proxyGlyph();
-// A followed request has this number where one of its four questions is decided.
-void drawQuestionMark(Drawing& d, QPointF at, int number, bool answered, bool good);
 
 } // namespace maqueta::views

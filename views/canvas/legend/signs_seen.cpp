@@ -23,13 +23,14 @@ namespace {
 using SeenKeys = std::set<std::string_view>;
 
 constexpr std::string_view keysByImportance[] = {
-    "Crown",       "Key",       "LostVisit",   "Missed",  "Unschedulable", "Failed",    "Troubled",
-    "Stopped",     "Unknown",   "FullQuota",   "Blocked", "NoEntry",       "PreVote",   "Vote",
-    "Hourglass",   "Countdown", "Timer",       "New",     "Old",           "Visit",     "Waiting",
-    "Starting",    "Running",   "Terminating", "Cordon",  "Taint",         "Request",   "Heartbeat",
-    "Replication", "Watch",     "Ready",       "Service", "Asks",          "Fence",     "Restarts",
-    "Proxy",       "Requested", "Used",        "Disk",    "Containers",    "Succeeded", "Dial",
-    "Quota",       "Ordinal",   "Flag",        "Spare",   "Handle",        "Reply",     "Switch"};
+    "Crown",    "Key",        "LostVisit", "Missed",      "Unschedulable", "Failed",
+    "Troubled", "Stopped",    "Unknown",   "FullQuota",   "NoEntry",       "PreVote",
+    "Vote",     "Hourglass",  "Countdown", "Timer",       "New",           "Old",
+    "Visit",    "Waiting",    "Starting",  "Running",     "Terminating",   "Cordon",
+    "Taint",    "Request",    "Heartbeat", "Replication", "Watch",         "Ready",
+    "Endpoint", "Packet",     "Fence",     "Restarts",    "Requested",     "Used",
+    "Disk",     "Containers", "Succeeded", "Dial",        "Quota",         "Ordinal",
+    "Flag",     "Spare",      "Handle",    "Reply",       "Switch"};
 
 std::string_view keyOfLook(const cluster::PodPicture& pod) {
     using enum cluster::PodLook;
@@ -69,7 +70,6 @@ void seePods(SeenKeys& seen, const CanvasScene& scene) {
 
 void seeCards(SeenKeys& seen, const cluster::Picture& picture, const diagram::Layout& layout) {
     for (const diagram::WorkerCard& card : layout.workers) {
-        if (card.rows.proxyRow && (!card.onPage || card.proxy.h > 0)) seen.insert("Proxy");
         if (card.bars) seen.insert({"Requested", "Used"});
         if (!card.taintBox.empty() && !card.taints.empty()) seen.insert("Taint");
         if (picture.machines[card.machine].unschedulable) seen.insert("Cordon");
@@ -109,13 +109,9 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
         for (const cluster::QuotaPicture& quota : picture.quotas)
             seen.insert(quota.share >= 1 ? "FullQuota" : "Quota");
     }
-    if (const diagram::SignBand* band = layout.signs()) {
-        if (paper && !picture.services.empty()) seen.insert("Service");
-        for (const diagram::CallEdge& edge : band->callEdges)
-            seen.insert(edge.refused ? "Blocked" : "Asks");
-        for (const diagram::Sign& sign : band->signs)
-            if (!sign.trouble.empty()) seen.insert("NoEntry");
-    }
+    if (!layout.shapes.shapes.empty() && !picture.services.empty()) seen.insert("Endpoint");
+    for (const diagram::TrafficLine& line : layout.shapes.lines)
+        if (line.kind == diagram::TrafficLine::Kind::Packet) seen.insert("Packet");
     if (paper) return;
     if (!picture.visitors.empty()) seen.insert("Visit");
     if (picture.visits().answeredOfThousand < 1000) seen.insert("LostVisit");
@@ -210,8 +206,6 @@ std::vector<CanvasSign> signsSeen(const CanvasScene& scene, const Look& look) {
         signs = faultSignsSeen(scene, look); // A figure lists what is wrong in words.
     for (const std::string& key : keysSeen(scene)) {
         CanvasSign sign = signCalled(key);
-        if (key == "Service" && !scene.board())
-            sign.brief = SignText::tr("Service, its ports and ready pods");
         if (key == "Pod" && !scene.board()->graph->running) sign.brief = SignText::tr("pod");
         if (std::ranges::count(signs, sign.brief, &CanvasSign::brief) == 0) signs.push_back(sign);
     }

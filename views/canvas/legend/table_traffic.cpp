@@ -1,9 +1,8 @@
 #include "views/canvas/items/application/board_painter.h"
+#include "views/canvas/items/traffic/traffic_painter.h"
 #include "views/canvas/items/visits_item.h"
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/items/workloads/pod_signs.h"
-#include "views/canvas/items/workloads/sign_face.h"
-#include "views/canvas/legend/message_signs.h"
 #include "views/canvas/legend/sign_table.h"
 #include "views/style/texts.h"
 
@@ -13,38 +12,34 @@ namespace maqueta::views {
 namespace samples {
 namespace {
 
-SignPainter face(const SignFace& shown) {
+SignPainter labelled(diagram::TrafficShape::Form form, const QString& text,
+                     diagram::TrafficShape::Look look = diagram::TrafficShape::Look::Plain) {
     return [=](Drawing& d, QPointF at, double) {
         const double unit = d.look().px(12);
-        drawSignFace(d, boxAround(at, 12.5 * unit, 2.2 * unit), shown, unit);
+        const diagram::Box box{at.x() - 4.5 * unit, at.y() - unit, 9 * unit, 2 * unit};
+        drawTrafficShape(d,
+                         {.form = form,
+                          .box = box,
+                          .look = look,
+                          .texts = {{text.toStdString(), box, {}, true}}},
+                         {}, unit);
     };
 }
 
-QString count(int ready, int all) {
-    return CanvasText::tr("%1 of %2").arg(ready).arg(all);
+void paintEndpoint(Drawing& d, QPointF at, double half) {
+    drawTrafficShape(d,
+                     {diagram::TrafficShape::Form::Endpoint,
+                      diagram::squareAround({at.x(), at.y()}, 0.6 * half)},
+                     workloadHue(0, d.look().theme), d.look().px(12));
 }
 
-SignPainter call(bool refused) {
-    return [=](Drawing& d, QPointF at, double half) {
-        drawCallArrow(d, roadThrough(at, (refused ? 4.8 : 4) * half),
-                      d(refused ? Tone::Failed : Tone::InkSoft), refused, d.look().px(12));
-    };
-}
-
-void paintPolicy(Drawing& d, QPointF at, double) {
-    const double unit = d.look().px(12);
-    drawPolicyFace(d, boxAround(at, 12.5 * unit, 2.2 * unit), QStringLiteral("db-clients"), {}, 1,
-                   unit);
+void paintPacket(Drawing& d, QPointF at, double half) {
+    drawTrafficLine(d, {.road = roadThrough(at, 3.4 * half)}, {}, d.look().px(12));
 }
 
 void paintFenced(Drawing& d, QPointF at, double half) {
     paintPlainPod(d, at, 0.6 * half, {});
     drawPodFence(d, at, half);
-}
-
-void paintQuestions(Drawing& d, QPointF at, double half) {
-    for (int i = 0; i < 3; ++i)
-        drawQuestionMark(d, at + QPointF(1.5 * half * (i - 1), 0), i + 1, i < 2, i == 0);
 }
 
 SignPainter board(std::string_view sign) {
@@ -56,7 +51,7 @@ SignPainter board(std::string_view sign) {
 
 std::vector<SignGroup> TrafficSigns::groups() {
     using namespace samples;
-    using Kind = diagram::Sign::Kind;
+    using Form = diagram::TrafficShape::Form;
     std::vector<SignGroup> groups;
     groups.push_back({tr("Traffic"), {}});
     groups.back().signs = {
@@ -70,43 +65,25 @@ std::vector<SignGroup> TrafficSigns::groups() {
          [](Drawing& d, QPointF at, double) { drawLostVisit(d, at); }, "LostVisit",
          tr("visits get no answer")},
         {tr("Visitors"), tr("People outside the cluster send their requests from here."),
-         face({.kind = Kind::Visitors,
-               .title = CanvasText::tr("Visitors"),
-               .second = {CanvasText::tr("%1 per s").arg(40)},
-               .lines = 1})},
-        {tr("Service"),
-         tr("One address for many pods. It tells its type, its port and how many pods are ready."),
-         face({.title = "web", .hue = 0, .count = count(3, 4), .lines = 1})},
-        {tr("Service without endpoints"),
-         tr("No ready pod stands behind it. An empty hexagon means that it selects none."),
-         face({.title = "db", .count = count(0, 0), .lines = 1, .troubled = true})},
-        {tr("Ingress"), tr("The way in from outside. It picks a Service by host and path."),
-         face({.kind = Kind::Router, .title = "shop", .lines = 1, .glyph = "Ingress"})},
-        {QStringLiteral("Gateway"),
-         tr("It takes requests from outside, and hands them to its routes."),
-         face({.kind = Kind::Router, .title = "edge", .lines = 1, .glyph = "Gateway"})},
-        {QStringLiteral("HTTPRoute"), tr("It picks a Service by host, path and weight."),
-         face({.kind = Kind::Router, .title = "shop", .lines = 1, .glyph = "HTTPRoute"})},
+         labelled(Form::Pill, CanvasText::tr("Visitors"))},
+        {tr("Record"),
+         tr("A Service, Ingress, Gateway, HTTPRoute or NetworkPolicy. A click opens it."),
+         labelled(Form::Record, QStringLiteral("web"))},
+        {tr("Record with a problem"),
+         tr("It has no endpoint, or names something that does not exist."),
+         labelled(Form::Record, QStringLiteral("db"), diagram::TrafficShape::Look::Failed)},
+        {QStringLiteral("Endpoint"), tr("The address of a pod, as the Service's record lists it."),
+         paintEndpoint, "Endpoint", tr("endpoint of a Service")},
         {QStringLiteral("kube-proxy"),
          tr("The rules on this node that send a request for a Service to one of its pods."),
-         [](Drawing& d, QPointF at, double) {
-             d.strokeAt(at, proxyGlyph(), d(Tone::InkSoft), 1.4);
-         },
-         "Proxy", QStringLiteral("kube-proxy")},
-        {tr("Call"), tr("The pods at the tail send requests to the Service at the head."),
-         call(false), "Asks", tr("sends requests to"), 2},
-        {tr("Blocked call"), tr("A NetworkPolicy does not let these requests through."), call(true),
-         "Blocked", tr("a policy blocks it"), 2.4},
-        {tr("NetworkPolicy"), tr("It says whom it protects, and whom it lets in or out."),
-         paintPolicy},
+         labelled(Form::Box, QStringLiteral("kube-proxy"))},
+        {tr("Way of a packet"), tr("One step of the request that is followed."), paintPacket,
+         "Packet", tr("the packet's way"), 2},
         {tr("Fence"), tr("A NetworkPolicy controls the traffic of this pod."), paintFenced, "Fence",
          tr("has a NetworkPolicy")},
         {tr("No entry"), tr("No requests come here, or a followed request was lost here."),
          [](Drawing& d, QPointF at, double half) { drawNoEntry(d, at, std::min(half - 2, 9.0)); },
          "NoEntry", tr("gets no requests")},
-        {tr("Steps of a followed request"),
-         tr("Each number is where one question is decided: answered, failed, or still to come."),
-         paintQuestions},
     };
     groups.push_back({tr("The application"), {}});
     groups.back().signs = {

@@ -5,10 +5,8 @@
 #include "views/canvas/items/ground.h"
 #include "views/canvas/items/legend_item.h"
 #include "views/canvas/items/motion.h"
-#include "views/canvas/items/request_item.h"
 #include "views/canvas/items/story/label_item.h"
 #include "views/canvas/items/workloads/pod_item.h"
-#include "views/canvas/items/workloads/sign_item.h"
 #include "views/canvas/notes/note_item.h"
 
 namespace maqueta::views {
@@ -37,7 +35,6 @@ void syncSubject(SceneSync& sync, const diagram::WorkloadsLayout& workloads) {
 }
 void syncSubject(SceneSync& sync, const diagram::TrafficLayout&) {
     syncNetwork(sync);
-    sync.single<RequestItem>("request", sync.scene.layout().bounds);
 }
 void syncSubject(SceneSync& sync, const diagram::ApplicationLayout& application) {
     syncBoard(sync, *application.board);
@@ -49,14 +46,13 @@ void syncScene(SceneSync& sync, const diagram::LayoutOptions& options) {
     const CanvasScene& scene = sync.scene;
     const diagram::Layout& layout = scene.layout();
     std::visit([&](const auto& subject) { syncSubject(sync, subject); }, layout.subject);
-    const diagram::SignBand* band = layout.signs();
-    if (band || !layout.more.empty()) sync.single<AsksItem>("asks", layout.bounds);
-    if (band) syncSigns(sync, *band);
+    if (!layout.more.empty()) sync.single<MoreNotesItem>("more", layout.bounds);
+    syncTrafficShapes(sync);
     syncWorkers(sync);
     if (layout.fleet) syncFleet(sync, *layout.fleet);
     if (scene.frame().whatIf && !layout.fleet && !scene.board())
         sync.single<RanksItem>("ranks", layout.bounds);
-    if (!layout.fleetAlone()) syncVisitors(sync);
+    if (!layout.fleetAlone() && !layout.as<diagram::TrafficLayout>()) syncVisitors(sync);
     if (!scene.board()) syncFaults(sync);
     if (!options.notes.empty())
         for (diagram::PlacedNote& note : diagram::placeNotes(scene.picture(), layout, options,

@@ -62,7 +62,6 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
     const FigureOptions& figure = *options.figure;
     auto picture = std::make_shared<cluster::Picture>();
     if (frame.picture && figure.state) *picture = *frame.picture;
-    picture->request.clear();
 
     auto graph = frame.application;
     const auto share = [](application::Graph made) {

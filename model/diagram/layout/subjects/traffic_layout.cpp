@@ -1,36 +1,189 @@
 #include "diagram/layout/subjects/traffic_layout.h"
 
-#include "diagram/layout/frame_builder.h"
+#include "base/strings.h"
+#include "diagram/layout/calls.h"
+#include "diagram/layout/gaps.h"
+#include "diagram/traffic/service_band.h"
+#include "diagram/traffic/traffic_draft.h"
 
 #include <algorithm>
 
 namespace maqueta::diagram {
+namespace {
 
-void layOutTraffic(FrameBuilder& frame) {
-    constexpr double forRequest = 44; // The road has room for the labels of a followed request.
-    const bool thin = frame.layout.fit.band != Fold::None && frame.picture.request.empty();
-    const double roadHeight = thin ? std::min(forRequest, 1.9 * frame.words) : forRequest;
-    const double postHeight = thin ? 8 : 12;
-    frame.sizeWorkers({.proxyRow = true});
-    auto& out = frame.layout.subject.emplace<TrafficLayout>();
-    out.band = frame.onPage() ? placeSignsOnPage(frame, frame.bandAt(8))
-                              : placeSigns(frame, frame.bandAt(8));
-    const double y = out.band.bottom;
-    Box highway{FrameBuilder::left, y + postHeight, frame.width(), roadHeight};
-    if (frame.onPage()) {
-        highway = frame.across(y + cardGap, 30);
-    } else if (!out.band.signs.empty() && out.band.signs.front().kind == Sign::Kind::Visitors) {
-        const auto isPill = [](const Sign& sign) { return sign.kind == Sign::Kind::Visitors; };
-        const Box& pill = std::find_if(out.band.signs.rbegin(), out.band.signs.rend(), isPill)->box;
-        highway.x += pill.w;
-        highway.w -= pill.w;
-        const double lane = highway.centre().y;
-        out.visitorsRoad.points = {
-            {pill.centre().x, pill.bottom()}, {pill.centre().x, lane}, {highway.x, lane}};
+// In small words, in the lowest room and in a full one.
+struct TrafficRow {
+    double low, full;
+};
+constexpr TrafficRow recordsRow{3.6, 6.4}, betweenRows{0.3, 0.8}, middleRow{4.9, 8.2},
+    networkRow{1.7, 2.6}, linksRow{1.6, 2.8}, workersRow{10.3, 14.4}, footRow{1.5, 1.7};
+constexpr TrafficRow allRows{24.5, 38.5};
+constexpr double usualColumns = 76, leastColumns = 52, trafficMargin = 0.9, legendRows = 3.6;
+
+// A size, and the height that the diagram gets at that size.
+struct TrafficRoom {
+    Fit fit;
+    double width = 0;
+    double roomy = 1;
+    bool allOpen = false;
+};
+
+bool hasLegend(const LayoutOptions& options) {
+    return options.legend && !options.room.buttons && options.pageWidth == 0;
+}
+
+// Small text gets so many pixels, or a little less.
+Fit fitOfText(const Lettering& lettering, double pixels) {
+    double scale = pixels / smallWords;
+    while (lettering.px(smallWords, scale) * scale > pixels + 0.01) scale *= 0.99;
+    return {scale, lettering.px(smallWords, scale)};
+}
+
+TrafficRoom trafficRoomOf(const LayoutOptions& options, const TrafficRecords& records,
+                          bool mayOpenAll) {
+    if (options.pageWidth > 0)
+        return {{.words = pageWords},
+                options.pageWidth / pageWords + 2 * trafficMargin,
+                0.7,
+                mayOpenAll};
+    const Room& room = options.room;
+    if (room.empty()) return {{.words = unfoldedWords}, usualColumns, 1, mayOpenAll};
+
+    const double legend = hasLegend(options) ? legendRows : 0;
+    const auto pixelsFor = [&](double columns, double rows) {
+        return std::min(room.w / columns, room.h / (rows + legend));
+    };
+    const double whenOpen =
+        pixelsFor(usualColumns, allRows.full - recordsRow.full +
+                                    openBandHeight(records, usualColumns - 2 * trafficMargin, 1));
+    if (mayOpenAll && whenOpen >= room.lettering.smallest)
+        return {fitOfText(room.lettering, whenOpen), usualColumns, 1, true};
+
+    // Rows get lower before text gets smaller than a class can read.
+    const double readable =
+        std::min(15 * room.lettering.letters, pixelsFor(leastColumns, allRows.low));
+    const Fit fit = fitOfText(room.lettering, std::max({pixelsFor(usualColumns, allRows.full),
+                                                        readable, room.lettering.smallest}));
+    const double pixels = fit.words * fit.scale;
+    return {fit, std::clamp(room.w / pixels, 40.0, 1.5 * usualColumns),
+            std::clamp((room.h / pixels - legend - allRows.low) / (allRows.full - allRows.low), 0.0,
+                       1.0)};
+}
+
+// The first is open. Without anything to look at, that is where visitors come in.
+std::vector<const TrafficRecord*> recordsInFocus(const TrafficDraft& draft,
+                                                 const TrafficRecords& records) {
+    std::vector<const TrafficRecord*> found;
+    const auto offer = [&](const api::ObjectId& id) {
+        if (const TrafficRecord* record = base::findBy(records, &TrafficRecord::id, id))
+            found.push_back(record);
+    };
+
+    for (const api::ObjectId& id : draft.options.traffic.objects) offer(id);
+    if (draft.request) offer(draft.request->record());
+    for (const cluster::VisitorsPicture& group : draft.picture.visitors)
+        if (const auto aim = aimedAt(draft.picture, group.to); aim && found.empty())
+            offer(idOfSign(draft.picture, *aim));
+    if (found.empty() && !records.empty()) found.push_back(&records.front());
+
+    // A Gateway's record has only its ports. The rules are in its route.
+    if (found.size() > 1 && found[0]->id.kind == "Gateway" && found[1]->router)
+        std::swap(found[0], found[1]);
+    return found;
+}
+
+// Visitors of an Ingress pass the Service of its controller first.
+void addServicesOfControllers(TrafficDraft& draft) {
+    for (const cluster::VisitorsPicture& group : draft.picture.visitors) {
+        if (!group.to.starts_with("ingress/") || group.flows.seconds.empty()) continue;
+        const cluster::FlowSecond& second = *group.flows.seconds.back();
+        for (const cluster::FlowSecond::Flow& flow : second.flows) {
+            const auto [ns, name] = base::cut(second.stepOf(flow).service, '/');
+            const cluster::ServicePicture* service = draft.picture.service(ns, name);
+            if (service && second.stepOf(flow).from.empty()) draft.services.push_back(service);
+        }
     }
-    frame.placeHighway(highway);
-    frame.placeWorkers();
-    frame.finish();
+}
+
+// Returns the open record, or null.
+const TrafficRecord* takeFocus(TrafficDraft& draft, const TrafficRecords& records) {
+    const std::vector<const TrafficRecord*> focus = recordsInFocus(draft, records);
+    if (!draft.request) draft.rates = visitRatesOf(draft.picture);
+    if (focus.empty()) return nullptr;
+
+    for (const TrafficRecord* record : focus)
+        for (const cluster::ServicePicture* service : servicesBehind(*record, draft.picture))
+            draft.services.push_back(service);
+    if (focus.front()->router) addServicesOfControllers(draft);
+    draft.traffic.open = focus.front()->id;
+    return focus.front();
+}
+
+void addNetwork(TrafficDraft& draft, const Box& row) {
+    const double words = draft.sketch.words();
+    draft.layout.highway = row;
+    draft.layout.machineLane = draft.layout.podLane = row.centre().y;
+
+    const bool acts = draft.request && draft.request->isOfPacket() &&
+                      draft.request->event != cluster::RequestEvent::StaysOnNode;
+    const std::string name = draft.sketch.say({MAQUETA_TEXT("Traffic", "Virtual network")});
+    const Box label =
+        inset({row.x, row.y, draft.sketch.widthOf(name, boldText) + 1.6 * words, row.h},
+              0.3 * words, 0.12 * row.h);
+    using enum TrafficShape::Look;
+    draft.sketch.addLabel(
+        {acts ? TrafficShape::Form::Pill : TrafficShape::Form::Words, label, acts ? Actor : Plain},
+        name, acts ? boldText : softText);
+}
+
+} // namespace
+
+Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& options,
+                       const application::Graph* graph) {
+    const TrafficRecords records = trafficRecordsOf(picture, graph);
+    const std::optional<ToldRequest> request = toldRequestOf(picture, options.traffic.request);
+    const TrafficRoom room = trafficRoomOf(options, records, options.onPaper && !request);
+    const double words = room.fit.words;
+
+    Layout layout;
+    layout.fit = room.fit;
+    layout.fit.legend = room.roomy > 0.5;
+    TrafficDraft draft{picture,
+                       options,
+                       layout,
+                       layout.subject.emplace<TrafficLayout>(),
+                       {layout.shapes, words, options.local},
+                       room.roomy,
+                       request};
+    const ServiceBand band{picture, records, takeFocus(draft, records), request.has_value()};
+
+    Box row{trafficMargin * words, 0, (room.width - 2 * trafficMargin) * words, 0};
+    const auto next = [&](TrafficRow above, TrafficRow height) {
+        row = {row.x, row.bottom() + draft.size(above.low, above.full), row.w,
+               draft.size(height.low, height.full)};
+        return row;
+    };
+
+    const double allOpen = openBandHeight(records, row.w, words) / words;
+    if (room.allOpen)
+        addOpenBand(draft.sketch, band, next(betweenRows, {allOpen, allOpen}));
+    else
+        addServiceBand(draft.sketch, band, next(betweenRows, recordsRow));
+    draft.middle = next(betweenRows, middleRow);
+    addNetwork(draft, next(betweenRows, networkRow));
+    addNodeCards(draft, next(linksRow, workersRow));
+
+    if (request)
+        addRequest(draft, *request);
+    else
+        addStreams(draft);
+    layout.gaps = gapsOf(picture, layout);
+
+    next({}, footRow);
+    if (hasLegend(options)) layout.legend = next({}, {legendRows, legendRows});
+    layout.bounds =
+        inset({0, 0, room.width * words, row.bottom()}, options.pageWidth > 0 ? row.x : 0, 0);
+    return layout;
 }
 
 } // namespace maqueta::diagram

@@ -1,18 +1,41 @@
-// The layout of traffic has a band of signs above the network, and a row for kube-proxy on each
-// worker's card.
+// The layout of traffic reads from the records down to the pods: Services, routers and policies,
+// then CoreDNS with a close-up or the visitors, the network, and the workers with their rules.
 #pragma once
 
-#include "diagram/layout/signs.h"
+#include "diagram/traffic/shapes.h"
+#include "diagram/traffic/told_request.h"
+
+namespace maqueta::application {
+struct Graph;
+}
 
 namespace maqueta::diagram {
 
-class FrameBuilder;
+struct Layout;
+struct LayoutOptions;
 
-struct TrafficLayout {
-    SignBand band;
-    Road visitorsRoad; // From the visitors to the network, when there are any.
+// What a lesson, a story or the person looks at.
+struct TrafficFocus {
+    std::vector<api::ObjectId> objects = {}; // The first that has a record is open.
+    std::vector<std::string> machines = {};
+    RequestMoment request = {};
+    bool asks = false; // The diagram must not give an answer away.
+
+    friend bool operator==(const TrafficFocus&, const TrafficFocus&) = default;
 };
 
-void layOutTraffic(FrameBuilder& frame);
+// Its shapes are in Layout::shapes.
+struct TrafficLayout {
+    api::ObjectId open;
+    std::vector<std::uint32_t> folded; // Workers without a card.
+    Box foldedBox;
+    // While a request is shown, all others are pale.
+    std::vector<std::uint32_t> litPods;
+    std::vector<std::string> litMachines;
+    std::string spoken; // The close-up, for a screen reader.
+};
+
+Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& options,
+                       const application::Graph* graph);
 
 } // namespace maqueta::diagram

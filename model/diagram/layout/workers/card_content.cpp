@@ -189,7 +189,6 @@ std::vector<std::string> ownTaintsOf(const cluster::MachinePicture& node) {
 
 CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> workers) {
     CardContents out;
-    out.request = !picture.request.empty();
     out.daemons = std::any_of(picture.workloads.begin(), picture.workloads.end(),
                               [](const auto& each) { return cluster::runsOnEachNode(each.kind); });
     std::map<std::string_view, std::string_view> homes;
@@ -208,7 +207,6 @@ CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> w
         std::vector<Tenant> tenants;
         for (const std::uint32_t i : table->on(machine)) {
             const PodPicture& pod = picture.pods[i];
-            out.fences = out.fences || !pod.policies.empty();
             PodSlot slot;
             slot.pod = i;
             slot.version = picture.versionOf(pod);

@@ -67,8 +67,6 @@ struct CardContent {
 struct CardContents {
     std::vector<CardContent> cards;
     bool daemons = false;
-    bool fences = false;
-    bool request = false; // A request is being followed.
 };
 
 // `workers` are indices into Picture::machines.

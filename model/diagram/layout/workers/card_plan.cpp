@@ -51,9 +51,7 @@ CardPlan::CardPlan(const CardContents& contents, const WorkerCard& like, Fold fo
     like_.rows = like.rows;
     like_.onPage = like.onPage;
     like_.words = like.words;
-    const bool traffic = like.rows.proxyRow;
-    measures_ = {like.words, contents.fences && traffic,
-                 !like.rows.kubelet && !like.onPage && fold < Fold::Line};
+    measures_ = {like.words, !like.rows.kubelet && !like.onPage && fold < Fold::Line};
     if (contents.daemons && !like.onPage && fold < Fold::Line) {
         const PodRows rows = rowsOf(0);
         std::size_t lines = 1;
@@ -140,15 +138,13 @@ void CardPlan::divide(const CardContent& content, WorkerCard& card) const {
                        ? Box{x, card.head.bottom() - 5, 4.2 * words + 22, roomy ? line : words + 1}
                        : Box{};
     card.power = card.onPage ? Box{} : Box{b.right() - 50, card.head.centre().y - 16, 44, 32};
-    const bool proxy = card.rows.proxyRow && (roomy || contents_.request);
-    card.proxy = {b.x + 8, card.head.bottom(), b.w - 16, proxy ? std::max(27.0, line + 6) : 0};
     card.floor = {b.x, b.bottom() - floor_, b.w, floor_};
-    const double top = kubelet ? card.kubelet.bottom() + 1 : card.proxy.bottom() + (proxy ? 10 : 0);
+    const double top = kubelet ? card.kubelet.bottom() + 1 : card.head.bottom();
     double bottom = card.floor.y - (roomy ? 6 : 4);
     card.bars = fold_ == Fold::None && !card.onPage;
     card.load = card.why = card.taintBox = card.more = {};
     // On a page only the Workloads view says what is requested.
-    if (roomy && !(card.onPage && (card.rows.kubelet || card.rows.proxyRow))) {
+    if (roomy && !(card.onPage && card.rows.kubelet)) {
         const double height = card.bars ? 2 * std::max(17.0, line) : line, apart = 5;
         card.load = {x + 4, bottom - height, inside_ - 6, height};
         bottom -= height + apart;

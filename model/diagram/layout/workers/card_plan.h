@@ -2,8 +2,7 @@
 // it how high a card has to be, and the cards ask it where their parts stand.
 //
 // All cards have one size and style, and the fullest decides. As a card gets smaller, bars become
-// numbers, and then the numbers, kube-proxy's row and the floor of DaemonSets go. kube-proxy's row
-// stays while a request is followed.
+// numbers, and then the numbers and the floor of DaemonSets go.
 #pragma once
 
 #include "diagram/layout/workers/pod_grid.h"

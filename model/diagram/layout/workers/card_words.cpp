@@ -7,7 +7,7 @@ namespace maqueta::diagram {
 
 void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout) {
     if (Tray* tray = layout.tray()) fillTray(waitingPodsOf(picture), words, *tray);
-    if (layout.fleet || layout.workers.empty()) return;
+    if (layout.fleet || layout.workers.empty() || layout.as<TrafficLayout>()) return;
     std::vector<WorkerCard*> cards;
     std::vector<std::uint32_t> machines;
     for (WorkerCard& card : layout.workers) {

@@ -28,10 +28,10 @@ bool wantsTwoLines(double name, double room) {
 double flowLarge(const LargePods& size, const PodSet& set, const Box& area, std::size_t count,
                  std::vector<PodSlot>* out) {
     const double line = linePitch * size.words, apart = 0.5 * size.words;
-    const double least = 2 * size.radius + besideLargePod + (size.fences ? fenceRoom : 0);
+    const double least = 2 * size.radius + besideLargePod;
     const double pitch =
         area.w / static_cast<double>(std::max<std::size_t>(1, timesIn(area.w, least)));
-    const double above = size.fences ? fenceRoom + 1 : 1;
+    const double above = 1;
     const double below = std::max(1.2 * size.radius, size.radius + above);
     const auto cellOf = [&](double name) { return std::max(least, name * size.words + apart); };
     const auto hasFigure = [&](std::size_t i) { return size.figures && set.pods[i].visited; };
@@ -86,7 +86,7 @@ double rowRadius(const PodRows& size) {
 }
 
 double podRowPitch(const PodRows& size) {
-    return 2 * rowRadius(size) + (size.fences ? 4 : 1);
+    return 2 * rowRadius(size) + 1;
 }
 
 // Returns the width of a row without its pods.

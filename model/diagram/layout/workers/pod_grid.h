@@ -9,7 +9,6 @@ namespace maqueta::diagram {
 // The same for all cards of a diagram.
 struct PodMeasures {
     double words = 0;
-    bool fences = false;
     bool figures = false; // Visit rates have room of their own. Otherwise they get what is left.
 };
 

@@ -9,12 +9,8 @@ namespace maqueta::diagram {
 
 enum class WorkerLook : std::uint8_t { Cards, Tiles };
 
-// The row of kube-proxy keeps this width free for the CoreDNS pod.
-inline constexpr double dnsRoom = 66;
-
 // A view may ask for more on each card.
 struct WorkerRows {
-    bool proxyRow = false;     // Shows what the worker's kube-proxy knows.
     bool secondPodRow = false; // Reserved in a diagram without a room.
     bool kubelet = false;      // Shows the kubelet, in the Control plane view.
 };
@@ -33,10 +29,9 @@ struct WorkerCard {
     double words = smallWords;
     Box head;
     Box power;
-    Box kubelet;      // Its own line below the head, in the window's Control plane view.
-    Box proxy;        // kube-proxy's row, in the Traffic view.
-    bool dns = false; // That row also shows a pod of the cluster's DNS.
-    Box load;         // Two bars, or one line of numbers.
+    Box kubelet; // Its own line below the head, in the window's Control plane view.
+    Box proxy;   // kube-proxy's rules, in the Traffic view.
+    Box load;    // Two bars, or one line of numbers.
     bool bars = false;
     Box why; // A node that is not Ready says why here, in the place of its load.
     Box podArea;

@@ -126,15 +126,7 @@ WorkerCard workerCardAt(const cluster::Picture& picture, std::uint32_t machine, 
     card.box = box;
     card.rows = rows;
     card.onPage = band.onPaper;
-    card.dns = rows.proxyRow && picture.machines[machine].dns;
     card.entry = {box.centre().x, box.y};
-    if (rows.proxyRow && !band.onPaper) {
-        // A request goes into the card behind the name.
-        constexpr double beside = 14;
-        const double name = titleWidth(hostOf(picture.machines[machine].spec.name), 16, band.words);
-        card.entry.x = std::min(std::max(card.entry.x, box.x + nameAt + name + beside),
-                                box.right() - switchRoom - beside);
-    }
     // The ear does without its word where that would take the room of the name.
     const double word = std::max(earInside, 4.2 * band.words + 27);
     const double name = titleWidth(hostOf(picture.machines[machine].spec.name), 12, band.words);

@@ -31,20 +31,7 @@ bool belongsTo(const cluster::Picture& now, const cluster::PodPicture& pod, cons
 
 } // namespace
 
-// Of a followed request: who asks, and all who might answer. Problems are never dimmed.
-bool PodItem::inRequest(const cluster::RequestLeg& leg) const {
-    const cluster::PodPicture& pod = canvas().picture().pods[slot_.pod];
-    if (pod.look != PodLook::Ready) return true;
-    if (pod.ns == leg.ns && pod.name == leg.pod) return true;
-    if (!leg.toWorkload.empty()) return pod.ns == leg.toNs && pod.workload == leg.toWorkload;
-    const auto* service = canvas().picture().service(leg.serviceNs, leg.service);
-    return service && service->leadsTo(pod.ns, pod.workload);
-}
-
 bool PodItem::inFocus() const {
-    const cluster::RequestLeg* leg = canvas().followed();
-    if (leg && canvas().frame().focus.isEmpty() && slot_.pod < canvas().picture().pods.size())
-        return inRequest(*leg);
     if (PartItem::inFocus()) return true;
     const cluster::Picture& now = canvas().picture();
     if (slot_.pod >= now.pods.size()) return false;
@@ -145,11 +132,13 @@ void PodItem::draw(Drawing& d) {
         drawPodFence(d, at, small ? r + 0.5 : r + diagram::fenceRoom);
         if (small) style.radius *= 0.8;
     }
+    const bool showsRequest =
+        canvas().layout().as<diagram::TrafficLayout>() && !canvas().spotlight().lit.isEmpty();
     // Dimmed pods keep their contrast, so the one that a sentence names needs a sign of its own.
     if (const auto& step = canvas().frame().step;
         step && step->pod == story::Named{pod.ns, pod.name})
         d.dot(at, style.radius + 4.5, {}, d(Tone::Ink), d.look().stroke(2.8));
-    else if (canvas().frame().focus.contains(part()))
+    else if (canvas().frame().focus.contains(part()) && !showsRequest)
         d.stroke(hexagon(at, style.radius + 4), d(Tone::Ink), d.look().stroke(1.4));
     drawStillPod(d, pod, style);
     if (traffic && (pod.look == PodLook::Running || pod.look == PodLook::Failed))

@@ -23,7 +23,6 @@ protected:
     QPainterPath outline(const QRectF& box, double round) const override;
 
 private:
-    bool inRequest(const cluster::RequestLeg& leg) const;
     QStringList nameLines(const Look& look) const;
 
     diagram::PodSlot slot_;

@@ -1,0 +1,239 @@
+// The machines of the Traffic view. At most five stand below the network: those on the way, and
+// then the most telling. A control plane that runs CoreDNS stands above it.
+#include "diagram/traffic/traffic_draft.h"
+#include "picture/machine_state.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+using Form = TrafficShape::Form;
+using Look = TrafficShape::Look;
+
+using cluster::MachinePicture;
+
+constexpr std::size_t mostNodeCards = 5;
+constexpr double nodeGap = 0.7, widestNode = 26, foldedWidth = 7.5, addButtonWidth = 3;
+constexpr double wayRoom = 1.7; // At the right of a card, where ways pass its name and its switch.
+
+bool isInTrouble(const MachinePicture& machine) {
+    return !machine.ready || isOutOfReach(machine);
+}
+
+bool isOnWayOf(const cluster::RequestLeg& leg, const std::string& machine) {
+    return machine == leg.fromNode || machine == leg.node || machine == leg.headsForNode;
+}
+
+bool standsBelow(const TrafficDraft& draft, const MachinePicture& machine) {
+    if (!machine.exists || machine.spec.servesPods()) return true;
+    return machine.spec.isNode() && draft.request &&
+           isOnWayOf(*draft.request->leg, machine.spec.name);
+}
+
+// The higher, the sooner it gets a card.
+std::vector<int> claimsToCards(const TrafficDraft& draft) {
+    enum Claim : std::uint8_t {
+        HasEndpoint = 1,
+        HasDns,
+        Troubled,
+        Asked,
+        PassedBefore,
+        OnTheWay,
+        InThisStep
+    };
+    std::vector<int> claims(draft.picture.machines.size());
+    const auto raise = [&](std::string_view name, int claim) {
+        if (const std::int32_t at = draft.picture.machineIndex(name); at >= 0)
+            claims[std::size_t(at)] = std::max(claims[std::size_t(at)], claim);
+    };
+
+    for (std::size_t i = 0; i < claims.size(); ++i) {
+        if (draft.picture.machines[i].dnsPods > 0) claims[i] = HasDns;
+        if (isInTrouble(draft.picture.machines[i])) claims[i] = Troubled;
+    }
+    for (const cluster::ServicePicture* service : draft.services)
+        for (const cluster::EndpointPicture& endpoint : service->endpoints)
+            raise(endpoint.node, HasEndpoint);
+    for (const std::string& machine : draft.options.traffic.machines) raise(machine, Asked);
+    if (!draft.request) return claims;
+
+    for (const cluster::RequestLeg& leg : draft.picture.request)
+        for (const std::string* machine :
+             {&leg.fromNode, &leg.node, &leg.headsForNode, &leg.dnsNode, &leg.lostOn})
+            raise(*machine, &leg == draft.request->leg ? OnTheWay : PassedBefore);
+    raise(draft.request->from.machine, InThisStep);
+    raise(draft.request->to.machine, InThisStep);
+    return claims;
+}
+
+// Leaves the first `most` by their claims, in the picture's order, and returns the others.
+std::vector<std::uint32_t> keepHighest(std::vector<std::uint32_t>& machines,
+                                       const std::vector<int>& claims, std::size_t most) {
+    const auto end = machines.begin() + std::ptrdiff_t(std::min(most, machines.size()));
+    std::partial_sort(machines.begin(), end, machines.end(), [&](std::uint32_t a, std::uint32_t b) {
+        return claims[a] != claims[b] ? claims[a] > claims[b] : a < b;
+    });
+
+    std::vector<std::uint32_t> others(end, machines.end());
+    machines.erase(end, machines.end());
+    std::ranges::sort(machines);
+    return others;
+}
+
+WorkerCard nodeCardAt(const TrafficDraft& draft, std::uint32_t machine, const Box& box) {
+    const double words = draft.sketch.words();
+    const Box& network = draft.layout.highway;
+    const bool isAbove = box.y < network.y, exists = draft.picture.machines[machine].exists;
+
+    WorkerCard card;
+    card.machine = machine;
+    card.box = box;
+    card.words = words;
+    card.onPage = draft.options.pageWidth > 0;
+    card.head = {box.x, box.y, box.w - (isAbove ? 0 : wayRoom * words - 6), draft.size(2.3, 2.8)};
+    card.ear = {card.head.right() - 64, box.y};
+    if (exists && !card.onPage)
+        card.power = {card.head.right() - 50, card.head.centre().y - 16, 44, 32};
+
+    card.entry = {box.right() - (isAbove ? 3 : 1.3) * words, isAbove ? box.bottom() : box.y};
+    if (exists) card.ramp = {{card.entry, {card.entry.x, isAbove ? network.y : network.bottom()}}};
+    return card;
+}
+
+void addDnsCard(TrafficDraft& draft, std::uint32_t machine) {
+    const double words = draft.sketch.words(), width = 16 * words, height = draft.size(4.5, 6.4);
+    const Box box{draft.middle.x, draft.middle.bottom() - height, width, height};
+    draft.middle.x += width + nodeGap * words;
+    draft.middle.w -= width + nodeGap * words;
+    const WorkerCard& card = draft.layout.workers.emplace_back(nodeCardAt(draft, machine, box));
+
+    const MachinePicture& node = draft.picture.machines[machine];
+    const bool isAsked =
+        draft.request && draft.request->isOfName() && draft.request->leg->dnsNode == node.spec.name;
+    const Look quiet = draft.request ? Look::Pale : Look::Plain;
+    const Box chip{box.x + 7 * words, card.head.bottom() + draft.size(0, 0.3), 8.2 * words,
+                   draft.size(1.8, 2.4)};
+    draft.sketch.addLabel({Form::Box, chip, isAsked ? Look::Actor : quiet}, "CoreDNS", {1.2, true});
+    draft.dns[machine] = chip;
+
+    for (std::int32_t i = 0; i < std::min(node.dnsPods, 2); ++i)
+        draft.sketch.addHexagon(node.on && i < node.readyDnsPods ? Form::Pod : Form::Endpoint,
+                                {box.x + (2.1 + 2.8 * i) * words, chip.centre().y}, chip.h / 2,
+                                isAsked ? Look::Plain : quiet, {});
+}
+
+void addWorkerCard(TrafficDraft& draft, const CardContent& content, const Box& box) {
+    const double margin = 0.55 * draft.sketch.words();
+    WorkerCard card = nodeCardAt(draft, content.machine, box);
+    card.proxy = {box.x + margin, card.head.bottom(), box.w - 1.6 * margin, draft.size(1.6, 2.1)};
+
+    const double top = card.proxy.bottom() + draft.size(1.5, 2.6);
+    card.podArea = {box.x + margin, top, box.w - 2 * margin, box.bottom() - top};
+    addPodRow(draft, card, content);
+    draft.layout.workers.push_back(std::move(card));
+}
+
+void addFoldedWorkers(TrafficDraft& draft, const Box& box) {
+    TrafficSketch& sketch = draft.sketch;
+    const std::vector<std::uint32_t>& folded = draft.traffic.folded;
+    const auto troubled = std::ranges::count_if(folded, [&](std::uint32_t machine) {
+        return isInTrouble(draft.picture.machines[machine]);
+    });
+    const std::string count = std::to_string(folded.size());
+
+    const Box words = inset(box, 0, box.h / 2 - 2.7 * sketch.words());
+    TrafficShape shape{Form::Box, box, draft.request ? Look::Pale : Look::Plain};
+    shape.texts = {
+        {'+' + count, lineOf(words, 0, 3), {1.5, true}, true},
+        {sketch.say({"{n|worker|workers}", {{"n", count}}}), lineOf(words, 1, 3), softText, true}};
+    if (troubled > 0)
+        shape.texts.push_back(
+            {sketch.say({MAQUETA_TEXT("Traffic", "{n} down"), {{"n", std::to_string(troubled)}}}),
+             lineOf(words, 2, 3), failedText, true});
+
+    sketch.add(std::move(shape));
+    draft.traffic.foldedBox = box;
+}
+
+void addWorkerRow(TrafficDraft& draft, std::vector<std::uint32_t> workers,
+                  const std::vector<int>& claims, Box row) {
+    const double words = draft.sketch.words(), gap = nodeGap * words;
+    const double least = (draft.options.pageWidth > 0 ? 13 : 12.5) * words + gap;
+    const auto fitting = [&](double width) {
+        return std::clamp<std::size_t>(std::size_t((width + gap) / least), 2, mostNodeCards);
+    };
+    const auto takeFromRight = [&](double width) {
+        row.w -= width + gap;
+        return Box{row.right() + gap, row.y, width, row.h};
+    };
+
+    if (draft.options.room.addWorker &&
+        fitting(row.w - addButtonWidth * words - gap) >= workers.size())
+        draft.layout.addWorker = takeFromRight(addButtonWidth * words);
+    if (workers.size() > fitting(row.w)) {
+        const Box folded = takeFromRight(foldedWidth * words);
+        draft.traffic.folded =
+            keepHighest(workers, claims, std::min(fitting(row.w), mostNodeCards - 1));
+        addFoldedWorkers(draft, folded);
+    }
+    if (workers.empty()) return;
+
+    const auto count = static_cast<double>(workers.size());
+    const double pitch = std::min((row.w + gap) / count, widestNode * words);
+    Box box{row.centre().x - (count * pitch - gap) / 2, row.y, pitch - gap, row.h};
+    for (const CardContent& content : contentsOf(draft.picture, workers).cards) {
+        addWorkerCard(draft, content, box);
+        box.x += pitch;
+    }
+}
+
+} // namespace
+
+void addNodeCards(TrafficDraft& draft, Box row) {
+    std::vector<std::uint32_t> below, above;
+    for (std::uint32_t i = 0; i < draft.picture.machines.size(); ++i) {
+        if (standsBelow(draft, draft.picture.machines[i]))
+            below.push_back(i);
+        else if (draft.picture.machines[i].dnsPods > 0)
+            above.push_back(i);
+    }
+    const std::vector<int> claims = claimsToCards(draft);
+
+    // The close-up and whoever comes from outside need the rest of the middle row.
+    const bool fromOutside = draft.request && draft.picture.request.front().fromNode.empty();
+    const double spare = draft.middle.w / draft.sketch.words() - (fromOutside ? 46 : 34);
+    const bool asksDns = draft.request && !draft.request->leg->dnsNode.empty();
+    keepHighest(above, claims, std::size_t(std::clamp(spare / 17, asksDns ? 1.0 : 0.0, 2.0)));
+
+    for (const std::uint32_t machine : above) addDnsCard(draft, machine);
+    addWorkerRow(draft, std::move(below), claims, row);
+    std::ranges::sort(draft.layout.workers, {}, &WorkerCard::machine);
+}
+
+// Only rules that a packet passes reach across its way.
+void addRules(TrafficDraft& draft, const WorkerCard& card, Look look) {
+    const MachinePicture& node = draft.picture.machines[card.machine];
+    if (card.proxy.empty() || !node.on) return;
+
+    TrafficSketch& sketch = draft.sketch;
+    const bool isPassed = look == Look::Actor || look == Look::Strong;
+    Box box = card.proxy;
+    box.w -= wayRoom * sketch.words();
+    const Box line = inset(box, 0.4 * sketch.words(), 0);
+
+    base::Sentence name{MAQUETA_TEXT("Traffic", "kube-proxy's rules")};
+    if (sketch.widthOf(sketch.say(name), boldText) > line.w + 0.6 * sketch.words())
+        name = base::verbatim("kube-proxy");
+    if (node.rules == MachinePicture::Rules::Frozen)
+        name = {MAQUETA_TEXT("Traffic", "frozen rules")};
+    if (node.rules == MachinePicture::Rules::None) name = {MAQUETA_TEXT("Traffic", "no rules")};
+    if (node.rules != MachinePicture::Rules::Current && look != Look::Actor) look = Look::Warning;
+
+    sketch.add(TrafficShape{.form = Form::Box,
+                            .box = isPassed ? card.proxy : box,
+                            .look = look,
+                            .texts = {{sketch.say(name), line, isPassed ? boldText : softText}}});
+}
+
+} // namespace maqueta::diagram

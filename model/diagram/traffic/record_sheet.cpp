@@ -1,0 +1,239 @@
+#include "diagram/traffic/record_sheet.h"
+
+#include "base/strings.h"
+#include "picture/machine_state.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+using Form = TrafficShape::Form;
+using Look = TrafficShape::Look;
+
+constexpr double sheetMargin = 0.6, beforeTitle = 1.3;
+
+std::string portsText(const cluster::ServicePicture& service) {
+    return base::replaced(base::joined(service.ports, ","), "/TCP", "");
+}
+
+std::string addressText(const cluster::ServicePicture& service) {
+    if (service.address == "None") return "headless";
+    return service.type == "ExternalName" ? service.address
+                                          : service.address + ':' + portsText(service);
+}
+
+std::string typeText(const cluster::ServicePicture& service) {
+    if (service.address == "None") return "clusterIP: None";
+    if (!service.balancer.empty()) return service.type + ' ' + service.balancer;
+    const bool hasNodePort = !service.nodePorts.empty() && service.nodePorts.front() > 0;
+    return hasNodePort ? service.type + ' ' + std::to_string(service.nodePorts.front())
+                       : service.type;
+}
+
+base::Sentence selectorOf(const cluster::ServicePicture& service) {
+    if (service.type == "ExternalName") return {MAQUETA_TEXT("Traffic", "only a name in DNS")};
+    return {service.selector.empty() ? MAQUETA_TEXT("Traffic", "no selector")
+                                     : MAQUETA_TEXT("Traffic", "selects {labels}"),
+            {{"labels", service.selector}}};
+}
+
+std::string ruleText(const cluster::RouterPicture& router, const cluster::RouterLine& line) {
+    if (router.kind == "Gateway") return line.when + " :" + line.portText();
+
+    std::string text =
+        (router.hosts.size() > 1 ? line.host : "") + (line.path.empty() ? "*" : line.path);
+    if (!line.when.empty()) text += ' ' + line.when;
+    text += " → " + line.service + ':' + line.portText();
+    return line.percent ? text + " (" + std::to_string(*line.percent) + " %)" : text;
+}
+
+base::Sentence summaryOf(const TrafficRecord& record) {
+    if (!record.trouble.empty()) return record.trouble.word;
+    if (record.router) return base::verbatim(record.id.kind);
+    if (!record.service) return {MAQUETA_TEXT("Traffic", "policy")};
+    if (record.service->type == "ExternalName") return base::verbatim("alias");
+    return {"{n} {n|pod|pods}", {{"n", std::to_string(record.service->ready)}}};
+}
+
+std::string spokenRecord(const TrafficSketch& sketch, const TrafficRecord& record) {
+    std::vector<std::string> facts;
+    if (const cluster::ServicePicture* service = record.service) {
+        facts = {addressText(*service), typeText(*service), sketch.say(selectorOf(*service)),
+                 sketch.say(summaryOf(record))};
+        for (const cluster::EndpointPicture& endpoint : service->endpoints)
+            if (endpoint.ready) facts.push_back(endpoint.address);
+    } else if (record.router) {
+        facts = {record.router->hostsText()};
+        for (const cluster::RouterLine& line : record.router->lines)
+            facts.push_back(ruleText(*record.router, line));
+    } else {
+        facts = {sketch.say(record.protects), sketch.say(record.allows)};
+    }
+
+    if (!record.trouble.empty()) facts.push_back(sketch.say(record.trouble.whole));
+    return record.id.kind + ' ' + record.title + ": " + base::joined(facts, ", ");
+}
+
+std::size_t addSheet(TrafficSketch& sketch, const TrafficRecord& record, const Box& box,
+                     Look look) {
+    return sketch.add(TrafficShape{Form::Record, box, record.trouble.empty() ? look : Look::Failed,
+                                   record.id, spokenRecord(sketch, record)});
+}
+
+void putHexagon(TrafficSketch& sketch, TextRow& row, const TrafficRecord& record, Form form,
+                Look look) {
+    const double radius = 0.55 * sketch.words();
+    const Box place = row.take(beforeTitle * sketch.words());
+    sketch.addHexagon(form, {place.x + 0.9 * radius, place.centre().y}, radius, look,
+                      {record.id.ns, record.workload});
+}
+
+// Its facts run on from line to line.
+class OpenSheet {
+public:
+    OpenSheet(TrafficSketch& sketch, const TrafficRecord& record, const Box& box, Look look)
+        : sketch_(sketch), record_(record) {
+        constexpr double lineHeight = 1.4;
+        const std::size_t shape = addSheet(sketch, record, box, look);
+        const Box inside = inset(box, sheetMargin * sketch.words(), 0.15 * sketch.words());
+        const auto lines =
+            std::max<std::size_t>(2, std::size_t(inside.h / (lineHeight * sketch.words())));
+        for (std::size_t i = 0; i < lines; ++i)
+            rows_.emplace_back(sketch, shape, lineOf(inside, i, lines));
+
+        if (record.service) putHexagon(sketch, row(), record, Form::Pod, Look::Plain);
+        row().put(record.title, large);
+    }
+
+    void write(const cluster::ServicePicture& service, const cluster::Picture& picture) {
+        row().put(addressText(service), large);
+        for (const std::string& fact : {typeText(service), sketch_.say(selectorOf(service))}) {
+            const bool hasLineToSpare = line_ + 2 < rows_.size();
+            if (!row().fits(fact, softText) && hasLineToSpare) ++line_;
+            if (line_ > 0)
+                row().put(fact, softText);
+            else
+                row().putWhole(fact, softText);
+        }
+
+        beginList();
+        if (service.all > 0) row().putWhole("endpoints", softText);
+        std::int32_t left = service.all;
+        for (const cluster::EndpointPicture& endpoint : service.endpoints) {
+            if (!putEndpoint(endpoint, isStillListed(endpoint, picture), left > 1)) break;
+            --left;
+        }
+        if (left > 0) row().putWhole('+' + std::to_string(left), softText);
+    }
+
+    void write(const cluster::RouterPicture& router) {
+        row().put(router.kind, softText);
+        if (!router.hosts.empty()) row().put(router.hostsText(), boldText);
+
+        beginList();
+        std::size_t left = router.lines.size();
+        for (const cluster::RouterLine& line : router.lines) {
+            const std::string text = ruleText(router, line);
+            if (!makeRoom(sketch_.widthOf(text, usualText), left > 1)) break;
+            row().put(text, usualText);
+            --left;
+        }
+        if (left > 0) row().putWhole('+' + std::to_string(left), softText);
+    }
+
+    void writePolicy() {
+        row().putWhole(record_.id.kind, softText);
+        if (rows_.size() > 2) ++line_;
+        row().put(sketch_.say(record_.protects), usualText);
+        ++line_;
+        row().put(sketch_.say(record_.allows), usualText);
+    }
+
+private:
+    static constexpr TrafficText::Style large{1.25, true};
+
+    TextRow& row() { return rows_[line_]; }
+
+    void beginList() {
+        ++line_;
+        if (!record_.trouble.empty())
+            row().put(sketch_.say(record_.trouble.word) + ": " + sketch_.say(record_.trouble.plain),
+                      failedText);
+    }
+
+    // The last line keeps room to count what follows.
+    bool makeRoom(double width, bool moreFollow) {
+        if (row().room() < width && line_ + 1 < rows_.size()) ++line_;
+        const bool counts = moreFollow && line_ + 1 == rows_.size();
+        return row().room() >= width + (counts ? 3.2 * sketch_.words() : 0);
+    }
+
+    bool putEndpoint(const cluster::EndpointPicture& endpoint, bool isLost, bool moreFollow) {
+        const std::string text =
+            endpoint.ready ? endpoint.address
+                           : sketch_.say({MAQUETA_TEXT("Traffic", "{address} (not Ready)"),
+                                          {{"address", endpoint.address}}});
+        const double width = beforeTitle * sketch_.words() + sketch_.widthOf(text, usualText);
+        if (!makeRoom(width, moreFollow)) return false;
+
+        const Box start = row().take(0);
+        if (isLost)
+            sketch_.add(TrafficShape{
+                Form::Pill, inset({start.x, start.y, width, start.h}, -0.25 * sketch_.words(), 0),
+                Look::Warning});
+        putHexagon(sketch_, row(), record_, Form::Endpoint,
+                   endpoint.ready ? Look::Plain : Look::Pale);
+        row().put(text, endpoint.ready ? usualText : softText);
+        return true;
+    }
+
+    TrafficSketch& sketch_;
+    const TrafficRecord& record_;
+    std::vector<TextRow> rows_;
+    std::size_t line_ = 0;
+};
+
+} // namespace
+
+void addOpenRecord(TrafficSketch& sketch, const cluster::Picture& picture,
+                   const TrafficRecord& record, const Box& box, Look look) {
+    OpenSheet sheet(sketch, record, box, look);
+    if (record.service)
+        sheet.write(*record.service, picture);
+    else if (record.router)
+        sheet.write(*record.router);
+    else
+        sheet.writePolicy();
+}
+
+std::size_t addClosedRecord(TrafficSketch& sketch, const TrafficRecord& record, const Box& box,
+                            Look look) {
+    const std::size_t shape = addSheet(sketch, record, box, look);
+    const std::size_t lines = box.h > 2.8 * sketch.words() ? 2 : 1;
+    const Box inside = inset(box, sheetMargin * sketch.words(), 0.08 * box.h);
+
+    TextRow title(sketch, shape, lineOf(inside, 0, lines));
+    if (record.service) putHexagon(sketch, title, record, Form::Pod, look);
+    title.put(record.title, usualText);
+    if (lines > 1)
+        TextRow(sketch, shape, lineOf(inside, 1, lines))
+            .put(sketch.say(summaryOf(record)), record.trouble.empty() ? softText : failedText);
+    return shape;
+}
+
+double closedWidthOf(const TrafficSketch& sketch, const TrafficRecord& record, bool twoLines) {
+    constexpr double widest = 15;
+    const double words = sketch.words();
+    const double title =
+        sketch.widthOf(record.title, usualText) + (record.service ? beforeTitle * words : 0);
+    const double summary = twoLines ? sketch.widthOf(sketch.say(summaryOf(record)), boldText) : 0;
+    return std::min(widest * words, std::max(title, summary)) + 2 * sheetMargin * words;
+}
+
+bool isStillListed(const cluster::EndpointPicture& endpoint, const cluster::Picture& picture) {
+    const cluster::MachinePicture* node = picture.machine(endpoint.node);
+    return endpoint.ready && node && isOutOfReach(*node);
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,36 @@
+// The records that steer traffic: routers, Services and NetworkPolicies. Their problems come from
+// the application's graph, so the Traffic and Application views agree.
+#pragma once
+
+#include "application/graph.h"
+#include "picture/picture.h"
+
+namespace maqueta::diagram {
+
+// All members are empty while nothing is wrong.
+struct RecordTrouble {
+    base::Sentence word = {};  // Kubernetes' term: "no endpoints".
+    base::Sentence plain = {}; // "no pod is ready"
+    base::Sentence whole = {}; // A complete sentence with more detail.
+
+    bool empty() const { return word.empty(); }
+};
+
+// It points into the picture. A policy has neither a Service nor a router.
+struct TrafficRecord {
+    application::ObjectId id;
+    const cluster::ServicePicture* service = nullptr;
+    const cluster::RouterPicture* router = nullptr;
+    std::string title = {}; // The name, after its namespace where another record is called alike.
+    std::string workload = {}; // A Service has its colour.
+    RecordTrouble trouble = {};
+    base::Sentence protects = {}, allows = {};
+};
+using TrafficRecords = std::vector<TrafficRecord>;
+
+TrafficRecords trafficRecordsOf(const cluster::Picture& picture, const application::Graph* graph);
+// The Services that a router leads to, also through its routes. A Service leads to itself.
+std::vector<const cluster::ServicePicture*> servicesBehind(const TrafficRecord& record,
+                                                           const cluster::Picture& picture);
+
+} // namespace maqueta::diagram

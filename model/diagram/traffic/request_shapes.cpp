@@ -1,0 +1,292 @@
+// One step of a followed request: its one way, its one close-up, and the addresses that it needs.
+#include "base/strings.h"
+#include "diagram/traffic/request_close_up.h"
+#include "diagram/traffic/traffic_draft.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+using Form = TrafficShape::Form;
+using Look = TrafficShape::Look;
+
+using Event = cluster::RequestEvent;
+using PlaceKind = RequestPlace::Kind;
+
+class WayFinder {
+public:
+    WayFinder(const TrafficDraft& draft, const Box& outside) : draft_(draft), outside_(outside) {}
+
+    Road between(const RequestPlace& from, const RequestPlace& to) const {
+        Road there = toNetwork(from), back = toNetwork(to);
+        if (from == to) return {{there.points.front()}};
+
+        const WorkerCard* card = from.machine == to.machine ? draft_.cardOf(from.machine) : nullptr;
+        if (card && from.kind == PlaceKind::Rules && topOf(to))
+            return underRules(*card, back.points.front());
+        if (card && to.kind == PlaceKind::Rules && topOf(from))
+            return underRules(*card, there.points.front()).reversed();
+
+        // On one machine they meet where their ways join.
+        while (card && there.points.size() > 1 && back.points.size() > 1 &&
+               there.points.back() == back.points.back()) {
+            there.points.pop_back();
+            back.points.pop_back();
+        }
+        there.to(back.reversed());
+        return there;
+    }
+
+private:
+    static Road underRules(const WorkerCard& card, Point pod) {
+        return {{{pod.x, card.proxy.bottom()}, pod}};
+    }
+
+    // Above a pod and its fence.
+    std::optional<Point> topOf(const RequestPlace& place) const {
+        if (const PodSlot* slot = slotOfPod(draft_, draft_.picture.podIndex(place.ns, place.pod)))
+            return slot->at - Point{0, slot->radius + fenceRoom};
+
+        const auto dns = draft_.dns.find(std::uint32_t(draft_.picture.machineIndex(place.machine)));
+        if (place.kind != PlaceKind::Dns || dns == draft_.dns.end()) return {};
+        return Point{dns->second.centre().x, dns->second.y};
+    }
+
+    Road toNetwork(const RequestPlace& place) const {
+        const Box& network = draft_.layout.highway;
+        const auto straightFrom = [&](double x, double y) {
+            return Road{{{x, y}, {x, network.centre().y}}};
+        };
+        if (place.kind == PlaceKind::Outside)
+            return straightFrom(outside_.right() - outside_.h / 2, outside_.bottom());
+
+        const WorkerCard* card = draft_.cardOf(place.machine);
+        if (!card) return {{{network.right(), network.centre().y}}};
+        const double x = card->entry.x, lane = draft_.laneOf(*card);
+        if (place.kind == PlaceKind::Rules) return straightFrom(x, card->proxy.y);
+
+        const std::optional<Point> top = topOf(place);
+        if (!top) return straightFrom(x, card->entry.y);
+        if (card->proxy.empty()) return straightFrom(x, draft_.dns.at(card->machine).bottom());
+        return {{*top, {top->x, lane}, {x, lane}, {x, network.centre().y}}};
+    }
+
+    const TrafficDraft& draft_;
+    Box outside_;
+};
+
+std::pair<base::Sentence, std::string> outsiderOf(const cluster::RequestLeg& first) {
+    if (!first.pod.empty()) return {{MAQUETA_TEXT("Traffic", "You")}, first.fromAddress};
+
+    const Event entry = first[cluster::Question::Where].event;
+    if (entry == Event::LoadBalancer)
+        return {{MAQUETA_TEXT("Traffic", "Load balancer")}, first.address};
+    if (!first.routers.empty() && entry != Event::NodePort && entry != Event::LetInByModel)
+        return {base::verbatim(first.routers.front().kind), first.routers.front().name};
+    return {{MAQUETA_TEXT("Traffic", "Visitor")},
+            entry == Event::NodePort ? first.fromAddress : ""};
+}
+
+Box addOutsider(TrafficDraft& draft, const ToldRequest& told) {
+    const cluster::RequestLeg& first = draft.picture.request.front();
+    if (!first.fromNode.empty()) return {};
+
+    const double words = draft.sketch.words(), height = draft.size(3.2, 3.8);
+    const Box box{std::max(draft.middle.x, draft.layout.highway.x + 3 * words),
+                  draft.middle.bottom() - height, 10 * words, height};
+    draft.middle.w = draft.middle.right() - box.right() - words;
+    draft.middle.x = box.right() + words;
+
+    const bool acts = told.leg == &first && told.event == first[cluster::Question::Where].event &&
+                      !told.isOfName();
+    const auto [name, detail] = outsiderOf(first);
+    const Box inside = inset(box, 0.7 * words, 0.35 * words);
+    TrafficShape pill{Form::Pill, box, acts ? Look::Actor : Look::Plain};
+    pill.texts = {
+        {draft.sketch.say(name), lineOf(inside, 0, detail.empty() ? 1 : 2), boldText, true}};
+    if (!detail.empty()) pill.texts.push_back({detail, lineOf(inside, 1, 2), softText, true});
+    draft.sketch.add(std::move(pill));
+    return box;
+}
+
+void addPacketWay(TrafficDraft& draft, const ToldRequest& told, const Road& road) {
+    const bool fails = isFailure(told.event);
+    if (road.points.size() > 1) draft.sketch.add(TrafficLine{.road = road, .head = !fails});
+    if (!fails) return;
+
+    // The sign stands before what the packet has not reached, and covers no word.
+    Point at = road.points.back();
+    const bool fromBelow = road.points.size() > 1 ? road.points.end()[-2].y > at.y
+                                                  : told.to.kind == PlaceKind::Outside;
+    if (told.to.kind != PlaceKind::Machine && told.to.kind != PlaceKind::Beyond)
+        at.y += (fromBelow ? 0.6 : -0.4) * draft.sketch.words();
+    draft.sketch.addEnd(told.isOfPolicy() ? Form::NoEntry : Form::Cross, at);
+}
+
+void addRulesOnWay(TrafficDraft& draft, const ToldRequest& told) {
+    const cluster::RequestLeg& leg = *told.leg;
+    const bool isBehindRule = told.event >= Event::Crosses && leg.endpointCount > 0;
+    for (const WorkerCard& card : draft.layout.workers) {
+        Look look = Look::Pale;
+        if (&card == draft.cardOf(leg.node) && (isBehindRule || told.to.kind == PlaceKind::Rules ||
+                                                told.from.kind == PlaceKind::Rules))
+            look = told.isOfRule() ? Look::Actor : Look::Strong;
+        addRules(draft, card, look);
+    }
+}
+
+void addRanges(TrafficDraft& draft, const cluster::RequestLeg& leg) {
+    const double words = draft.sketch.words(), top = draft.layout.highway.bottom();
+    for (const WorkerCard& card : draft.layout.workers) {
+        const cluster::MachinePicture& node = draft.picture.machines[card.machine];
+        const bool hasBadge = std::ranges::any_of(draft.picture.faults, [&](const auto& fault) {
+            return base::isAmong(card.machine, fault.machines);
+        });
+        if (card.proxy.empty() || hasBadge) continue;
+
+        const bool isTarget = node.spec.name == leg.toNode;
+        const double width = draft.sketch.widthOf(node.podCidr, boldText) + words,
+                     height = draft.size(1.4, 1.9);
+        const Box box{card.entry.x - 0.8 * words - width, (top + card.box.y - height) / 2, width,
+                      height};
+        draft.sketch.addLabel({isTarget ? Form::Pill : Form::Words, box, Look::Strong},
+                              node.podCidr, isTarget ? boldText : softText);
+    }
+}
+
+void addPodAddresses(TrafficDraft& draft, const ToldRequest& told) {
+    const cluster::RequestLeg& leg = *told.leg;
+    const auto show = [&](std::int32_t pod) {
+        if (pod < 0 || base::isAmong(std::uint32_t(pod), draft.traffic.litPods)) return;
+        draft.traffic.litPods.push_back(std::uint32_t(pod));
+        addPodLabel(draft, pod, draft.picture.podAt(pod)->ip, boldText);
+    };
+
+    const std::int32_t sender = draft.picture.podIndex(leg.ns, leg.pod);
+    if (told.event >= Event::Picked) show(draft.picture.podIndex(leg.toNs, leg.toPod));
+    show(sender);
+    if (const PodSlot* slot = slotOfPod(draft, sender))
+        draft.sketch.add(TrafficShape{Form::Ring, squareAround(slot->at, slot->radius + fenceRoom),
+                                      Look::Strong});
+    if (!told.isOfName() && !told.isOfRule()) return;
+
+    for (const WorkerCard& card : draft.layout.workers)
+        for (const PodSlot& slot : card.pods)
+            if (base::isAmong(draft.picture.pods[slot.pod].ip,
+                              told.isOfName() ? leg.records : leg.endpoints))
+                show(std::int32_t(slot.pod));
+}
+
+void addPickedMark(TrafficDraft& draft, const cluster::RequestLeg& leg) {
+    const PodSlot* slot = slotOfPod(draft, draft.picture.podIndex(leg.toNs, leg.toPod));
+    if (!slot || leg.endpointCount == 0) return;
+
+    const std::string word = draft.sketch.say({MAQUETA_TEXT("Traffic", "picked")});
+    const double width = draft.sketch.widthOf(word, boldText) + 0.6 * draft.sketch.words(),
+                 height = draft.size(1.3, 1.7);
+    const Box box{slot->at.x - width / 2, slot->at.y - slot->radius - height - draft.size(0.1, 0.4),
+                  width, height};
+    draft.sketch.addLabel(
+        {.form = Form::Pill, .box = box, .look = Look::Strong, .aboveLines = true}, word, boldText);
+}
+
+// The lines fan out from `root`, behind the address that is replaced.
+void addChoices(TrafficDraft& draft, const RequestCloseUp& closeUp, const Box& column, Point root) {
+    const double words = draft.sketch.words(), bend = column.x - 1.8 * words;
+    const std::size_t count = closeUp.choices.size();
+    for (std::size_t i = 0; i < count; ++i) {
+        const bool isChosen = closeUp.choices[i] == draft.request->leg->toAddress;
+        const Box box = lineOf(column, count == 2 ? 2 * i : i + (count == 1), 3);
+        const TrafficText::Style style{isChosen ? 1 + 0.35 * draft.roomy : 1, isChosen};
+        draft.sketch.addLabel(
+            {isChosen ? Form::Pill : Form::Words, box, isChosen ? Look::Strong : Look::Actor},
+            closeUp.choices[i], style);
+
+        Road road{{root}};
+        for (const Point point :
+             {Point{bend, root.y}, {bend, box.centre().y}, {box.x - 0.2 * words, box.centre().y}})
+            road.to(point);
+        draft.sketch.add(
+            TrafficLine{.kind = isChosen ? TrafficLine::Kind::Chosen : TrafficLine::Kind::Choice,
+                        .road = road,
+                        .head = isChosen});
+    }
+}
+
+void writeCloseUp(TrafficDraft& draft, const RequestCloseUp& closeUp, std::size_t shape) {
+    TrafficSketch& sketch = draft.sketch;
+    Box inside = inset(sketch[shape].box, sketch.words(), draft.size(0.25, 0.6));
+    const double columnWidth = closeUp.choices.empty() ? 0 : draft.size(8, 10.5);
+    const Box column{inside.right() - columnWidth, inside.y, columnWidth, inside.h};
+    if (columnWidth > 0) inside.w -= columnWidth + 2.2 * sketch.words();
+
+    const TrafficText::Style small{1 + 0.15 * draft.roomy, false, TrafficText::Ink::Soft};
+    TextRow(sketch, shape, lineOf(inside, 0, 3)).put(sketch.say(closeUp.title), {small.size, true});
+    draft.traffic.spoken = sketch.say(closeUp.title) + ':';
+
+    for (std::size_t line = 1; const RequestCloseUp::Fact& fact : closeUp.facts) {
+        TextRow row(sketch, shape, lineOf(inside, line++, 3));
+        row.put(sketch.say(fact.label), small);
+        row.put(sketch.say(fact.value),
+                {1.1 + 0.55 * draft.roomy, true,
+                 fact.isWrong ? TrafficText::Ink::Failed : TrafficText::Ink::Plain});
+        if (fact.value.empty())
+            row.put(sketch.say(fact.note), small);
+        else
+            row.putWhole(sketch.say(fact.note), small);
+
+        if (line == 2) addChoices(draft, closeUp, column, row.take(0).centre());
+        for (const base::Sentence* part : {&fact.label, &fact.value, &fact.note})
+            draft.traffic.spoken += ' ' + sketch.say(*part);
+    }
+    if (!closeUp.choices.empty()) draft.traffic.spoken += ": " + draft.request->leg->toAddress;
+}
+
+// Where a close-up may point: at the rules, or along the way over the network.
+std::optional<Box> targetOf(const TrafficDraft& draft, const ToldRequest& told, const Road& road) {
+    const WorkerCard* card = draft.cardOf(told.leg->node);
+    if (told.isOfRule() && card && told.from.machine == told.to.machine)
+        return Box{card->entry.x, card->proxy.y, 0, 0};
+
+    const double lane = draft.layout.highway.centre().y;
+    for (std::size_t i = 1; i < road.points.size(); ++i)
+        if (road.points[i - 1].y == lane && road.points[i].y == lane)
+            return boxBetween(road.points[i - 1], road.points[i]);
+    return {};
+}
+
+void addCloseUp(TrafficDraft& draft, const ToldRequest& told, const Road& road) {
+    const double words = draft.sketch.words();
+    const std::optional<Box> target = targetOf(draft, told, road);
+    Box box = draft.middle;
+    box.w = std::min(box.w, 42 * words);
+    box.x = std::max(box.x, std::min((target ? target->centre() : road.points.back()).x - box.w / 2,
+                                     draft.middle.right() - box.w));
+
+    const bool isRecord = told.isOfPolicy() || told.isOfRouter();
+    TrafficShape shape{isRecord ? Form::Record : Form::Box, box,
+                       told.isOfRule() && !isFailure(told.event) ? Look::Actor : Look::Strong};
+    if (target && !isRecord) {
+        const Point tip =
+            nearestIn(inset(*target, std::min(target->w / 2, 2 * words), 0), box.centre());
+        if (tip.x > box.x + words && tip.x < box.right() - words) shape.tail = tip;
+    }
+    writeCloseUp(draft, closeUpOf(told), draft.sketch.add(std::move(shape)));
+}
+
+} // namespace
+
+void addRequest(TrafficDraft& draft, const ToldRequest& told) {
+    const Road road = WayFinder(draft, addOutsider(draft, told)).between(told.from, told.to);
+    draft.traffic.litMachines = {told.from.machine, told.to.machine};
+
+    addRulesOnWay(draft, told);
+    addPodAddresses(draft, told);
+    if (told.isOfRule()) addPickedMark(draft, *told.leg);
+    if (told.isOfPacket() || told.event == Event::NoSuchAddress) addRanges(draft, *told.leg);
+    addCloseUp(draft, told, road);
+    addPacketWay(draft, told, road);
+}
+
+} // namespace maqueta::diagram

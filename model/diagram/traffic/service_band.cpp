@@ -1,0 +1,160 @@
+#include "diagram/traffic/service_band.h"
+
+#include "diagram/traffic/record_sheet.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+using Form = TrafficShape::Form;
+using Look = TrafficShape::Look;
+
+constexpr double sheetGap = 0.45, leastOpenWidth = 27, widestOpen = 46, openHeight = 4.8,
+                 bandHeading = 1.8;
+constexpr std::size_t mostOpen = 60;
+
+std::string recordsOfEtcd(const TrafficSketch& sketch) {
+    return sketch.say({MAQUETA_TEXT("Traffic", "etcd's records")});
+}
+
+std::string othersCount(const TrafficSketch& sketch, std::size_t count) {
+    return sketch.say({MAQUETA_TEXT("Traffic", "{n} more"), {{"n", std::to_string(count)}}});
+}
+
+// Returns the room for the sheets. A narrow band does without its title.
+Box addBandGround(TrafficSketch& sketch, const Box& box) {
+    const double words = sketch.words();
+    const std::size_t ground = sketch.add(TrafficShape{Form::Band, box});
+    const Box room = inset(box, sheetGap * words, 0.07 * box.h);
+    if (box.w < 60 * words) return room;
+
+    const double width = sketch.widthOf(recordsOfEtcd(sketch), softText) + words;
+    const Box title{room.x + 0.5 * words, room.centre().y - 1.5 * words, width - 0.5 * words,
+                    3 * words};
+    TextRow(sketch, ground, lineOf(title, 0, 2)).put("Services", {1.25, true});
+    TextRow(sketch, ground, lineOf(title, 1, 2)).put(recordsOfEtcd(sketch), softText);
+    return {room.x + width, room.y, room.w - width, room.h};
+}
+
+// Whichever is open grows by the same width, so a record that is clicked stays under the pointer.
+bool addInOneRow(TrafficSketch& sketch, const ServiceBand& band, const Box& room) {
+    const double words = sketch.words();
+    double spare = room.w + sheetGap * words;
+    for (const TrafficRecord& record : band.records)
+        spare -= closedWidthOf(sketch, record, true) + sheetGap * words;
+    if (spare < (leastOpenWidth - 3) * words && band.records.size() > 1) return false;
+
+    Box box = room;
+    for (const TrafficRecord& record : band.records) {
+        box.w = closedWidthOf(sketch, record, true);
+        if (&record == band.open) {
+            box.w += std::min(spare, widestOpen * words);
+            addOpenRecord(sketch, band.picture, record, box, Look::Strong);
+        } else {
+            addClosedRecord(sketch, record, box, band.othersPale ? Look::Pale : Look::Plain);
+        }
+        box.x += box.w + sheetGap * words;
+    }
+    return true;
+}
+
+// The boxes of as many records as fit, and at least one. The last line keeps `kept` free.
+std::vector<Box> pageOf(const TrafficSketch& sketch, std::span<const TrafficRecord> records,
+                        const Box& room, std::size_t lines, double kept) {
+    const double gap = 0.2 * sketch.words();
+    std::vector<Box> boxes;
+    std::size_t line = 0;
+    double x = room.x;
+
+    for (const TrafficRecord& record : records) {
+        const double width = std::min(room.w, closedWidthOf(sketch, record, false));
+        while (line < lines && x + width > room.right() - (line + 1 == lines ? kept : 0)) {
+            ++line;
+            x = room.x;
+        }
+        if (line == lines) break;
+
+        boxes.push_back(inset(lineOf({x, room.y, width, room.h}, line, lines), 0, gap / 2));
+        x += width + gap;
+    }
+    return boxes;
+}
+
+void addInPages(TrafficSketch& sketch, const ServiceBand& band, Box room) {
+    const double words = sketch.words(),
+                 openWidth = std::min(0.6 * room.w, (leastOpenWidth + 4) * words);
+    addOpenRecord(sketch, band.picture, *band.open,
+                  {room.right() - openWidth, room.y, openWidth, room.h}, Look::Strong);
+    room.w -= openWidth + sheetGap * words;
+
+    const std::size_t lines = room.h > 4.5 * words ? 3 : 2, count = band.records.size();
+    const double counter =
+        pageOf(sketch, band.records, room, lines, 0).size() < count ? 5.5 * words : 0;
+    std::span<const TrafficRecord> rest = band.records;
+    std::vector<Box> page = pageOf(sketch, rest, room, lines, counter);
+    while (band.open - rest.data() >= std::ssize(page)) {
+        rest = rest.subspan(page.size());
+        page = pageOf(sketch, rest, room, lines, counter);
+    }
+
+    const Look others = band.othersPale ? Look::Pale : Look::Plain;
+    for (std::size_t i = 0; i < page.size(); ++i) {
+        const bool isOpen = &rest[i] == band.open;
+        const std::size_t shape =
+            addClosedRecord(sketch, rest[i], page[i], isOpen ? Look::Strong : others);
+        if (isOpen) sketch[shape].spoken.clear();
+    }
+    sketch.leaveOut(count - page.size());
+    if (page.size() == count) return;
+
+    const TrafficRecord& next =
+        page.size() < rest.size() ? rest[page.size()] : band.records.front();
+    const std::string more = othersCount(sketch, count - page.size());
+    const Box box = lineOf({room.right() - counter, room.y, counter, room.h}, lines - 1, lines);
+    sketch.addLabel({Form::Pill, inset(box, 0.1 * words, 0.1 * words), others, next.id,
+                     more + ": " + next.title},
+                    more, usualText);
+}
+
+std::size_t openColumns(double width, double words) {
+    return std::max<std::size_t>(1, std::size_t(width / (leastOpenWidth * words)));
+}
+
+} // namespace
+
+void addServiceBand(TrafficSketch& sketch, const ServiceBand& band, const Box& box) {
+    const Box room = addBandGround(sketch, box);
+    if (band.open && !addInOneRow(sketch, band, room)) addInPages(sketch, band, room);
+}
+
+double openBandHeight(const TrafficRecords& records, double width, double words) {
+    const std::size_t columns = openColumns(width, words),
+                      rows = (std::min(records.size(), mostOpen) + columns - 1) / columns;
+    return (bandHeading + static_cast<double>(rows) * (openHeight + sheetGap)) * words;
+}
+
+void addOpenBand(TrafficSketch& sketch, const ServiceBand& band, const Box& box) {
+    const double words = sketch.words(), gap = sheetGap * words;
+    const std::size_t shown = std::min(band.records.size(), mostOpen),
+                      columns = openColumns(box.w, words);
+    TextRow heading(sketch, sketch.add(TrafficShape{Form::Band, box}),
+                    {box.x + words, box.y, box.w - 2 * words, bandHeading * words});
+    heading.put("Services", boldText);
+    heading.put(recordsOfEtcd(sketch), softText);
+    sketch.leaveOut(band.records.size() - shown);
+    if (shown < band.records.size())
+        heading.put(othersCount(sketch, band.records.size() - shown), usualText);
+
+    const double pitch = (box.w - gap) / static_cast<double>(columns);
+    for (std::size_t i = 0; i < shown; ++i) {
+        const std::size_t row = i / columns;
+        const Box sheet{box.x + gap + pitch * static_cast<double>(i % columns),
+                        box.y + (bandHeading + static_cast<double>(row) * (openHeight + sheetGap)) *
+                                    words,
+                        pitch - gap, openHeight * words};
+        addOpenRecord(sketch, band.picture, band.records[i], sheet, Look::Plain);
+    }
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,82 @@
+// What the Traffic view draws beside its machines and pods: shapes with their texts, and lines.
+// Each text has a box of its own and is cut to it, so no two overlap in any font.
+#pragma once
+
+#include "api/view/object_id.h"
+#include "diagram/layout/geometry.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace maqueta::diagram {
+
+struct TrafficText {
+    enum class Ink : std::uint8_t { Plain, Soft, Failed };
+    struct Style {
+        double size = 1; // Relative to small text.
+        bool bold = false;
+        Ink ink = Ink::Plain;
+    };
+
+    std::string text;
+    Box box;
+    Style style;
+    bool centred = false;
+};
+
+// Its colour is that of the workload. Without a name it is grey.
+struct TrafficHue {
+    std::string ns = {}, workload = {};
+};
+
+struct TrafficShape {
+    enum class Form : std::uint8_t {
+        Words,
+        Band,
+        Record,
+        Box,
+        Pill,
+        Pod,
+        Endpoint,
+        Ring,
+        Cross,
+        NoEntry
+    };
+    enum class Look : std::uint8_t { Pale, Plain, Strong, Actor, Warning, Failed };
+
+    Form form = Form::Words;
+    Box box;
+    Look look = Look::Plain;
+    api::ObjectId object = {}; // A click selects it. Its kind may be "Visitors".
+    std::string spoken = {};   // Empty where another shape speaks for the object.
+    std::vector<TrafficText> texts = {};
+    TrafficHue hue = {};
+    std::optional<Point> tail = {}; // A close-up points there.
+    bool aboveLines = false;
+};
+
+struct TrafficLine {
+    enum class Kind : std::uint8_t {
+        Packet,
+        Stream,
+        Loss,
+        Choice, // These two lie on the dark close-up of a rule.
+        Chosen
+    };
+
+    Kind kind = Kind::Packet;
+    Road road;
+    TrafficHue hue = {};
+    double perSecond = 0;
+    bool head = true;
+};
+
+struct TrafficShapes {
+    std::vector<TrafficShape> shapes; // From the ground up.
+    std::vector<TrafficLine> lines;
+    std::size_t recordsLeftOut = 0;
+};
+
+} // namespace maqueta::diagram

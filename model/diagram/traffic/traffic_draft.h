@@ -1,0 +1,55 @@
+// A layout of the Traffic view under construction. Its parts are added in the order of the
+// functions below, and each may read what those before it have placed.
+#pragma once
+
+#include "diagram/layout/workers/card_content.h"
+#include "diagram/traffic/records.h"
+#include "diagram/traffic/traffic_sketch.h"
+#include "diagram/visits/visit_rates.h"
+
+namespace maqueta::diagram {
+
+struct TrafficDraft {
+    const cluster::Picture& picture;
+    const LayoutOptions& options;
+    Layout& layout;
+    TrafficLayout& traffic;
+    TrafficSketch sketch;
+    double roomy = 1; // From 0 in the lowest room to 1.
+
+    std::optional<ToldRequest> request = {};
+    VisitRates rates = {};                                     // Empty while a request is shown.
+    std::vector<const cluster::ServicePicture*> services = {}; // Those that are looked at.
+    Box middle = {}; // What is still free between the records and the network.
+    std::map<std::uint32_t, Box> dns = {}; // Where CoreDNS stands on each machine.
+    std::vector<Box> podLabels = {};
+
+    // A measure in the lowest room and in a full one, in small words.
+    double size(double low, double full) const {
+        return sketch.words() * (low + roomy * (full - low));
+    }
+    // Null for a machine without a card.
+    const WorkerCard* cardOf(std::string_view machine) const {
+        return layout.workerOrNone(picture.machineIndex(machine));
+    }
+    // Ways run there, between a card's rules and its pods.
+    double laneOf(const WorkerCard& card) const { return card.proxy.bottom() + size(0.4, 0.7); }
+};
+
+// node_cards.cpp
+void addNodeCards(TrafficDraft& draft, Box row);
+void addRules(TrafficDraft& draft, const WorkerCard& card, TrafficShape::Look look);
+// pod_row.cpp
+void addPodRow(TrafficDraft& draft, WorkerCard& card, const CardContent& content);
+bool isEndpoint(const TrafficDraft& draft, const cluster::PodPicture& pod);
+// Null where the pod is only counted.
+const PodSlot* slotOfPod(const TrafficDraft& draft, std::int32_t pod);
+// Writes below the pod's name, unless an earlier label is in the way.
+void addPodLabel(TrafficDraft& draft, std::int32_t pod, const std::string& text,
+                 const TrafficText::Style& style);
+// request_shapes.cpp
+void addRequest(TrafficDraft& draft, const ToldRequest& told);
+// streams.cpp
+void addStreams(TrafficDraft& draft);
+
+} // namespace maqueta::diagram

@@ -1,0 +1,73 @@
+#include "diagram/traffic/traffic_sketch.h"
+
+#include "base/strings.h"
+#include "diagram/layout/word_width.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+
+double TrafficSketch::widthOf(std::string_view text, const TrafficText::Style& style) const {
+    constexpr double widerDigit = 0.03, rounding = 0.2;
+    const auto digits = static_cast<double>(std::ranges::count_if(text, base::isDigit));
+    return words_ * style.size *
+           (wordWidth(text, 1, style.bold ? 1.08 : 1.03) + widerDigit * digits + rounding);
+}
+
+std::size_t TrafficSketch::add(TrafficShape shape) {
+    out_.shapes.push_back(std::move(shape));
+    return out_.shapes.size() - 1;
+}
+
+std::size_t TrafficSketch::addLabel(TrafficShape shape, std::string text,
+                                    const TrafficText::Style& style) {
+    shape.texts.push_back({std::move(text), shape.box, style, true});
+    return add(std::move(shape));
+}
+
+void TrafficSketch::addHexagon(TrafficShape::Form form, Point at, double radius,
+                               TrafficShape::Look look, TrafficHue hue) {
+    add(TrafficShape{
+        .form = form, .box = squareAround(at, radius), .look = look, .hue = std::move(hue)});
+}
+
+void TrafficSketch::addEnd(TrafficShape::Form form, Point at) {
+    add(TrafficShape{.form = form,
+                     .box = squareAround(at, 0.8 * words_),
+                     .look = TrafficShape::Look::Failed,
+                     .aboveLines = true});
+}
+
+Box TextRow::take(double width) {
+    const Box taken{free_.x, free_.y, std::clamp(width, 0.0, free_.w), free_.h};
+    free_.x += taken.w;
+    free_.w -= taken.w;
+    return taken;
+}
+
+void TextRow::put(const std::string& text, TrafficText::Style style) {
+    constexpr double shortest = 3, apart = 0.45;
+    if (text.empty() || (!fits(text, style) && free_.w < shortest * sketch_.words())) return;
+
+    if (!fits(text, style))
+        style.size = std::max(1.0, style.size * free_.w / sketch_.widthOf(text, style));
+    sketch_[shape_].texts.push_back({text, take(sketch_.widthOf(text, style)), style});
+    take(apart * sketch_.words());
+}
+
+bool TextRow::putWhole(const std::string& text, const TrafficText::Style& style) {
+    if (!fits(text, style)) return false;
+    put(text, style);
+    return true;
+}
+
+Box lineOf(const Box& box, std::size_t nth, std::size_t lines) {
+    const double height = box.h / static_cast<double>(lines);
+    return {box.x, box.y + height * static_cast<double>(nth), box.w, height};
+}
+
+Box inset(const Box& box, double sides, double ends) {
+    return {box.x + sides, box.y + ends, std::max(0.0, box.w - 2 * sides), box.h - 2 * ends};
+}
+
+} // namespace maqueta::diagram

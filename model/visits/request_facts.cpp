@@ -1,0 +1,338 @@
+#include "visits/request_facts.h"
+
+#include "api/codec/codec.h"
+#include "api/kinds/network/networking.h"
+#include "api/kinds/network/service.h"
+#include "api/kinds/node.h"
+#include "api/kinds/pod.h"
+#include "api/view/cluster_view.h"
+#include "base/strings.h"
+#include "traffic/http/router_outline.h"
+#include "traffic/names.h"
+
+#include <algorithm>
+
+namespace maqueta::cluster {
+namespace {
+
+constexpr std::size_t mostAddressesNoted = 32;
+
+base::Sentence listedAfter(base::Sentence first, base::Sentence second) {
+    if (first.empty()) return second;
+    return {"{first}; {second}", {}, {{"first", std::move(first)}, {"second", std::move(second)}}};
+}
+
+std::string cidrText(const api::Cidr& cidr) {
+    return cidr.range ? cidr.range->first.text() + '/' + std::to_string(cidr.range->bits) : "IPv6";
+}
+
+base::Sentence peerInWords(const api::NetworkPolicyPeer& peer) {
+    if (!peer.podSelector && !peer.namespaceSelector)
+        return {peer.except.empty() ? "{range}"
+                                    : MAQUETA_TEXT("Interventions", "{range} except {others}"),
+                {{"range", cidrText(peer.cidr)},
+                 {"others", base::joined(peer.except, ", ", cidrText)}}};
+
+    const std::string labels = peer.podSelector ? peer.podSelector->text() : "";
+    if (!peer.namespaceSelector)
+        return labels.empty()
+                   ? base::Sentence{MAQUETA_TEXT("Interventions", "pods of its namespace")}
+                   : base::verbatim(labels);
+
+    const std::string spaces =
+        base::replaced(peer.namespaceSelector->text(), "kubernetes.io/metadata.name=", "");
+    return {spaces.empty() ? MAQUETA_TEXT("Interventions", "{pods} in any namespace")
+                           : MAQUETA_TEXT("Interventions", "{pods} in namespace {spaces}"),
+            {{"spaces", spaces}},
+            {{"pods", base::verbatim(labels.empty() ? "pods" : labels)}}};
+}
+
+std::string policyPortText(const api::NetworkPolicyPort& port) {
+    if (port.port.strVal.empty() && port.port.intVal == 0) return "*/" + port.protocol.str();
+
+    std::string text =
+        port.port.strVal.empty() ? std::to_string(port.port.intVal) : port.port.strVal.str();
+    if (port.endPort) text += '-' + std::to_string(*port.endPort);
+    return port.protocol == "TCP" ? text : text + '/' + port.protocol.str();
+}
+
+base::Sentence rulesInWords(std::span<const api::NetworkPolicyRule> rules) {
+    constexpr std::size_t mostWords = 200; // A close-up cuts its line long before.
+    base::Sentence all;
+    for (const api::NetworkPolicyRule& rule : rules) {
+        base::Sentence peers;
+        for (const api::NetworkPolicyPeer& peer : rule.peers)
+            if (peers.text().size() < mostWords) peers = listedAfter(peers, peerInWords(peer));
+        if (peers.empty()) peers = {MAQUETA_TEXT("Interventions", "anybody")};
+
+        const std::string ports = base::joined(rule.ports, ", ", policyPortText);
+        all = listedAfter(
+            all,
+            {ports.empty() ? "{peers}" : MAQUETA_TEXT("Interventions", "{peers} on port {ports}"),
+             {{"ports", ports}},
+             {{"peers", peers}}});
+        if (all.text().size() > mostWords) break;
+    }
+    return all.empty() ? base::Sentence{MAQUETA_TEXT("Interventions", "nobody")} : all;
+}
+
+// The labels that the rules ask about, or else those that a person has written.
+std::string labelsThatCount(const api::Pod& pod, const std::string& rules) {
+    std::vector<std::string> asked, written;
+    for (const auto& [key, value] : pod.meta.labels) {
+        const std::string label = key.str() + '=' + value.str();
+        if (base::contains(rules, key.str() + '=')) asked.push_back(label);
+        if (!key.view().ends_with("-hash")) written.push_back(label);
+    }
+    return written.empty() ? pod.meta.name.str()
+                           : base::joined(asked.empty() ? written : asked, ",");
+}
+
+RequestPolicy policyFactsOf(const traffic::Policies::Decision& decision, bool ofSender,
+                            const traffic::Party& other, std::int32_t port) {
+    using Rules = std::vector<api::NetworkPolicyRule>;
+    const api::NetworkPolicy& policy = api::readNetworkPolicy(*decision.policy);
+    const base::Sentence allows =
+        rulesInWords(ofSender ? Rules(policy.egress.begin(), policy.egress.end())
+                              : Rules(policy.ingress.begin(), policy.ingress.end()));
+
+    const api::ObjectMeta& meta = decision.policy->meta;
+    std::string seen =
+        other.pod ? labelsThatCount(*other.pod, allows.text()) : other.address.text();
+    if (other.pod && other.pod->meta.ns != meta.ns)
+        seen += " (namespace " + other.pod->meta.ns.str() + ')';
+
+    return {meta.ns.str(), meta.name.str(),  ofSender, policy.podSelector.text(), allows, seen,
+            port,          decision.peerFits};
+}
+
+// "db-0.db.shop.svc.cluster.local" belongs to the Service shop/db.
+const traffic::Service* serviceOfName(const traffic::Rules& rules, std::string_view name) {
+    name = name.substr(0, name.find(".svc."));
+    const std::size_t dot = name.rfind('.');
+    if (dot == std::string_view::npos) return nullptr;
+
+    const std::string_view before = name.substr(0, dot);
+    return rules.find(name.substr(dot + 1), before.substr(before.rfind('.') + 1));
+}
+
+std::string matchText(const traffic::HttpRule& rule) {
+    std::string text = (rule.host.empty() ? "*" : rule.host.str()) + rule.path.str();
+    if (!rule.method.empty()) text += ' ' + rule.method.str();
+    for (const auto* matches : {&rule.headers, &rule.query})
+        for (const traffic::ValueMatch& each : *matches) text += " + " + each.name.str();
+    return text;
+}
+
+} // namespace
+
+RequestEvent noteName(RequestLeg& leg, const traffic::Rules& rules, const api::Pod& asker,
+                      std::span<const network::Ip> answer) {
+    for (const network::Ip address : answer.first(std::min(answer.size(), mostAddressesNoted)))
+        leg.records.push_back(address.text());
+
+    const traffic::Resolver resolver = traffic::resolverOf(asker);
+    const traffic::DnsAnswer alias =
+        traffic::resolve(rules, resolver, leg.asks, traffic::RecordType::Cname);
+    const traffic::DnsAnswer direct =
+        traffic::resolve(rules, resolver, leg.asks, traffic::RecordType::A);
+    leg.fullName = direct.records.empty() ? leg.asks : direct.name;
+    if (!alias.records.empty()) {
+        leg.fullName = alias.name;
+        leg.alias = alias.records.front();
+    }
+
+    const traffic::Service* service = serviceOfName(rules, leg.fullName);
+    if (!service && answer.empty()) service = serviceOfName(rules, leg.asks + '.' + leg.ns);
+    if (service) {
+        leg.namedNs = service->ns.str();
+        leg.named = service->name.str();
+    }
+
+    if (answer.empty()) return RequestEvent::UnknownName;
+    if (!leg.alias.empty()) return RequestEvent::ExternalName;
+    if (service && service->headless()) return RequestEvent::HeadlessName;
+    return rules.at(answer.front()) ? RequestEvent::ServiceName : RequestEvent::OtherName;
+}
+
+RequestEvent noteRouter(RequestLeg& leg, const traffic::Proxy& proxy, const traffic::HttpWay& way,
+                        std::string asked) {
+    leg.rule = {
+        std::move(asked), {}, {}, traffic::percentOf(way.weight, way.allWeights), way.status};
+    if (proxy.gateway)
+        leg.routers.push_back(
+            {"Gateway", proxy.gateway->meta.ns.str(), proxy.gateway->meta.name.str()});
+    if (!way.rule) return RequestEvent::NoRouterRule;
+
+    const api::Object& source = *way.rule->source;
+    leg.routers.push_back({api::kindNameOf(source), source.meta.ns.str(), source.meta.name.str()});
+    leg.rule.match = matchText(*way.rule);
+    if (way.backend) {
+        const std::string port = way.backend->portName.empty() ? std::to_string(way.backend->port)
+                                                               : way.backend->portName.str();
+        leg.rule.backend = way.backend->service.str() + ':' + port;
+    }
+
+    if (way.service) return RequestEvent::RouterRule;
+    return way.redirects() ? RequestEvent::Redirect : RequestEvent::NoBackend;
+}
+
+RequestEvent notePolicy(RequestLeg& leg, const traffic::Policies& policies,
+                        const traffic::Client& client, const traffic::End& end,
+                        const base::Text& protocol) {
+    using Way = traffic::Policies::Way;
+    const traffic::Party caller{client.pod, client.address}, called{end.pod, end.address};
+    const bool isExempt = (end.pod && end.pod == client.pod) || client.isOnNodeOf(end.pod);
+    if (isExempt) return RequestEvent::Arrives;
+
+    const auto out = policies.decide(caller, called, {end.port, protocol}, Way::Out);
+    const auto in = policies.decide(caller, called, {end.port, protocol}, Way::In);
+    if (!out.policy && !in.policy) return RequestEvent::Arrives;
+
+    const bool ofSender = !out.allowed || !in.policy;
+    leg.policy = policyFactsOf(ofSender ? out : in, ofSender, ofSender ? called : caller, end.port);
+    if (!out.allowed) return RequestEvent::NotLetOut;
+    return in.allowed ? RequestEvent::PolicyAllows : RequestEvent::NotLetIn;
+}
+
+void noteService(RequestLeg& leg, const traffic::Service& service, const store::Table& objects) {
+    leg.serviceNs = service.ns.str();
+    leg.service = service.name.str();
+    leg.sticky = service.sticky;
+    leg.openPorts = base::joined(service.ports, ", ", [](const traffic::ServicePort& port) {
+        return std::to_string(port.port) +
+               (port.protocol == "TCP" ? "" : '/' + port.protocol.str());
+    });
+    if (const api::Object* stored =
+            api::ClusterView(objects).get(api::Kind::Service, service.ns, service.name))
+        leg.selector = api::LabelSelector{api::readService(*stored).selector, {}}.text();
+}
+
+void noteEndpoints(RequestLeg& leg, std::span<const network::Ip> candidates) {
+    leg.endpointCount = candidates.size();
+    for (const network::Ip address : candidates)
+        if (leg.endpoints.size() < mostAddressesNoted || address.text() == leg.toAddress)
+            leg.endpoints.push_back(address.text());
+}
+
+void noteReceiver(RequestLeg& leg, const traffic::End& end, const store::Table& objects) {
+    const api::ClusterView view(objects);
+    leg.toAddress = end.address.text();
+    leg.toPort = end.port;
+    leg.openPorts.clear();
+
+    for (const api::Node* node : view.all<api::Node>()) {
+        const auto range = network::readIpRange(node->podCidr);
+        if (!range || !range->contains(end.address)) continue;
+        leg.toNode = leg.headsForNode = node->meta.name.str();
+        leg.range = node->podCidr.str();
+    }
+    if (!end.pod) return;
+
+    leg.toNs = end.pod->meta.ns.str();
+    leg.toPod = leg.headsForPod = end.pod->meta.name.str();
+    leg.toNode = leg.headsForNode = end.pod->nodeName.str();
+    leg.toWorkload = view.workloadOf(*end.pod).name;
+}
+
+Fields captionFieldsOf(const RequestLeg& leg) {
+    const base::SentenceFields facts{
+        {"caller", leg.workload.empty() ? leg.fromAddress : leg.workload},
+        {"receiver", leg.toWorkload.empty() ? leg.toAddress : leg.toWorkload},
+        {"named", leg.named},
+        {"alias", leg.alias},
+        {"dialled", leg.dialled},
+        {"port", std::to_string(leg.port)},
+        {"toAddress", leg.toAddress},
+        {"toPort", std::to_string(leg.toPort)},
+        {"toNode", leg.toNode},
+        {"range", leg.range},
+        {"rulesOf", leg.node},
+        {"frozen", leg.frozen ? "yes" : ""},
+        {"selector", leg.selector},
+        {"openPorts", leg.openPorts},
+        {"lostOn", leg.lostOn},
+        {"policy", leg.policy.name},
+        {"other", leg.policy.other},
+        {"routerKind", leg.routers.empty() ? "" : leg.routers.back().kind},
+        {"router", leg.routers.empty() ? "" : leg.routers.back().name},
+        {"asked", leg.rule.asked},
+        {"match", leg.rule.match},
+        {"backend", leg.rule.backend}};
+
+    Fields fields;
+    for (const auto& fact : facts)
+        if (!fact.second.empty()) fields.push_back(BeatField::ofText(fact));
+    return fields;
+}
+
+bool hasFailed(const RequestLeg& leg) {
+    return isFailure(leg.hop.event) ||
+           std::ranges::any_of(leg.answers, isFailure, &RequestAnswer::event);
+}
+
+std::pair<RequestEvent, const char*> refusalAtRule(traffic::Fate fate) {
+    switch (fate) {
+    case traffic::Fate::NoEndpoints:
+        return {RequestEvent::NoEndpoint,
+                MAQUETA_TEXT("Interventions", "none: no pod of {service} is ready")};
+    case traffic::Fate::NoSuchPort:
+        return {RequestEvent::NoSuchPort,
+                MAQUETA_TEXT("Interventions", "none: {service} has no such port")};
+    case traffic::Fate::NoLocalEndpoints:
+        return {RequestEvent::NoLocalEndpoint,
+                MAQUETA_TEXT("Interventions", "none: {service} wants a pod on {node} itself")};
+    default:
+        return {RequestEvent::ClosedPort,
+                MAQUETA_TEXT("Interventions", "none: nobody listens there")};
+    }
+}
+
+base::Sentence receiverInWords(const RequestLeg& leg, const traffic::Route& way) {
+    base::SentenceFields facts{
+        {"pod", leg.toPod}, {"to", leg.toNode}, {"count", std::to_string(way.among)}};
+    if (!leg.toPod.empty() && way.service)
+        return {way.among == 1
+                    ? MAQUETA_TEXT("Interventions", "the one on {to}, no other is ready")
+                    : MAQUETA_TEXT("Interventions", "the one on {to}, of {count} that are ready"),
+                facts};
+    if (!leg.toPod.empty()) {
+        facts.emplace_back("how", "direct");
+        return {MAQUETA_TEXT("Interventions", "the address is that of {pod} itself"), facts};
+    }
+
+    facts.emplace_back("address", leg.toAddress);
+    const auto namesPod = [&](const traffic::Endpoint& endpoint) {
+        return endpoint.address == way.drawn->address && !endpoint.target.empty();
+    };
+    if (way.service && std::ranges::any_of(way.service->endpoints, namesPod))
+        return {MAQUETA_TEXT("Interventions", "the one at {address}, which has gone"), facts};
+    if (isApiService(leg.serviceNs, leg.service))
+        return {MAQUETA_TEXT("Interventions", "the API server at {address}"), facts};
+    if (!leg.range.empty())
+        return {
+            MAQUETA_TEXT("Interventions", "none: {address} is for pods of {to}, but none has it"),
+            facts};
+
+    facts.emplace_back("how", "outside");
+    return {MAQUETA_TEXT("Interventions", "none: {address} is outside of the cluster"), facts};
+}
+
+RequestEvent entranceEventOf(const Entrance& entrance, const traffic::Service* reached) {
+    if (!reached && entrance.service)
+        return servicePortOf(entrance) ? RequestEvent::NoEndpoint : RequestEvent::NoSuchPort;
+    if (!reached && entrance.address.valid()) return RequestEvent::Address;
+    if (!reached)
+        return entrance.path.empty() ? RequestEvent::UnknownName : RequestEvent::NoRouterRule;
+    if (!reached->balancerAddresses.empty()) return RequestEvent::LoadBalancer;
+    return servicePortOf(entrance)->nodePort > 0 ? RequestEvent::NodePort
+                                                 : RequestEvent::LetInByModel;
+}
+
+RequestEvent hopOf(const RequestLeg& leg) {
+    if (leg.toNode.empty()) return RequestEvent::LeavesCluster;
+    if (leg.toNode == leg.node) return RequestEvent::StaysOnNode;
+    return leg.range.empty() ? RequestEvent::ToMachine : RequestEvent::Crosses;
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,39 @@
+// The items for Layout::shapes.
+#pragma once
+
+#include "diagram/traffic/shapes.h"
+#include "views/canvas/items/part_item.h"
+
+namespace maqueta::views {
+
+class TrafficShapeItem final : public PartItem {
+public:
+    TrafficShapeItem(const CanvasScene& scene, Part part)
+        : PartItem(scene, std::move(part), Level::Token) {}
+    void setIndex(std::size_t index);
+    QString spoken() const override;
+    bool walkable() const override;
+    bool inFocus() const override;
+    QRectF boundingRect() const override;
+
+protected:
+    void draw(Drawing& d) override;
+    double corner() const override;
+    double dimmedStrength() const override { return paleStrength; }
+
+private:
+    const diagram::TrafficShape& drawn() const;
+
+    std::size_t index_ = 0;
+    QRectF tail_;
+};
+
+class TrafficLinesItem final : public DecorationItem {
+public:
+    explicit TrafficLinesItem(const CanvasScene& scene) : DecorationItem(scene, Level::Token) {}
+
+protected:
+    void draw(Drawing& d) override;
+};
+
+} // namespace maqueta::views

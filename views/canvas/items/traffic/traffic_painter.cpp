@@ -1,0 +1,141 @@
+#include "views/canvas/items/traffic/traffic_painter.h"
+
+#include "views/canvas/items/story/record_items.h"
+#include "views/canvas/items/workloads/plate_signs.h"
+#include "views/style/glyphs.h"
+#include "views/style/texts.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace maqueta::views {
+namespace {
+
+using ShapeForm = diagram::TrafficShape::Form;
+using ShapeLook = diagram::TrafficShape::Look;
+
+Tone borderOfShape(const diagram::TrafficShape& shape) {
+    switch (shape.look) {
+    case ShapeLook::Strong:
+    case ShapeLook::Actor: return Tone::Ink;
+    case ShapeLook::Warning: return Tone::Pending;
+    case ShapeLook::Failed: return Tone::Failed;
+    case ShapeLook::Pale:
+    case ShapeLook::Plain: break;
+    }
+    return shape.form == ShapeForm::Record ? Tone::RecordLine : Tone::Border;
+}
+
+double borderWidthOf(const diagram::TrafficShape& shape, double words) {
+    return (shape.look >= ShapeLook::Strong ? 0.16 : 0.08) * words;
+}
+
+void drawRoundShape(Drawing& d, const diagram::TrafficShape& shape, double words) {
+    const QRectF box = toQt(shape.box);
+    const double radius = shape.form == ShapeForm::Pill ? box.height() / 2 : 0.55 * words,
+                 width = borderWidthOf(shape, words);
+    const QColor border = d(borderOfShape(shape));
+    QColor fill = d(shape.look == ShapeLook::Actor ? Tone::Ink : Tone::Panel);
+    if (shape.look == ShapeLook::Warning) fill = d(Tone::Pending, 0.16);
+    d.box(box, radius, fill, border, width);
+    if (!shape.tail) return;
+
+    const QPointF tip = toQt(*shape.tail), left(tip.x() - 0.6 * words, box.bottom()),
+                  right(tip.x() + 0.6 * words, box.bottom()), inward(0, -width);
+    d.fill(polygon({left + inward, left, tip, right, right + inward}), fill);
+    d.stroke(polyline({left, tip, right}), border, width);
+}
+
+void drawShapeGround(Drawing& d, const diagram::TrafficShape& shape, const QColor& hue,
+                     double words) {
+    const QRectF box = toQt(shape.box);
+    const double radius = box.width() / 2;
+    switch (shape.form) {
+    case ShapeForm::Words: return;
+    case ShapeForm::Band:
+        return d.box(box, 0.7 * words, d(Tone::Record), d(Tone::RecordLine), 0.1 * words);
+    case ShapeForm::Record:
+        return drawRecord(d, box, d(borderOfShape(shape)), borderWidthOf(shape, words));
+    case ShapeForm::Box:
+    case ShapeForm::Pill: return drawRoundShape(d, shape, words);
+    case ShapeForm::Pod: d.fillAt(box.center(), hexagon({}, 0.62 * radius), hue); [[fallthrough]];
+    case ShapeForm::Endpoint:
+        return d.strokeAt(box.center(), hexagon({}, 0.92 * radius), hue, 0.13 * words);
+    case ShapeForm::Ring: return d.dot(box.center(), radius, {}, d(Tone::Ink), 0.19 * words);
+    case ShapeForm::NoEntry: return drawNoEntry(d, box.center(), radius);
+    case ShapeForm::Cross:
+        d.dot(box.center(), radius, d(Tone::Failed), d(Tone::Panel));
+        return d.strokeAt(box.center(), crossGlyph(0.38 * radius), d(Tone::Panel), 0.24 * radius);
+    }
+}
+
+Tone toneOfText(const diagram::TrafficText& text, ShapeLook ground) {
+    using enum diagram::TrafficText::Ink;
+    if (ground == ShapeLook::Actor) return Tone::Panel;
+    if (text.style.ink == Failed) return Tone::Failed;
+    return text.style.ink == Soft ? Tone::InkSoft : Tone::Ink;
+}
+
+QColor inkOfLine(const Drawing& d, const diagram::TrafficLine& line, const QColor& hue) {
+    switch (line.kind) {
+    case diagram::TrafficLine::Kind::Packet: return d(Tone::Ink);
+    case diagram::TrafficLine::Kind::Stream: return hue;
+    case diagram::TrafficLine::Kind::Loss: return d(Tone::Failed);
+    case diagram::TrafficLine::Kind::Choice:
+    case diagram::TrafficLine::Kind::Chosen: break;
+    }
+    return d(Tone::Panel);
+}
+
+} // namespace
+
+void drawTrafficShape(Drawing& d, const diagram::TrafficShape& shape, const QColor& hue,
+                      double words) {
+    drawShapeGround(d, shape, hue, words);
+
+    // Text keeps its size on screen, so it goes when a person has zoomed far out.
+    for (const diagram::TrafficText& text : shape.texts) {
+        const Words style{.px = std::floor(diagram::smallWords * text.style.size),
+                          .weight = text.style.bold ? semiBold : regular,
+                          .ink = d(toneOfText(text, shape.look)),
+                          .align = text.centred ? Qt::AlignHCenter : Qt::AlignLeft,
+                          .widest = text.box.w};
+        if (d.look().px(style.px) <= text.box.h)
+            d.label({text.centred ? text.box.centre().x : text.box.x, text.box.centre().y},
+                    toQString(text.text), style);
+    }
+}
+
+void drawTrafficLine(Drawing& d, const diagram::TrafficLine& line, const QColor& hue,
+                     double words) {
+    constexpr std::array widthOfKind{0.3, 0.24, 0.18, 0.06, 0.2};
+    const double length = line.road.length(), head = line.head ? std::min(0.85 * words, length) : 0;
+    if (length < 1) return;
+
+    const QColor ink = inkOfLine(d, line, hue);
+    d.stroke(toQt(line.road.upTo(1 - 0.8 * head / length), 0.6 * words), ink,
+             widthOfKind.at(std::size_t(line.kind)) * words);
+    if (!line.head) return;
+
+    const QPointF tip = toQt(line.road.at(1)),
+                  along = (tip - toQt(line.road.at(1 - 1 / length))) * head;
+    const QPointF across = QPointF(-along.y(), along.x()) * 0.62;
+    d.fill(polygon({tip, tip - along + across, tip - along - across}), ink);
+}
+
+void drawStreamDots(Drawing& d, const diagram::TrafficLine& line, const QColor& hue, double words,
+                    double ms) {
+    constexpr double wordsASecond = 7;
+    if (line.perSecond <= 0) return;
+
+    // In steps, so that a rate that varies by chance makes no dot jump.
+    const double apart =
+        words * std::max(1.2, 12 / std::pow(2, std::round(std::log10(1 + line.perSecond) - 0.3)));
+    const double length = line.road.length(),
+                 first = std::fmod(ms / 1000 * wordsASecond * words, apart);
+    for (int i = 0; first + i * apart < length - words; ++i)
+        d.dot(toQt(line.road.at((first + i * apart) / length)), 0.3 * words,
+              inkOfLine(d, line, hue), d(Tone::Panel));
+}
+
+} // namespace maqueta::views
