@@ -18264,6 +18264,10 @@
         <source>{rate} lost</source>
         <translation>pierde {rate}</translation>
     </message>
+    <message>
+        <source>on each node, kube-proxy turns the Service&apos;s record into a rule</source>
+        <translation>en cada nodo, kube-proxy convierte el registro del Service en una regla</translation>
+    </message>
 </context>
 <context>
     <name>Treatment</name>

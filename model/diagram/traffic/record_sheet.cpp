@@ -92,19 +92,34 @@ void putHexagon(TrafficSketch& sketch, TextRow& row, const TrafficRecord& record
 // Its facts run on from line to line.
 class OpenSheet {
 public:
-    OpenSheet(TrafficSketch& sketch, const TrafficRecord& record, const Box& box, Look look)
+    OpenSheet(TrafficSketch& sketch, const TrafficRecord& record, const Box& box, Look look,
+              std::size_t mostLines)
         : sketch_(sketch), record_(record) {
         constexpr double lineHeight = 1.4;
         const std::size_t shape = addSheet(sketch, record, box, look);
         const Box inside = inset(box, sheetMargin * sketch.words(), 0.15 * sketch.words());
-        const auto lines =
-            std::max<std::size_t>(2, std::size_t(inside.h / (lineHeight * sketch.words())));
+        const auto lines = std::clamp<std::size_t>(
+            std::size_t(inside.h / (lineHeight * sketch.words())), 2, mostLines);
         for (std::size_t i = 0; i < lines; ++i)
             rows_.emplace_back(sketch, shape, lineOf(inside, i, lines));
 
         if (record.service) putHexagon(sketch, row(), record, Form::Pod, Look::Plain);
         row().put(record.title, large);
     }
+
+    // Returns how many lines it has used.
+    std::size_t write(const cluster::Picture& picture) {
+        if (record_.service)
+            write(*record_.service, picture);
+        else if (record_.router)
+            write(*record_.router);
+        else
+            writePolicy();
+        return line_ + 1;
+    }
+
+private:
+    static constexpr TrafficText::Style large{1.25, true};
 
     void write(const cluster::ServicePicture& service, const cluster::Picture& picture) {
         row().put(addressText(service), large);
@@ -149,9 +164,6 @@ public:
         ++line_;
         row().put(sketch_.say(record_.allows), usualText);
     }
-
-private:
-    static constexpr TrafficText::Style large{1.25, true};
 
     TextRow& row() { return rows_[line_]; }
 
@@ -198,13 +210,11 @@ private:
 
 void addOpenRecord(TrafficSketch& sketch, const cluster::Picture& picture,
                    const TrafficRecord& record, const Box& box, Look look) {
-    OpenSheet sheet(sketch, record, box, look);
-    if (record.service)
-        sheet.write(*record.service, picture);
-    else if (record.router)
-        sheet.write(*record.router);
-    else
-        sheet.writePolicy();
+    // A trial says how many lines share the height.
+    TrafficShapes unused;
+    TrafficSketch trial = sketch.into(unused);
+    const std::size_t lines = OpenSheet(trial, record, box, look, 3).write(picture);
+    OpenSheet(sketch, record, box, look, lines).write(picture);
 }
 
 std::size_t addClosedRecord(TrafficSketch& sketch, const TrafficRecord& record, const Box& box,

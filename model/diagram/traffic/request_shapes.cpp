@@ -1,6 +1,5 @@
 // One step of a followed request: its one way, its one close-up, and the addresses that it needs.
 #include "base/strings.h"
-#include "diagram/traffic/request_close_up.h"
 #include "diagram/traffic/traffic_draft.h"
 
 #include <algorithm>
@@ -189,90 +188,6 @@ void addPickedMark(TrafficDraft& draft, const cluster::RequestLeg& leg) {
                   width, height};
     draft.sketch.addLabel(
         {.form = Form::Pill, .box = box, .look = Look::Strong, .aboveLines = true}, word, boldText);
-}
-
-// The lines fan out from `root`, behind the address that is replaced.
-void addChoices(TrafficDraft& draft, const RequestCloseUp& closeUp, const Box& column, Point root) {
-    const double words = draft.sketch.words(), bend = column.x - 1.8 * words;
-    const std::size_t count = closeUp.choices.size();
-    for (std::size_t i = 0; i < count; ++i) {
-        const bool isChosen = closeUp.choices[i] == draft.request->leg->toAddress;
-        const Box box = lineOf(column, count == 2 ? 2 * i : i + (count == 1), 3);
-        const TrafficText::Style style{isChosen ? 1 + 0.35 * draft.roomy : 1, isChosen};
-        draft.sketch.addLabel(
-            {isChosen ? Form::Pill : Form::Words, box, isChosen ? Look::Strong : Look::Actor},
-            closeUp.choices[i], style);
-
-        Road road{{root}};
-        for (const Point point :
-             {Point{bend, root.y}, {bend, box.centre().y}, {box.x - 0.2 * words, box.centre().y}})
-            road.to(point);
-        draft.sketch.add(
-            TrafficLine{.kind = isChosen ? TrafficLine::Kind::Chosen : TrafficLine::Kind::Choice,
-                        .road = road,
-                        .head = isChosen});
-    }
-}
-
-void writeCloseUp(TrafficDraft& draft, const RequestCloseUp& closeUp, std::size_t shape) {
-    TrafficSketch& sketch = draft.sketch;
-    Box inside = inset(sketch[shape].box, sketch.words(), draft.size(0.25, 0.6));
-    const double columnWidth = closeUp.choices.empty() ? 0 : draft.size(8, 10.5);
-    const Box column{inside.right() - columnWidth, inside.y, columnWidth, inside.h};
-    if (columnWidth > 0) inside.w -= columnWidth + 2.2 * sketch.words();
-
-    const TrafficText::Style small{1 + 0.15 * draft.roomy, false, TrafficText::Ink::Soft};
-    TextRow(sketch, shape, lineOf(inside, 0, 3)).put(sketch.say(closeUp.title), {small.size, true});
-    draft.traffic.spoken = sketch.say(closeUp.title) + ':';
-
-    for (std::size_t line = 1; const RequestCloseUp::Fact& fact : closeUp.facts) {
-        TextRow row(sketch, shape, lineOf(inside, line++, 3));
-        row.put(sketch.say(fact.label), small);
-        row.put(sketch.say(fact.value),
-                {1.1 + 0.55 * draft.roomy, true,
-                 fact.isWrong ? TrafficText::Ink::Failed : TrafficText::Ink::Plain});
-        if (fact.value.empty())
-            row.put(sketch.say(fact.note), small);
-        else
-            row.putWhole(sketch.say(fact.note), small);
-
-        if (line == 2) addChoices(draft, closeUp, column, row.take(0).centre());
-        for (const base::Sentence* part : {&fact.label, &fact.value, &fact.note})
-            draft.traffic.spoken += ' ' + sketch.say(*part);
-    }
-    if (!closeUp.choices.empty()) draft.traffic.spoken += ": " + draft.request->leg->toAddress;
-}
-
-// Where a close-up may point: at the rules, or along the way over the network.
-std::optional<Box> targetOf(const TrafficDraft& draft, const ToldRequest& told, const Road& road) {
-    const WorkerCard* card = draft.cardOf(told.leg->node);
-    if (told.isOfRule() && card && told.from.machine == told.to.machine)
-        return Box{card->entry.x, card->proxy.y, 0, 0};
-
-    const double lane = draft.layout.highway.centre().y;
-    for (std::size_t i = 1; i < road.points.size(); ++i)
-        if (road.points[i - 1].y == lane && road.points[i].y == lane)
-            return boxBetween(road.points[i - 1], road.points[i]);
-    return {};
-}
-
-void addCloseUp(TrafficDraft& draft, const ToldRequest& told, const Road& road) {
-    const double words = draft.sketch.words();
-    const std::optional<Box> target = targetOf(draft, told, road);
-    Box box = draft.middle;
-    box.w = std::min(box.w, 42 * words);
-    box.x = std::max(box.x, std::min((target ? target->centre() : road.points.back()).x - box.w / 2,
-                                     draft.middle.right() - box.w));
-
-    const bool isRecord = told.isOfPolicy() || told.isOfRouter();
-    TrafficShape shape{isRecord ? Form::Record : Form::Box, box,
-                       told.isOfRule() && !isFailure(told.event) ? Look::Actor : Look::Strong};
-    if (target && !isRecord) {
-        const Point tip =
-            nearestIn(inset(*target, std::min(target->w / 2, 2 * words), 0), box.centre());
-        if (tip.x > box.x + words && tip.x < box.right() - words) shape.tail = tip;
-    }
-    writeCloseUp(draft, closeUpOf(told), draft.sketch.add(std::move(shape)));
 }
 
 } // namespace

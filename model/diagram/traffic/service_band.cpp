@@ -10,7 +10,7 @@ namespace {
 using Form = TrafficShape::Form;
 using Look = TrafficShape::Look;
 
-constexpr double sheetGap = 0.45, leastOpenWidth = 27, widestOpen = 46, openHeight = 4.8,
+constexpr double sheetGap = 0.45, leastOpenWidth = 27, widestOpen = 38, openHeight = 4.8,
                  bandHeading = 1.8;
 constexpr std::size_t mostOpen = 60;
 

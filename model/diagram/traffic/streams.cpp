@@ -95,7 +95,7 @@ private:
             story::failingVisits(picture_) ? sketch_.say(story::visitsNow(picture_)) : "";
         for (const cluster::ServicePicture* service : draft_.services)
             for (const cluster::EndpointPicture& endpoint : service->endpoints)
-                if (isStillListed(endpoint, picture_))
+                if (isStillListed(endpoint, picture_) && picture_.machine(endpoint.node)->ready)
                     text = sketch_.say(
                         {MAQUETA_TEXT("Traffic",
                                       "{address} is still listed, until {node} is NotReady"),

@@ -49,6 +49,8 @@ void addPodLabel(TrafficDraft& draft, std::int32_t pod, const std::string& text,
                  const TrafficText::Style& style);
 // request_shapes.cpp
 void addRequest(TrafficDraft& draft, const ToldRequest& told);
+// close_up_box.cpp
+void addCloseUp(TrafficDraft& draft, const ToldRequest& told, const Road& road);
 // streams.cpp
 void addStreams(TrafficDraft& draft);
 

@@ -13,6 +13,8 @@ public:
     TrafficSketch(TrafficShapes& out, double words, const LocalPattern& local)
         : out_(out), words_(words), local_(local) {}
 
+    TrafficSketch into(TrafficShapes& other) const { return {other, words_, local_}; }
+
     // The size of small text, which is the unit of all measures in this folder.
     double words() const { return words_; }
     std::string say(const base::Sentence& sentence) const { return localText(sentence, local_); }
