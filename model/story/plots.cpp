@@ -112,6 +112,11 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT(
          "Story",
          "They get no answer. A pod stays an endpoint until its node is marked NotReady.")},
+    {BeatKind::EndpointsDropped, When(field::cause, "frozen"), harms, Milestone::Dropped,
+     Move::Routes, MAQUETA_TEXT("Story", "The Service drops its pods"),
+     MAQUETA_TEXT("Story", "The Service [{service}] drops its {count|pod|pods} on {node}."),
+     MAQUETA_TEXT("Story", "That changes only the record. Where kube-proxy does not run, the old "
+                           "rules still send visits there.")},
     {BeatKind::EndpointsDropped, When(field::available, "0"), harms, Milestone::Dropped,
      Move::Routes, MAQUETA_TEXT("Story", "The Service drops its pods"),
      MAQUETA_TEXT("Story", "The Service [{service}] drops its {count|pod|pods} on {node}."),

@@ -152,11 +152,17 @@ constexpr Row rows[] = {
                                 "whatever no rule allows."))},
 
     {UnknownName,
-     told(Milestone::RequestEnds, has("named"), MAQUETA_TEXT("Story", "DNS has no address"),
-          MAQUETA_TEXT("Story", "[CoreDNS] has no address for the Service {named}."),
+     told(Milestone::RequestEnds, has("alias"), MAQUETA_TEXT("Story", "DNS has no address"),
+          MAQUETA_TEXT("Story", "[CoreDNS] finds no address for {alias}."),
           MAQUETA_TEXT("Story", "Without an address nothing is sent.")),
      MAQUETA_TEXT("Story",
-                  "A headless Service needs a Ready pod, and an ExternalName a name that exists.")},
+                  "The Service {named} is an alias of that name. Correct its externalName.")},
+    {UnknownName,
+     told(Milestone::RequestEnds, has("named"), MAQUETA_TEXT("Story", "DNS has no address"),
+          MAQUETA_TEXT("Story", "[CoreDNS] has no address for {name}."),
+          MAQUETA_TEXT("Story", "Without an address nothing is sent.")),
+     MAQUETA_TEXT("Story", "DNS lists only Ready pods of a headless Service. Check the selector of "
+                           "{named}, and its pods.")},
     {UnknownName,
      told(Milestone::RequestEnds, nullptr, MAQUETA_TEXT("Story", "The name is unknown"),
           MAQUETA_TEXT("Story", "[DNS] does not know the name {name}."),
@@ -177,10 +183,9 @@ constexpr Row rows[] = {
      MAQUETA_TEXT("Story", "Add a rule to {policy} for port 53, UDP and TCP.")},
     {DnsLost,
      told(Milestone::RequestEnds, nullptr, MAQUETA_TEXT("Story", "The question to DNS is lost"),
-          MAQUETA_TEXT("Story", "The question to CoreDNS is lost at [{lostOn}]."),
+          MAQUETA_TEXT("Story", "The question to [CoreDNS] is lost on its way."),
           MAQUETA_TEXT("Story",
-                       "CoreDNS runs in pods, and is reached over the network as they are.")),
-     MAQUETA_TEXT("Story", "Restore the power or the network of {lostOn}.")},
+                       "CoreDNS runs in pods, and is reached over the network as they are."))},
     {DnsWithoutRule,
      told(Milestone::RequestEnds, nullptr, MAQUETA_TEXT("Story", "No rule leads to DNS"),
           MAQUETA_TEXT("Story", "[{rulesOf}] has no rule for the address of CoreDNS."),
@@ -202,10 +207,10 @@ constexpr Row rows[] = {
          "Add a rule for this host and path, and check that a controller or Gateway serves it.")},
     {NoBackend,
      told(Milestone::RequestEnds, nullptr, MAQUETA_TEXT("Story", "The rule leads nowhere"),
-          MAQUETA_TEXT("Story", "The {routerKind} [{router}] has no backend that could answer."),
-          MAQUETA_TEXT("Story", "Its rule {match} matches, so the proxy answers with an error.")),
-     MAQUETA_TEXT("Story",
-                  "Let the rule {match} name a Service and a port that exist, with a Ready pod.")},
+          MAQUETA_TEXT("Story",
+                       "The {routerKind} [{router}] has no backend for it, and answers {status}."),
+          MAQUETA_TEXT("Story", "Its rule {match} matches, but leads to no pod.")),
+     MAQUETA_TEXT("Story", "Give the rule {match} a backend with a weight above 0.")},
     {NoEndpoint,
      told(Milestone::RequestEnds, has("frozen"), MAQUETA_TEXT("Story", "The old rule has no pod"),
           MAQUETA_TEXT("Story",
@@ -213,17 +218,9 @@ constexpr Row rows[] = {
           MAQUETA_TEXT("Story", "The node refuses the connection at once.")),
      MAQUETA_TEXT("Story", "kube-proxy has to run on {rulesOf}, and to reach the API server.")},
     {NoEndpoint,
-     told(Milestone::RequestEnds, has("selector"), MAQUETA_TEXT("Story", "The rule has no pod"),
-          MAQUETA_TEXT("Story", "The Service [{service}] has no Ready pod (endpoint)."),
-          MAQUETA_TEXT("Story", "The node refuses the connection at once.")),
-     MAQUETA_TEXT("Story",
-                  "It selects {selector}. Make such a pod Ready, or correct the selector.")},
-    {NoEndpoint,
      told(Milestone::RequestEnds, nullptr, MAQUETA_TEXT("Story", "The rule has no pod"),
-          MAQUETA_TEXT("Story", "The Service [{service}] has no Ready pod (endpoint)."),
-          MAQUETA_TEXT("Story", "The node refuses the connection at once.")),
-     MAQUETA_TEXT("Story",
-                  "It has no selector. Give it one, or write its EndpointSlice yourself.")},
+          MAQUETA_TEXT("Story", "The Service [{service}] has no pod (endpoint) for this request."),
+          MAQUETA_TEXT("Story", "The node refuses the connection at once."))},
     {NoLocalEndpoint,
      told(Milestone::RequestEnds, nullptr, MAQUETA_TEXT("Story", "No pod on this node"),
           MAQUETA_TEXT("Story",
@@ -269,18 +266,18 @@ constexpr Row rows[] = {
      MAQUETA_TEXT("Story",
                   "No ingress rule allows {other} on port {toPort}. Add one to {policy}.")},
     {MachineLost,
+     told(Milestone::RequestEnds, When(field::cause, "cut"),
+          MAQUETA_TEXT("Story", "The packet is lost"),
+          MAQUETA_TEXT("Story", "The packet to {lostOn} ends at the [cut] in the network."),
+          MAQUETA_TEXT("Story", "Nobody tells the caller, which waits in vain."))},
+    {MachineLost,
      told(Milestone::RequestEnds, isLostAtEndpoint, MAQUETA_TEXT("Story", "The packet is lost"),
           MAQUETA_TEXT("Story", "The packet is lost at [{lostOn}]."),
           MAQUETA_TEXT("Story", "A rule does not test its pods. A pod stays listed until its node "
-                                "is marked NotReady.")),
-     MAQUETA_TEXT(
-         "Story",
-         "Restore the power or the network of {lostOn}. Another try may get another pod.")},
-    {MachineLost,
-     told(Milestone::RequestEnds, nullptr, MAQUETA_TEXT("Story", "The packet is lost"),
-          MAQUETA_TEXT("Story", "The packet is lost at [{lostOn}]."),
-          MAQUETA_TEXT("Story", "Nobody tells the caller, which waits in vain.")),
-     MAQUETA_TEXT("Story", "Restore the power or the network of {lostOn}.")},
+                                "is marked NotReady."))},
+    {MachineLost, told(Milestone::RequestEnds, nullptr, MAQUETA_TEXT("Story", "The packet is lost"),
+                       MAQUETA_TEXT("Story", "The packet is lost at [{lostOn}]."),
+                       MAQUETA_TEXT("Story", "Nobody tells the caller, which waits in vain."))},
     {NoSuchAddress,
      told(Milestone::RequestEnds, has("frozen"), MAQUETA_TEXT("Story", "Nobody has that address"),
           MAQUETA_TEXT("Story", "No pod has the address [{toAddress}]."),
@@ -295,12 +292,13 @@ constexpr Row rows[] = {
          "Story",
          "A pod's address goes with the pod. Call a Service whose selector finds the pods.")},
     {NobodyListens,
-     told(Milestone::RequestEnds, has("openPorts"),
-          MAQUETA_TEXT("Story", "Nothing listens on that port"),
-          MAQUETA_TEXT("Story", "Nothing in [{receiver}] listens on port {toPort}."),
-          MAQUETA_TEXT("Story", "The packet has arrived, and the connection is refused.")),
-     MAQUETA_TEXT("Story", "The pod listens on {openPorts}. The Service's targetPort, or a direct "
-                           "call, has to name that.")},
+     told(Milestone::RequestEnds, When(field::cause, "hangs"),
+          MAQUETA_TEXT("Story", "The program does not answer"),
+          MAQUETA_TEXT("Story", "The program in [{receiver}] hangs, and takes no connection."),
+          MAQUETA_TEXT("Story",
+                       "The packet has arrived. The pod counts as Ready until a probe fails.")),
+     MAQUETA_TEXT("Story", "A liveness probe would restart it, and a readiness probe would take it "
+                           "out of the Service.")},
     {NobodyListens,
      told(Milestone::RequestEnds, nullptr, MAQUETA_TEXT("Story", "Nothing listens on that port"),
           MAQUETA_TEXT("Story", "Nothing in [{receiver}] listens on port {toPort}."),
@@ -314,6 +312,47 @@ constexpr Row rows[] = {
      MAQUETA_TEXT(
          "Story",
          "Its program is slow, or has too much to do. Read its log, or give it more pods.")},
+};
+
+// By RequestLeg::cause. They take the place of the row's own.
+constexpr std::pair<std::string_view, const char*> fixes[] = {
+    {"off", MAQUETA_TEXT("Story", "{lostOn} has no power. Switch it on.")},
+    {"unplugged", MAQUETA_TEXT("Story", "The cable of {lostOn} is out. Plug it in.")},
+    {"cut", MAQUETA_TEXT("Story", "{lostOn} is on the other side of a cut. Repair the network.")},
+    {"link", MAQUETA_TEXT("Story", "The link to {lostOn} loses packets. Repair that fault.")},
+    {"no-selector",
+     MAQUETA_TEXT("Story",
+                  "It has no selector. Give it one, or write its EndpointSlice yourself.")},
+    {"no-pod",
+     MAQUETA_TEXT(
+         "Story",
+         "It selects {selector}, and no pod has that. Correct the selector, or start such a pod.")},
+    {"not-ready",
+     MAQUETA_TEXT("Story",
+                  "Pods with {selector} exist, but none is Ready. Select one to see why.")},
+    {"not-listed", MAQUETA_TEXT("Story", "Its Ready pods are not listed. Check its targetPort, and "
+                                         "that the Controller Manager works.")},
+    {"port-name",
+     MAQUETA_TEXT("Story",
+                  "Its pods have no port with the name in its targetPort. Correct that name.")},
+    {"not-permitted",
+     MAQUETA_TEXT("Story", "The backend is in another namespace. Create a ReferenceGrant there.")},
+    {"no-service", MAQUETA_TEXT("Story", "The rule {match} names {backend}, and there is no such "
+                                         "Service. Create it, or correct the rule.")},
+    {"no-port",
+     MAQUETA_TEXT(
+         "Story",
+         "The rule {match} names {backend}, and that Service has no such port. Correct the port.")},
+    {"no-endpoint",
+     MAQUETA_TEXT("Story", "{backend} has no Ready pod. Check its selector and its pods.")},
+    {"target-port",
+     MAQUETA_TEXT(
+         "Story",
+         "The pod listens on {openPorts}. Correct the targetPort of the Service {service}.")},
+    {"called-port",
+     MAQUETA_TEXT(
+         "Story",
+         "The pod listens on {openPorts}. Call that port: without a rule, nothing changes it.")},
 };
 
 constexpr Plot furtherCall =
@@ -356,6 +395,8 @@ Step causeAndFixOf(const BeatRef& failure) {
 
     Plot plot = row->plot;
     plot.why = row->fix;
+    for (const auto& [cause, fix] : request_rows::fixes)
+        if (cause == failure->get(cluster::field::cause)) plot.why = fix;
     return stepOf(plot, failure, nullptr);
 }
 

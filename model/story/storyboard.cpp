@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "story/conclusion.h"
 #include "story/plots.h"
+#include "story/request_plots.h"
 #include "story/words.h"
 #include "story/workload_pods.h"
 
@@ -94,7 +95,7 @@ Panel lastPanel(const Story& story, sim::Time shown, sim::Time now, const Pictur
 std::vector<Panel> requestPanels(const Story& story, const PictureAt& pictureAt) {
     using enum Milestone;
     auto steps = story.steps;
-    for (const Milestone spare : {FurtherCall, Packet, Arrival, Endpoint})
+    for (const Milestone spare : {FurtherCall, Packet, Endpoint, Arrival})
         for (auto step = steps.begin();
              step != steps.end() && steps.size() > panelsBeforeTheLast + 1;)
             step = (*step)->milestone == spare ? steps.erase(step) : step + 1;
@@ -102,6 +103,8 @@ std::vector<Panel> requestPanels(const Story& story, const PictureAt& pictureAt)
     std::vector<Panel> panels;
     panels.reserve(steps.size());
     for (const auto& step : steps) panels.push_back({pictureAt(step->beat->at), step, step->title});
+    if (steps.back()->milestone == RequestEnds)
+        panels.back().says = causeAndFixOf(steps.back()->beat).why;
     return panels;
 }
 

@@ -12,7 +12,7 @@ struct Panel {
     std::shared_ptr<const cluster::Picture> picture;
     std::shared_ptr<const Step> step; // The first and the last panel may have none.
     base::Sentence title = {};
-    base::Sentence says = {}; // A step says its own.
+    base::Sentence says = {}; // A step says its own. A failed request adds its fix.
 };
 
 // Its sentences may point into its story.

@@ -165,9 +165,10 @@ const Beat& beatOfRequest(const Story& story, const Beat& answer) {
 }
 
 // A followed request begins its own story, because a typed one has no action.
-bool hasOnlySent(const Story& story) {
-    return story.goal == Goal::Other && story.steps.empty() &&
-           effectOf(*story.action) == cluster::ActEffect::OwnBeat;
+bool hasOnlySent(const Story& story, const Beat& request) {
+    const bool sends =
+        effectOf(*story.action) == cluster::ActEffect::OwnBeat || story.action->field("program");
+    return story.goal == Goal::Other && sends && request.at - story.action->at < sim::seconds(1);
 }
 
 // Stories are shared with earlier tellers, so a change makes a copy.
@@ -219,7 +220,7 @@ bool Teller::begin(const Beat& beat) {
         return false;
     }
 
-    if (isOfRequest(beat) && !stories_.empty() && hasOnlySent(*stories_.back()))
+    if (isOfRequest(beat) && !stories_.empty() && hasOnlySent(*stories_.back(), beat))
         stories_.pop_back();
     if (!stories_.empty()) edited(stories_.back()).meanwhile.actedAgain = true;
     const auto spare = std::ranges::find(stories_, true, &Story::superseded);

@@ -76,6 +76,8 @@ struct RequestLeg {
     std::string openPorts; // Those of the Service or the pod, where another was asked for.
     std::string range;     // The receiver's node gives its pods these addresses.
     std::string lostOn;    // The machine at which it ends without an answer.
+    std::string
+        cause; // Tells the causes of one failure apart. story/request_plots.cpp has the words.
     RequestPolicy policy;
     RequestRule rule;
     // A picture hides what is decided later, but not these: a diagram has to keep room for them.

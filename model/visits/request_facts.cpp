@@ -7,10 +7,12 @@
 #include "api/kinds/pod.h"
 #include "api/view/cluster_view.h"
 #include "base/strings.h"
+#include "images/catalogue.h"
 #include "traffic/http/router_outline.h"
 #include "traffic/names.h"
 
 #include <algorithm>
+#include <set>
 
 namespace maqueta::cluster {
 namespace {
@@ -26,7 +28,8 @@ std::string cidrText(const api::Cidr& cidr) {
     return cidr.range ? cidr.range->first.text() + '/' + std::to_string(cidr.range->bits) : "IPv6";
 }
 
-base::Sentence peerInWords(const api::NetworkPolicyPeer& peer) {
+// `home` is the policy's namespace where that has to be said, and else empty.
+base::Sentence peerInWords(const api::NetworkPolicyPeer& peer, const std::string& home) {
     if (!peer.podSelector && !peer.namespaceSelector)
         return {peer.except.empty() ? "{range}"
                                     : MAQUETA_TEXT("Interventions", "{range} except {others}"),
@@ -34,13 +37,15 @@ base::Sentence peerInWords(const api::NetworkPolicyPeer& peer) {
                  {"others", base::joined(peer.except, ", ", cidrText)}}};
 
     const std::string labels = peer.podSelector ? peer.podSelector->text() : "";
-    if (!peer.namespaceSelector)
+    if (!peer.namespaceSelector && home.empty())
         return labels.empty()
                    ? base::Sentence{MAQUETA_TEXT("Interventions", "pods of its namespace")}
                    : base::verbatim(labels);
 
     const std::string spaces =
-        base::replaced(peer.namespaceSelector->text(), "kubernetes.io/metadata.name=", "");
+        peer.namespaceSelector
+            ? base::replaced(peer.namespaceSelector->text(), "kubernetes.io/metadata.name=", "")
+            : home;
     return {spaces.empty() ? MAQUETA_TEXT("Interventions", "{pods} in any namespace")
                            : MAQUETA_TEXT("Interventions", "{pods} in namespace {spaces}"),
             {{"spaces", spaces}},
@@ -56,13 +61,15 @@ std::string policyPortText(const api::NetworkPolicyPort& port) {
     return port.protocol == "TCP" ? text : text + '/' + port.protocol.str();
 }
 
-base::Sentence rulesInWords(std::span<const api::NetworkPolicyRule> rules) {
+base::Sentence rulesInWords(std::span<const api::NetworkPolicyRule> rules,
+                            const std::string& home) {
     constexpr std::size_t mostWords = 200; // A close-up cuts its line long before.
     base::Sentence all;
     for (const api::NetworkPolicyRule& rule : rules) {
         base::Sentence peers;
         for (const api::NetworkPolicyPeer& peer : rule.peers)
-            if (peers.text().size() < mostWords) peers = listedAfter(peers, peerInWords(peer));
+            if (peers.text().size() < mostWords)
+                peers = listedAfter(peers, peerInWords(peer, home));
         if (peers.empty()) peers = {MAQUETA_TEXT("Interventions", "anybody")};
 
         const std::string ports = base::joined(rule.ports, ", ", policyPortText);
@@ -92,15 +99,16 @@ RequestPolicy policyFactsOf(const traffic::Policies::Decision& decision, bool of
                             const traffic::Party& other, std::int32_t port) {
     using Rules = std::vector<api::NetworkPolicyRule>;
     const api::NetworkPolicy& policy = api::readNetworkPolicy(*decision.policy);
+    const api::ObjectMeta& meta = decision.policy->meta;
+    const bool isForeign = other.pod && other.pod->meta.ns != meta.ns;
     const base::Sentence allows =
         rulesInWords(ofSender ? Rules(policy.egress.begin(), policy.egress.end())
-                              : Rules(policy.ingress.begin(), policy.ingress.end()));
+                              : Rules(policy.ingress.begin(), policy.ingress.end()),
+                     isForeign ? meta.ns.str() : "");
 
-    const api::ObjectMeta& meta = decision.policy->meta;
     std::string seen =
         other.pod ? labelsThatCount(*other.pod, allows.text()) : other.address.text();
-    if (other.pod && other.pod->meta.ns != meta.ns)
-        seen += " (namespace " + other.pod->meta.ns.str() + ')';
+    if (isForeign) seen += " (namespace " + other.pod->meta.ns.str() + ')';
 
     return {meta.ns.str(), meta.name.str(),  ofSender, policy.podSelector.text(), allows, seen,
             port,          decision.peerFits};
@@ -122,6 +130,13 @@ std::string matchText(const traffic::HttpRule& rule) {
     for (const auto* matches : {&rule.headers, &rule.query})
         for (const traffic::ValueMatch& each : *matches) text += " + " + each.name.str();
     return text;
+}
+
+const char* causeOfNoBackend(const traffic::HttpWay& way, const traffic::Rules& rules) {
+    if (way.service) return "no-endpoint";
+    if (!way.backend) return "";
+    if (way.backend->service.empty()) return "not-permitted";
+    return rules.find(way.backend->ns, way.backend->service) ? "no-port" : "no-service";
 }
 
 } // namespace
@@ -156,7 +171,7 @@ RequestEvent noteName(RequestLeg& leg, const traffic::Rules& rules, const api::P
 }
 
 RequestEvent noteRouter(RequestLeg& leg, const traffic::Proxy& proxy, const traffic::HttpWay& way,
-                        std::string asked) {
+                        const traffic::Rules& rules, std::string asked) {
     leg.rule = {
         std::move(asked), {}, {}, traffic::percentOf(way.weight, way.allWeights), way.status};
     if (proxy.gateway)
@@ -173,6 +188,8 @@ RequestEvent noteRouter(RequestLeg& leg, const traffic::Proxy& proxy, const traf
         leg.rule.backend = way.backend->service.str() + ':' + port;
     }
 
+    if (!way.hasEndpoints()) leg.cause = causeOfNoBackend(way, rules);
+    if (way.service) leg.rule.status = 503; // In case it has no endpoint.
     if (way.service) return RequestEvent::RouterRule;
     return way.redirects() ? RequestEvent::Redirect : RequestEvent::NoBackend;
 }
@@ -208,6 +225,50 @@ void noteService(RequestLeg& leg, const traffic::Service& service, const store::
         leg.selector = api::LabelSelector{api::readService(*stored).selector, {}}.text();
 }
 
+const char* causeOfNoEndpoint(const traffic::Service& service, const store::Table& objects) {
+    if (std::ranges::any_of(service.endpoints, &traffic::Endpoint::ready)) return "port-name";
+
+    const api::ClusterView view(objects);
+    const api::Object* stored = view.get(api::Kind::Service, service.ns, service.name);
+    if (!stored || !api::readService(*stored).hasSelector()) return "no-selector";
+
+    const char* cause = "no-pod";
+    for (const api::Pod* pod : view.all<api::Pod>(service.ns)) {
+        if (!api::readService(*stored).selects(pod->meta.labels) || pod->meta.terminating())
+            continue;
+        if (pod->ready()) return "not-listed";
+        cause = "not-ready";
+    }
+    return cause;
+}
+
+void noteRefusal(RequestLeg& leg, const api::Pod& pod, const traffic::Dataplane& dataplane,
+                 bool hangs) {
+    std::set<std::int32_t> ports;
+    for (const api::Container& container : pod.spec->containers) {
+        ports.insert(images::configOf(container.image).port);
+        for (const api::ContainerPort& port : container.ports) ports.insert(port.containerPort);
+    }
+    std::erase_if(ports, [&](std::int32_t port) { return !dataplane.listens(pod, tcpPort(port)); });
+    leg.openPorts =
+        base::joined(ports, ", ", [](std::int32_t port) { return std::to_string(port); });
+
+    if (hangs)
+        leg.cause = "hangs";
+    else if (!ports.empty())
+        leg.cause = leg.endpointCount > 0 ? "target-port" : "called-port";
+}
+
+void noteLoss(RequestLeg& leg, const Machines& world, network::MachineId machine) {
+    leg.lostOn = world.machine(machine).spec.name;
+    if (!world.machine(machine).on)
+        leg.cause = "off";
+    else if (!world.plugged(machine))
+        leg.cause = "unplugged";
+    else
+        leg.cause = world.cuts().empty() ? "link" : "cut";
+}
+
 void noteEndpoints(RequestLeg& leg, std::span<const network::Ip> candidates) {
     leg.endpointCount = candidates.size();
     for (const network::Ip address : candidates)
@@ -236,9 +297,10 @@ void noteReceiver(RequestLeg& leg, const traffic::End& end, const store::Table& 
 }
 
 Fields captionFieldsOf(const RequestLeg& leg) {
+    const std::string& receiver = leg.toWorkload.empty() ? leg.toAddress : leg.toWorkload;
     const base::SentenceFields facts{
         {"caller", leg.workload.empty() ? leg.fromAddress : leg.workload},
-        {"receiver", leg.toWorkload.empty() ? leg.toAddress : leg.toWorkload},
+        {"receiver", isApiService(leg.serviceNs, leg.service) ? "kube-apiserver" : receiver},
         {"named", leg.named},
         {"alias", leg.alias},
         {"dialled", leg.dialled},
@@ -252,6 +314,8 @@ Fields captionFieldsOf(const RequestLeg& leg) {
         {"selector", leg.selector},
         {"openPorts", leg.openPorts},
         {"lostOn", leg.lostOn},
+        {"cause", leg.cause},
+        {"status", leg.rule.asked.empty() ? "" : std::to_string(leg.rule.status)},
         {"policy", leg.policy.name},
         {"other", leg.policy.other},
         {"routerKind", leg.routers.empty() ? "" : leg.routers.back().kind},

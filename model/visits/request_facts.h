@@ -13,12 +13,17 @@ namespace maqueta::cluster {
 RequestEvent noteName(RequestLeg& leg, const traffic::Rules& rules, const api::Pod& asker,
                       std::span<const network::Ip> answer);
 RequestEvent noteRouter(RequestLeg& leg, const traffic::Proxy& proxy, const traffic::HttpWay& way,
-                        std::string asked);
+                        const traffic::Rules& rules, std::string asked);
 RequestEvent notePolicy(RequestLeg& leg, const traffic::Policies& policies,
                         const traffic::Client& client, const traffic::End& end,
                         const base::Text& protocol);
 
 void noteService(RequestLeg& leg, const traffic::Service& service, const store::Table& objects);
+const char* causeOfNoEndpoint(const traffic::Service& service, const store::Table& objects);
+// The pod has not taken the connection.
+void noteRefusal(RequestLeg& leg, const api::Pod& pod, const traffic::Dataplane& dataplane,
+                 bool hangs);
+void noteLoss(RequestLeg& leg, const Machines& world, network::MachineId machine);
 // `leg.toAddress` is the one that was chosen.
 void noteEndpoints(RequestLeg& leg, std::span<const network::Ip> candidates);
 void noteReceiver(RequestLeg& leg, const traffic::End& end, const store::Table& objects);

@@ -119,7 +119,6 @@ private:
                    const Destination& destination, const traffic::Route& way, sim::Time at);
     void tellAllowed(const Visit& visit, const traffic::Client& client, const traffic::End& chosen,
                      sim::Time at, bool getsThere);
-    void tellOpenPorts(const Visit& visit, const api::Pod& pod);
     void tellAnswer(const Visit& visit, sim::Time at);
     void tellLost(const Visit& visit, network::MachineId machine);
     void tellEnd(const Visit& visit, VisitEnd how, sim::Time at);

@@ -6,14 +6,12 @@
 #include "api/kinds/pod.h"
 #include "api/view/cluster_view.h"
 #include "base/strings.h"
-#include "images/catalogue.h"
 #include "traffic/http/router_outline.h"
 #include "visits/dns_service.h"
 #include "visits/request_facts.h"
 #include "visits/traffic_step.h"
 
 #include <algorithm>
-#include <set>
 
 namespace maqueta::cluster {
 namespace {
@@ -192,12 +190,15 @@ void Visits::tellDoor(const Visit& visit, const Entrance& entrance,
     RequestAnswer& where = (*leg)[Question::Where];
     if (!entrance.path.empty()) leg->rule.asked = entrance.name + entrance.path;
     if (entrance.proxy) {
-        const RequestEvent event = noteRouter(*leg, *entrance.proxy, entrance.way, leg->rule.asked);
+        const RequestEvent event =
+            noteRouter(*leg, *entrance.proxy, entrance.way, seen().known->rules, leg->rule.asked);
         if (entrance.passesTo.empty()) noteEvent(where, event);
         if (entrance.proxy->gateway || !entrance.way.service) return tellRule(visit, entrance);
     }
 
     if (entrance.service) noteService(*leg, *entrance.service, seen().objects);
+    if (entrance.service && !service)
+        leg->cause = causeOfNoEndpoint(*entrance.service, seen().objects);
     noteEvent(where, entranceEventOf(entrance, service));
     if (!service)
         return plan(visit, Question::Where, false,
@@ -251,7 +252,7 @@ void Visits::tellController(const Visit& visit, const traffic::Proxy& proxy,
     RequestLeg* leg = legOf(visit);
     if (!leg) return;
 
-    const RequestEvent event = noteRouter(*leg, proxy, way, std::move(asked));
+    const RequestEvent event = noteRouter(*leg, proxy, way, seen().known->rules, std::move(asked));
     if (!way.hasEndpoints())
         noteEvent((*leg)[Question::Back], way.service ? RequestEvent::NoBackend : event);
 }
@@ -276,7 +277,9 @@ RequestEvent Visits::noteDns(RequestLeg& leg, const ServingPod& pod, const NameA
         notePolicy(leg, seen().known->policies, clientOf(pod), server, dnsPort().protocol);
         return RequestEvent::DnsForbidden;
     }
-    leg.lostOn = w_.plugged(pod.machine) ? leg.dnsNode : leg.node;
+    const network::MachineId server = w_.findMachine(leg.dnsNode);
+    if (!server.valid()) return RequestEvent::DnsDown;
+    noteLoss(leg, w_, w_.plugged(pod.machine) ? server : pod.machine);
     return RequestEvent::DnsLost;
 }
 
@@ -358,6 +361,8 @@ void Visits::tellWhich(const Visit& visit, const traffic::Client& client,
                    {MAQUETA_TEXT("Interventions", "none: {node} has no rule for {service}")});
     if (!way.drawn) {
         const auto [event, pattern] = refusalAtRule(way.fate);
+        if (event == RequestEvent::NoEndpoint && !leg->frozen)
+            leg->cause = causeOfNoEndpoint(*way.service, seen().objects);
         return say(event, {pattern});
     }
 
@@ -429,21 +434,6 @@ void Visits::tellAnswer(const Visit& visit, sim::Time at) {
          at + betweenSteps);
 }
 
-// The pod refuses the connection. A person wants to know where it would have listened.
-void Visits::tellOpenPorts(const Visit& visit, const api::Pod& pod) {
-    RequestLeg* leg = legOf(visit);
-    if (!leg) return;
-
-    std::set<std::int32_t> ports;
-    for (const api::Container& container : pod.spec->containers) {
-        ports.insert(images::configOf(container.image).port);
-        for (const api::ContainerPort& port : container.ports) ports.insert(port.containerPort);
-    }
-    std::erase_if(ports,
-                  [&](std::int32_t port) { return !dataplane().listens(pod, tcpPort(port)); });
-    leg->openPorts = base::joined(ports, ", ", numberText);
-}
-
 // For a visit on its way to or from an unreachable machine.
 void Visits::tellLost(const Visit& visit, network::MachineId machine) {
     RequestLeg* leg = legOf(visit);
@@ -452,7 +442,7 @@ void Visits::tellLost(const Visit& visit, network::MachineId machine) {
     if (!hasFailed(*leg)) {
         const RequestEvent event =
             machine.valid() ? RequestEvent::MachineLost : RequestEvent::NoSuchAddress;
-        if (machine.valid()) leg->lostOn = w_.machine(machine).spec.name;
+        if (machine.valid()) noteLoss(*leg, w_, machine);
         if (leg->hop.says.empty())
             planHop(visit, event);
         else

@@ -110,6 +110,10 @@ void Visits::resumeNodes() {
 
 void Visits::tellDroppedEndpoints(const traffic::Rules& before) {
     if (seen().stale.empty()) return;
+    const bool anyFrozen = std::ranges::any_of(seen().stale, [&](const auto& node) {
+        return node.second.hasRules && node.second.silentSince == sim::Time::never() &&
+               w_.machine({node.first}).exists;
+    });
 
     for (const std::string_view each : servicesThatLoseVisits(seen(), now())) {
         const auto [ns, name] = base::cut(each, '/');
@@ -130,6 +134,7 @@ void Visits::tellDroppedEndpoints(const traffic::Rules& before) {
             b.fields.insert(b.fields.end(),
                             {{field::service, name},
                              {field::count, had},
+                             {field::cause, anyFrozen ? "frozen" : ""},
                              {field::available, std::ranges::count(service->endpoints, true,
                                                                    &traffic::Endpoint::ready)}});
             beat(std::move(b));

@@ -4,6 +4,7 @@
 #include "traffic/internet.h"
 #include "visits/dns_service.h"
 #include "visits/exchanges/api_calls.h"
+#include "visits/request_facts.h"
 #include "visits/traffic_step.h"
 
 #include <algorithm>
@@ -190,7 +191,12 @@ void Visits::atPod(Visit&& visit) {
             ? dataplane().listener(*pod.pod->object, pod.machine, record, tcpPort(pod.port))
             : nullptr;
     if (!server) {
-        tellOpenPorts(visit, *pod.pod->object);
+        const auto hangs = [&](const node::ContainerRecord& each) {
+            return each.silence.covers(w_.localTime(pod.machine));
+        };
+        if (RequestLeg* leg = legOf(visit))
+            noteRefusal(*leg, *pod.pod->object, dataplane(),
+                        record && std::ranges::any_of(record->containers, hangs));
         note(FlowEnd::Lost);
         return end(visit, VisitEnd::Refused, now());
     }
@@ -254,7 +260,11 @@ void Visits::worked(Visit&& visit) {
 void Visits::ask(Visit&& visit, const ServingPod& pod, network::MachineId from,
                  const CallAim& call) {
     beginLeg(visit, pod.object.get(), from, call.host);
-    NameAnswer name = resolve(pod, from, call.host);
+    // A pod that answered its own declared call would call itself for ever.
+    const bool asksItself =
+        visit.pods.empty() && (call.host == "localhost" || call.host == "127.0.0.1");
+    NameAnswer name =
+        asksItself ? resolve(pod, from, pod.address.text()) : resolve(pod, from, call.host);
     if (name.trouble == NameAnswer::Trouble::Unknown)
         if (const network::Ip far = addressOutside(seen().known->rules, *pod.object, call.host);
             far.valid()) {

@@ -17553,14 +17553,6 @@
         <translation>DNS no tiene dirección</translation>
     </message>
     <message>
-        <source>[CoreDNS] has no address for the Service {named}.</source>
-        <translation>[CoreDNS] no tiene dirección para el Service {named}.</translation>
-    </message>
-    <message>
-        <source>A headless Service needs a Ready pod, and an ExternalName a name that exists.</source>
-        <translation>Un Service headless necesita un pod Ready, y un ExternalName un nombre que exista.</translation>
-    </message>
-    <message>
         <source>The name is unknown</source>
         <translation>El nombre no existe</translation>
     </message>
@@ -17605,16 +17597,8 @@
         <translation>La pregunta a DNS se pierde</translation>
     </message>
     <message>
-        <source>The question to CoreDNS is lost at [{lostOn}].</source>
-        <translation>La pregunta a CoreDNS se pierde en [{lostOn}].</translation>
-    </message>
-    <message>
         <source>CoreDNS runs in pods, and is reached over the network as they are.</source>
         <translation>CoreDNS corre en pods, y se llega a él por la red como a ellos.</translation>
-    </message>
-    <message>
-        <source>Restore the power or the network of {lostOn}.</source>
-        <translation>Restablece la corriente o la red de {lostOn}.</translation>
     </message>
     <message>
         <source>No rule leads to DNS</source>
@@ -17669,18 +17653,6 @@
         <translation>La regla no lleva a nada</translation>
     </message>
     <message>
-        <source>The {routerKind} [{router}] has no backend that could answer.</source>
-        <translation>El {routerKind} [{router}] no tiene un backend que pueda responder.</translation>
-    </message>
-    <message>
-        <source>Its rule {match} matches, so the proxy answers with an error.</source>
-        <translation>Su regla {match} coincide, así que el proxy responde con un error.</translation>
-    </message>
-    <message>
-        <source>Let the rule {match} name a Service and a port that exist, with a Ready pod.</source>
-        <translation>Haz que la regla {match} nombre un Service y un puerto que existan, con un pod Ready.</translation>
-    </message>
-    <message>
         <source>The old rule has no pod</source>
         <translation>La regla antigua no tiene pod</translation>
     </message>
@@ -17699,14 +17671,6 @@
     <message>
         <source>The rule has no pod</source>
         <translation>La regla no tiene pod</translation>
-    </message>
-    <message>
-        <source>The Service [{service}] has no Ready pod (endpoint).</source>
-        <translation>El Service [{service}] no tiene ningún pod Ready (endpoint).</translation>
-    </message>
-    <message>
-        <source>It selects {selector}. Make such a pod Ready, or correct the selector.</source>
-        <translation>Selecciona {selector}. Haz que un pod así esté Ready, o corrige el selector.</translation>
     </message>
     <message>
         <source>It has no selector. Give it one, or write its EndpointSlice yourself.</source>
@@ -17821,10 +17785,6 @@
         <translation>Una regla no comprueba sus pods. Un pod sigue en la lista hasta que su nodo se marca NotReady.</translation>
     </message>
     <message>
-        <source>Restore the power or the network of {lostOn}. Another try may get another pod.</source>
-        <translation>Restablece la corriente o la red de {lostOn}. Otro intento puede dar con otro pod.</translation>
-    </message>
-    <message>
         <source>Nobody tells the caller, which waits in vain.</source>
         <translation>Nadie avisa a quien llama, que espera en vano.</translation>
     </message>
@@ -17855,10 +17815,6 @@
     <message>
         <source>The packet has arrived, and the connection is refused.</source>
         <translation>El paquete ha llegado, y la conexión se rechaza.</translation>
-    </message>
-    <message>
-        <source>The pod listens on {openPorts}. The Service&apos;s targetPort, or a direct call, has to name that.</source>
-        <translation>El pod escucha en {openPorts}. El targetPort del Service, o la llamada directa, debe indicarlo.</translation>
     </message>
     <message>
         <source>Check the port, and the program&apos;s log. A readiness probe keeps such a pod out of a Service.</source>
@@ -17897,10 +17853,6 @@
         <translation>Una petición a {name}</translation>
     </message>
     <message>
-        <source>The answer takes the same way back.</source>
-        <translation>La respuesta vuelve por el mismo camino.</translation>
-    </message>
-    <message>
         <source>Answered</source>
         <translation>Respondida</translation>
     </message>
@@ -17911,6 +17863,134 @@
     <message>
         <source>Visits failed for {span}: {n} in all.</source>
         <translation>Fallaron visitas durante {span}: {n} en total.</translation>
+    </message>
+    <message>
+        <source>That changes only the record. Where kube-proxy does not run, the old rules still send visits there.</source>
+        <translation>Eso solo cambia el registro. Donde kube-proxy no corre, las reglas antiguas siguen enviando visitas allí.</translation>
+    </message>
+    <message>
+        <source>[CoreDNS] finds no address for {alias}.</source>
+        <translation>[CoreDNS] no encuentra dirección para {alias}.</translation>
+    </message>
+    <message>
+        <source>The Service {named} is an alias of that name. Correct its externalName.</source>
+        <translation>El Service {named} es un alias de ese nombre. Corrige su externalName.</translation>
+    </message>
+    <message>
+        <source>[CoreDNS] has no address for {name}.</source>
+        <translation>[CoreDNS] no tiene dirección para {name}.</translation>
+    </message>
+    <message>
+        <source>DNS lists only Ready pods of a headless Service. Check the selector of {named}, and its pods.</source>
+        <translation>DNS solo lista los pods Ready de un Service headless. Revisa el selector de {named} y sus pods.</translation>
+    </message>
+    <message>
+        <source>The question to [CoreDNS] is lost on its way.</source>
+        <translation>La pregunta a [CoreDNS] se pierde por el camino.</translation>
+    </message>
+    <message>
+        <source>The {routerKind} [{router}] has no backend for it, and answers {status}.</source>
+        <translation>El {routerKind} [{router}] no tiene backend para ella y responde {status}.</translation>
+    </message>
+    <message>
+        <source>Its rule {match} matches, but leads to no pod.</source>
+        <translation>Su regla {match} coincide, pero no lleva a ningún pod.</translation>
+    </message>
+    <message>
+        <source>Give the rule {match} a backend with a weight above 0.</source>
+        <translation>Da a la regla {match} un backend con peso mayor que 0.</translation>
+    </message>
+    <message>
+        <source>The Service [{service}] has no pod (endpoint) for this request.</source>
+        <translation>El Service [{service}] no tiene ningún pod (endpoint) para esta petición.</translation>
+    </message>
+    <message>
+        <source>The packet to {lostOn} ends at the [cut] in the network.</source>
+        <translation>El paquete para {lostOn} acaba en el [corte] de la red.</translation>
+    </message>
+    <message>
+        <source>The program does not answer</source>
+        <translation>El programa no responde</translation>
+    </message>
+    <message>
+        <source>The program in [{receiver}] hangs, and takes no connection.</source>
+        <translation>El programa de [{receiver}] está colgado y no acepta conexiones.</translation>
+    </message>
+    <message>
+        <source>The packet has arrived. The pod counts as Ready until a probe fails.</source>
+        <translation>El paquete ha llegado. El pod cuenta como Ready hasta que falle una sonda.</translation>
+    </message>
+    <message>
+        <source>A liveness probe would restart it, and a readiness probe would take it out of the Service.</source>
+        <translation>Una sonda de liveness lo reiniciaría, y una de readiness lo sacaría del Service.</translation>
+    </message>
+    <message>
+        <source>{lostOn} has no power. Switch it on.</source>
+        <translation>{lostOn} no tiene corriente. Enciéndelo.</translation>
+    </message>
+    <message>
+        <source>The cable of {lostOn} is out. Plug it in.</source>
+        <translation>El cable de {lostOn} está desconectado. Conéctalo.</translation>
+    </message>
+    <message>
+        <source>{lostOn} is on the other side of a cut. Repair the network.</source>
+        <translation>{lostOn} está al otro lado de un corte. Repara la red.</translation>
+    </message>
+    <message>
+        <source>The link to {lostOn} loses packets. Repair that fault.</source>
+        <translation>El enlace con {lostOn} pierde paquetes. Repara ese fallo.</translation>
+    </message>
+    <message>
+        <source>It selects {selector}, and no pod has that. Correct the selector, or start such a pod.</source>
+        <translation>Selecciona {selector}, y ningún pod lo tiene. Corrige el selector, o arranca un pod así.</translation>
+    </message>
+    <message>
+        <source>Pods with {selector} exist, but none is Ready. Select one to see why.</source>
+        <translation>Hay pods con {selector}, pero ninguno está Ready. Selecciona uno para ver por qué.</translation>
+    </message>
+    <message>
+        <source>Its Ready pods are not listed. Check its targetPort, and that the Controller Manager works.</source>
+        <translation>Sus pods Ready no figuran. Revisa su targetPort, y que el Controller Manager funcione.</translation>
+    </message>
+    <message>
+        <source>Its pods have no port with the name in its targetPort. Correct that name.</source>
+        <translation>Sus pods no tienen un puerto con el nombre de su targetPort. Corrige ese nombre.</translation>
+    </message>
+    <message>
+        <source>The backend is in another namespace. Create a ReferenceGrant there.</source>
+        <translation>El backend está en otro namespace. Crea allí un ReferenceGrant.</translation>
+    </message>
+    <message>
+        <source>The rule {match} names {backend}, and there is no such Service. Create it, or correct the rule.</source>
+        <translation>La regla {match} nombra {backend}, y ese Service no existe. Créalo, o corrige la regla.</translation>
+    </message>
+    <message>
+        <source>The rule {match} names {backend}, and that Service has no such port. Correct the port.</source>
+        <translation>La regla {match} nombra {backend}, y ese Service no tiene ese puerto. Corrige el puerto.</translation>
+    </message>
+    <message>
+        <source>{backend} has no Ready pod. Check its selector and its pods.</source>
+        <translation>{backend} no tiene ningún pod Ready. Revisa su selector y sus pods.</translation>
+    </message>
+    <message>
+        <source>The pod listens on {openPorts}. Correct the targetPort of the Service {service}.</source>
+        <translation>El pod escucha en {openPorts}. Corrige el targetPort del Service {service}.</translation>
+    </message>
+    <message>
+        <source>The pod listens on {openPorts}. Call that port: without a rule, nothing changes it.</source>
+        <translation>El pod escucha en {openPorts}. Llama a ese puerto: sin regla, nada lo cambia.</translation>
+    </message>
+    <message>
+        <source>The network has done its part. What the answer says is up to the program.</source>
+        <translation>La red ha hecho su parte. Lo que diga la respuesta depende del programa.</translation>
+    </message>
+    <message>
+        <source>kube-proxy does not run on {node}, so its rules are old</source>
+        <translation>kube-proxy no corre en {node}, así que sus reglas son antiguas</translation>
+    </message>
+    <message>
+        <source>the NetworkPolicy {name} blocks them</source>
+        <translation>la NetworkPolicy {name} las bloquea</translation>
     </message>
 </context>
 <context>
@@ -18185,10 +18265,6 @@
         <translation>{name} tiene</translation>
     </message>
     <message>
-        <source>this goes</source>
-        <translation>esto va</translation>
-    </message>
-    <message>
         <source>NetworkPolicy {name}, around all pods</source>
         <translation>NetworkPolicy {name}, para todos los pods</translation>
     </message>
@@ -18267,6 +18343,10 @@
     <message>
         <source>on each node, kube-proxy turns the Service&apos;s record into a rule</source>
         <translation>en cada nodo, kube-proxy convierte el registro del Service en una regla</translation>
+    </message>
+    <message>
+        <source>its rules</source>
+        <translation>sus reglas</translation>
     </message>
 </context>
 <context>

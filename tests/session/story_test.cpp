@@ -345,7 +345,8 @@ private Q_SLOTS:
         const QString said = concluded(player, 600);
         const cluster::VisitorsPicture visitors = player.moment()->frame.picture->visitors[0];
         const std::int64_t lost = visitors.refused + visitors.timedOut - before;
-        QVERIFY2(lost > 100 && said.endsWith(QString::number(lost) + " visits failed in all."),
+        QVERIFY2(lost > 100 &&
+                     said.endsWith(QStringLiteral("dropped the lost pods: %1 in all.").arg(lost)),
                  qPrintable(said));
     }
 

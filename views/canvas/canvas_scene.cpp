@@ -43,7 +43,6 @@ void CanvasScene::setFrame(const Frame& frame) {
         frame.teaches != frame_.teaches ||
         ((board() || !layout_.shapes.shapes.empty()) && frame.application != frame_.application);
     frame_ = frame;
-    taught_ = frame.focus;
     if (empty()) return;
 
     spotlight_ = ofPlane && frame.step ? spotlightOf(*frame.step, picture()) : Spotlight{};
@@ -62,7 +61,7 @@ void CanvasScene::setFrame(const Frame& frame) {
 
 bool CanvasScene::takeTrafficFocus() {
     if (frame_.options().subject != cluster::Subject::Traffic) return false;
-    const diagram::TrafficFocus focus = trafficFocusOf(frame_, taught_, marks_.selected);
+    const diagram::TrafficFocus focus = trafficFocusOf(frame_, marks_.selected);
     return std::exchange(trafficFocus_, focus) != focus;
 }
 
@@ -71,8 +70,8 @@ void CanvasScene::lightRequest() {
     if (!traffic) return;
 
     spotlight_ = spotlightOf(*traffic, picture());
-    frame_.focus =
-        spotlight_.lit.isEmpty() || frame_.asks ? taught_ + spotlight_.lit : spotlight_.lit;
+    if (!spotlight_.lit.isEmpty())
+        frame_.focus = frame_.asks ? frame_.focus + spotlight_.lit : spotlight_.lit;
 }
 
 void CanvasScene::follow(const cluster::Picture* before) {

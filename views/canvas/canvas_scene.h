@@ -163,7 +163,6 @@ private:
     diagram::StoryParts told_;
     Spotlight spotlight_;
     std::optional<diagram::Gauge> gauge_; // of the picture
-    QVector<Part> taught_;                // Frame::focus, before the spotlight has replaced it.
     diagram::TrafficFocus trafficFocus_;
     Look look_;
     Marks marks_;

@@ -54,6 +54,7 @@ struct Frame {
     // The Scheduler's decision that the caption tells, or null.
     std::shared_ptr<const cluster::SchedulerChoice> choice;
     QVector<Part> focus; // what to look at: everything else is dimmed; empty = everything counts
+    QVector<Part> spokenOf = {}; // By a lesson's last sentence. It stays during a question.
     QVector<std::pair<Part, QString>> labels = {}; // A lesson writes them beside these parts.
     std::shared_ptr<const diagram::LayoutOptions>
         layout;                 // positions that a person gave; may be none

@@ -1,14 +1,12 @@
 #include "views/canvas/traffic_focus.h"
 
 #include "story/words.h"
-#include "trace/beat_object.h"
 #include "views/canvas/object_ids.h"
 #include "views/style/texts.h"
 
 namespace maqueta::views {
 
-diagram::TrafficFocus trafficFocusOf(const Frame& frame, const QVector<Part>& taught,
-                                     const QVector<Part>& selected) {
+diagram::TrafficFocus trafficFocusOf(const Frame& frame, const QVector<Part>& selected) {
     diagram::TrafficFocus focus{.asks = frame.asks};
     const auto add = [&](const Part& part) {
         const application::ObjectId id = idOf(part.object);
@@ -21,17 +19,15 @@ diagram::TrafficFocus trafficFocusOf(const Frame& frame, const QVector<Part>& ta
             focus.machines.push_back(frame.picture->machineAt(pod->machine)->spec.name);
     };
 
-    for (const Part& part : taught) add(part);
-    if (frame.step) {
-        const cluster::Beat& beat = *frame.step->beat;
-        focus.request = diagram::requestMomentOf(beat);
-        if (focus.request.event != cluster::RequestEvent::None) return focus;
+    if (frame.step) focus.request = diagram::requestMomentOf(*frame.step->beat);
+    if (focus.request.event == cluster::RequestEvent::None)
+        for (const Part& part : selected) add(part);
+    for (const Part& part : frame.spokenOf) add(part);
+    if (!frame.step) return focus;
 
-        if (cluster::objectKind(beat) == "Service")
-            focus.objects.push_back(story::workloadIn(beat.object));
-        add(objectPart("Pod", frame.step->pod.ns, frame.step->pod.name));
-    }
-    for (const Part& part : selected) add(part);
+    if (frame.step->milestone == story::Milestone::Dropped)
+        focus.objects.push_back(story::workloadIn(frame.step->beat->object));
+    add(objectPart("Pod", frame.step->pod.ns, frame.step->pod.name));
     return focus;
 }
 

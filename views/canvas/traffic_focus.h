@@ -6,9 +6,8 @@
 
 namespace maqueta::views {
 
-// A lesson comes first, then the step that is told, then the selection.
-diagram::TrafficFocus trafficFocusOf(const Frame& frame, const QVector<Part>& taught,
-                                     const QVector<Part>& selected);
+// The selection comes first, except during the steps of a request.
+diagram::TrafficFocus trafficFocusOf(const Frame& frame, const QVector<Part>& selected);
 Spotlight spotlightOf(const diagram::TrafficLayout& traffic, const cluster::Picture& picture);
 
 } // namespace maqueta::views

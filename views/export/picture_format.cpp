@@ -41,15 +41,6 @@ Encoded encodeOutline(const ExportSource& source, const PictureOptions& options,
     return {QByteArray::fromStdString(asText(outline))};
 }
 
-// On the screen, the calls of many Services run in one bundle, which only hovering tells apart.
-Encoded encodeDrawIo(const ExportSource& source, const PictureOptions& asked,
-                     const Progress& progress) {
-    PictureOptions options = asked;
-    if (options.subject == cluster::Subject::Traffic && !options.figure && options.only.isEmpty())
-        options.figure.emplace();
-    return encodeOutline<diagram::writeDrawIo>(source, options, progress);
-}
-
 Encoded encodeBoard(const ExportSource& source, const PictureOptions& options, const Progress&) {
     if (!options.isPaperBoard())
         return {.why = ExportText::tr("JSON describes only the print layout of the application")};
@@ -113,7 +104,7 @@ constexpr FormatInfo formatTable[] = {
      .nature = Nature::Film,
      .opens = true},
     {.format = DrawIo,
-     .write = encodeDrawIo,
+     .write = encodeOutline<diagram::writeDrawIo>,
      .name = "drawio",
      .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Shapes to edit (draw.io)"),

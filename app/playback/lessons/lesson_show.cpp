@@ -169,9 +169,11 @@ void LessonShow::select(cluster::Picture& picture, const Told* told) const {
 void LessonShow::drawOver(views::Frame& frame, const Told* told) const {
     if (isLeft() || lesson_.exercise) return;
     if (beatsTold(told) == 0) return;
-    for (const std::string& eye : performance_.beats[beatsTold(told) - 1].eye)
+    for (const std::string& eye : performance_.beats[beatsTold(told) - 1].eye) {
+        frame.spokenOf << views::partNamed(eye);
         if (const QString label = QString::fromStdString(eye).section(" = ", 1); !label.isEmpty())
             frame.labels.append({views::partNamed(eye), label});
+    }
 }
 
 views::LessonState LessonShow::state(const Told* told) const {

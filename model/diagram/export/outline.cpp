@@ -62,6 +62,7 @@ private:
             std::ranges::any_of(picture_.pods, [](const auto& pod) { return pod.machine < 0; }))
             tray(*shown);
         for (const WorkerCard& card : layout_.workers) worker(card);
+        if (only_.empty()) outlineTrafficWords(draft_, layout_);
         if (only_.empty()) outlineStructure(draft_, picture_, options_);
     }
     std::string say(const base::Sentence& sentence) const {
@@ -178,14 +179,6 @@ private:
     void outline(const ApplicationLayout&) {} // It has no machines.
     // Mermaid and DOT have room for the workers that the layout only counts.
     void outline(const TrafficLayout& traffic) {
-        if (traffic.folded.empty()) return;
-        if (only_.empty())
-            add({.id = "more/workers",
-                 .name = say({MAQUETA_TEXT("Outline", "{count} more"),
-                              {{"count", std::to_string(traffic.folded.size())}}}),
-                 .box = traffic.foldedBox,
-                 .shown = Shown::WherePlaced});
-
         const std::size_t shapes = draft_.outline.shapes.size(),
                           lines = draft_.outline.lines.size();
         for (const std::uint32_t machine : std::set(traffic.folded.begin(), traffic.folded.end())) {

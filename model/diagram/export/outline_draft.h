@@ -33,6 +33,8 @@ void outlineStructure(OutlineDraft& draft, const cluster::Picture& picture,
 // Adds the records and visitors, and who calls whom.
 void outlineTraffic(OutlineDraft& draft, const cluster::Picture& picture, const Layout& layout,
                     const OutlineOptions& options);
+// Adds what else the Traffic view writes, above its cards: rules, CoreDNS, addresses, a close-up.
+void outlineTrafficWords(OutlineDraft& draft, const Layout& layout);
 void outlineNotes(OutlineDraft& draft, const cluster::Picture& picture, const Layout& layout,
                   const OutlineOptions& options);
 

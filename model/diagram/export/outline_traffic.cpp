@@ -95,4 +95,21 @@ void outlineTraffic(OutlineDraft& draft, const cluster::Picture& picture, const 
     addCalls(draft, picture, layout.graph ? *layout.graph : none, options.local);
 }
 
+void outlineTrafficWords(OutlineDraft& draft, const Layout& layout) {
+    using Form = TrafficShape::Form;
+    for (const TrafficShape& drawn : layout.shapes.shapes) {
+        const bool isThereAlready = !drawn.object.empty() || drawn.form == Form::Band ||
+                                    layout.highway.contains(drawn.box.centre());
+        if (isThereAlready || drawn.texts.empty()) continue;
+
+        draft.add(Shape{
+            .id = "traffic/" + drawn.texts.front().text,
+            .kind = drawn.form == Form::Words ? ShapeKind::Note : ShapeKind::Process,
+            .name = drawn.texts.front().text,
+            .detail = base::joined(std::span(drawn.texts).subspan(1), " ", &TrafficText::text),
+            .box = drawn.box,
+            .shown = Shown::WherePlaced});
+    }
+}
+
 } // namespace maqueta::diagram

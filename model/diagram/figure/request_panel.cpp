@@ -2,6 +2,7 @@
 
 #include "base/strings.h"
 #include "diagram/traffic/request_close_up.h"
+#include "story/words.h"
 
 namespace maqueta::diagram {
 namespace {
@@ -82,6 +83,20 @@ double addRequestPanel(Sketch& sketch, const ToldRequest& told, double top, doub
 
     addPanelCloseUp(sketch, told, {third, top, width - third, requestPanelHeight});
     return top + requestPanelHeight;
+}
+
+double addEndpointsLine(Sketch& sketch, const cluster::Picture& picture, const cluster::Beat& beat,
+                        double top, double width) {
+    const story::Named name = story::namedIn(beat.object);
+    const cluster::ServicePicture* service = picture.service(name.ns, name.name);
+    if (!service) return top;
+
+    std::string text = "Service " + name.name + " →";
+    for (const cluster::EndpointPicture& endpoint : service->endpoints)
+        text += (endpoint.ready ? "  " : "  × ") + endpoint.address + " (" + endpoint.node + ')';
+    sketch.remark({2, top + 13}, shortened(text, figurePlain, width - 2),
+                  tinted(figurePlain, Tint::Lead));
+    return top + 20;
 }
 
 } // namespace maqueta::diagram

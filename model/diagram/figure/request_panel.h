@@ -9,4 +9,8 @@ namespace maqueta::diagram {
 // Returns its lower edge.
 double addRequestPanel(Sketch& sketch, const ToldRequest& told, double top, double width);
 
+// The endpoints that the beat's Service has left. Returns its lower edge.
+double addEndpointsLine(Sketch& sketch, const cluster::Picture& picture, const cluster::Beat& beat,
+                        double top, double width);
+
 } // namespace maqueta::diagram

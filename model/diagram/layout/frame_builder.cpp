@@ -209,24 +209,13 @@ double FrameBuilder::placeCards(const Band& band) {
 }
 
 // Paper has no tabs, so it shows all. A window shows only what belongs to a Gateway.
-const TrafficRecords& FrameBuilder::recordsBelow() const {
-    return counted.once<TrafficRecords>([&] {
-        const bool hasGateway =
-            base::findBy(picture.routers, &cluster::RouterPicture::kind, "Gateway");
-        if (onPage() || roadless() || (!options.onPaper && !hasGateway)) return TrafficRecords();
+TrafficRecords FrameBuilder::recordsBelow() const {
+    const bool hasGateway = base::findBy(picture.routers, &cluster::RouterPicture::kind, "Gateway");
+    if (onPage() || roadless() || (!options.onPaper && !hasGateway)) return {};
 
-        TrafficRecords records = trafficRecordsOf(picture, graph);
-        if (options.onPaper) return records;
-
-        std::set<const cluster::ServicePicture*> routed;
-        for (const TrafficRecord& record : records)
-            if (record.id.kind == "HTTPRoute")
-                for (const auto* service : servicesBehind(record, picture)) routed.insert(service);
-        std::erase_if(records, [&](const TrafficRecord& record) {
-            return record.id.group.empty() && !routed.contains(record.service);
-        });
-        return records;
-    });
+    const auto& all =
+        counted.once<TrafficRecords>([&] { return trafficRecordsOf(picture, graph); });
+    return options.onPaper ? all : behindGateways(all, picture);
 }
 
 bool FrameBuilder::opensRecordsBelow() const {
@@ -235,7 +224,8 @@ bool FrameBuilder::opensRecordsBelow() const {
 
 double FrameBuilder::placeRecordsBelow(double y) {
     const Box box{left, y + rampHeight, width_, recordsHeight_ - rampHeight};
-    const ServiceBand band{picture, recordsBelow(), &recordsBelow().front()};
+    const TrafficRecords records = recordsBelow();
+    const ServiceBand band{picture, records, &records.front()};
     TrafficSketch sketch(layout.shapes, words, options.local);
     if (opensRecordsBelow())
         addOpenBand(sketch, band, box);
@@ -245,10 +235,9 @@ double FrameBuilder::placeRecordsBelow(double y) {
 }
 
 void FrameBuilder::placeWorkers() {
-    if (!recordsBelow().empty())
-        recordsHeight_ =
-            rampHeight +
-            (opensRecordsBelow() ? openBandHeight(recordsBelow(), width_, words) : 3.6 * words);
+    if (const TrafficRecords records = recordsBelow(); !records.empty())
+        recordsHeight_ = rampHeight + (opensRecordsBelow() ? openBandHeight(records, width_, words)
+                                                           : 3.6 * words);
     const double y = layout.highway.bottom() + (roadless()  ? 0
                                                 : asTiles() ? rampHeight / 2
                                                             : rampHeight);

@@ -92,7 +92,7 @@ private:
     // The network has a position but no height.
     bool roadless() const { return layout.highway.w > 0 && layout.highway.empty(); }
     bool asTiles() const;
-    const TrafficRecords& recordsBelow() const;
+    TrafficRecords recordsBelow() const;
     bool opensRecordsBelow() const;
     double placeRecordsBelow(double y); // Returns the y below them.
     const CardContents& contents() const;

@@ -50,7 +50,8 @@ std::vector<int> claimsToCards(const TrafficDraft& draft) {
 
     for (std::size_t i = 0; i < claims.size(); ++i) {
         if (draft.picture.machines[i].dnsPods > 0) claims[i] = HasDns;
-        if (isInTrouble(draft.picture.machines[i])) claims[i] = Troubled;
+        if (isInTrouble(draft.picture.machines[i]))
+            claims[i] = draft.picture.machines[i].exists ? Troubled : -1;
     }
     for (const cluster::ServicePicture* service : draft.services)
         for (const cluster::EndpointPicture& endpoint : service->endpoints)
@@ -223,8 +224,8 @@ void addRules(TrafficDraft& draft, const WorkerCard& card, Look look) {
     const Box line = inset(box, 0.4 * sketch.words(), 0);
 
     base::Sentence name{MAQUETA_TEXT("Traffic", "kube-proxy's rules")};
-    if (sketch.widthOf(sketch.say(name), boldText) > line.w + 0.6 * sketch.words())
-        name = base::verbatim("kube-proxy");
+    if (sketch.widthOf(sketch.say(name), usualText) > line.w + 0.4 * sketch.words())
+        name = {MAQUETA_TEXT("Traffic", "its rules")};
     if (node.rules == MachinePicture::Rules::Frozen)
         name = {MAQUETA_TEXT("Traffic", "frozen rules")};
     if (node.rules == MachinePicture::Rules::None) name = {MAQUETA_TEXT("Traffic", "no rules")};

@@ -10,7 +10,7 @@ namespace {
 using Form = TrafficShape::Form;
 using Look = TrafficShape::Look;
 
-constexpr double smallPodCell = 1.3, counterWidth = 2.6, dnsCellWidth = 5.4, widestPodCell = 9.5;
+constexpr double smallPodCell = 1.3, counterWidth = 2.6, dnsCellWidth = 5.4;
 constexpr std::size_t smallPodsInColumn = 2;
 
 struct PodCell {
@@ -42,14 +42,14 @@ double radiusOfPods(const TrafficDraft& draft) {
 }
 
 // By their claims to a name.
-std::vector<PodCell> podCellsOf(const TrafficDraft& draft, const CardContent& content) {
+std::vector<PodCell> podCellsOf(const TrafficDraft& draft, const CardContent& content,
+                                double widest) {
     const double words = draft.sketch.words();
     std::vector<PodCell> cells;
     for (const NamedPod& pod : content.all.pods) {
         const double name = nameLinesOf(draft) > 1 ? pod.broken : pod.name;
         cells.push_back(
-            {pod.slot,
-             std::clamp((name + 0.4) * words, 2.2 * radiusOfPods(draft), widestPodCell * words),
+            {pod.slot, std::max(std::min((name + 0.4) * words, widest), 2.4 * radiusOfPods(draft)),
              claimOf(draft, draft.picture.pods[pod.slot.pod])});
     }
     std::ranges::stable_sort(cells, std::greater(), &PodCell::claim);
@@ -162,7 +162,7 @@ void addPodRow(TrafficDraft& draft, WorkerCard& card, const CardContent& content
     addHiddenDns(draft, card, room);
     addTroubleNote(draft, content, card);
 
-    std::vector<PodCell> all = podCellsOf(draft, content);
+    std::vector<PodCell> all = podCellsOf(draft, content, room.w - counterWidth * card.words);
     const std::span cells(all);
     const std::size_t named = countNamed(cells, room.w, card.words);
     const double spare =

@@ -48,10 +48,14 @@ std::string ruleText(const cluster::RouterPicture& router, const cluster::Router
     return line.percent ? text + " (" + std::to_string(*line.percent) + " %)" : text;
 }
 
+base::Sentence kindOf(const TrafficRecord& record) {
+    return record.router ? base::verbatim(record.id.kind)
+                         : base::Sentence{MAQUETA_TEXT("Traffic", "policy")};
+}
+
 base::Sentence summaryOf(const TrafficRecord& record) {
     if (!record.trouble.empty()) return record.trouble.word;
-    if (record.router) return base::verbatim(record.id.kind);
-    if (!record.service) return {MAQUETA_TEXT("Traffic", "policy")};
+    if (!record.service) return kindOf(record);
     if (record.service->type == "ExternalName") return base::verbatim("alias");
     return {"{n} {n|pod|pods}", {{"n", std::to_string(record.service->ready)}}};
 }
@@ -89,6 +93,20 @@ void putHexagon(TrafficSketch& sketch, TextRow& row, const TrafficRecord& record
                       {record.id.ns, record.workload});
 }
 
+// A sheet may have room for only two or three.
+std::vector<cluster::EndpointPicture> tellingFirst(const cluster::ServicePicture& service,
+                                                   const cluster::Picture& picture) {
+    constexpr std::int32_t few = 4;
+    std::vector<cluster::EndpointPicture> all = service.endpoints;
+    std::stable_partition(all.begin(), all.end(), [&](const cluster::EndpointPicture& each) {
+        const bool isPicked =
+            service.all > few &&
+            base::findBy(picture.request, &cluster::RequestLeg::toAddress, each.address);
+        return isPicked || !each.ready || isStillListed(each, picture);
+    });
+    return all;
+}
+
 // Its facts run on from line to line.
 class OpenSheet {
 public:
@@ -104,7 +122,16 @@ public:
             rows_.emplace_back(sketch, shape, lineOf(inside, i, lines));
 
         if (record.service) putHexagon(sketch, row(), record, Form::Pod, Look::Plain);
-        row().put(record.title, large);
+        // A Service's address is worth more than the end of a long name.
+        const double kept =
+            record.service
+                ? std::min(row().room() / 2, sketch.widthOf(addressText(*record.service), boldText))
+                : 0;
+        TextRow(sketch, shape,
+                row().take(std::min(row().room() - kept - sketch.words(),
+                                    sketch.widthOf(record.title, large))))
+            .put(record.title, large);
+        row().take(0.4 * sketch.words());
     }
 
     // Returns how many lines it has used.
@@ -123,9 +150,10 @@ private:
 
     void write(const cluster::ServicePicture& service, const cluster::Picture& picture) {
         row().put(addressText(service), large);
-        for (const std::string& fact : {typeText(service), sketch_.say(selectorOf(service))}) {
+        for (const std::string& fact : {typeText(service), sketch_.say(selectorOf(service)),
+                                        service.ns == "default" ? "" : "namespace " + service.ns}) {
             const bool hasLineToSpare = line_ + 2 < rows_.size();
-            if (!row().fits(fact, softText) && hasLineToSpare) ++line_;
+            if (!fact.empty() && !row().fits(fact, softText) && hasLineToSpare) ++line_;
             if (line_ > 0)
                 row().put(fact, softText);
             else
@@ -135,7 +163,7 @@ private:
         beginList();
         if (service.all > 0) row().putWhole("endpoints", softText);
         std::int32_t left = service.all;
-        for (const cluster::EndpointPicture& endpoint : service.endpoints) {
+        for (const cluster::EndpointPicture& endpoint : tellingFirst(service, picture)) {
             if (!putEndpoint(endpoint, isStillListed(endpoint, picture), left > 1)) break;
             --left;
         }
@@ -226,6 +254,7 @@ std::size_t addClosedRecord(TrafficSketch& sketch, const TrafficRecord& record, 
     TextRow title(sketch, shape, lineOf(inside, 0, lines));
     if (record.service) putHexagon(sketch, title, record, Form::Pod, look);
     title.put(record.title, usualText);
+    if (lines == 1 && !record.service) title.putWhole(sketch.say(kindOf(record)), softText);
     if (lines > 1)
         TextRow(sketch, shape, lineOf(inside, 1, lines))
             .put(sketch.say(summaryOf(record)), record.trouble.empty() ? softText : failedText);
@@ -233,12 +262,14 @@ std::size_t addClosedRecord(TrafficSketch& sketch, const TrafficRecord& record, 
 }
 
 double closedWidthOf(const TrafficSketch& sketch, const TrafficRecord& record, bool twoLines) {
-    constexpr double widest = 15;
     const double words = sketch.words();
-    const double title =
+    double width =
         sketch.widthOf(record.title, usualText) + (record.service ? beforeTitle * words : 0);
-    const double summary = twoLines ? sketch.widthOf(sketch.say(summaryOf(record)), boldText) : 0;
-    return std::min(widest * words, std::max(title, summary)) + 2 * sheetMargin * words;
+    if (twoLines)
+        width = std::max(width, sketch.widthOf(sketch.say(summaryOf(record)), boldText));
+    else if (!record.service)
+        width += sketch.widthOf(sketch.say(kindOf(record)), softText) + 0.5 * words;
+    return width + 2 * sheetMargin * words;
 }
 
 bool isStillListed(const cluster::EndpointPicture& endpoint, const cluster::Picture& picture) {

@@ -166,4 +166,17 @@ std::vector<const cluster::ServicePicture*> servicesBehind(const TrafficRecord& 
     return services;
 }
 
+TrafficRecords behindGateways(TrafficRecords records, const cluster::Picture& picture) {
+    std::set<const cluster::ServicePicture*> routed;
+    for (const TrafficRecord& record : records)
+        if (record.id.kind == "HTTPRoute")
+            for (const auto* service : servicesBehind(record, picture)) routed.insert(service);
+
+    std::erase_if(records, [&](const TrafficRecord& record) {
+        return !base::isAmong(record.id.kind, {"Gateway", "HTTPRoute"}) &&
+               !routed.contains(record.service);
+    });
+    return records;
+}
+
 } // namespace maqueta::diagram

@@ -33,4 +33,7 @@ TrafficRecords trafficRecordsOf(const cluster::Picture& picture, const applicati
 std::vector<const cluster::ServicePicture*> servicesBehind(const TrafficRecord& record,
                                                            const cluster::Picture& picture);
 
+// Keeps the Gateways, their routes, and the Services that these lead to.
+TrafficRecords behindGateways(TrafficRecords records, const cluster::Picture& picture);
+
 } // namespace maqueta::diagram

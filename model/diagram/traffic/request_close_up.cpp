@@ -112,7 +112,8 @@ RequestCloseUp policyOf(const cluster::RequestLeg& leg, Event event) {
         port,
         isFailure(event)};
     if (isFailure(event) && policy.otherFits)
-        seen = {{MAQUETA_TEXT("Traffic", "this goes")}, port, {}, true};
+        seen = {
+            seen.label, {"{other} {port}", {}, {{"other", seen.value}, {"port", port}}}, {}, true};
 
     return {{policy.selector.empty()
                  ? MAQUETA_TEXT("Traffic", "NetworkPolicy {name}, around all pods")

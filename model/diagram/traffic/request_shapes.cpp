@@ -109,6 +109,23 @@ Box addOutsider(TrafficDraft& draft, const ToldRequest& told) {
     return box;
 }
 
+// A cut shows as a gap in the network, or else in the links of one side.
+void endAtCut(const Layout& layout, Road& road) {
+    std::vector<Point> gaps;
+    for (const Gap& gap : layout.gaps) {
+        if (gap.x) gaps.push_back({*gap.x, layout.podLane});
+        for (const std::uint32_t machine : gap.ramps)
+            gaps.push_back(layout.rampOf(machine).at(0.5));
+    }
+
+    for (std::size_t i = 1; i < road.points.size(); ++i)
+        for (const Point gap : gaps) {
+            if (!boxBetween(road.points[i - 1], road.points[i]).contains(gap)) continue;
+            road.points.resize(i);
+            return road.to(gap);
+        }
+}
+
 void addPacketWay(TrafficDraft& draft, const ToldRequest& told, const Road& road) {
     const bool fails = isFailure(told.event);
     if (road.points.size() > 1) draft.sketch.add(TrafficLine{.road = road, .head = !fails});
@@ -193,7 +210,14 @@ void addPickedMark(TrafficDraft& draft, const cluster::RequestLeg& leg) {
 } // namespace
 
 void addRequest(TrafficDraft& draft, const ToldRequest& told) {
-    const Road road = WayFinder(draft, addOutsider(draft, told)).between(told.from, told.to);
+    const WayFinder ways(draft, addOutsider(draft, told));
+    Road road = ways.between(told.from, told.to);
+    if (told.goesOutside) {
+        const Road onward = ways.between(told.to, {});
+        road.to({onward.points.front().x, road.points.back().y});
+        road.to(onward);
+    }
+    if (isFailure(told.event) && told.leg->cause == "cut") endAtCut(draft.layout, road);
     draft.traffic.litMachines = {told.from.machine, told.to.machine};
 
     addRulesOnWay(draft, told);

@@ -82,10 +82,10 @@ std::vector<Box> pageOf(const TrafficSketch& sketch, std::span<const TrafficReco
 }
 
 void addInPages(TrafficSketch& sketch, const ServiceBand& band, Box room) {
-    const double words = sketch.words(),
-                 openWidth = std::min(0.6 * room.w, (leastOpenWidth + 4) * words);
-    addOpenRecord(sketch, band.picture, *band.open,
-                  {room.right() - openWidth, room.y, openWidth, room.h}, Look::Strong);
+    const double words = sketch.words(), openWidth = std::min(0.58 * room.w, widestOpen * words);
+    if (band.open)
+        addOpenRecord(sketch, band.picture, *band.open,
+                      {room.right() - openWidth, room.y, openWidth, room.h}, Look::Strong);
     room.w -= openWidth + sheetGap * words;
 
     const std::size_t lines = room.h > 4.5 * words ? 3 : 2, count = band.records.size();
@@ -93,7 +93,7 @@ void addInPages(TrafficSketch& sketch, const ServiceBand& band, Box room) {
         pageOf(sketch, band.records, room, lines, 0).size() < count ? 5.5 * words : 0;
     std::span<const TrafficRecord> rest = band.records;
     std::vector<Box> page = pageOf(sketch, rest, room, lines, counter);
-    while (band.open - rest.data() >= std::ssize(page)) {
+    while (band.open && band.open - rest.data() >= std::ssize(page)) {
         rest = rest.subspan(page.size());
         page = pageOf(sketch, rest, room, lines, counter);
     }
@@ -125,7 +125,7 @@ std::size_t openColumns(double width, double words) {
 
 void addServiceBand(TrafficSketch& sketch, const ServiceBand& band, const Box& box) {
     const Box room = addBandGround(sketch, box);
-    if (band.open && !addInOneRow(sketch, band, room)) addInPages(sketch, band, room);
+    if (!addInOneRow(sketch, band, room)) addInPages(sketch, band, room);
 }
 
 double openBandHeight(const TrafficRecords& records, double width, double words) {

@@ -9,7 +9,7 @@ namespace maqueta::diagram {
 struct ServiceBand {
     const cluster::Picture& picture;
     const TrafficRecords& records;
-    const TrafficRecord* open = nullptr; // Null only without records.
+    const TrafficRecord* open = nullptr; // It may be null.
     bool othersPale = false;
 };
 

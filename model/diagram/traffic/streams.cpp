@@ -169,8 +169,8 @@ private:
     }
 
     void addEntering(Road road, double perSecond) {
-        const TrafficHue hue{entry_->ns,
-                             entry_->workloads.empty() ? "" : entry_->workloads.front()};
+        const bool isForOne = entry_->workloads.size() == 1 && draft_.services.size() == 1;
+        const TrafficHue hue{entry_->ns, isForOne ? entry_->workloads.front() : ""};
         sketch_.add(TrafficLine{TrafficLine::Kind::Stream, std::move(road), hue, perSecond});
     }
 

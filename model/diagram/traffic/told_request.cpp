@@ -135,6 +135,9 @@ std::optional<ToldRequest> toldRequestOf(const cluster::Picture& picture, Reques
     ToldRequest told{&picture.request[moment.leg], moment.event};
     const cluster::MachinePicture* node = picture.machine(told.leg->node);
     std::tie(told.from, told.to) = endsOf(told, node && node->spec.isNode());
+    told.goesOutside = moment.event == Event::Answered &&
+                       picture.request.front().fromNode.empty() &&
+                       (moment.leg == 0 || !told.leg->routers.empty());
     return told;
 }
 

@@ -39,6 +39,7 @@ struct ToldRequest {
     const cluster::RequestLeg* leg = nullptr;
     cluster::RequestEvent event = {};
     RequestPlace from = {}, to = {}; // They are equal where nothing moves.
+    bool goesOutside = false; // From `to`, an answer goes on to whoever has asked from outside.
 
     bool isOfName() const;
     bool isOfRouter() const;

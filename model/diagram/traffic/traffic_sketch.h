@@ -44,7 +44,7 @@ public:
 
     double room() const { return free_.w; }
     bool fits(std::string_view text, const TrafficText::Style& style) const {
-        return sketch_.widthOf(text, style) <= free_.w;
+        return sketch_.widthOf(text, style) <= free_.w + 0.01;
     }
     Box take(double width);
     // A text that is too long gets smaller, and then shorter. Without any room it is left out.

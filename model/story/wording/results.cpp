@@ -1,5 +1,6 @@
 #include "story/wording/results.h"
 
+#include "acts/aims.h"
 #include "story/judging/visit_checks.h"
 #include "story/judging/workload_goals.h"
 #include "story/request_plots.h"
@@ -35,17 +36,22 @@ Result afterFollowing(const Story& story) {
     const Beat& back = *story.answer;
     const Step* arrival = stepAt(story, Milestone::Arrival);
     const std::string who = cluster::valueOf("receiver", arrival ? *arrival->beat : back);
-    return {{MAQUETA_TEXT("Story", "{name} answers after {span}."),
-             {{"name", who}, {"span", std::string(back.get(field::took))}}},
-            {MAQUETA_TEXT("Story", "The answer takes the same way back.")},
-            {MAQUETA_TEXT("Story", "Answered")}};
+    return {
+        {MAQUETA_TEXT("Story", "{name} answers after {span}."),
+         {{"name", who}, {"span", std::string(back.get(field::took))}}},
+        {MAQUETA_TEXT("Story",
+                      "The network has done its part. What the answer says is up to the program.")},
+        {MAQUETA_TEXT("Story", "Answered")}};
 }
 
 Result afterVisitors(const Story& story, const Picture& now) {
     const cluster::VisitorsPicture* group = visitorsOf(story, now);
     if (!group) return resultOf(now);
 
-    const base::SentenceFields fields{{"name", group->name}, number("n", group->perSecond)};
+    const bool isNamed = group->name != cluster::SetVisitors().name;
+    const base::SentenceFields fields{
+        {"name", isNamed ? group->name : cluster::nameOfAim(group->to)},
+        number("n", group->perSecond)};
     if (group->answeredOfThousand == 1000)
         return {{MAQUETA_TEXT("Story", "All visitors of {name} get an answer."), fields},
                 Sentence{MAQUETA_TEXT("Story", "{n} come each second."), fields} +

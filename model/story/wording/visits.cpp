@@ -19,6 +19,21 @@ Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture&
     const base::SentenceFields fields{
         {"name", pod ? pod->workload : std::string(name.empty() ? step.to : name)},
         {"service", std::string(base::cut(step.service, '/').second)}};
+
+    const bool isOfPolicy = step.end == FlowEnd::NotLetIn || step.end == FlowEnd::NotLetOut;
+    const bool wentAstray =
+        !isOfPolicy && step.end != FlowEnd::NodeLost && (!pod || !pod->isFine());
+    for (const cluster::MachinePicture& node : now.machines)
+        if (wentAstray && node.getsVisitors &&
+            node.rules == cluster::MachinePicture::Rules::Frozen &&
+            node.proxy != cluster::MachinePicture::Proxy::Runs)
+            return {
+                MAQUETA_TEXT("Story", "kube-proxy does not run on {node}, so its rules are old"),
+                {{"node", node.spec.name}}};
+    if (step.end == FlowEnd::NotLetIn && pod && pod->policies.size() == 1)
+        return {MAQUETA_TEXT("Story", "the NetworkPolicy {name} blocks them"),
+                {{"name", pod->policies.front()}}};
+
     switch (step.end) {
     case FlowEnd::NotLetIn:
     case FlowEnd::NotLetOut: return {MAQUETA_TEXT("Story", "a NetworkPolicy blocks them")};

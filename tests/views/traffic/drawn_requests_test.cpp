@@ -207,7 +207,8 @@ class DrawnRequestsTest : public QObject {
         const cluster::Picture now = stage.picture();
         for (const cluster::PodPicture& pod : now.pods) {
             const cluster::MachinePicture& node = *now.machineAt(pod.machine);
-            if (pod.workload == workload && node.spec.name != "worker-1" && node.dnsPods == 0)
+            if (pod.workload == workload && node.spec.name != "worker-1" && node.dnsPods == 0 &&
+                node.on)
                 return stage.act(cluster::PowerOff{node.spec.name});
         }
     }
@@ -224,7 +225,8 @@ private Q_SLOTS:
     void whatIsDrawnIsSoInTheModel() {
         QFETCH(const quint32, seed);
         QRandomGenerator chance(seed);
-        constexpr std::array workers{200, 1, 2, 4, 5, 6, 12, 40}, services{1, 30, 3, 9, 17};
+        constexpr std::array workers{200, 1, 2, 4, 5, 6, 12, 40};
+        constexpr std::array services{1, 30, 3, 9, 17};
         constexpr std::array ends{Event::Arrives, Event::NotLetIn, Event::NoEndpoint,
                                   Event::NobodyListens};
         constexpr std::array names{"db", "cart", "product-catalog", "recommendationservice"};

@@ -67,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(stage.lastStory()->steps[0]->why.text(),
                  "Of all rules, a.example/db fits a.example/db/1 best.");
         expect(stage, "", "ingress/a.example/old", {NoBackend},
-               "Let the rule a.example/old name a Service");
+               "names gone:80, and there is no such Service");
         expect(stage, "", "ingress/a.example/x", {NoRouterRule}, "takes a.example/x");
     }
 
@@ -85,11 +85,24 @@ private Q_SLOTS:
                "The pod listens on 80.");
 
         stage.act(cluster::PowerOff{"worker-2"});
-        expect(stage, "client", "db", {ServiceName, Picked, MachineLost},
-               "the network of worker-2");
+        expect(stage, "client", "db", {ServiceName, Picked, MachineLost}, "worker-2 has no power");
         stage.actAndWait(
             cluster::ScaleObject{.ns = "kube-system", .name = "coredns", .replicas = 0}, 10);
         expect(stage, "client", "db", {DnsDown}, "Deployment coredns");
+    }
+
+    void causesOfOneFailureAreToldApart() {
+        Stage stage(2);
+        stage.apply(
+            clientAndServer() + serviceOfDb("named", "ports: [{port: 80, targetPort: nope}]") +
+            serviceOfDb("bare", "clusterIP: None, ports: [{port: 8080, targetPort: 80}]") +
+            Stage::pods("stuck", 1, "nodeSelector: {a: b}") + tests::graphs::service("stuck"));
+
+        expect(stage, "client", "named", {ServiceName, NoEndpoint}, "targetPort");
+        expect(stage, "client", "stuck", {ServiceName, NoEndpoint}, "none is Ready");
+        expect(stage, "client", "bare:8080", {HeadlessName}, "Call that port");
+        stage.act(cluster::CutNetwork{{"worker-1"}, {"worker-2"}});
+        expect(stage, "client", "db", {}, "other side of a cut");
     }
 
     void thePolicyThatDecidesIsNamed() {

@@ -70,7 +70,11 @@ std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
         const bool inside = look.presenting && canvas.layout().worker(ring.machine) &&
                             !canvas.picture().machines[ring.machine].on &&
                             ring.kind == diagram::Wait::Kind::NodeGrace;
-        const double top = card.bottom() - overlap - (inside ? h : 0);
+        double top = card.bottom() - overlap - (inside ? h : 0);
+        // In Traffic it has no rules then, which leaves their line free.
+        if (const diagram::WorkerCard* node = canvas.layout().worker(ring.machine);
+            node && !node->proxy.empty() && !canvas.picture().machines[ring.machine].on)
+            top = node->proxy.bottom() - h;
         pills.push_back({&ring, QRectF(right->second - w, top, w, h), text});
         right->second -= w + 6;
     }

@@ -7,6 +7,7 @@
 #include "diagram/traffic/traffic_draft.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace maqueta::diagram {
 namespace {
@@ -32,11 +33,12 @@ bool hasLegend(const LayoutOptions& options) {
     return options.legend && !options.room.buttons && options.pageWidth == 0;
 }
 
-// Small text gets so many pixels, or a little less.
+// Small text gets so many pixels.
 Fit fitOfText(const Lettering& lettering, double pixels) {
-    double scale = pixels / smallWords;
-    while (lettering.px(smallWords, scale) * scale > pixels + 0.01) scale *= 0.99;
-    return {scale, lettering.px(smallWords, scale)};
+    // Fonts come in whole units.
+    int words = static_cast<int>(smallWords);
+    while (std::round(lettering.px(smallWords, pixels / words)) > words) ++words;
+    return {pixels / words, static_cast<double>(words)};
 }
 
 TrafficRoom trafficRoomOf(const LayoutOptions& options, const TrafficRecords& records,
@@ -80,7 +82,13 @@ std::vector<const TrafficRecord*> recordsInFocus(const TrafficDraft& draft,
     };
 
     for (const api::ObjectId& id : draft.options.traffic.objects) offer(id);
-    if (draft.request) offer(draft.request->record());
+    if (draft.request) {
+        // Another record would look like a part of the request.
+        offer(draft.request->record());
+        offer({"Service", draft.request->leg->ns, draft.request->leg->asks});
+        return found;
+    }
+
     for (const cluster::VisitorsPicture& group : draft.picture.visitors)
         if (const auto aim = aimedAt(draft.picture, group.to); aim && found.empty())
             offer(idOfSign(draft.picture, *aim));
@@ -172,12 +180,12 @@ Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& opt
     draft.middle = next(betweenRows, middleRow);
     addNetwork(draft, next(betweenRows, networkRow));
     addNodeCards(draft, next(linksRow, workersRow));
+    layout.gaps = gapsOf(picture, layout);
 
     if (request)
         addRequest(draft, *request);
     else
         addStreams(draft);
-    layout.gaps = gapsOf(picture, layout);
 
     next({}, footRow);
     if (hasLegend(options)) layout.legend = next({}, {legendRows, legendRows});
