@@ -57,6 +57,26 @@ std::optional<Figure> frameClass(Lab&) {
     return Figure{quantile(stage.app.busyFrames, 0.95), "ms", {{"dots", dots()}}};
 }
 
+// The slower of the visitors' streams and of a request's steps.
+std::optional<Figure> frameTraffic(Lab&) {
+    useSoftwareRendering();
+    Stage stage;
+    if (!stage.ready()) return {};
+    stage.window->canvas()->setSubject(cluster::Subject::Traffic);
+    const auto& scene = *static_cast<const views::CanvasScene*>(stage.window->canvas()->scene());
+
+    stage.window->session().act(
+        cluster::SetVisitors{.to = "service/default/web", .perSecond = 400});
+    const auto streams = [&] { return !scene.layout().shapes.lines.empty(); };
+    if (!stage.waitFor(streams, openTimeoutMs) || !stage.waitForFrames(frames)) return {};
+    const double ofStreams = quantile(stage.app.busyFrames, 0.95);
+
+    stage.window->session().act(cluster::SendRequest{.pod = {}, .workload = "web", .to = "api"});
+    const auto follows = [&] { return !scene.spotlight().lit.isEmpty(); };
+    if (!stage.waitFor(follows, openTimeoutMs) || !stage.waitForFrames(frames)) return {};
+    return Figure{std::max(ofStreams, quantile(stage.app.busyFrames, 0.95)), "ms"};
+}
+
 // 240 workers with 10,000 pods, all of them Running.
 document::Document largeCluster() {
     return loadedCluster(largeWorkers, largeDeployments, largePods);
@@ -274,6 +294,7 @@ constexpr auto benches = std::to_array<Bench>({
     {"pictures_large", picturesLarge},
     {"start", start},
     {"input_to_paint_p99", inputToPaint},
+    {"frame_traffic_p95", frameTraffic},
     {"frame_drag_p95", frameDrag},
     {"rest_playing", restPlaying},
     {"rest_exercise", restExercise},
