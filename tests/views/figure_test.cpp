@@ -515,14 +515,16 @@ private Q_SLOTS:
             QCOMPARE(figure.millimetres.width(), 170);
             if (subject != cluster::Subject::Traffic) QVERIFY(figure.millimetres.height() <= 245);
             QVERIFY(figure.says("recommendationservice") && figure.says("worker-2 has no power"));
-            QVERIFY(figure.texts.contains(QStringLiteral("worker-%1").arg(workers)));
+            const bool isTraffic = subject == cluster::Subject::Traffic;
+            QVERIFY(figure.texts.contains(isTraffic && workers > 5
+                                              ? QStringLiteral("+%1").arg(workers - 3)
+                                              : QStringLiteral("worker-%1").arg(workers)));
             for (const char* absent :
-                 {"kubectl", "Snapshots", "Waiting", "The last thing", "10.", "in use"})
+                 {"kubectl", "Snapshots", "Waiting", "The last thing", "in use"})
                 QVERIFY2(!figure.says(absent), absent);
             QCOMPARE(figure.says("etcd's leader"), subject == cluster::Subject::ControlPlane);
-            QCOMPARE(figure.says("port 80"), subject == cluster::Subject::Traffic);
-            QCOMPARE(figure.texts.contains("sends requests to"),
-                     subject == cluster::Subject::Traffic);
+            QCOMPARE(figure.says("10."), isTraffic);
+            QCOMPARE(figure.says("kube-proxy's rules"), isTraffic);
 
             const DrawnFigure slide(frame, subject, {.page = views::Page::Slide});
             QCOMPARE(slide.flaws(), QString());

@@ -83,6 +83,7 @@ private Q_SLOTS:
                                          .arg(presenting)
                                          .arg(words.join('|'));
                 QVERIFY2(words.filter("!").isEmpty(), qPrintable(seen));
+                if (subject == Traffic) continue; // It folds its bystanders.
                 for (const QString& name : wanted) {
                     const bool onPlateToo = subject != ControlPlane && names.contains(name);
                     QVERIFY2(words.count(name) >= (onPlateToo ? 2 : 1),

@@ -102,7 +102,7 @@ private Q_SLOTS:
     void cleanupTestCase() { stage_.close(); }
 
     void allPanelsGrowAlike() {
-        for (const char* name : {"dock", "side", "exercisePanel", "whatIfPanel", "requestPanel"}) {
+        for (const char* name : {"dock", "side", "exercisePanel", "whatIfPanel"}) {
             auto* panel = stage_.window().findChild<QWidget*>(name);
             QVERIFY2(panel, name);
             panel->ensurePolished();

@@ -292,6 +292,7 @@ spec: {serviceAccountName: clerk, containers: [{name: main, image: "desk:1"}]}
         const auto stop = [&](const char* machine) {
             story.act(cluster::CrashProcess{
                 .machine = machine, .process = cluster::ProcessKind::ApiServer, .staysDown = true});
+            story.run(sim::seconds(25)); // Until then it is still an endpoint.
             return curl(story, "$API/healthz");
         };
         QCOMPARE(stop("control-plane-1"), "ok");
