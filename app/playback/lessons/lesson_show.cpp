@@ -1,5 +1,6 @@
 #include "app/playback/lessons/lesson_show.h"
 
+#include "diagram/motion/pose.h"
 #include "story/request_plots.h"
 #include "views/lessons/lesson_words.h"
 #include "views/style/texts.h"

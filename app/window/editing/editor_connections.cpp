@@ -12,6 +12,7 @@
 #include "views/canvas/controls/board_controls.h"
 #include "views/canvas/fleet/fleet_tool.h"
 #include "views/canvas/notes/note_tool.h"
+#include "views/canvas/object_ids.h"
 #include "views/chrome/caption_strip.h"
 #include "views/editor/form/form.h"
 #include "views/editor/yaml/yaml_editor.h"

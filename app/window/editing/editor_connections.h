@@ -6,6 +6,7 @@
 #pragma once
 
 #include "app/window/actions/act_feature.h"
+#include "views/inspector/facts.h"
 
 #include <QTimer>
 
