@@ -17857,10 +17857,6 @@
         <translation>Respondida</translation>
     </message>
     <message>
-        <source>Visits failed for {span}, until the Service dropped the lost pods: {n} in all.</source>
-        <translation>Fallaron visitas durante {span}, hasta que el Service retiró los pods perdidos: {n} en total.</translation>
-    </message>
-    <message>
         <source>Visits failed for {span}: {n} in all.</source>
         <translation>Fallaron visitas durante {span}: {n} en total.</translation>
     </message>
@@ -17991,6 +17987,10 @@
     <message>
         <source>the NetworkPolicy {name} blocks them</source>
         <translation>la NetworkPolicy {name} las bloquea</translation>
+    </message>
+    <message>
+        <source>Visits failed for {span}, until the Service dropped the lost pods. In all, {n} failed.</source>
+        <translation>Fallaron visitas durante {span}, hasta que el Service retiró los pods perdidos. Visitas fallidas: {n}.</translation>
     </message>
 </context>
 <context>
@@ -18253,10 +18253,6 @@
         <translation>Los endpoints de {service}</translation>
     </message>
     <message>
-        <source>on port {port}</source>
-        <translation>en el puerto {port}</translation>
-    </message>
-    <message>
         <source>this is</source>
         <translation>esto es</translation>
     </message>
@@ -18347,6 +18343,18 @@
     <message>
         <source>its rules</source>
         <translation>sus reglas</translation>
+    </message>
+    <message>
+        <source>→ port {port}</source>
+        <translation>→ puerto {port}</translation>
+    </message>
+    <message>
+        <source>SNAT is not simulated</source>
+        <translation>SNAT no se simula</translation>
+    </message>
+    <message>
+        <source>From a node</source>
+        <translation>Desde un nodo</translation>
     </message>
 </context>
 <context>

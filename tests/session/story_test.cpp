@@ -346,7 +346,8 @@ private Q_SLOTS:
         const cluster::VisitorsPicture visitors = player.moment()->frame.picture->visitors[0];
         const std::int64_t lost = visitors.refused + visitors.timedOut - before;
         QVERIFY2(lost > 100 &&
-                     said.endsWith(QStringLiteral("dropped the lost pods: %1 in all.").arg(lost)),
+                     said.endsWith(
+                         QStringLiteral("dropped the lost pods. In all, %1 failed.").arg(lost)),
                  qPrintable(said));
     }
 

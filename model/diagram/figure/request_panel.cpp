@@ -9,14 +9,25 @@ namespace {
 
 constexpr double requestPanelHeight = 84, requestPlaceWidth = 146, requestArrowLength = 40;
 
+// The last thing that a request has passed before it comes to a node.
+std::pair<base::Sentence, std::string> wordsOfOutside(const cluster::RequestLeg& leg) {
+    if (!leg.pod.empty()) return {{MAQUETA_TEXT("Traffic", "You")}, {}};
+    if (!leg.routers.empty())
+        return {base::verbatim(leg.routers.back().kind), leg.routers.back().name};
+
+    switch (leg[cluster::Question::Where].event) {
+    case cluster::RequestEvent::LoadBalancer:
+        return {{MAQUETA_TEXT("Traffic", "Load balancer")}, leg.address};
+    case cluster::RequestEvent::LetInByModel: return {{MAQUETA_TEXT("Traffic", "From a node")}, {}};
+    default: return {{MAQUETA_TEXT("Traffic", "Visitor")}, {}};
+    }
+}
+
 // What it is, and its address.
 std::pair<base::Sentence, std::string> wordsOfPlace(const RequestPlace& place,
                                                     const cluster::RequestLeg& leg) {
     switch (place.kind) {
-    case RequestPlace::Kind::Outside:
-        return {
-            {leg.pod.empty() ? MAQUETA_TEXT("Traffic", "Visitor") : MAQUETA_TEXT("Traffic", "You")},
-            {}};
+    case RequestPlace::Kind::Outside: return wordsOfOutside(leg);
     case RequestPlace::Kind::Rules: return {{MAQUETA_TEXT("Traffic", "kube-proxy's rules")}, {}};
     case RequestPlace::Kind::Dns: return {base::verbatim("CoreDNS"), {}};
     case RequestPlace::Kind::Machine: return {{MAQUETA_TEXT("Traffic", "the node")}, {}};
@@ -58,6 +69,8 @@ void addPanelCloseUp(Sketch& sketch, const ToldRequest& told, const Box& box) {
     for (const RequestCloseUp::Fact& fact : closeUp.facts) {
         std::vector<std::string> words{sketch.say(fact.label), sketch.say(fact.value),
                                        sketch.say(fact.note)};
+        const bool isRemark = !fact.value.empty() && !fact.note.empty();
+        if (isRemark) words.back() = '(' + words.back() + ')';
         std::erase(words, "");
         if (fact.value.empty() && !closeUp.choices.empty())
             words.push_back("→ " + told.leg->toAddress);

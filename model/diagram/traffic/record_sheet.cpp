@@ -150,8 +150,10 @@ private:
 
     void write(const cluster::ServicePicture& service, const cluster::Picture& picture) {
         row().put(addressText(service), large);
-        for (const std::string& fact : {typeText(service), sketch_.say(selectorOf(service)),
-                                        service.ns == "default" ? "" : "namespace " + service.ns}) {
+        for (const std::string& fact :
+             {typeText(service), sketch_.say(selectorOf(service)),
+              std::string(service.localOutside ? "externalTrafficPolicy: Local" : ""),
+              service.ns == "default" ? "" : "namespace " + service.ns}) {
             const bool hasLineToSpare = line_ + 2 < rows_.size();
             if (!fact.empty() && !row().fits(fact, softText) && hasLineToSpare) ++line_;
             if (line_ > 0)
@@ -161,7 +163,7 @@ private:
         }
 
         beginList();
-        if (service.all > 0) row().putWhole("endpoints", softText);
+        if (service.all > 0 && record_.trouble.empty()) row().putWhole("endpoints", softText);
         std::int32_t left = service.all;
         for (const cluster::EndpointPicture& endpoint : tellingFirst(service, picture)) {
             if (!putEndpoint(endpoint, isStillListed(endpoint, picture), left > 1)) break;
@@ -197,9 +199,12 @@ private:
 
     void beginList() {
         ++line_;
-        if (!record_.trouble.empty())
-            row().put(sketch_.say(record_.trouble.word) + ": " + sketch_.say(record_.trouble.plain),
-                      failedText);
+        if (record_.trouble.empty()) return;
+
+        const std::string word = sketch_.say(record_.trouble.word),
+                          plain = sketch_.say(record_.trouble.plain);
+        const bool repeatsWord = plain.find(word) != std::string::npos;
+        row().put(repeatsWord ? plain : word + ": " + plain, failedText);
     }
 
     // The last line keeps room to count what follows.

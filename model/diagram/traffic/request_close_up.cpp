@@ -102,7 +102,7 @@ RequestCloseUp policyOf(const cluster::RequestLeg& leg, Event event) {
     const cluster::RequestPolicy& policy = leg.policy;
     const std::string receiver = event == Event::DnsForbidden ? "CoreDNS" : leg.toWorkload;
     const std::string other = policy.ofSender ? receiver : leg.workload;
-    const base::Sentence port{MAQUETA_TEXT("Traffic", "on port {port}"),
+    const base::Sentence port{MAQUETA_TEXT("Traffic", "→ port {port}"),
                               {{"port", std::to_string(policy.port)}}};
 
     Fact seen{
@@ -128,6 +128,13 @@ RequestCloseUp policyOf(const cluster::RequestLeg& leg, Event event) {
 RequestCloseUp packetOf(const cluster::RequestLeg& leg, Event event) {
     Fact from{{fromLabel}, verbatim(leg.fromAddress), verbatim(leg.workload)};
     if (leg.fromAddress.empty()) from.value = {MAQUETA_TEXT("Traffic", "a visitor")};
+
+    // A real node puts its own address on a packet that it passes on for a visitor.
+    const bool isPassedOn =
+        leg.fromNode.empty() && leg.toNode != leg.node && event >= Event::Picked;
+    if (isPassedOn && !leg.toNode.empty())
+        from.note = {MAQUETA_TEXT("Traffic", "SNAT is not simulated")};
+
     Fact to{
         {toLabel}, withPort(leg.toAddress, leg.toPort), verbatim(leg.toWorkload), isFailure(event)};
 

@@ -81,7 +81,9 @@ std::pair<base::Sentence, std::string> outsiderOf(const cluster::RequestLeg& fir
     const Event entry = first[cluster::Question::Where].event;
     if (entry == Event::LoadBalancer)
         return {{MAQUETA_TEXT("Traffic", "Load balancer")}, first.address};
-    if (!first.routers.empty() && entry != Event::NodePort && entry != Event::LetInByModel)
+    if (entry == Event::LetInByModel)
+        return {{MAQUETA_TEXT("Traffic", "From a node")}, first.fromAddress};
+    if (!first.routers.empty() && entry != Event::NodePort)
         return {base::verbatim(first.routers.front().kind), first.routers.front().name};
     return {{MAQUETA_TEXT("Traffic", "Visitor")},
             entry == Event::NodePort ? first.fromAddress : ""};

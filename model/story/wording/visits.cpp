@@ -62,14 +62,11 @@ Sentence outageOf(const Story& story, const Picture& now, std::int64_t lost) {
     const bool endedByDrop = dropped && last <= dropped->beat->at + sim::seconds(2);
     if (!endedByDrop && story.meanwhile.actedAgain) return {};
 
-    return {
-        endedByDrop
-            ? MAQUETA_TEXT(
-                  "Story",
-                  "Visits failed for {span}, until the Service dropped the lost pods: {n} in all.")
-            : MAQUETA_TEXT("Story", "Visits failed for {span}: {n} in all."),
-        {number("n", lost)},
-        {{"span", spanOf(last - story.action->at)}}};
+    return {endedByDrop ? MAQUETA_TEXT("Story", "Visits failed for {span}, until the Service "
+                                                "dropped the lost pods. In all, {n} failed.")
+                        : MAQUETA_TEXT("Story", "Visits failed for {span}: {n} in all."),
+            {number("n", lost)},
+            {{"span", spanOf(last - story.action->at)}}};
 }
 
 } // namespace

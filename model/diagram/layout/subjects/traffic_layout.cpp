@@ -86,6 +86,11 @@ std::vector<const TrafficRecord*> recordsInFocus(const TrafficDraft& draft,
         // Another record would look like a part of the request.
         offer(draft.request->record());
         offer({"Service", draft.request->leg->ns, draft.request->leg->asks});
+
+        // When no rule matches, the rules that exist are the explanation.
+        if (draft.request->event == cluster::RequestEvent::NoRouterRule)
+            for (const TrafficRecord& record : records)
+                if (record.router && record.id.kind != "Gateway") found.push_back(&record);
         return found;
     }
 
