@@ -176,6 +176,7 @@ bool EditorConnections::onBoard() const {
     return workspace_.canvas->subject() == Subject::Application;
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): Qt owns the queued call.
 void EditorConnections::setPart(const Part& part) {
     part_ = part;
     selects_.clear();
@@ -191,6 +192,7 @@ void EditorConnections::setPart(const Part& part) {
     // The caption tells the selected problem. The canvas is in the middle of an event.
     if (onBoard()) QMetaObject::invokeMethod(this, workspace_.refresh, Qt::QueuedConnection);
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 void EditorConnections::setFacts(const views::Facts& facts) {
     workspace_.dock->editor()->setFacts(facts);
