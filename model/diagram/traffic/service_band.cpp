@@ -10,8 +10,8 @@ namespace {
 using Form = TrafficShape::Form;
 using Look = TrafficShape::Look;
 
-constexpr double sheetGap = 0.45, leastOpenWidth = 27, widestOpen = 38, openHeight = 4.8,
-                 bandHeading = 1.8;
+constexpr double sheetGap = 0.45, leastOpenWidth = 27, narrowestOpen = 24, widestOpen = 38,
+                 openHeight = 4.8, bandHeading = 1.8;
 constexpr std::size_t mostOpen = 60;
 
 std::string recordsOfEtcd(const TrafficSketch& sketch) {
@@ -43,7 +43,7 @@ bool addInOneRow(TrafficSketch& sketch, const ServiceBand& band, const Box& room
     double spare = room.w + sheetGap * words;
     for (const TrafficRecord& record : band.records)
         spare -= closedWidthOf(sketch, record, true) + sheetGap * words;
-    if (spare < (leastOpenWidth - 3) * words && band.records.size() > 1) return false;
+    if (spare < narrowestOpen * words && band.records.size() > 1) return false;
 
     Box box = room;
     for (const TrafficRecord& record : band.records) {
@@ -81,14 +81,29 @@ std::vector<Box> pageOf(const TrafficSketch& sketch, std::span<const TrafficReco
     return boxes;
 }
 
+// The open record gives up some of its width if that saves a second page.
+double openWidthOf(const TrafficSketch& sketch, const TrafficRecords& records, const Box& room,
+                   std::size_t lines) {
+    const double words = sketch.words();
+    const auto allFitBeside = [&](double width) {
+        const Box rest{room.x, room.y, room.w - width - sheetGap * words, room.h};
+        return pageOf(sketch, records, rest, lines, 0).size() == records.size();
+    };
+
+    const double wide = std::min(0.58 * room.w, widestOpen * words);
+    const double narrow = std::min(wide, narrowestOpen * words);
+    return !allFitBeside(wide) && allFitBeside(narrow) ? narrow : wide;
+}
+
 void addInPages(TrafficSketch& sketch, const ServiceBand& band, Box room) {
-    const double words = sketch.words(), openWidth = std::min(0.58 * room.w, widestOpen * words);
+    const double words = sketch.words();
+    const std::size_t lines = room.h > 4.5 * words ? 3 : 2, count = band.records.size();
+    const double openWidth = openWidthOf(sketch, band.records, room, lines);
     if (band.open)
         addOpenRecord(sketch, band.picture, *band.open,
                       {room.right() - openWidth, room.y, openWidth, room.h}, Look::Strong);
     room.w -= openWidth + sheetGap * words;
 
-    const std::size_t lines = room.h > 4.5 * words ? 3 : 2, count = band.records.size();
     const double counter =
         pageOf(sketch, band.records, room, lines, 0).size() < count ? 5.5 * words : 0;
     std::span<const TrafficRecord> rest = band.records;
