@@ -53,6 +53,7 @@ std::vector<SignGroup> TrafficSigns::groups() {
     using namespace samples;
     using Form = diagram::TrafficShape::Form;
     std::vector<SignGroup> groups;
+
     groups.push_back({tr("Traffic"), {}});
     groups.back().signs = {
         {tr("Visits"),
@@ -85,6 +86,7 @@ std::vector<SignGroup> TrafficSigns::groups() {
          [](Drawing& d, QPointF at, double half) { drawNoEntry(d, at, std::min(half - 2, 9.0)); },
          "NoEntry", tr("gets no requests")},
     };
+
     groups.push_back({tr("The application"), {}});
     groups.back().signs = {
         {tr("Service on the diagram"), tr("It leads to the pods that its selector picks."),
@@ -107,6 +109,7 @@ std::vector<SignGroup> TrafficSigns::groups() {
         {tr("Refused"), tr("A NetworkPolicy refuses this call."), board("Refused"), "Refused",
          tr("a policy blocks it")},
     };
+
     const std::pair<const char*, QString> kinds[] = {
         {"Deployment", tr("It keeps a number of equal pods running.")},
         {"ReplicaSet", tr("It keeps the pods of one version running.")},
@@ -134,6 +137,7 @@ std::vector<SignGroup> TrafficSigns::groups() {
         {"ClusterRoleBinding", tr("It gives a role in all namespaces.")},
         {"Visitors", tr("They send requests from outside.")},
     };
+
     for (const auto& [kind, meaning] : kinds) {
         const QString name =
             kind == std::string_view("Visitors") ? CanvasText::tr("Visitors") : kind;
