@@ -64,7 +64,7 @@ struct Machine {
     std::uint16_t life = 0;   // counts its power-ons
     std::uint64_t raftId = 0; // of its etcd member; never used twice
     Clock clock;
-    sim::Time endpointLeaseEnds; // Until then its API server is an endpoint of `kubernetes`.
+    sim::Time endpointLeaseEnds = {}; // Until then its API server is an endpoint of `kubernetes`.
     sim::Time diskBusyUntil;
     sim::Duration syncTrouble; // what each sync takes longer
     bool diskFull = false;
