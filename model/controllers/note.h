@@ -116,10 +116,18 @@ struct NodeCidrAssigned {
     Text cidr;
 };
 
-using Note =
-    std::variant<ReplicaSetScaled, PodCreated, PodDeleted, PodAdopted, NodeMarkedNotReady,
-                 NodeMarkedReady, NodeTainted, PodEvictionPlanned, PodEvicted, ZoneStateChanged,
-                 OrphanCollected, RolloutProgress, RolloutComplete, RolloutDeadlineExceeded,
-                 NamespaceFinalized, NodeCidrAssigned, api::LeaseTaken, api::LeaseLost>;
+// An autoscaler has measured for the first time since its last change, and keeps the number.
+struct LoadMeasured {
+    Text ns;
+    Text autoscaler;
+    std::int64_t replicas = 0;
+    bool atMaximum = false;
+};
+
+using Note = std::variant<ReplicaSetScaled, PodCreated, PodDeleted, PodAdopted, NodeMarkedNotReady,
+                          NodeMarkedReady, NodeTainted, PodEvictionPlanned, PodEvicted,
+                          ZoneStateChanged, OrphanCollected, RolloutProgress, RolloutComplete,
+                          RolloutDeadlineExceeded, NamespaceFinalized, NodeCidrAssigned,
+                          LoadMeasured, api::LeaseTaken, api::LeaseLost>;
 
 } // namespace maqueta::controllers

@@ -129,6 +129,10 @@ using Ages = std::vector<std::optional<std::int64_t>>;
     X(added, Names, "added")                                                                       \
     X(removed, Names, "removed")                                                                   \
     /* Deployments and pods. */                                                                    \
+    X(claim, std::string, "claim")                                                                 \
+    X(use, std::string, "use")                                                                     \
+    X(aim, std::string, "aim")                                                                     \
+    X(product, std::string, "product")                                                             \
     X(replicas, std::int64_t, "replicas")                                                          \
     X(least, std::int64_t, "least")                                                                \
     X(available, std::int64_t, "available")                                                        \

@@ -141,13 +141,13 @@ struct Transit {
     X(ObjectChanged)     /* Deployment: the same, before (the old image), changed, generation */   \
     X(ObjectDeleted)                                                                               \
     X(ReplicasChanged)   /* from, to. Deployment: as ObjectCreated. ReplicaSet: owner, created,    \
-                            image */                                                               \
+                            image. scaling_fields.h has the reasons of the controllers */          \
     X(RolloutProgress)   /* as ObjectCreated, and available, updated, old */                       \
     X(RolloutComplete)   /* replicaSet, image */                                                   \
     X(RolloutFailed)     /* replicaSet, image, reason, seconds */                                  \
     /* Pods. */                                                                                    \
     X(PodCreated)        /* workload, node, image. Of a ReplicaSet: count (of its other pods),     \
-                            replicas */                                                            \
+                            replicas. With a claim: claim, bound */                                \
     X(NodesFiltered)     /* nodes, count, reason, plugin; one beat for each reason */              \
     X(NodesScored)       /* scores (best first), node, points, others, feasible */                 \
     X(PodDecided)        /* node, points, feasible, nodes */                                       \
@@ -195,7 +195,8 @@ struct Transit {
     X(RequestHop)        /* The packet is on its way. As RequestStep, without question. Both also  \
                             have event (a RequestEvent), and the facts of request_facts.cpp */     \
     X(EndpointsDropped)  /* service, node (that is lost), count (of its pods), available (pods     \
-                            that are left). Only where visits have failed */
+                            that are left). Only where visits have failed */                       \
+    X(LoadMeasured)      /* An autoscaler's first look after a change: replicas, why (maximum) */
 // clang-format on
 
 enum class BeatKind : std::uint8_t {

@@ -52,6 +52,7 @@ MarkStyle markStyle(BeatKind kind) {
     case BeatKind::RequestStep:
     case BeatKind::RequestHop:
     case BeatKind::EndpointsDropped:
+    case BeatKind::LoadMeasured:
     case BeatKind::RolloutComplete: return {Lane::ControlPlane, Sign::Dot, Tone::Running};
     case BeatKind::VisitsFail:
     case BeatKind::RolloutFailed: return {Lane::ControlPlane, Sign::Dot, Tone::Failed};

@@ -88,6 +88,7 @@ std::optional<std::int64_t> byMetrics(const ScaleLook& look, const HorizontalOpt
             if (wanted == 0 || proposal.replicas > wanted) {
                 wanted = proposal.replicas;
                 name = proposal.name;
+                decision.sum = proposal.sum;
             }
             continue;
         }
@@ -203,6 +204,7 @@ public:
         const ScaleLook look{spec_, before_, target_, sync_.now(), ns};
         ScaleDecision decision = decideScale(look, options, memory);
         if (decision.rescale) {
+            keepSum(decision);
             const Answer* scaled =
                 sync_.ask([&] { return setScaleRequest(*kind, ns, ref.name, decision.replicas); });
             if (!scaled) return Outcome::Waiting;
@@ -213,12 +215,37 @@ public:
             sync_.event(*object_.object, event.type, event.reason, event.message);
         const Outcome outcome = write(decision);
         // Last, for the decision is made anew from it after each answer.
-        if (outcome != Outcome::Waiting && sync_.live())
+        if (outcome != Outcome::Waiting && sync_.live()) {
+            noteMeasurement(decision, memory);
             sync_.step().state().scales.set(sync_.key(), std::move(memory));
+        }
         return outcome;
     }
 
 private:
+    // It is kept before the write, so that the write's beat and picture can show it.
+    void keepSum(const ScaleDecision& decision) {
+        if (!sync_.live()) return;
+
+        ScaleMemories& all = sync_.step().state().scales;
+        const ScaleMemory* known = all.find(sync_.key());
+        ScaleMemory memory = known ? *known : ScaleMemory();
+        memory.scaled = spec_.scaleTargetRef.kind.str() + '/' + spec_.scaleTargetRef.name.str();
+        memory.lastSum = decision.sum;
+        memory.lastSum.asked = decision.replicas;
+        memory.measuredSince = false;
+        all.set(sync_.key(), std::move(memory));
+    }
+
+    void noteMeasurement(const ScaleDecision& decision, ScaleMemory& memory) {
+        const bool keepsNumber = !decision.rescale && !decision.failed && decision.sum.pods > 0;
+        if (memory.measuredSince || !keepsNumber) return;
+
+        memory.measuredSince = true;
+        sync_.note(LoadMeasured{object_->meta.ns, object_->meta.name, decision.replicas,
+                                decision.replicas == spec_.maxReplicas});
+    }
+
     bool noSelector(std::string reason, std::string error) {
         target_.selectorReason = std::move(reason);
         target_.selectorError = std::move(error);

@@ -19,6 +19,7 @@ struct ScaleDecision {
     std::string reason;
     api::Conditions conditions;
     std::vector<api::MetricStatus> metrics;
+    ScaleSum sum;
     std::vector<Event> events;
     bool failed = false; // no metric gave a number
 };

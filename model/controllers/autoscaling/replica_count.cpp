@@ -50,6 +50,7 @@ public:
             return proposal;
         }
         proposal.replicas = *wanted;
+        proposal.sum = sum_;
         proposal.name =
             resource_ + (container_.empty() || averageValue_ ? " resource" : " container resource");
         if (!averageValue_) proposal.name += " utilization (percentage of request)";
@@ -186,6 +187,19 @@ private:
         return std::abs(1.0 - ratio) <= options_.tolerance;
     }
 
+    ScaleSum sumOf(const Use& found, std::int64_t pods) const {
+        const double product = found.ratio * static_cast<double>(pods);
+        if (!averageValue_)
+            return {pods, std::to_string(found.percentage) + " %",
+                    std::to_string(*utilization_) + " %", product};
+
+        constexpr std::int64_t milliPerMebibyte = std::int64_t{1000} << 20;
+        const std::string average = resource_ == api::names::memory
+                                        ? std::to_string(found.average / milliPerMebibyte) + "Mi"
+                                        : base::Quantity::fromMilli(found.average).text();
+        return {pods, average, metric_.target.averageValue.str(), product};
+    }
+
     bool read() {
         if (!readMeasured()) return false;
         if (target_.pods.empty())
@@ -201,6 +215,7 @@ private:
         const std::optional<Use> first = use();
         if (!first) return std::nullopt;
         first_ = *first;
+        sum_ = sumOf(first_, counted_);
         const double ratio = first_.ratio;
         const bool growsWithUnready = !unready_.empty() && ratio > 1.0;
         if (!growsWithUnready && missing_.empty()) {
@@ -214,6 +229,7 @@ private:
             for (const Text& pod : unready_) measured_[pod] = 0;
         const std::optional<Use> again = use();
         if (!again) return std::nullopt;
+        sum_ = sumOf(*again, std::ssize(measured_));
         const double second = again->ratio;
         if (isWithinTolerance(second) || (ratio < 1.0 && second > 1.0) ||
             (ratio > 1.0 && second < 1.0))
@@ -239,6 +255,7 @@ private:
     std::set<Text> unready_, missing_;
     std::int64_t counted_ = 0;
     Use first_;
+    ScaleSum sum_;
     std::string error_;
 };
 

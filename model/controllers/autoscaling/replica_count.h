@@ -4,6 +4,7 @@
 
 #include "api/kinds/workloads/autoscaling.h"
 #include "api/metrics/pod_metrics.h"
+#include "controllers/autoscaling/scale_sum.h"
 #include "controllers/options.h"
 
 #include <string>
@@ -24,6 +25,7 @@ struct Proposal {
     std::int64_t replicas = 0;
     std::string name; // "cpu resource utilization (percentage of request)"
     api::MetricStatus status;
+    ScaleSum sum;
     std::string error; // then there is no number
 };
 

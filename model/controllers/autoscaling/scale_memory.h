@@ -2,6 +2,7 @@
 #pragma once
 
 #include "api/selectors/selector.h"
+#include "controllers/autoscaling/scale_sum.h"
 #include "controllers/loop/key.h"
 #include "sim/persistent_map.h"
 #include "sim/time.h"
@@ -25,6 +26,11 @@ struct ScaleMemory {
     std::vector<Change> added, removed;
     std::optional<api::LabelSelector> selector; // of the last measurement
     std::string rivals; // the autoscalers that shared its pods then, itself included
+
+    // Kubernetes keeps none of these. They explain its last change, and decide nothing.
+    std::string scaled; // "Deployment/web"
+    ScaleSum lastSum;
+    bool measuredSince = true;
 };
 using ScaleMemories = sim::PersistentMap<Key, ScaleMemory>;
 

@@ -49,6 +49,7 @@ private:
     // Adds the fields `via` and `store` for a client of the API, or `store` for an API server.
     void addWay(Beat& beat, network::ProcessId process) const;
     void decided(network::ProcessId self, const scheduler::Decided& d);
+    void scaled(network::ProcessId self, const controllers::ReplicaSetScaled& s);
     std::string imageOf(const base::Text& ns, const base::Text& replicaSet) const;
     std::optional<std::int64_t> deadlineOf(const base::Text& ns,
                                            const base::Text& deployment) const;

@@ -8,12 +8,14 @@
 #include "api/kinds/node.h"
 #include "api/kinds/pod.h"
 #include "api/kinds/replica_set.h"
+#include "api/kinds/volumes.h"
 #include "api/kinds/workloads/apps.h"
 #include "api/kinds/workloads/batch.h"
 #include "api/names.h"
 #include "api/system_objects.h"
 #include "base/strings.h"
 #include "controllers/workload/rollout.h"
+#include "machines/reporter/scaling_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -105,10 +107,22 @@ std::int64_t replicasOn(const api::ClusterView& view, std::string_view node) {
     });
 }
 
+// Its first claim, and whether that has a volume already.
+void addClaim(Fields& fields, const api::ClusterView& view, const api::Pod& pod) {
+    const std::vector<api::Text> claims = api::claimsOf(pod);
+    if (claims.empty()) return;
+
+    const api::Object* claim =
+        view.get(api::Kind::PersistentVolumeClaim, pod.meta.ns, claims.front());
+    fields.emplace_back(field::claim, claims.front().view());
+    fields.emplace_back(field::bound, claim && api::readClaim(*claim).fullyBound());
+}
+
 Change podChange(const Machines& world, const api::Pod* before, const api::Pod& now) {
     Change c;
     if (!before) {
         c = {BeatKind::PodCreated, "is created", countsBeside(world.storeRoot(), now), true};
+        addClaim(c.fields, world.storeRoot(), now);
     } else if (!before->meta.terminating() && now.meta.terminating()) {
         const std::int64_t grace = now.meta.deletionGraceSeconds.value_or(0);
         c = {BeatKind::PodDeleted, "is to be deleted", {{field::grace, grace}}, true};
@@ -127,14 +141,6 @@ Change podChange(const Machines& world, const api::Pod* before, const api::Pod& 
     c.fields.emplace_back(field::node, now.nodeName.str());
     c.fields.emplace_back(field::image, firstImage(*now.spec));
     return c;
-}
-
-// How few pods may be available and how many there may be while a Deployment is rolled out.
-void addLimits(Fields& fields, const api::Deployment& d) {
-    const api::Deployment::Slack slack = d.slack();
-    fields.insert(fields.end(), {{field::replicas, d.replicas},
-                                 {field::least, d.replicas - slack.missing},
-                                 {field::most, d.replicas + slack.above}});
 }
 
 // What a change means for the rollout. The request itself does not say: each is only a patch.
@@ -236,6 +242,14 @@ Change deletion(const Machines& world, const api::Object& object) {
     return c;
 }
 
+void addReasonOfAutoscaler(Beat& beat, const Machines& world, const api::ObjectWritten& written) {
+    if (beat.part != "horizontal-pod-autoscaler" || !written.client.valid()) return;
+    const auto& writer = world.process(written.client);
+    if (writer.kind == ProcessKind::ControllerManager && writer.running)
+        addScaleSum(beat.fields, world.controllerManagerOf(writer).state().scales,
+                    *written.now.object);
+}
+
 Change changeOf(const Machines& world, const api::ObjectWritten& written) {
     const api::Object& now = *written.now.object;
     if (written.deleted) return deletion(world, now);
@@ -291,6 +305,7 @@ void Reporter::note(network::ProcessId self, const api::Note& note) {
                                   w_.machine(w_.process(written->client).machine).spec.name);
         if (act != 0) b.fields.emplace_back(field::act, act);
         addWay(b, self);
+        addReasonOfAutoscaler(b, w_, *written);
         if (const network::MachineId machine =
                 now.kind == api::Kind::Node ? w_.findMachine(now.meta.name) : network::MachineId{};
             machine.valid())

@@ -7,6 +7,7 @@
 #include "api/view/cluster_view.h"
 #include "base/overloaded.h"
 #include "base/strings.h"
+#include "machines/reporter/scaling_fields.h"
 
 #include <algorithm>
 
@@ -143,6 +144,23 @@ void Reporter::decided(network::ProcessId self, const scheduler::Decided& d) {
          {field::points, points}});
 }
 
+void Reporter::scaled(network::ProcessId self, const controllers::ReplicaSetScaled& s) {
+    const std::string size = std::to_string(s.to) + " pods";
+    Beat b = partBeat(self, BeatKind::ReplicasChanged, "deployment-controller",
+                      objectText("ReplicaSet", s.ns, s.replicaSet),
+                      s.created ? "is created for " + size
+                                : "goes from " + std::to_string(s.from) + " to " + size,
+                      {{field::owner, objectText("Deployment", s.ns, s.deployment)},
+                       {field::from, s.from},
+                       {field::to, s.to},
+                       {field::created, s.created},
+                       {field::image, imageOf(s.ns, s.replicaSet)}});
+
+    addRollout(b.fields, w_.storeRoot(), s.ns, s.replicaSet);
+    addWay(b, self);
+    beat(std::move(b));
+}
+
 void Reporter::note(network::ProcessId self, const controllers::Note& note) {
     const auto say = [&](BeatKind kind, std::string_view part, std::string object, std::string what,
                          Fields fields) {
@@ -152,17 +170,13 @@ void Reporter::note(network::ProcessId self, const controllers::Note& note) {
     // Creations, deletions and conditions are beats of the write itself; here only what no write
     // tells.
     std::visit(
-        Overloaded{[&](const controllers::ReplicaSetScaled& s) {
-                       say(BeatKind::ReplicasChanged, "deployment-controller",
-                           objectText("ReplicaSet", s.ns, s.replicaSet),
-                           s.created ? "is created for " + std::to_string(s.to) + " pods"
-                                     : "goes from " + std::to_string(s.from) + " to " +
-                                           std::to_string(s.to) + " pods",
-                           {{field::owner, objectText("Deployment", s.ns, s.deployment)},
-                            {field::from, s.from},
-                            {field::to, s.to},
-                            {field::created, s.created},
-                            {field::image, imageOf(s.ns, s.replicaSet)}});
+        Overloaded{[&](const controllers::ReplicaSetScaled& s) { scaled(self, s); },
+                   [&](const controllers::LoadMeasured& m) {
+                       say(BeatKind::LoadMeasured, "horizontal-pod-autoscaler",
+                           objectText("HorizontalPodAutoscaler", m.ns, m.autoscaler),
+                           "measures again, and keeps the number of pods",
+                           {{field::replicas, m.replicas},
+                            {field::why, m.atMaximum ? "maximum" : ""}});
                    },
                    [&](const controllers::PodEvicted& e) {
                        say(BeatKind::PodEvicted, "taint-eviction-controller",
