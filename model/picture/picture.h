@@ -13,6 +13,7 @@
 #include "machines/reporter/drains.h"
 #include "machines/timeouts.h"
 #include "network/address.h"
+#include "picture/claim_picture.h"
 #include "picture/machine_picture.h"
 #include "picture/pod_picture.h"
 #include "picture/queue_picture.h"
@@ -140,6 +141,8 @@ struct Picture {
     std::vector<WorkloadPicture> workloads; // Deployments first, then by kind; then by name
     std::vector<AutoscalerPicture> autoscalers;
     std::vector<QuotaPicture> quotas;
+    std::vector<BudgetPicture> budgets;
+    std::vector<ClaimPicture> claims;     // by namespace and name, then volumes without a claim
     std::vector<ServicePicture> services; // by namespace and name
     std::vector<RouterPicture> routers;   // the same
     std::vector<VisitorsPicture> visitors;

@@ -61,6 +61,8 @@ public:
         nodeGroups();
         pods.paint(w_, root_, known, picture_);
         paintWorkloads(root_, picture_);
+        scaleSums();
+        paintClaims(root_, picture_);
         paintTraffic(signs, known->rules, *w_.traffic(), picture_);
         faults();
         paintHealth(w_, picture_);
@@ -157,6 +159,16 @@ private:
             p.leads = p.believes && machine == (p.kind == ProcessKind::Scheduler
                                                     ? picture_.schedulerHolder
                                                     : picture_.controllerManagerHolder);
+        }
+    }
+
+    void scaleSums() {
+        for (const ProcessPicture& p : picture_.processes) {
+            if (p.kind != ProcessKind::ControllerManager || !p.leads) continue;
+            const auto& memories = w_.controllerManagerOf(w_.process(p.id)).state().scales;
+            for (AutoscalerPicture& scaler : picture_.autoscalers)
+                if (const auto* memory = memories.find(controllers::Key{scaler.ns, scaler.name}))
+                    scaler.lastSum = memory->lastSum;
         }
     }
 

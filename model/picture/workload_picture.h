@@ -2,6 +2,7 @@
 #pragma once
 
 #include "api/kind.h"
+#include "controllers/autoscaling/scale_sum.h"
 #include "picture/pod_picture.h"
 #include "sim/time.h"
 
@@ -58,6 +59,14 @@ struct QuotaPicture {
     friend bool operator==(const QuotaPicture&, const QuotaPicture&) = default;
 };
 
+struct BudgetPicture {
+    std::string ns;
+    std::string name;
+    std::string kind = {}, workload = {}; // The first workload that it covers, if any.
+    std::int32_t healthy = 0, needed = 0, allowed = 0;
+    friend bool operator==(const BudgetPicture&, const BudgetPicture&) = default;
+};
+
 struct WorkloadPicture {
     api::Kind kind = api::Kind::Deployment;
     std::string ns = {};
@@ -73,6 +82,7 @@ struct WorkloadPicture {
     // A Deployment's rolling update keeps at most so many pods, and at least so many available.
     std::int32_t most = 0;
     std::int32_t least = 0;
+    std::string maxSurge = {}, maxUnavailable = {};  // "25%". Both are empty for Recreate.
     std::vector<ReplicaSetPicture> replicaSets = {}; // The newest revision comes first.
     bool paused = false;
     // Of a Job; of a CronJob its Jobs, not their pods.
@@ -112,6 +122,7 @@ struct AutoscalerPicture {
     std::string aim;
     double share = 0; // use / aim
     std::optional<sim::Time> scaled;
+    controllers::ScaleSum lastSum = {}; // A Controller Manager that restarts forgets it.
     Complaint complaint = {};
     friend bool operator==(const AutoscalerPicture&, const AutoscalerPicture&) = default;
 };

@@ -1,6 +1,7 @@
 #include "picture/workload_picture_maker.h"
 
 #include "api/kinds/deployment.h"
+#include "api/kinds/pod_disruption_budget.h"
 #include "api/kinds/replica_set.h"
 #include "api/kinds/resource_quota.h"
 #include "api/kinds/workloads/apps.h"
@@ -90,6 +91,8 @@ public:
         for (const api::Object* object : shown(Kind::HorizontalPodAutoscaler))
             picture_.autoscalers.push_back(autoscalerPictureOf(*object));
         for (const api::Object* object : shown(Kind::ResourceQuota)) quota(*object);
+        for (const api::Object* object : shown(Kind::PodDisruptionBudget))
+            budget(api::objectAs<api::PodDisruptionBudget>(*object));
     }
 
 private:
@@ -126,6 +129,11 @@ private:
         out.most = d.replicas + slack.above;
         out.least = d.replicas - slack.missing;
         out.paused = d.paused;
+        if (d.strategy != api::Deployment::Strategy::Recreate) {
+            out.maxSurge = d.maxSurge.text();
+            out.maxUnavailable = d.maxUnavailable.text();
+        }
+
         const api::Conditions& conditions = d.status.conditions;
         out.complaint = complaintIn(conditions, "ReplicaFailure", api::ConditionStatus::True);
         if (out.complaint.reason.empty())
@@ -180,6 +188,7 @@ private:
             if (api::info(object.kind).workload.rollsOut) rollout(object, out, counts);
         }
         picture_.workloads.push_back(std::move(out));
+        inNamespace_[object.meta.ns.view()].push_back(&object);
     }
 
     // StatefulSets and DaemonSets keep their templates as ControllerRevisions.
@@ -250,6 +259,23 @@ private:
         if (next != sim::Time::never()) out.next = next;
     }
 
+    void budget(const api::PodDisruptionBudget& object) {
+        const api::BudgetStatus status = object.status.value_or(api::BudgetStatus{});
+        BudgetPicture out{.ns = object.meta.ns.str(),
+                          .name = object.meta.name.str(),
+                          .healthy = status.currentHealthy,
+                          .needed = status.desiredHealthy,
+                          .allowed = status.disruptionsAllowed};
+
+        for (const api::Object* each : inNamespace_[object.meta.ns.view()]) {
+            if (!object.covers(api::templateOf(*each).labels)) continue;
+            out.kind = api::info(each->kind).name;
+            out.workload = each->meta.name.str();
+            break;
+        }
+        picture_.budgets.push_back(std::move(out));
+    }
+
     void quota(const api::Object& object) {
         const api::ResourceQuota read = api::readResourceQuota(object);
         QuotaPicture out{.ns = object.meta.ns.str(), .name = object.meta.name.str()};
@@ -277,6 +303,7 @@ private:
     Picture& picture_;
     // An owner has its ReplicaSets, ControllerRevisions or Jobs here under its uid.
     std::map<std::string_view, std::vector<const api::Object*>> owned_;
+    std::map<std::string_view, std::vector<const api::Object*>> inNamespace_; // workloads
 };
 
 } // namespace

@@ -168,7 +168,10 @@ const NodeChoice* SchedulerChoice::of(std::string_view node) const {
 
 SchedulerChoice choiceOf(const Verdict& verdict, const Picture& picture,
                          const std::string& workload, std::string_view picked) {
-    SchedulerChoice choice{.cpuMilli = verdict.cpuMilli, .memory = verdict.memory};
+    SchedulerChoice choice{.cpuMilli = verdict.cpuMilli,
+                           .memory = verdict.memory,
+                           .ns = verdict.ns,
+                           .pod = verdict.name};
     if (verdict.nodes.empty()) return choice;
 
     const NodeComparison comparison(verdict, workload, picked);

@@ -27,6 +27,7 @@ struct SchedulerChoice {
     std::vector<NodeChoice> nodes = {};
     std::int64_t cpuMilli = 0, memory = 0; // The pod's requests.
     base::Sentence why = {};
+    std::string ns = {}, pod = {};
 
     const NodeChoice* of(std::string_view node) const;
 };
