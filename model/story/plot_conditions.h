@@ -108,6 +108,14 @@ inline bool byDaemonSet(const Beat& b) {
 inline bool byStatefulSet(const Beat& b) {
     return b.part == "statefulset-controller";
 }
+inline bool isOrdinalWithClaim(const Beat& b) {
+    return byStatefulSet(b) && !b.get(field::claim).empty();
+}
+
+inline bool findsItsVolume(const Beat& b) {
+    return isOrdinalWithClaim(b) && b.get(field::bound);
+}
+
 inline bool removesATaint(const Beat& b) {
     return byPerson(b) && b.get(field::added).empty() && !b.get(field::removed).empty();
 }

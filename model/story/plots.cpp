@@ -2,6 +2,7 @@
 
 #include "story/plot_conditions.h"
 #include "story/request_plots.h"
+#include "story/scaling_plots.h"
 
 namespace maqueta::story {
 namespace conditions {
@@ -97,14 +98,6 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT("Story", "The [kubelet] of {name} reports that its node is Ready."),
      MAQUETA_TEXT("Story", "The Scheduler puts pods only on nodes that are Ready."),
      MAQUETA_TEXT("Story", "writes “Ready”"), "{name}: Ready"},
-    {BeatKind::ReplicasChanged, byAutoscaler, Goals(Load, Request), Milestone::Autoscaled,
-     Move::Writes, MAQUETA_TEXT("Story", "The autoscaler asks for {to}"),
-     MAQUETA_TEXT("Story",
-                  "The [Controller Manager]'s autoscaler asks for {to} {name} {to|pod|pods}."),
-     MAQUETA_TEXT(
-         "Story",
-         "It compares the measured load with its target, and changes only the desired state."),
-     MAQUETA_TEXT("Story", "{to}, not {from}")},
     // Visitors.
     {BeatKind::VisitsFail, When(field::node, "*"), harms, Milestone::StillListed, Move::Routes,
      MAQUETA_TEXT("Story", "It still gets requests"),
@@ -203,6 +196,20 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT("Story", "A kubelet reconciles its node: it stops what has no record."),
      MAQUETA_TEXT("Story", "no record of it")},
     // The pod that is followed.
+    {BeatKind::PodCreated, findsItsVolume, placing, Milestone::Created, Move::Writes,
+     MAQUETA_TEXT("Story", "A new {name} gets the same claim"),
+     MAQUETA_TEXT("Story", "The [Controller Manager] creates {name}, which finds {claim}."),
+     MAQUETA_TEXT(
+         "Story",
+         "A StatefulSet's pod has a fixed name and a fixed claim. The claim has kept its volume."),
+     MAQUETA_TEXT("Story", "creates a record"), MAQUETA_TEXT("Story", "new pod: no node")},
+    {BeatKind::PodCreated, isOrdinalWithClaim, placing, Milestone::Created, Move::Writes,
+     MAQUETA_TEXT("Story", "{name} gets a claim"),
+     MAQUETA_TEXT("Story", "The [Controller Manager] creates {name}, with the claim {claim}."),
+     MAQUETA_TEXT(
+         "Story",
+         "A claim asks for a volume. It is a record of its own, so it can outlive the pod."),
+     MAQUETA_TEXT("Story", "creates a record"), MAQUETA_TEXT("Story", "new pod: no node")},
     {BeatKind::PodCreated, byController, Goals(Update), Milestone::Created, Move::Writes,
      MAQUETA_TEXT("Story", "A new pod gets a record"),
      MAQUETA_TEXT("Story",
@@ -327,7 +334,8 @@ constexpr Plot ofReactions[] = {
 
 const Plot* plotFor(const cluster::Beat& beat, Goal goal) {
     if (isOfRequest(beat)) return requestPlotFor(beat);
-    for (const auto plots : {actionPlots(), std::span<const Plot>(conditions::ofReactions)})
+    for (const auto plots :
+         {actionPlots(), autoscalerPlots(), std::span<const Plot>(conditions::ofReactions)})
         for (const Plot& plot : plots)
             if (plot.kind == beat.kind && plot.goals.has(goal) && plot.when.holds(beat))
                 return &plot;

@@ -22,6 +22,9 @@ Place recordOf(const Beat& beat) {
     if (base::isAmong(beat.kind, std::array{NodeReady, NodeNotReady, LeaseTaken}))
         return {.kind = Place::Kind::Record, .reported = true};
 
+    if (beat.part == "deployment-controller")
+        return {.kind = Place::Kind::Record, .workload = workloadIn(beat.get(field::owner))};
+
     const std::string_view object =
         beat.field(field::target.name) ? beat.get(field::target) : std::string_view(beat.object);
     const std::string_view kind = object.substr(0, object.find(' '));

@@ -63,7 +63,14 @@ enum class Milestone : std::uint8_t {
     Dropped, // Its pods are no endpoints any more.
     Toleration,
     NodeReady,
-    Autoscaled,
+    Autoscaled, // It may come again.
+    Measured,
+    // These are decisions of the Deployment controller.
+    NewSet,
+    AwaitsReady,
+    Swapped,
+    OldSetEmpty,
+    // These may befall any story.
     MachineAdded,
     Blocked,
     // These concern the pod that goes.
@@ -150,7 +157,9 @@ struct Tally {
     std::optional<sim::Time> leader = {}, scheduler = {}, controllerManager = {}, processBack = {};
     std::optional<sim::Time> lastPodReady = {}, lastPodEnded = {}, lastPodDeleted = {},
                              lastRestart = {};
-    Named ownerless = {};                 // A pod that was deleted, and that nobody replaces.
+    BeatRef lastScale = {}; // The Deployment controller's last change of a ReplicaSet.
+    Named lastReady = {};   // pod
+    Named ownerless = {};   // A pod that was deleted, and that nobody replaces.
     std::vector<WorkloadId> touched = {}; // Workloads whose pods were created or deleted.
     std::string registered = {};          // A node that had no record.
     std::vector<WorkloadId> orphans =

@@ -18,11 +18,14 @@ constexpr std::size_t panelsBeforeTheLast = 3;
 // what it evicts.
 std::ptrdiff_t importanceOf(const Step& step, Goal goal) {
     using enum Milestone;
-    constexpr std::array order{Rebuilt,           Snapshot,  Changes, Action,  Leader,
-                               Dropped,           NodeLost,  Failed,  Unfit,   Blocked,
-                               Scheduled,         NodeReady, Deleted, Created, Scheduler,
-                               ControllerManager, Started,   Stopped};
+    constexpr std::array order{Swapped, AwaitsReady, Autoscaled, Rebuilt,           Snapshot,
+                               Changes, Action,      Leader,     Dropped,           NodeLost,
+                               Failed,  Unfit,       Blocked,    Scheduled,         NodeReady,
+                               Deleted, Created,     Scheduler,  ControllerManager, Started,
+                               Stopped};
     if (goal == Goal::Drain && step.milestone == Deleted) return 0;
+    // The eviction ends the long wait for a lost node, which a class must see.
+    if (goal == Goal::Fault && step.milestone == Deleted) return 0;
     const bool late = (goal == Goal::Restore || goal == Goal::Drain) && step.milestone == Action;
     return late ? std::ssize(order) : std::ranges::find(order, step.milestone) - order.begin();
 }
@@ -133,7 +136,9 @@ Storyboard storyboardOf(std::shared_ptr<const Story> story, sim::Time now,
     }
     std::ranges::stable_sort(steps, {},
                              [&](const auto& step) { return importanceOf(*step, story->goal); });
-    steps.resize(std::min(steps.size(), panelsBeforeTheLast - out.panels.size()));
+    const bool evicts = story->goal == Goal::Fault && stepAt(*story, Milestone::Deleted);
+    steps.resize(
+        std::min(steps.size(), panelsBeforeTheLast + (evicts ? 1 : 0) - out.panels.size()));
     std::ranges::sort(steps, {}, [](const auto& step) { return step->beat->seq; });
     for (const auto& step : steps) {
         // What a restore will undo is shown with all that came of it.

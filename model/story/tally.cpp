@@ -2,6 +2,7 @@
 
 #include "story/goals.h"
 #include "story/plot_conditions.h"
+#include "story/scaling_plots.h"
 #include "story/words.h"
 
 namespace maqueta::story {
@@ -66,7 +67,13 @@ void count(Story& story, const Beat& beat) {
         break;
     case BeatKind::PodScheduled: ++tally.scheduled; break;
     case BeatKind::PodPreempted: ++tally.preempted; break;
-    case BeatKind::PodReady: tally.lastPodReady = beat.at; break;
+    case BeatKind::PodReady:
+        tally.lastPodReady = beat.at;
+        tally.lastReady = namedIn(beat.object);
+        break;
+    case BeatKind::ReplicasChanged:
+        if (isOfRollout(story, beat)) tally.lastScale = std::make_shared<const Beat>(beat);
+        break;
     case BeatKind::OrphanEnded: addWorkload(tally.orphans, workloadOfPod(beat)); break;
     case BeatKind::RolloutProgress:
         for (const auto available : {beat.get(field::from), beat.get(field::available)})

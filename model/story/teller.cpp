@@ -7,6 +7,7 @@
 #include "story/plot_conditions.h"
 #include "story/plots.h"
 #include "story/request_plots.h"
+#include "story/scaling_plots.h"
 #include "story/tally.h"
 #include "story/words.h"
 #include "trace/beat_object.h"
@@ -95,7 +96,7 @@ bool takeUp(Story& story, Milestone milestone, const Beat& beat) {
         story.goal == Goal::Restore
             ? goes || story.workloads.empty() || isSame(story.workloads.front(), workload)
             : story.workload.name.empty() || isSame(story.workload, workload);
-    if (!related || !mayJoinAt(milestone, story.goal)) return false;
+    if (!related || !(tellsOfScaling(story) || mayJoinAt(milestone, story.goal))) return false;
     role = pod;
     if (story.workload.name.empty() || (!goes && !isSame(story.workload, workload)))
         story.workload = workload;
@@ -123,12 +124,25 @@ std::string_view taintedNodeOf(const Story& story) {
     return cluster::objectName(lost ? *lost->beat : story.cause());
 }
 
+// A pod's usual way is left out. One that was stuck is followed to its end.
+bool isRoutineOfScaling(const Story& story, Milestone milestone) {
+    using enum Milestone;
+    const bool wasStuck = !story.followed.empty();
+    return tellsOfScaling(story) &&
+           (base::isAmong(milestone, std::array{Created, Deleted, Stopped}) ||
+            (!wasStuck && (milestone == Scheduled || milestone == Started)));
+}
+
 bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
     using enum Milestone;
     if (isOfRequest(beat)) return hasRoomFor(story, milestone);
     // The two steps of the network take their room.
     if ((milestone == Created || milestone == Started) && stepAt(story, Dropped)) return false;
-    if (stepAt(story, milestone) || story.steps.size() == mostSteps) return false;
+    if (isRoutineOfScaling(story, milestone)) return false;
+    if (milestone == Measured && !stepAt(story, Autoscaled)) return false;
+
+    const bool mayRepeat = milestone == Autoscaled && story.steps.size() + 2 < mostSteps;
+    if ((stepAt(story, milestone) && !mayRepeat) || story.steps.size() == mostSteps) return false;
     if (milestone == Action) return story.steps.empty();
     // The drain of a node that is cordoned already begins with an eviction.
     if (!stepAt(story, Action) && story.goal != Goal::Drain) return false;
@@ -326,14 +340,19 @@ bool Teller::tell(Story& story, const Beat& beat) {
 
     const bool opens = story.action->get(field::isRequest) && !stepAt(story, Milestone::Action);
     if (opens && !opensRequest(story, beat)) return false;
-    const Beat& shown = opens ? beatOfRequest(story, beat) : beat;
-    const Plot* plot = plotFor(shown, story.goal);
+    const Plot* ofRollout = rolloutPlotFor(story, beat);
+    const Beat& own = ofRollout ? *story.tally.lastScale : beat;
+    const Beat& shown = opens ? beatOfRequest(story, beat) : own;
+    const Plot* plot = ofRollout ? ofRollout : plotFor(shown, story.goal);
     if (!plot || !isWorthTelling(story, plot->milestone, beat) ||
         !takeUp(story, plot->milestone, shown))
         return false;
 
     if (beat.kind == BeatKind::RestoreStarted) recall(story);
     Step step = stepOf(*plot, withEarlierFacts(shown, beat), story.action);
+    if (plot->milestone == Milestone::Swapped) step.pod = story.tally.lastReady;
+    if (plot->milestone == Milestone::Autoscaled && story.workload.empty())
+        story.workload = workloadIn(beat.object);
     if (!step.pod.empty() && !story.workload.name.empty() && plot->move != Move::Hears)
         step.subjects.push_back({.kind = Place::Kind::Record, .workload = story.workload});
     MAQUETA_CHECK(story.steps.empty() || story.steps.back()->beat->at <= beat.at);

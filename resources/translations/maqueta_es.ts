@@ -15505,14 +15505,6 @@
         <translation>El autoescalador pide {to}</translation>
     </message>
     <message>
-        <source>The [Controller Manager]&apos;s autoscaler asks for {to} {name} {to|pod|pods}.</source>
-        <translation>El autoescalador del [Controller Manager] pide {to} {to|pod|pods} de {name}.</translation>
-    </message>
-    <message>
-        <source>It compares the measured load with its target, and changes only the desired state.</source>
-        <translation>Compara la carga medida con su objetivo, y solo cambia el estado deseado.</translation>
-    </message>
-    <message>
         <source>A budget holds a pod</source>
         <translation>Un presupuesto retiene un pod</translation>
     </message>
@@ -17991,6 +17983,170 @@
     <message>
         <source>Visits failed for {span}, until the Service dropped the lost pods. In all, {n} failed.</source>
         <translation>Fallaron visitas durante {span}, hasta que el Service retiró los pods perdidos. Visitas fallidas: {n}.</translation>
+    </message>
+    <message>
+        <source>A new {name} gets the same claim</source>
+        <translation>Otro {name} recibe el mismo claim</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] creates {name}, which finds {claim}.</source>
+        <translation>El [Controller Manager] crea {name}, que encuentra {claim}.</translation>
+    </message>
+    <message>
+        <source>A StatefulSet&apos;s pod has a fixed name and a fixed claim. The claim has kept its volume.</source>
+        <translation>El pod de un StatefulSet tiene nombre y claim fijos. El claim ha conservado su volumen.</translation>
+    </message>
+    <message>
+        <source>{name} gets a claim</source>
+        <translation>{name} recibe un claim</translation>
+    </message>
+    <message>
+        <source>The [Controller Manager] creates {name}, with the claim {claim}.</source>
+        <translation>El [Controller Manager] crea {name}, con el claim {claim}.</translation>
+    </message>
+    <message>
+        <source>A claim asks for a volume. It is a record of its own, so it can outlive the pod.</source>
+        <translation>Un claim pide un volumen. Es un registro aparte, así que puede durar más que el pod.</translation>
+    </message>
+    <message>
+        <source>The [autoscaler] asks for {to} {name} {to|pod|pods} instead of {from}.</source>
+        <translation>El [autoescalador] pide {to} {to|pod|pods} de {name} en vez de {from}.</translation>
+    </message>
+    <message>
+        <source>It measures again</source>
+        <translation>Vuelve a medir</translation>
+    </message>
+    <message>
+        <source>The [autoscaler] measures again, and keeps {replicas} {replicas|pod|pods}.</source>
+        <translation>El [autoescalador] vuelve a medir y mantiene {replicas} {replicas|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>{count} {count|pod|pods} × {use} measured ÷ {aim} target = {product}. Its limits on size and speed make that {to}.</source>
+        <translation>{count} {count|pod|pods} × {use} medido ÷ {aim} de objetivo = {product}. Sus límites de tamaño y ritmo lo dejan en {to}.</translation>
+    </message>
+    <message>
+        <source>{count} {count|pod|pods} × {use} measured ÷ {aim} target = {product}, rounded up. It changes only the desired state.</source>
+        <translation>{count} {count|pod|pods} × {use} medido ÷ {aim} de objetivo = {product}, redondeado al alza. Solo cambia el estado deseado.</translation>
+    </message>
+    <message>
+        <source>It keeps the number between minReplicas and maxReplicas, whatever the load is.</source>
+        <translation>Mantiene el número entre minReplicas y maxReplicas, sea cual sea la carga.</translation>
+    </message>
+    <message>
+        <source>That is its maximum (maxReplicas). It adds no more, however high the load is.</source>
+        <translation>Es su máximo (maxReplicas). No añade más, por alta que sea la carga.</translation>
+    </message>
+    <message>
+        <source>It ignores small differences from its target, and waits before it removes pods.</source>
+        <translation>Ignora las diferencias pequeñas con su objetivo y espera antes de quitar pods.</translation>
+    </message>
+    <message>
+        <source>Each version has its own. Together they may ask for at most {most} {most|pod|pods} (maxSurge).</source>
+        <translation>Cada versión tiene el suyo. Juntos pueden pedir como mucho {most} {most|pod|pods} (maxSurge).</translation>
+    </message>
+    <message>
+        <source>The [Deployment controller] scales the old ReplicaSet to 0.</source>
+        <translation>El [controlador de Deployments] reduce a 0 el ReplicaSet antiguo.</translation>
+    </message>
+    <message>
+        <source>The [Deployment controller] asks for {to} {to|pod|pods} of the desired version.</source>
+        <translation>El [controlador de Deployments] pide {to} {to|pod|pods} de la versión deseada.</translation>
+    </message>
+    <message>
+        <source>A new ReplicaSet is made</source>
+        <translation>Se crea otro ReplicaSet</translation>
+    </message>
+    <message>
+        <source>The [Deployment controller] makes a new ReplicaSet, for {to} {to|pod|pods}.</source>
+        <translation>El [controlador de Deployments] crea otro ReplicaSet, para {to} {to|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>Its ReplicaSet grows</source>
+        <translation>Su ReplicaSet crece</translation>
+    </message>
+    <message>
+        <source>It scales that version&apos;s ReplicaSet. All versions together may have {most} {most|pod|pods} (maxSurge).</source>
+        <translation>Escala el ReplicaSet de esa versión. Entre todas pueden tener {most} {most|pod|pods} (maxSurge).</translation>
+    </message>
+    <message>
+        <source>Then the new pods come</source>
+        <translation>Luego llegan los nuevos</translation>
+    </message>
+    <message>
+        <source>It has waited until all old pods were gone. None serves until a new one is Ready.</source>
+        <translation>Ha esperado a que no quedara ningún pod antiguo. Ninguno atiende hasta que uno nuevo esté Ready.</translation>
+    </message>
+    <message>
+        <source>It waits for a Ready pod</source>
+        <translation>Espera un pod Ready</translation>
+    </message>
+    <message>
+        <source>The [Deployment controller] waits until a new pod is Ready.</source>
+        <translation>El [controlador de Deployments] espera a que un pod nuevo esté Ready.</translation>
+    </message>
+    <message>
+        <source>It may stop no old pod now: at least {least} must stay available (maxUnavailable).</source>
+        <translation>Ahora no puede parar ningún pod antiguo: al menos {least} {least|debe seguir disponible|deben seguir disponibles} (maxUnavailable).</translation>
+    </message>
+    <message>
+        <source>One is Ready: an old one goes</source>
+        <translation>Uno está Ready: sale uno antiguo</translation>
+    </message>
+    <message>
+        <source>A new pod is Ready, so the [Deployment controller] lets an old one go.</source>
+        <translation>Hay un pod nuevo Ready: el [controlador de Deployments] quita uno antiguo.</translation>
+    </message>
+    <message>
+        <source>It changes only the ReplicaSets&apos; numbers, within its limits. Terminating pods no longer count.</source>
+        <translation>Solo cambia los números de los ReplicaSets, dentro de sus límites. Los pods Terminating ya no cuentan.</translation>
+    </message>
+    <message>
+        <source>The last old pod goes</source>
+        <translation>Sale el último pod antiguo</translation>
+    </message>
+    <message>
+        <source>Its limit of at least {least} available allows that now. An empty ReplicaSet is the way back.</source>
+        <translation>Su límite de al menos {least} {least|disponible|disponibles} ya lo permite. Un ReplicaSet vacío sirve para volver atrás.</translation>
+    </message>
+    <message>
+        <source>All old pods go first</source>
+        <translation>Primero salen los antiguos</translation>
+    </message>
+    <message>
+        <source>The strategy is Recreate, so two versions never run at once.</source>
+        <translation>La estrategia es Recreate, así que nunca se ejecutan dos versiones a la vez.</translation>
+    </message>
+    <message>
+        <source>Not measured yet</source>
+        <translation>Aún sin medir</translation>
+    </message>
+    <message>
+        <source>Not over yet: the autoscaler has still to measure this load.</source>
+        <translation>Aún no acaba: el autoescalador todavía tiene que medir esta carga.</translation>
+    </message>
+    <message>
+        <source>It looks at intervals, and changes nothing in between.</source>
+        <translation>Mira a intervalos y no cambia nada entre medias.</translation>
+    </message>
+    <message>
+        <source>That is above its target of {aim}, but maxReplicas allows no more.</source>
+        <translation>Supera su objetivo de {aim}, pero maxReplicas no permite más.</translation>
+    </message>
+    <message>
+        <source>The autoscaler aims at {aim}, and acted after {span}.</source>
+        <translation>El autoescalador busca {aim} y actuó al cabo de {span}.</translation>
+    </message>
+    <message>
+        <source>{name} went from {from} to {n} {n|pod|pods}, and their load from {before} to {use}.</source>
+        <translation>{name} pasó de {from} a {n} {n|pod|pods}, y su carga de {before} a {use}.</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod has|pods share} the load</source>
+        <translation>{n} {n|pod lleva|pods llevan} la carga</translation>
+    </message>
+    <message>
+        <source>A volume outlives its pod: the claim {claim} keeps the data of {name}.</source>
+        <translation>Un volumen dura más que su pod: el claim {claim} guarda los datos de {name}.</translation>
     </message>
 </context>
 <context>

@@ -32,6 +32,25 @@ Verdict judgeRefusal(const Story& story, const Picture& now) {
     return {story.steps.empty() ? Finding::Refused : Finding::PartlyRefused};
 }
 
+// A load reaches an autoscaler within two periods: that of the metrics, and its own.
+bool awaitsMeasurement(const Story& story, const Picture& now) {
+    constexpr sim::Duration twoPeriods = sim::seconds(31);
+    if (now.autoscalers.empty() || story.steps.empty()) return false;
+
+    const Step& last = *story.steps.back();
+    const bool changesLoad =
+        last.milestone == Milestone::Action || last.milestone == Milestone::Autoscaled;
+    return changesLoad && now.now - last.beat->at < twoPeriods;
+}
+
+Verdict judgeLoad(const Story& story, const Picture& now) {
+    Verdict verdict =
+        story.workloads.empty() ? judgeVisitors(story, now) : judgeWorkloads(story, now);
+    if (verdict.finding != Finding::Done) return verdict;
+    if (Obstacle shortage = shortageAmong(now, story.tally.touched)) return *shortage;
+    return {awaitsMeasurement(story, now) ? Finding::AwaitsMeasurement : Finding::Done};
+}
+
 Verdict judgeGoal(const Story& story, const Picture& now) {
     switch (story.goal) {
     case Goal::Request: return judgeRequest(story, now);
@@ -40,8 +59,7 @@ Verdict judgeGoal(const Story& story, const Picture& now) {
     case Goal::Shrink:
     case Goal::Replace:
     case Goal::Program: return judgeWorkloads(story, now);
-    case Goal::Load:
-        return story.workloads.empty() ? judgeVisitors(story, now) : judgeWorkloads(story, now);
+    case Goal::Load: return judgeLoad(story, now);
     case Goal::Drain: return judgeDrain(story, now);
     case Goal::Resize: return judgeResize(story, now);
     case Goal::Grow: return judgeNewMachine(story, now);

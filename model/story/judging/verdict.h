@@ -19,6 +19,7 @@ enum class Finding : std::uint8_t {
     LeaseRunsOut,
     AwaitsHeartbeat,
     AwaitsVisits,
+    AwaitsMeasurement,
     NodeSilent,
     NodeStarts,
     AwaitsEviction,

@@ -65,6 +65,39 @@ Result afterVisitors(const Story& story, const Picture& now) {
                 Sentence{MAQUETA_TEXT("Story", "The Traffic view shows where.")}};
 }
 
+// Empty unless a measured load has made an autoscaler change the number of pods.
+Result afterAutoscaling(const Story& story, const Picture& now) {
+    const Step* first = stepAt(story, Milestone::Autoscaled);
+    if (!first || first->beat->get(field::use).empty()) return {};
+
+    const WorkloadId id = workloadIn(first->beat->object);
+    const auto* scaler = now.autoscalerOf(id.kind, id.ns, id.name);
+    const std::int64_t from = first->beat->get(field::from).value_or(0);
+    const int pods = podsOf(now, id).serving;
+    if (!scaler || scaler->use.empty() || pods == from || !stepAt(story, Milestone::Measured))
+        return {};
+
+    const base::SentenceFields fields{
+        {"name", id.name},    number("from", from),
+        number("n", pods),    {"before", std::string(first->beat->get(field::use))},
+        {"use", scaler->use}, {"aim", scaler->aim}};
+    const bool isAtMaximum = pods >= scaler->most && scaler->share > 1;
+    const Sentence why{
+        isAtMaximum
+            ? MAQUETA_TEXT("Story",
+                           "That is above its target of {aim}, but maxReplicas allows no more.")
+            : MAQUETA_TEXT("Story", "The autoscaler aims at {aim}, and acted after {span}."),
+        fields,
+        {{"span", spanOf(first->beat->at - story.action->at)}}};
+    return {
+        {MAQUETA_TEXT(
+             "Story",
+             "{name} went from {from} to {n} {n|pod|pods}, and their load from {before} to {use}."),
+         fields},
+        story.goal == Goal::Load ? why + visitsSince(story, now) : why,
+        {MAQUETA_TEXT("Story", "{n} {n|pod has|pods share} the load"), fields}};
+}
+
 Result afterChangeOfPods(const Story& story, const Picture& now) {
     if (showsWorkloads(story, now)) return afterWorkloads(story, now);
     if (!story.answer) return resultOf(now);
@@ -82,6 +115,8 @@ Sentence ownerlessIn(const Story& story) {
 }
 
 Result resultOf(const Story& story, const Picture& now) {
+    if (Result scaled = afterAutoscaling(story, now); !scaled.says.empty()) return scaled;
+
     switch (story.goal) {
     case Goal::Request: return afterRequest(story, now);
     case Goal::Deploy:

@@ -126,11 +126,26 @@ Sentence whyItRestarted(const Story& story, const Picture& now, const Pods& pods
     return remedyForRestarts(now, pods);
 }
 
+// The claim of a StatefulSet's pod ends in the name of that pod.
+Sentence whatBecameOfItsClaim(const Story& story, const Picture& now) {
+    if (!cluster::hasOrdinals(story.workload.kind) || story.lost.empty()) return {};
+
+    for (const cluster::ClaimPicture& claim : now.claims)
+        if (claim.ns == story.lost.ns && claim.name.ends_with('-' + story.lost.name) &&
+            claim.phase == "Bound")
+            return {MAQUETA_TEXT(
+                        "Story",
+                        "A volume outlives its pod: the claim {claim} keeps the data of {name}."),
+                    {{"claim", claim.name}, {"name", story.lost.name}}};
+    return {};
+}
+
 Sentence howItCameAbout(const Story& story, const Picture& now, const Pods& pods) {
     const Tally& tally = story.tally;
     if (tally.restarted > 0) return whyItRestarted(story, now, pods);
     if (story.goal == Goal::Load) return whatTheAutoscalerDoes(now, *pods.workload);
     if (wasRolledOut(story)) return howItWasRolledOut(tally);
+    if (Sentence claim = whatBecameOfItsClaim(story, now); !claim.empty()) return claim;
 
     const BeatRef& change = story.effect ? story.effect : story.answer;
     if (change && conditions::isOwnedByDeployment(*change))
