@@ -27,7 +27,7 @@ void describeService(const cluster::ServicePicture& service, const cluster::Pict
             localText({MAQUETA_TEXT("Outline", "policy {name}"), {{"name", policy}}}, local);
 }
 
-Shape shapeOfRecord(const TrafficShape& drawn, const cluster::Picture& picture,
+Shape shapeOfRecord(const DrawnShape& drawn, const cluster::Picture& picture,
                     const LocalPattern& local) {
     const api::ObjectId& id = drawn.object;
     Shape shape = plateShape(id, drawn.box);
@@ -84,10 +84,10 @@ void outlineTraffic(OutlineDraft& draft, const cluster::Picture& picture, const 
                     const OutlineOptions& options) {
     if (layout.shapes.shapes.empty()) return;
 
-    for (const TrafficShape& drawn : layout.shapes.shapes) {
+    for (const DrawnShape& drawn : layout.shapes.shapes) {
         const bool isObject =
             !drawn.object.empty() && !drawn.spoken.empty() &&
-            (drawn.form == TrafficShape::Form::Record || drawn.object.kind == "Visitors");
+            (drawn.form == DrawnShape::Form::Record || drawn.object.kind == "Visitors");
         if (isObject) draft.add(shapeOfRecord(drawn, picture, options.local));
     }
 
@@ -96,19 +96,19 @@ void outlineTraffic(OutlineDraft& draft, const cluster::Picture& picture, const 
 }
 
 void outlineTrafficWords(OutlineDraft& draft, const Layout& layout) {
-    using Form = TrafficShape::Form;
-    for (const TrafficShape& drawn : layout.shapes.shapes) {
+    using Form = DrawnShape::Form;
+    for (const DrawnShape& drawn : layout.shapes.shapes) {
         const bool isThereAlready = !drawn.object.empty() || drawn.form == Form::Band ||
                                     layout.highway.contains(drawn.box.centre());
         if (isThereAlready || drawn.texts.empty()) continue;
 
-        draft.add(Shape{
-            .id = "traffic/" + drawn.texts.front().text,
-            .kind = drawn.form == Form::Words ? ShapeKind::Note : ShapeKind::Process,
-            .name = drawn.texts.front().text,
-            .detail = base::joined(std::span(drawn.texts).subspan(1), " ", &TrafficText::text),
-            .box = drawn.box,
-            .shown = Shown::WherePlaced});
+        draft.add(
+            Shape{.id = "traffic/" + drawn.texts.front().text,
+                  .kind = drawn.form == Form::Words ? ShapeKind::Note : ShapeKind::Process,
+                  .name = drawn.texts.front().text,
+                  .detail = base::joined(std::span(drawn.texts).subspan(1), " ", &DrawnText::text),
+                  .box = drawn.box,
+                  .shown = Shown::WherePlaced});
     }
 }
 

@@ -226,7 +226,7 @@ double FrameBuilder::placeRecordsBelow(double y) {
     const Box box{left, y + rampHeight, width_, recordsHeight_ - rampHeight};
     const TrafficRecords records = recordsBelow();
     const ServiceBand band{picture, records, &records.front()};
-    TrafficSketch sketch(layout.shapes, words, options.local);
+    ShapeSketch sketch(layout.shapes, words, options.local);
     if (opensRecordsBelow())
         addOpenBand(sketch, band, box);
     else

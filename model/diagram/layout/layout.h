@@ -114,7 +114,7 @@ struct Layout {
     std::optional<Fleet> fleet;  // Set when the workers are tiles.
     std::vector<ZoneArea> zones; // Two at least, or none.
     // Those of the Traffic view. Other views may have its records, below their workers.
-    TrafficShapes shapes;
+    ShapeList shapes;
     std::vector<MoreNote> more;
     Box addWorker; // Empty unless the room asks for it and the cards leave a place.
     Box legend;    // Below everything else. May be empty.

@@ -89,7 +89,7 @@ private:
     }
     // A note on a worker without a card holds on to their count.
     void traffic() {
-        for (const TrafficShape& shape : layout_.shapes.shapes) {
+        for (const DrawnShape& shape : layout_.shapes.shapes) {
             if (shape.object.empty() || shape.spoken.empty())
                 things_.others.push_back(shape.box);
             else

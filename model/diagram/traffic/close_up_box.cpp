@@ -7,22 +7,22 @@
 namespace maqueta::diagram {
 namespace {
 
-using Form = TrafficShape::Form;
-using Look = TrafficShape::Look;
+using Form = DrawnShape::Form;
+using Look = DrawnShape::Look;
 
 constexpr double beforeChoices = 2.4;
 
 // Its three columns are labels, values with their notes, and the choices of a rule.
 struct CloseUpMeasures {
-    TrafficText::Style title, small, value;
+    DrawnText::Style title, small, value;
     double labels = 0, choices = 0, width = 0;
 };
 
 CloseUpMeasures measuresOf(const TrafficDraft& draft, const RequestCloseUp& closeUp) {
     const double words = draft.sketch.words(), small = 1 + 0.18 * draft.roomy;
     CloseUpMeasures out{
-        {small, true}, {small, false, TrafficText::Ink::Soft}, {1.1 + 0.6 * draft.roomy, true}};
-    const auto widthOf = [&](const base::Sentence& sentence, const TrafficText::Style& style) {
+        {small, true}, {small, false, DrawnText::Ink::Soft}, {1.1 + 0.6 * draft.roomy, true}};
+    const auto widthOf = [&](const base::Sentence& sentence, const DrawnText::Style& style) {
         return sentence.empty()
                    ? 0
                    : draft.sketch.widthOf(draft.sketch.say(sentence), style) + 0.5 * words;
@@ -46,7 +46,7 @@ void addChoices(TrafficDraft& draft, const RequestCloseUp& closeUp, const Box& c
     for (std::size_t i = 0; i < count; ++i) {
         const bool isChosen = closeUp.choices[i] == draft.request->leg->toAddress;
         const Box box = lineOf(column, count == 2 ? 2 * i : i + (count == 1), 3);
-        const TrafficText::Style style{isChosen ? 1 + 0.35 * draft.roomy : 1, isChosen};
+        const DrawnText::Style style{isChosen ? 1 + 0.35 * draft.roomy : 1, isChosen};
         draft.sketch.addLabel(
             {isChosen ? Form::Pill : Form::Words, box, isChosen ? Look::Strong : Look::Actor},
             closeUp.choices[i], style);
@@ -56,15 +56,15 @@ void addChoices(TrafficDraft& draft, const RequestCloseUp& closeUp, const Box& c
              {Point{bend, root.y}, {bend, box.centre().y}, {box.x - 0.2 * words, box.centre().y}})
             road.to(point);
         draft.sketch.add(
-            TrafficLine{.kind = isChosen ? TrafficLine::Kind::Chosen : TrafficLine::Kind::Choice,
-                        .road = road,
-                        .head = isChosen});
+            DrawnLine{.kind = isChosen ? DrawnLine::Kind::Chosen : DrawnLine::Kind::Choice,
+                      .road = road,
+                      .head = isChosen});
     }
 }
 
 void writeCloseUp(TrafficDraft& draft, const RequestCloseUp& closeUp,
                   const CloseUpMeasures& measures, std::size_t shape) {
-    TrafficSketch& sketch = draft.sketch;
+    ShapeSketch& sketch = draft.sketch;
     const double words = sketch.words();
     Box inside = inset(sketch[shape].box, words, 0.06 * sketch[shape].box.h);
     inside.w -= measures.choices;
@@ -81,7 +81,7 @@ void writeCloseUp(TrafficDraft& draft, const RequestCloseUp& closeUp,
 
         row.put(sketch.say(fact.value),
                 {measures.value.size, true,
-                 fact.isWrong ? TrafficText::Ink::Failed : TrafficText::Ink::Plain});
+                 fact.isWrong ? DrawnText::Ink::Failed : DrawnText::Ink::Plain});
         if (fact.value.empty())
             row.put(sketch.say(fact.note), measures.small);
         else
@@ -90,7 +90,7 @@ void writeCloseUp(TrafficDraft& draft, const RequestCloseUp& closeUp,
     }
 }
 
-std::string spokenCloseUp(const TrafficSketch& sketch, const RequestCloseUp& closeUp,
+std::string spokenCloseUp(const ShapeSketch& sketch, const RequestCloseUp& closeUp,
                           const std::string& chosen) {
     std::string text = sketch.say(closeUp.title) + ':';
     for (const RequestCloseUp::Fact& fact : closeUp.facts)
@@ -141,8 +141,8 @@ void addCloseUp(TrafficDraft& draft, const ToldRequest& told, const Road& road) 
         addOriginOfRule(draft, box);
 
     const bool isRecord = told.isOfPolicy() || told.isOfRouter();
-    TrafficShape shape{isRecord ? Form::Record : Form::Box, box,
-                       told.isOfRule() && !isFailure(told.event) ? Look::Actor : Look::Strong};
+    DrawnShape shape{isRecord ? Form::Record : Form::Box, box,
+                     told.isOfRule() && !isFailure(told.event) ? Look::Actor : Look::Strong};
     if (target && !isRecord) {
         const Point tip =
             nearestIn(inset(*target, std::min(target->w / 2, 2 * words), 0), box.centre());

@@ -8,8 +8,8 @@
 namespace maqueta::diagram {
 namespace {
 
-using Form = TrafficShape::Form;
-using Look = TrafficShape::Look;
+using Form = DrawnShape::Form;
+using Look = DrawnShape::Look;
 
 using cluster::MachinePicture;
 
@@ -136,7 +136,7 @@ void addWorkerCard(TrafficDraft& draft, const CardContent& content, const Box& b
 }
 
 void addFoldedWorkers(TrafficDraft& draft, const Box& box) {
-    TrafficSketch& sketch = draft.sketch;
+    ShapeSketch& sketch = draft.sketch;
     const std::vector<std::uint32_t>& folded = draft.traffic.folded;
     const auto troubled = std::ranges::count_if(folded, [&](std::uint32_t machine) {
         return isInTrouble(draft.picture.machines[machine]);
@@ -144,7 +144,7 @@ void addFoldedWorkers(TrafficDraft& draft, const Box& box) {
     const std::string count = std::to_string(folded.size());
 
     const Box words = inset(box, 0, box.h / 2 - 2.7 * sketch.words());
-    TrafficShape shape{Form::Box, box, draft.request ? Look::Pale : Look::Plain};
+    DrawnShape shape{Form::Box, box, draft.request ? Look::Pale : Look::Plain};
     shape.texts = {
         {'+' + count, lineOf(words, 0, 3), {1.5, true}, true},
         {sketch.say({"{n|worker|workers}", {{"n", count}}}), lineOf(words, 1, 3), softText, true}};
@@ -217,7 +217,7 @@ void addRules(TrafficDraft& draft, const WorkerCard& card, Look look) {
     const MachinePicture& node = draft.picture.machines[card.machine];
     if (card.proxy.empty() || !node.on) return;
 
-    TrafficSketch& sketch = draft.sketch;
+    ShapeSketch& sketch = draft.sketch;
     const bool isPassed = look == Look::Actor || look == Look::Strong;
     Box box = card.proxy;
     box.w -= wayRoom * sketch.words();
@@ -231,10 +231,10 @@ void addRules(TrafficDraft& draft, const WorkerCard& card, Look look) {
     if (node.rules == MachinePicture::Rules::None) name = {MAQUETA_TEXT("Traffic", "no rules")};
     if (node.rules != MachinePicture::Rules::Current && look != Look::Actor) look = Look::Warning;
 
-    sketch.add(TrafficShape{.form = Form::Box,
-                            .box = isPassed ? card.proxy : box,
-                            .look = look,
-                            .texts = {{sketch.say(name), line, isPassed ? boldText : softText}}});
+    sketch.add(DrawnShape{.form = Form::Box,
+                          .box = isPassed ? card.proxy : box,
+                          .look = look,
+                          .texts = {{sketch.say(name), line, isPassed ? boldText : softText}}});
 }
 
 } // namespace maqueta::diagram

@@ -7,8 +7,8 @@
 namespace maqueta::diagram {
 namespace {
 
-using Form = TrafficShape::Form;
-using Look = TrafficShape::Look;
+using Form = DrawnShape::Form;
+using Look = DrawnShape::Look;
 
 constexpr double smallPodCell = 1.3, counterWidth = 2.6, dnsCellWidth = 5.4;
 constexpr std::size_t smallPodsInColumn = 2;
@@ -194,7 +194,7 @@ const PodSlot* slotOfPod(const TrafficDraft& draft, std::int32_t pod) {
 }
 
 void addPodLabel(TrafficDraft& draft, std::int32_t pod, const std::string& text,
-                 const TrafficText::Style& style) {
+                 const DrawnText::Style& style) {
     const PodSlot* slot = slotOfPod(draft, pod);
     if (!slot || slot->name != PodName::Below) return;
     const WorkerCard& card = *draft.layout.workerOrNone(draft.picture.podAt(pod)->machine);

@@ -8,8 +8,8 @@
 namespace maqueta::diagram {
 namespace {
 
-using Form = TrafficShape::Form;
-using Look = TrafficShape::Look;
+using Form = DrawnShape::Form;
+using Look = DrawnShape::Look;
 
 constexpr double sheetMargin = 0.6, beforeTitle = 1.3;
 
@@ -60,7 +60,7 @@ base::Sentence summaryOf(const TrafficRecord& record) {
     return {"{n} {n|pod|pods}", {{"n", std::to_string(record.service->ready)}}};
 }
 
-std::string spokenRecord(const TrafficSketch& sketch, const TrafficRecord& record) {
+std::string spokenRecord(const ShapeSketch& sketch, const TrafficRecord& record) {
     std::vector<std::string> facts;
     if (const cluster::ServicePicture* service = record.service) {
         facts = {addressText(*service), typeText(*service), sketch.say(selectorOf(*service)),
@@ -79,13 +79,12 @@ std::string spokenRecord(const TrafficSketch& sketch, const TrafficRecord& recor
     return record.id.kind + ' ' + record.title + ": " + base::joined(facts, ", ");
 }
 
-std::size_t addSheet(TrafficSketch& sketch, const TrafficRecord& record, const Box& box,
-                     Look look) {
-    return sketch.add(TrafficShape{Form::Record, box, record.trouble.empty() ? look : Look::Failed,
-                                   record.id, spokenRecord(sketch, record)});
+std::size_t addSheet(ShapeSketch& sketch, const TrafficRecord& record, const Box& box, Look look) {
+    return sketch.add(DrawnShape{Form::Record, box, record.trouble.empty() ? look : Look::Failed,
+                                 record.id, spokenRecord(sketch, record)});
 }
 
-void putHexagon(TrafficSketch& sketch, TextRow& row, const TrafficRecord& record, Form form,
+void putHexagon(ShapeSketch& sketch, TextRow& row, const TrafficRecord& record, Form form,
                 Look look) {
     const double radius = 0.55 * sketch.words();
     const Box place = row.take(beforeTitle * sketch.words());
@@ -110,7 +109,7 @@ std::vector<cluster::EndpointPicture> tellingFirst(const cluster::ServicePicture
 // Its facts run on from line to line.
 class OpenSheet {
 public:
-    OpenSheet(TrafficSketch& sketch, const TrafficRecord& record, const Box& box, Look look,
+    OpenSheet(ShapeSketch& sketch, const TrafficRecord& record, const Box& box, Look look,
               std::size_t mostLines)
         : sketch_(sketch), record_(record) {
         constexpr double lineHeight = 1.4;
@@ -146,7 +145,7 @@ public:
     }
 
 private:
-    static constexpr TrafficText::Style large{1.25, true};
+    static constexpr DrawnText::Style large{1.25, true};
 
     void write(const cluster::ServicePicture& service, const cluster::Picture& picture) {
         row().put(addressText(service), large);
@@ -224,7 +223,7 @@ private:
 
         const Box start = row().take(0);
         if (isLost)
-            sketch_.add(TrafficShape{
+            sketch_.add(DrawnShape{
                 Form::Pill, inset({start.x, start.y, width, start.h}, -0.25 * sketch_.words(), 0),
                 Look::Warning});
         putHexagon(sketch_, row(), record_, Form::Endpoint,
@@ -233,7 +232,7 @@ private:
         return true;
     }
 
-    TrafficSketch& sketch_;
+    ShapeSketch& sketch_;
     const TrafficRecord& record_;
     std::vector<TextRow> rows_;
     std::size_t line_ = 0;
@@ -241,16 +240,16 @@ private:
 
 } // namespace
 
-void addOpenRecord(TrafficSketch& sketch, const cluster::Picture& picture,
+void addOpenRecord(ShapeSketch& sketch, const cluster::Picture& picture,
                    const TrafficRecord& record, const Box& box, Look look) {
     // A trial says how many lines share the height.
-    TrafficShapes unused;
-    TrafficSketch trial = sketch.into(unused);
+    ShapeList unused;
+    ShapeSketch trial = sketch.into(unused);
     const std::size_t lines = OpenSheet(trial, record, box, look, 3).write(picture);
     OpenSheet(sketch, record, box, look, lines).write(picture);
 }
 
-std::size_t addClosedRecord(TrafficSketch& sketch, const TrafficRecord& record, const Box& box,
+std::size_t addClosedRecord(ShapeSketch& sketch, const TrafficRecord& record, const Box& box,
                             Look look) {
     const std::size_t shape = addSheet(sketch, record, box, look);
     const std::size_t lines = box.h > 2.8 * sketch.words() ? 2 : 1;
@@ -266,7 +265,7 @@ std::size_t addClosedRecord(TrafficSketch& sketch, const TrafficRecord& record, 
     return shape;
 }
 
-double closedWidthOf(const TrafficSketch& sketch, const TrafficRecord& record, bool twoLines) {
+double closedWidthOf(const ShapeSketch& sketch, const TrafficRecord& record, bool twoLines) {
     const double words = sketch.words();
     double width =
         sketch.widthOf(record.title, usualText) + (record.service ? beforeTitle * words : 0);

@@ -7,8 +7,8 @@
 namespace maqueta::diagram {
 namespace {
 
-using Form = TrafficShape::Form;
-using Look = TrafficShape::Look;
+using Form = DrawnShape::Form;
+using Look = DrawnShape::Look;
 
 using Event = cluster::RequestEvent;
 using PlaceKind = RequestPlace::Kind;
@@ -103,7 +103,7 @@ Box addOutsider(TrafficDraft& draft, const ToldRequest& told) {
                       !told.isOfName();
     const auto [name, detail] = outsiderOf(first);
     const Box inside = inset(box, 0.7 * words, 0.35 * words);
-    TrafficShape pill{Form::Pill, box, acts ? Look::Actor : Look::Plain};
+    DrawnShape pill{Form::Pill, box, acts ? Look::Actor : Look::Plain};
     pill.texts = {
         {draft.sketch.say(name), lineOf(inside, 0, detail.empty() ? 1 : 2), boldText, true}};
     if (!detail.empty()) pill.texts.push_back({detail, lineOf(inside, 1, 2), softText, true});
@@ -130,7 +130,7 @@ void endAtCut(const Layout& layout, Road& road) {
 
 void addPacketWay(TrafficDraft& draft, const ToldRequest& told, const Road& road) {
     const bool fails = isFailure(told.event);
-    if (road.points.size() > 1) draft.sketch.add(TrafficLine{.road = road, .head = !fails});
+    if (road.points.size() > 1) draft.sketch.add(DrawnLine{.road = road, .head = !fails});
     if (!fails) return;
 
     // The sign stands before what the packet has not reached, and covers no word.
@@ -185,8 +185,8 @@ void addPodAddresses(TrafficDraft& draft, const ToldRequest& told) {
     if (told.event >= Event::Picked) show(draft.picture.podIndex(leg.toNs, leg.toPod));
     show(sender);
     if (const PodSlot* slot = slotOfPod(draft, sender))
-        draft.sketch.add(TrafficShape{Form::Ring, squareAround(slot->at, slot->radius + fenceRoom),
-                                      Look::Strong});
+        draft.sketch.add(
+            DrawnShape{Form::Ring, squareAround(slot->at, slot->radius + fenceRoom), Look::Strong});
     if (!told.isOfName() && !told.isOfRule()) return;
 
     for (const WorkerCard& card : draft.layout.workers)

@@ -7,25 +7,25 @@
 namespace maqueta::diagram {
 namespace {
 
-using Form = TrafficShape::Form;
-using Look = TrafficShape::Look;
+using Form = DrawnShape::Form;
+using Look = DrawnShape::Look;
 
 constexpr double sheetGap = 0.45, leastOpenWidth = 27, narrowestOpen = 24, widestOpen = 38,
                  openHeight = 4.8, bandHeading = 1.8;
 constexpr std::size_t mostOpen = 60;
 
-std::string recordsOfEtcd(const TrafficSketch& sketch) {
+std::string recordsOfEtcd(const ShapeSketch& sketch) {
     return sketch.say({MAQUETA_TEXT("Traffic", "etcd's records")});
 }
 
-std::string othersCount(const TrafficSketch& sketch, std::size_t count) {
+std::string othersCount(const ShapeSketch& sketch, std::size_t count) {
     return sketch.say({MAQUETA_TEXT("Traffic", "{n} more"), {{"n", std::to_string(count)}}});
 }
 
 // Returns the room for the sheets. A narrow band does without its title.
-Box addBandGround(TrafficSketch& sketch, const Box& box) {
+Box addBandGround(ShapeSketch& sketch, const Box& box) {
     const double words = sketch.words();
-    const std::size_t ground = sketch.add(TrafficShape{Form::Band, box});
+    const std::size_t ground = sketch.add(DrawnShape{Form::Band, box});
     const Box room = inset(box, sheetGap * words, 0.07 * box.h);
     if (box.w < 60 * words) return room;
 
@@ -38,7 +38,7 @@ Box addBandGround(TrafficSketch& sketch, const Box& box) {
 }
 
 // Whichever is open grows by the same width, so a record that is clicked stays under the pointer.
-bool addInOneRow(TrafficSketch& sketch, const ServiceBand& band, const Box& room) {
+bool addInOneRow(ShapeSketch& sketch, const ServiceBand& band, const Box& room) {
     const double words = sketch.words();
     double spare = room.w + sheetGap * words;
     for (const TrafficRecord& record : band.records)
@@ -60,7 +60,7 @@ bool addInOneRow(TrafficSketch& sketch, const ServiceBand& band, const Box& room
 }
 
 // The boxes of as many records as fit, and at least one. The last line keeps `kept` free.
-std::vector<Box> pageOf(const TrafficSketch& sketch, std::span<const TrafficRecord> records,
+std::vector<Box> pageOf(const ShapeSketch& sketch, std::span<const TrafficRecord> records,
                         const Box& room, std::size_t lines, double kept) {
     const double gap = 0.2 * sketch.words();
     std::vector<Box> boxes;
@@ -82,7 +82,7 @@ std::vector<Box> pageOf(const TrafficSketch& sketch, std::span<const TrafficReco
 }
 
 // The open record gives up some of its width if that saves a second page.
-double openWidthOf(const TrafficSketch& sketch, const TrafficRecords& records, const Box& room,
+double openWidthOf(const ShapeSketch& sketch, const TrafficRecords& records, const Box& room,
                    std::size_t lines) {
     const double words = sketch.words();
     const auto allFitBeside = [&](double width) {
@@ -95,7 +95,7 @@ double openWidthOf(const TrafficSketch& sketch, const TrafficRecords& records, c
     return !allFitBeside(wide) && allFitBeside(narrow) ? narrow : wide;
 }
 
-void addInPages(TrafficSketch& sketch, const ServiceBand& band, Box room) {
+void addInPages(ShapeSketch& sketch, const ServiceBand& band, Box room) {
     const double words = sketch.words();
     const std::size_t lines = room.h > 4.5 * words ? 3 : 2, count = band.records.size();
     const double openWidth = openWidthOf(sketch, band.records, room, lines);
@@ -138,7 +138,7 @@ std::size_t openColumns(double width, double words) {
 
 } // namespace
 
-void addServiceBand(TrafficSketch& sketch, const ServiceBand& band, const Box& box) {
+void addServiceBand(ShapeSketch& sketch, const ServiceBand& band, const Box& box) {
     const Box room = addBandGround(sketch, box);
     if (!addInOneRow(sketch, band, room)) addInPages(sketch, band, room);
 }
@@ -149,11 +149,11 @@ double openBandHeight(const TrafficRecords& records, double width, double words)
     return (bandHeading + static_cast<double>(rows) * (openHeight + sheetGap)) * words;
 }
 
-void addOpenBand(TrafficSketch& sketch, const ServiceBand& band, const Box& box) {
+void addOpenBand(ShapeSketch& sketch, const ServiceBand& band, const Box& box) {
     const double words = sketch.words(), gap = sheetGap * words;
     const std::size_t shown = std::min(band.records.size(), mostOpen),
                       columns = openColumns(box.w, words);
-    TextRow heading(sketch, sketch.add(TrafficShape{Form::Band, box}),
+    TextRow heading(sketch, sketch.add(DrawnShape{Form::Band, box}),
                     {box.x + words, box.y, box.w - 2 * words, bandHeading * words});
     heading.put("Services", boldText);
     heading.put(recordsOfEtcd(sketch), softText);

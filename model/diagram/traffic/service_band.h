@@ -1,8 +1,8 @@
 // The band of the records that steer traffic. They have no cables: none of them is a machine.
 #pragma once
 
+#include "diagram/shapes/shape_sketch.h"
 #include "diagram/traffic/records.h"
-#include "diagram/traffic/traffic_sketch.h"
 
 namespace maqueta::diagram {
 
@@ -15,10 +15,10 @@ struct ServiceBand {
 
 // One record is open. Where the others do not fit beside it they come in pages, and a click on the
 // count of the rest turns the page.
-void addServiceBand(TrafficSketch& sketch, const ServiceBand& band, const Box& box);
+void addServiceBand(ShapeSketch& sketch, const ServiceBand& band, const Box& box);
 
 // Nobody can click on paper, so there the first 60 are all open.
 double openBandHeight(const TrafficRecords& records, double width, double words);
-void addOpenBand(TrafficSketch& sketch, const ServiceBand& band, const Box& box);
+void addOpenBand(ShapeSketch& sketch, const ServiceBand& band, const Box& box);
 
 } // namespace maqueta::diagram

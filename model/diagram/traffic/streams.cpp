@@ -14,8 +14,8 @@
 namespace maqueta::diagram {
 namespace {
 
-using Form = TrafficShape::Form;
-using Look = TrafficShape::Look;
+using Form = DrawnShape::Form;
+using Look = DrawnShape::Look;
 
 using cluster::FlowEnd;
 
@@ -115,13 +115,13 @@ private:
                  api::ObjectId object) {
         const Box inside = inset(box, 0.6 * words_, 0.35 * words_);
         const std::string second = sketch_.say(detail);
-        sketch_.add(TrafficShape{Form::Pill,
-                                 box,
-                                 Look::Plain,
-                                 std::move(object),
-                                 name + ": " + second,
-                                 {{name, lineOf(inside, 0, 2), boldText, true},
-                                  {second, lineOf(inside, 1, 2), softText, true}}});
+        sketch_.add(DrawnShape{Form::Pill,
+                               box,
+                               Look::Plain,
+                               std::move(object),
+                               name + ": " + second,
+                               {{name, lineOf(inside, 0, 2), boldText, true},
+                                {second, lineOf(inside, 1, 2), softText, true}}});
     }
 
     void addGroup(const cluster::VisitorsPicture& group, const Box& box) {
@@ -170,8 +170,8 @@ private:
 
     void addEntering(Road road, double perSecond) {
         const bool isForOne = entry_->workloads.size() == 1 && draft_.services.size() == 1;
-        const TrafficHue hue{entry_->ns, isForOne ? entry_->workloads.front() : ""};
-        sketch_.add(TrafficLine{TrafficLine::Kind::Stream, std::move(road), hue, perSecond});
+        const ShapeHue hue{entry_->ns, isForOne ? entry_->workloads.front() : ""};
+        sketch_.add(DrawnLine{DrawnLine::Kind::Stream, std::move(road), hue, perSecond});
     }
 
     void addWayIn(const Box& box) {
@@ -219,16 +219,16 @@ private:
 
         const Road down{{{slot.at.x, card.proxy.bottom()}, slot.at - Point{0, slot.radius + 1}}};
         if (isOpen && isVisited && gets > 0)
-            sketch_.add(TrafficLine{loses > 0 ? TrafficLine::Kind::Loss : TrafficLine::Kind::Stream,
-                                    down,
-                                    {pod.ns, pod.workload},
-                                    gets,
-                                    loses == 0});
+            sketch_.add(DrawnLine{loses > 0 ? DrawnLine::Kind::Loss : DrawnLine::Kind::Stream,
+                                  down,
+                                  {pod.ns, pod.workload},
+                                  gets,
+                                  loses == 0});
         else if (callers_.contains(index))
-            sketch_.add(TrafficLine{TrafficLine::Kind::Stream,
-                                    down.reversed(),
-                                    {pod.ns, pod.workload},
-                                    callers_.at(index)});
+            sketch_.add(DrawnLine{DrawnLine::Kind::Stream,
+                                  down.reversed(),
+                                  {pod.ns, pod.workload},
+                                  callers_.at(index)});
     }
 
     void addLossAtMachine(const WorkerCard& lost, double perSecond) {
@@ -239,11 +239,11 @@ private:
             const double x = card.box.right() - 0.55 * words_;
             if (sends(card))
                 sketch_.add(
-                    TrafficLine{TrafficLine::Kind::Loss,
-                                {{{x, card.proxy.y}, {x, lane}, {lost.entry.x, lane}, lost.entry}},
-                                {},
-                                perSecond,
-                                false});
+                    DrawnLine{DrawnLine::Kind::Loss,
+                              {{{x, card.proxy.y}, {x, lane}, {lost.entry.x, lane}, lost.entry}},
+                              {},
+                              perSecond,
+                              false});
         }
         sketch_.addEnd(Form::Cross, lost.entry);
     }
@@ -275,7 +275,7 @@ private:
 
     TrafficDraft& draft_;
     const cluster::Picture& picture_;
-    TrafficSketch& sketch_;
+    ShapeSketch& sketch_;
     double words_;
     const cluster::ServicePicture* entry_ =
         nullptr; // The open Service that visitors ask themselves.

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "diagram/layout/workers/card_content.h"
+#include "diagram/shapes/shape_sketch.h"
 #include "diagram/traffic/records.h"
-#include "diagram/traffic/traffic_sketch.h"
 #include "diagram/visits/visit_rates.h"
 
 namespace maqueta::diagram {
@@ -14,7 +14,7 @@ struct TrafficDraft {
     const LayoutOptions& options;
     Layout& layout;
     TrafficLayout& traffic;
-    TrafficSketch sketch;
+    ShapeSketch sketch;
     double roomy = 1; // From 0 in the lowest room to 1.
 
     std::optional<ToldRequest> request = {};
@@ -38,7 +38,7 @@ struct TrafficDraft {
 
 // node_cards.cpp
 void addNodeCards(TrafficDraft& draft, Box row);
-void addRules(TrafficDraft& draft, const WorkerCard& card, TrafficShape::Look look);
+void addRules(TrafficDraft& draft, const WorkerCard& card, DrawnShape::Look look);
 // pod_row.cpp
 void addPodRow(TrafficDraft& draft, WorkerCard& card, const CardContent& content);
 bool isEndpoint(const TrafficDraft& draft, const cluster::PodPicture& pod);
@@ -46,7 +46,7 @@ bool isEndpoint(const TrafficDraft& draft, const cluster::PodPicture& pod);
 const PodSlot* slotOfPod(const TrafficDraft& draft, std::int32_t pod);
 // Writes below the pod's name, unless an earlier label is in the way.
 void addPodLabel(TrafficDraft& draft, std::int32_t pod, const std::string& text,
-                 const TrafficText::Style& style);
+                 const DrawnText::Style& style);
 // request_shapes.cpp
 void addRequest(TrafficDraft& draft, const ToldRequest& told);
 // close_up_box.cpp

@@ -217,7 +217,7 @@ private Q_SLOTS:
                 diagram::layoutOf(story.picture(), options,
                                   application::GraphMaker().make(story.world().storeRoot(), {}));
             QStringList names;
-            for (const diagram::TrafficShape& shape : layout.shapes.shapes)
+            for (const diagram::DrawnShape& shape : layout.shapes.shapes)
                 if (!shape.spoken.empty()) names << shape.object.name.c_str();
             names.sort();
             QCOMPARE(names.join(' '), "blue edge green guest red shop");

@@ -16,8 +16,8 @@ class DrawnRequestsTest : public QObject {
     Q_OBJECT
 
     using Event = cluster::RequestEvent;
-    using Form = diagram::TrafficShape::Form;
-    using Shape = diagram::TrafficShape;
+    using Form = diagram::DrawnShape::Form;
+    using Shape = diagram::DrawnShape;
 
     struct Target {
         std::string name;
@@ -38,7 +38,7 @@ class DrawnRequestsTest : public QObject {
     static QStringList addressesOn(const Shape& shape) {
         static const QRegularExpression address(R"(\d+\.\d+\.\d+\.\d+(/\d+)?)");
         QStringList all;
-        for (const diagram::TrafficText& text : shape.texts)
+        for (const diagram::DrawnText& text : shape.texts)
             for (const auto& match : address.globalMatch(text.text.c_str()))
                 all << match.captured();
         return all;
@@ -132,9 +132,9 @@ class DrawnRequestsTest : public QObject {
     static void checkWay(const views::CanvasScene& scene, Event event, const Truth& truth) {
         const auto& shapes = scene.layout().shapes.shapes;
         const auto& lines = scene.layout().shapes.lines;
-        QCOMPARE(std::ranges::count(lines, diagram::TrafficLine::Kind::Packet,
-                                    &diagram::TrafficLine::kind),
-                 1);
+        QCOMPARE(
+            std::ranges::count(lines, diagram::DrawnLine::Kind::Packet, &diagram::DrawnLine::kind),
+            1);
         const std::vector<diagram::Point>& way = lines.back().road.points;
 
         QStringList ends{truth.sender, truth.receiver};

@@ -137,7 +137,7 @@ private Q_SLOTS:
     }
 
     void trafficDrawsTheStreamsOfTheOpenService() {
-        using Kind = diagram::TrafficLine::Kind;
+        using Kind = diagram::DrawnLine::Kind;
         tests::Stage stage;
         open(stage);
         const auto now = [&] { return under(cluster::Subject::Traffic, stage.here()); };
@@ -145,7 +145,7 @@ private Q_SLOTS:
             const views::Frame frame = now();
             return std::ranges::count(
                 diagram::layoutOf(*frame.picture, frame.options()).shapes.lines, kind,
-                &diagram::TrafficLine::kind);
+                &diagram::DrawnLine::kind);
         };
         // To the way in, to four nodes, and to four pods.
         QCOMPARE(lines(Kind::Stream), 9);

@@ -110,8 +110,8 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
             seen.insert(quota.share >= 1 ? "FullQuota" : "Quota");
     }
     if (!layout.shapes.shapes.empty() && !picture.services.empty()) seen.insert("Endpoint");
-    for (const diagram::TrafficLine& line : layout.shapes.lines)
-        if (line.kind == diagram::TrafficLine::Kind::Packet) seen.insert("Packet");
+    for (const diagram::DrawnLine& line : layout.shapes.lines)
+        if (line.kind == diagram::DrawnLine::Kind::Packet) seen.insert("Packet");
     if (paper) return;
     if (!picture.visitors.empty()) seen.insert("Visit");
     if (picture.visits().answeredOfThousand < 1000) seen.insert("LostVisit");

@@ -1,5 +1,5 @@
 #include "views/canvas/items/application/board_painter.h"
-#include "views/canvas/items/traffic/traffic_painter.h"
+#include "views/canvas/items/shapes/shape_painter.h"
 #include "views/canvas/items/visits_item.h"
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/items/workloads/pod_signs.h"
@@ -12,29 +12,29 @@ namespace maqueta::views {
 namespace samples {
 namespace {
 
-SignPainter labelled(diagram::TrafficShape::Form form, const QString& text,
-                     diagram::TrafficShape::Look look = diagram::TrafficShape::Look::Plain) {
+SignPainter labelled(diagram::DrawnShape::Form form, const QString& text,
+                     diagram::DrawnShape::Look look = diagram::DrawnShape::Look::Plain) {
     return [=](Drawing& d, QPointF at, double) {
         const double unit = d.look().px(12);
         const diagram::Box box{at.x() - 4.5 * unit, at.y() - unit, 9 * unit, 2 * unit};
-        drawTrafficShape(d,
-                         {.form = form,
-                          .box = box,
-                          .look = look,
-                          .texts = {{text.toStdString(), box, {}, true}}},
-                         {}, unit);
+        drawListedShape(d,
+                        {.form = form,
+                         .box = box,
+                         .look = look,
+                         .texts = {{text.toStdString(), box, {}, true}}},
+                        {}, unit);
     };
 }
 
 void paintEndpoint(Drawing& d, QPointF at, double half) {
-    drawTrafficShape(d,
-                     {diagram::TrafficShape::Form::Endpoint,
-                      diagram::squareAround({at.x(), at.y()}, 0.6 * half)},
-                     workloadHue(0, d.look().theme), d.look().px(12));
+    drawListedShape(
+        d,
+        {diagram::DrawnShape::Form::Endpoint, diagram::squareAround({at.x(), at.y()}, 0.6 * half)},
+        workloadHue(0, d.look().theme), d.look().px(12));
 }
 
 void paintPacket(Drawing& d, QPointF at, double half) {
-    drawTrafficLine(d, {.road = roadThrough(at, 3.4 * half)}, {}, d.look().px(12));
+    drawListedLine(d, {.road = roadThrough(at, 3.4 * half)}, {}, d.look().px(12));
 }
 
 void paintFenced(Drawing& d, QPointF at, double half) {
@@ -51,7 +51,7 @@ SignPainter board(std::string_view sign) {
 
 std::vector<SignGroup> TrafficSigns::groups() {
     using namespace samples;
-    using Form = diagram::TrafficShape::Form;
+    using Form = diagram::DrawnShape::Form;
     std::vector<SignGroup> groups;
 
     groups.push_back({tr("Traffic"), {}});
@@ -72,7 +72,7 @@ std::vector<SignGroup> TrafficSigns::groups() {
          labelled(Form::Record, QStringLiteral("web"))},
         {tr("Record with a problem"),
          tr("It has no endpoint, or names something that does not exist."),
-         labelled(Form::Record, QStringLiteral("db"), diagram::TrafficShape::Look::Failed)},
+         labelled(Form::Record, QStringLiteral("db"), diagram::DrawnShape::Look::Failed)},
         {QStringLiteral("Endpoint"), tr("The address of a pod, as the Service's record lists it."),
          paintEndpoint, "Endpoint", tr("endpoint of a Service")},
         {QStringLiteral("kube-proxy"),

@@ -47,7 +47,7 @@ void syncScene(SceneSync& sync, const diagram::LayoutOptions& options) {
     const diagram::Layout& layout = scene.layout();
     std::visit([&](const auto& subject) { syncSubject(sync, subject); }, layout.subject);
     if (!layout.more.empty()) sync.single<MoreNotesItem>("more", layout.bounds);
-    syncTrafficShapes(sync);
+    syncShapes(sync);
     syncWorkers(sync);
     if (layout.fleet) syncFleet(sync, *layout.fleet);
     if (scene.frame().whatIf && !layout.fleet && !scene.board())

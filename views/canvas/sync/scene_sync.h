@@ -68,7 +68,7 @@ void syncScene(SceneSync& sync, const diagram::LayoutOptions& options);
 // Each is defined in a file of this folder.
 void syncControlPlane(SceneSync& sync, const diagram::ControlPlaneLayout& plane);
 void syncWorkloads(SceneSync& sync, const diagram::WorkloadsLayout& workloads);
-void syncTrafficShapes(SceneSync& sync);
+void syncShapes(SceneSync& sync);
 void syncBoard(SceneSync& sync, const diagram::Board& board);
 void syncWorkers(SceneSync& sync); // Cards, pods and the tray of pending pods.
 void syncFleet(SceneSync& sync, const diagram::Fleet& fleet);

@@ -143,9 +143,9 @@ void addNetwork(TrafficDraft& draft, const Box& row) {
     const Box label =
         inset({row.x, row.y, draft.sketch.widthOf(name, boldText) + 1.6 * words, row.h},
               0.3 * words, 0.12 * row.h);
-    using enum TrafficShape::Look;
+    using enum DrawnShape::Look;
     draft.sketch.addLabel(
-        {acts ? TrafficShape::Form::Pill : TrafficShape::Form::Words, label, acts ? Actor : Plain},
+        {acts ? DrawnShape::Form::Pill : DrawnShape::Form::Words, label, acts ? Actor : Plain},
         name, acts ? boldText : softText);
 }
 

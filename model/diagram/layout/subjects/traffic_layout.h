@@ -2,7 +2,7 @@
 // then CoreDNS with a close-up or the visitors, the network, and the workers with their rules.
 #pragma once
 
-#include "diagram/traffic/shapes.h"
+#include "diagram/shapes/shapes.h"
 #include "diagram/traffic/told_request.h"
 
 namespace maqueta::application {

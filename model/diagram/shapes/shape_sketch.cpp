@@ -1,4 +1,4 @@
-#include "diagram/traffic/traffic_sketch.h"
+#include "diagram/shapes/shape_sketch.h"
 
 #include "base/strings.h"
 #include "diagram/layout/word_width.h"
@@ -7,35 +7,35 @@
 
 namespace maqueta::diagram {
 
-double TrafficSketch::widthOf(std::string_view text, const TrafficText::Style& style) const {
+double ShapeSketch::widthOf(std::string_view text, const DrawnText::Style& style) const {
     constexpr double widerDigit = 0.03, rounding = 0.2;
     const auto digits = static_cast<double>(std::ranges::count_if(text, base::isDigit));
     return words_ * style.size *
            (wordWidth(text, 1, style.bold ? 1.08 : 1.03) + widerDigit * digits + rounding);
 }
 
-std::size_t TrafficSketch::add(TrafficShape shape) {
+std::size_t ShapeSketch::add(DrawnShape shape) {
     out_.shapes.push_back(std::move(shape));
     return out_.shapes.size() - 1;
 }
 
-std::size_t TrafficSketch::addLabel(TrafficShape shape, std::string text,
-                                    const TrafficText::Style& style) {
+std::size_t ShapeSketch::addLabel(DrawnShape shape, std::string text,
+                                  const DrawnText::Style& style) {
     shape.texts.push_back({std::move(text), shape.box, style, true});
     return add(std::move(shape));
 }
 
-void TrafficSketch::addHexagon(TrafficShape::Form form, Point at, double radius,
-                               TrafficShape::Look look, TrafficHue hue) {
-    add(TrafficShape{
+void ShapeSketch::addHexagon(DrawnShape::Form form, Point at, double radius, DrawnShape::Look look,
+                             ShapeHue hue) {
+    add(DrawnShape{
         .form = form, .box = squareAround(at, radius), .look = look, .hue = std::move(hue)});
 }
 
-void TrafficSketch::addEnd(TrafficShape::Form form, Point at) {
-    add(TrafficShape{.form = form,
-                     .box = squareAround(at, 0.8 * words_),
-                     .look = TrafficShape::Look::Failed,
-                     .aboveLines = true});
+void ShapeSketch::addEnd(DrawnShape::Form form, Point at) {
+    add(DrawnShape{.form = form,
+                   .box = squareAround(at, 0.8 * words_),
+                   .look = DrawnShape::Look::Failed,
+                   .aboveLines = true});
 }
 
 Box TextRow::take(double width) {
@@ -45,7 +45,7 @@ Box TextRow::take(double width) {
     return taken;
 }
 
-void TextRow::put(const std::string& text, TrafficText::Style style) {
+void TextRow::put(const std::string& text, DrawnText::Style style) {
     constexpr double shortest = 3, apart = 0.45;
     if (text.empty() || (!fits(text, style) && free_.w < shortest * sketch_.words())) return;
 
@@ -55,7 +55,7 @@ void TextRow::put(const std::string& text, TrafficText::Style style) {
     take(apart * sketch_.words());
 }
 
-bool TextRow::putWhole(const std::string& text, const TrafficText::Style& style) {
+bool TextRow::putWhole(const std::string& text, const DrawnText::Style& style) {
     if (!fits(text, style)) return false;
     put(text, style);
     return true;

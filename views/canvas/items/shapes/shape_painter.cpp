@@ -1,4 +1,4 @@
-#include "views/canvas/items/traffic/traffic_painter.h"
+#include "views/canvas/items/shapes/shape_painter.h"
 
 #include "views/canvas/items/story/record_items.h"
 #include "views/canvas/items/workloads/plate_signs.h"
@@ -11,10 +11,10 @@
 namespace maqueta::views {
 namespace {
 
-using ShapeForm = diagram::TrafficShape::Form;
-using ShapeLook = diagram::TrafficShape::Look;
+using ShapeForm = diagram::DrawnShape::Form;
+using ShapeLook = diagram::DrawnShape::Look;
 
-Tone borderOfShape(const diagram::TrafficShape& shape) {
+Tone borderOfShape(const diagram::DrawnShape& shape) {
     switch (shape.look) {
     case ShapeLook::Strong:
     case ShapeLook::Actor: return Tone::Ink;
@@ -26,11 +26,11 @@ Tone borderOfShape(const diagram::TrafficShape& shape) {
     return shape.form == ShapeForm::Record ? Tone::RecordLine : Tone::Border;
 }
 
-double borderWidthOf(const diagram::TrafficShape& shape, double words) {
+double borderWidthOf(const diagram::DrawnShape& shape, double words) {
     return (shape.look >= ShapeLook::Strong ? 0.16 : 0.08) * words;
 }
 
-void drawRoundShape(Drawing& d, const diagram::TrafficShape& shape, double words) {
+void drawRoundShape(Drawing& d, const diagram::DrawnShape& shape, double words) {
     const QRectF box = toQt(shape.box);
     const double radius = shape.form == ShapeForm::Pill ? box.height() / 2 : 0.55 * words,
                  width = borderWidthOf(shape, words);
@@ -46,7 +46,7 @@ void drawRoundShape(Drawing& d, const diagram::TrafficShape& shape, double words
     d.stroke(polyline({left, tip, right}), border, width);
 }
 
-void drawShapeGround(Drawing& d, const diagram::TrafficShape& shape, const QColor& hue,
+void drawShapeGround(Drawing& d, const diagram::DrawnShape& shape, const QColor& hue,
                      double words) {
     const QRectF box = toQt(shape.box);
     const double radius = box.width() / 2;
@@ -69,32 +69,32 @@ void drawShapeGround(Drawing& d, const diagram::TrafficShape& shape, const QColo
     }
 }
 
-Tone toneOfText(const diagram::TrafficText& text, ShapeLook ground) {
-    using enum diagram::TrafficText::Ink;
+Tone toneOfText(const diagram::DrawnText& text, ShapeLook ground) {
+    using enum diagram::DrawnText::Ink;
     if (ground == ShapeLook::Actor) return Tone::Panel;
     if (text.style.ink == Failed) return Tone::Failed;
     return text.style.ink == Soft ? Tone::InkSoft : Tone::Ink;
 }
 
-QColor inkOfLine(const Drawing& d, const diagram::TrafficLine& line, const QColor& hue) {
+QColor inkOfLine(const Drawing& d, const diagram::DrawnLine& line, const QColor& hue) {
     switch (line.kind) {
-    case diagram::TrafficLine::Kind::Packet: return d(Tone::Ink);
-    case diagram::TrafficLine::Kind::Stream: return hue;
-    case diagram::TrafficLine::Kind::Loss: return d(Tone::Failed);
-    case diagram::TrafficLine::Kind::Choice:
-    case diagram::TrafficLine::Kind::Chosen: break;
+    case diagram::DrawnLine::Kind::Packet: return d(Tone::Ink);
+    case diagram::DrawnLine::Kind::Stream: return hue;
+    case diagram::DrawnLine::Kind::Loss: return d(Tone::Failed);
+    case diagram::DrawnLine::Kind::Choice:
+    case diagram::DrawnLine::Kind::Chosen: break;
     }
     return d(Tone::Panel);
 }
 
 } // namespace
 
-void drawTrafficShape(Drawing& d, const diagram::TrafficShape& shape, const QColor& hue,
-                      double words) {
+void drawListedShape(Drawing& d, const diagram::DrawnShape& shape, const QColor& hue,
+                     double words) {
     drawShapeGround(d, shape, hue, words);
 
     // Text keeps its size on screen, so it goes when a person has zoomed far out.
-    for (const diagram::TrafficText& text : shape.texts) {
+    for (const diagram::DrawnText& text : shape.texts) {
         const Words style{.px = std::floor(diagram::smallWords * text.style.size),
                           .weight = text.style.bold ? semiBold : regular,
                           .ink = d(toneOfText(text, shape.look)),
@@ -106,8 +106,7 @@ void drawTrafficShape(Drawing& d, const diagram::TrafficShape& shape, const QCol
     }
 }
 
-void drawTrafficLine(Drawing& d, const diagram::TrafficLine& line, const QColor& hue,
-                     double words) {
+void drawListedLine(Drawing& d, const diagram::DrawnLine& line, const QColor& hue, double words) {
     constexpr std::array widthOfKind{0.3, 0.24, 0.18, 0.06, 0.2};
     const double length = line.road.length(), head = line.head ? std::min(0.85 * words, length) : 0;
     if (length < 1) return;
@@ -123,7 +122,7 @@ void drawTrafficLine(Drawing& d, const diagram::TrafficLine& line, const QColor&
     d.fill(polygon({tip, tip - along + across, tip - along - across}), ink);
 }
 
-void drawStreamDots(Drawing& d, const diagram::TrafficLine& line, const QColor& hue, double words,
+void drawStreamDots(Drawing& d, const diagram::DrawnLine& line, const QColor& hue, double words,
                     double ms) {
     constexpr double wordsASecond = 7;
     if (line.perSecond <= 0) return;

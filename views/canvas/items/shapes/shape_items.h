@@ -1,14 +1,14 @@
 // The items for Layout::shapes.
 #pragma once
 
-#include "diagram/traffic/shapes.h"
+#include "diagram/shapes/shapes.h"
 #include "views/canvas/items/part_item.h"
 
 namespace maqueta::views {
 
-class TrafficShapeItem final : public PartItem {
+class ShapeItem final : public PartItem {
 public:
-    TrafficShapeItem(const CanvasScene& scene, Part part)
+    ShapeItem(const CanvasScene& scene, Part part)
         : PartItem(scene, std::move(part), Level::Token) {}
     void setIndex(std::size_t index);
     QString spoken() const override;
@@ -22,15 +22,15 @@ protected:
     double dimmedStrength() const override { return paleStrength; }
 
 private:
-    const diagram::TrafficShape& drawn() const;
+    const diagram::DrawnShape& drawn() const;
 
     std::size_t index_ = 0;
     QRectF tail_;
 };
 
-class TrafficLinesItem final : public DecorationItem {
+class ShapeLinesItem final : public DecorationItem {
 public:
-    explicit TrafficLinesItem(const CanvasScene& scene) : DecorationItem(scene, Level::Token) {}
+    explicit ShapeLinesItem(const CanvasScene& scene) : DecorationItem(scene, Level::Token) {}
 
 protected:
     void draw(Drawing& d) override;

@@ -1,4 +1,4 @@
-// What the Traffic view draws beside its machines and pods: shapes with their texts, and lines.
+// What Traffic and Workloads draw beside machines and pods: shapes with their texts, and lines.
 // Each text has a box of its own and is cut to it, so no two overlap in any font.
 #pragma once
 
@@ -12,7 +12,7 @@
 
 namespace maqueta::diagram {
 
-struct TrafficText {
+struct DrawnText {
     enum class Ink : std::uint8_t { Plain, Soft, Failed };
     struct Style {
         double size = 1; // Relative to small text.
@@ -27,11 +27,11 @@ struct TrafficText {
 };
 
 // Its colour is that of the workload. Without a name it is grey.
-struct TrafficHue {
+struct ShapeHue {
     std::string ns = {}, workload = {};
 };
 
-struct TrafficShape {
+struct DrawnShape {
     enum class Form : std::uint8_t {
         Words,
         Band,
@@ -51,13 +51,13 @@ struct TrafficShape {
     Look look = Look::Plain;
     api::ObjectId object = {}; // A click selects it. Its kind may be "Visitors".
     std::string spoken = {};   // Empty where another shape speaks for the object.
-    std::vector<TrafficText> texts = {};
-    TrafficHue hue = {};
+    std::vector<DrawnText> texts = {};
+    ShapeHue hue = {};
     std::optional<Point> tail = {}; // A close-up points there.
     bool aboveLines = false;
 };
 
-struct TrafficLine {
+struct DrawnLine {
     enum class Kind : std::uint8_t {
         Packet,
         Stream,
@@ -68,14 +68,14 @@ struct TrafficLine {
 
     Kind kind = Kind::Packet;
     Road road;
-    TrafficHue hue = {};
+    ShapeHue hue = {};
     double perSecond = 0;
     bool head = true;
 };
 
-struct TrafficShapes {
-    std::vector<TrafficShape> shapes; // From the ground up.
-    std::vector<TrafficLine> lines;
+struct ShapeList {
+    std::vector<DrawnShape> shapes; // From the ground up.
+    std::vector<DrawnLine> lines;
     std::size_t recordsLeftOut = 0;
 };
 

@@ -1,0 +1,64 @@
+// Adds shapes, and sets their texts in rows.
+#pragma once
+
+#include "diagram/layout/layout.h"
+
+namespace maqueta::diagram {
+
+inline constexpr DrawnText::Style usualText{}, softText{.ink = DrawnText::Ink::Soft},
+    boldText{.bold = true}, failedText{.bold = true, .ink = DrawnText::Ink::Failed};
+
+class ShapeSketch {
+public:
+    ShapeSketch(ShapeList& out, double words, const LocalPattern& local)
+        : out_(out), words_(words), local_(local) {}
+
+    ShapeSketch into(ShapeList& other) const { return {other, words_, local_}; }
+
+    // The size of small text, which is the unit of all measures.
+    double words() const { return words_; }
+    std::string say(const base::Sentence& sentence) const { return localText(sentence, local_); }
+    double widthOf(std::string_view text, const DrawnText::Style& style) const;
+
+    DrawnShape& operator[](std::size_t shape) { return out_.shapes[shape]; }
+    std::size_t add(DrawnShape shape);
+    void add(DrawnLine line) { out_.lines.push_back(std::move(line)); }
+    // A shape with one text in its middle.
+    std::size_t addLabel(DrawnShape shape, std::string text, const DrawnText::Style& style);
+    void addHexagon(DrawnShape::Form form, Point at, double radius, DrawnShape::Look look,
+                    ShapeHue hue);
+    void leaveOut(std::size_t records) { out_.recordsLeftOut = records; }
+    void addEnd(DrawnShape::Form form, Point at);
+
+private:
+    ShapeList& out_;
+    double words_;
+    const LocalPattern& local_;
+};
+
+// One line of a shape, which is filled from the left.
+class TextRow {
+public:
+    TextRow(ShapeSketch& sketch, std::size_t shape, const Box& line)
+        : sketch_(sketch), shape_(shape), free_(line) {}
+
+    double room() const { return free_.w; }
+    bool fits(std::string_view text, const DrawnText::Style& style) const {
+        return sketch_.widthOf(text, style) <= free_.w + 0.01;
+    }
+    Box take(double width);
+    // A text that is too long gets smaller, and then shorter. Without any room it is left out.
+    void put(const std::string& text, DrawnText::Style style);
+    bool putWhole(const std::string& text, const DrawnText::Style& style);
+
+private:
+    ShapeSketch& sketch_;
+    std::size_t shape_;
+    Box free_;
+};
+
+// The nth of so many lines of equal height.
+Box lineOf(const Box& box, std::size_t nth, std::size_t lines);
+Box inset(const Box& box, double sides, double ends);
+
+} // namespace maqueta::diagram
