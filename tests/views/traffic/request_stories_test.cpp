@@ -127,7 +127,8 @@ private Q_SLOTS:
         Stage stage(2);
         stage.apply(clientAndServer());
         stage.actAndWait(
-            cluster::DeleteObject{.kind = "DaemonSet", .ns = "kube-system", .name = "kube-proxy"},
+            cluster::DeleteObject{
+                .kind = "DaemonSet", .ns = "kube-system", .name = "kube-proxy", .graceSeconds = {}},
             40);
         stage.apply(serviceOfDb("late", "ports: [{port: 80}]"));
 
