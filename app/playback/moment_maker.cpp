@@ -39,6 +39,17 @@ void MomentMaker::tell(Moment& moment) {
         frame.step = told->step;
     frame.messages = frame.teaches = lesson_ && !lesson_->isLeft();
     if (told && !frame.asks && says() != Narrator::Says::NoCauses) addChoice(frame, *told);
+    if (frame.story && !frame.step && !frame.choice && says() == Narrator::Says::All)
+        addRefusal(frame);
+}
+
+// A later action may have changed the reasons.
+void MomentMaker::addRefusal(views::Frame& frame) {
+    const story::Story& story = *frame.story;
+    const bool waits =
+        !story.steps.empty() && story.steps.back()->milestone == story::Milestone::Unfit;
+    if (waits && !story.meanwhile.actedAgain)
+        frame.refusal = choice_.of(*story.steps.back()->beat, history_, *frame.picture);
 }
 
 void MomentMaker::addChoice(views::Frame& frame, const diagram::Director::Told& told) {

@@ -33,6 +33,7 @@ private:
     bool isClosed(const cluster::RequestLeg& request) const;
     sim::Time trailBegin() const;
     void tell(Moment& moment);
+    void addRefusal(views::Frame& frame);
     void addChoice(views::Frame& frame, const diagram::Director::Told& told);
     Narrator::Says says() const;
     views::Caption captionOf(const diagram::Director::Told* told) const;

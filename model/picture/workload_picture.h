@@ -124,6 +124,11 @@ struct AutoscalerPicture {
     std::optional<sim::Time> scaled;
     controllers::ScaleSum lastSum = {}; // A Controller Manager that restarts forgets it.
     Complaint complaint = {};
+
+    // Its status follows its change of the workload a moment later.
+    const std::string& latestUse() const {
+        return lastSum.pods > 0 && lastSum.asked != wanted ? lastSum.use : use;
+    }
     friend bool operator==(const AutoscalerPicture&, const AutoscalerPicture&) = default;
 };
 

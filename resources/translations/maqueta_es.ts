@@ -1625,22 +1625,6 @@
         <translation>sin máquina</translation>
     </message>
     <message>
-        <source>%1: the cluster counts %2, really running %3</source>
-        <translation>%1: el clúster cuenta %2, en marcha de verdad %3</translation>
-    </message>
-    <message>
-        <source>Rolling update of %1: %2 old, %3 new, %4 available; at least %5, at most %6 pods</source>
-        <translation>Actualización progresiva de %1: %2 viejos, %3 nuevos, %4 disponibles; al menos %5 y como mucho %6 pods</translation>
-    </message>
-    <message>
-        <source>%1: the cluster counts %2</source>
-        <translation>%1: el clúster cuenta %2</translation>
-    </message>
-    <message>
-        <source>really running %1</source>
-        <translation>en marcha de verdad: %1</translation>
-    </message>
-    <message>
         <source>only %1 of %2 · %3 needed</source>
         <translation>solo %1 de %2 · necesita %3</translation>
     </message>
@@ -1659,10 +1643,6 @@
     <message>
         <source>believes it leads</source>
         <translation>cree que lidera</translation>
-    </message>
-    <message>
-        <source>%1: %2 available; empty ReplicaSets of %3 are kept as the way back</source>
-        <translation>%1: %2 disponibles; se guardan los ReplicaSets vacíos de %3 como camino de vuelta</translation>
     </message>
     <message>
         <source>without %1</source>
@@ -1786,62 +1766,6 @@
         <translation>Cargas</translation>
     </message>
     <message>
-        <source>%1: %2 are counted</source>
-        <translation>%1: cuentan %2</translation>
-    </message>
-    <message>
-        <source>%1 are counted</source>
-        <translation>cuentan %1</translation>
-    </message>
-    <message>
-        <source>%1 pods → %2</source>
-        <translation>%1 pods → %2</translation>
-    </message>
-    <message>
-        <source>one per node</source>
-        <translation>uno por nodo</translation>
-    </message>
-    <message>
-        <source>suspended</source>
-        <translation>suspendido</translation>
-    </message>
-    <message>
-        <source>runs now</source>
-        <translation>en marcha</translation>
-    </message>
-    <message>
-        <source>never again</source>
-        <translation>nunca más</translation>
-    </message>
-    <message>
-        <source>again in %1</source>
-        <translation>otra vez en %1</translation>
-    </message>
-    <message>
-        <source>%1 h %2 min</source>
-        <translation>%1 h %2 min</translation>
-    </message>
-    <message>
-        <source>%1 d %2 h</source>
-        <translation>%1 d %2 h</translation>
-    </message>
-    <message>
-        <source>every hour</source>
-        <translation>cada hora</translation>
-    </message>
-    <message>
-        <source>every day at %1</source>
-        <translation>cada día a las %1</translation>
-    </message>
-    <message>
-        <source>every minute</source>
-        <translation>cada minuto</translation>
-    </message>
-    <message>
-        <source>every %1 min</source>
-        <translation>cada %1 min</translation>
-    </message>
-    <message>
         <source>%1 answered</source>
         <translation>%1 con respuesta</translation>
     </message>
@@ -1864,18 +1788,6 @@
     <message>
         <source>Visitors</source>
         <translation>Visitantes</translation>
-    </message>
-    <message>
-        <source>%1: %2 counted, %3 run</source>
-        <translation>%1: cuentan %2, pero hay %3</translation>
-    </message>
-    <message>
-        <source>%1 counted, %2 run</source>
-        <translation>cuentan %1, pero hay %2</translation>
-    </message>
-    <message>
-        <source>namespace %1</source>
-        <translation>namespace %1</translation>
     </message>
     <message>
         <source>%1 more</source>
@@ -1964,10 +1876,6 @@
     <message>
         <source>Hide its ReplicaSets</source>
         <translation>Ocultar sus ReplicaSets</translation>
-    </message>
-    <message>
-        <source>Keep its ReplicaSets open after the rollout</source>
-        <translation>Dejar sus ReplicaSets a la vista tras el rollout</translation>
     </message>
     <message>
         <source>Show its ReplicaSets</source>
@@ -2126,66 +2034,6 @@
     <message>
         <source>CPU %1 % · Mem %2 %</source>
         <translation>CPU %1 % · Mem. %2 %</translation>
-    </message>
-    <message>
-        <source>quota full: %1</source>
-        <translation>cuota llena: %1</translation>
-    </message>
-    <message>
-        <source>quota: %1</source>
-        <translation>cuota: %1</translation>
-    </message>
-    <message>
-        <source>no workloads</source>
-        <translation>sin cargas de trabajo</translation>
-    </message>
-    <message>
-        <source>available</source>
-        <translation>disponibles</translation>
-    </message>
-    <message>
-        <source>Older ones: %1</source>
-        <translation>Más antiguos: %1</translation>
-    </message>
-    <message>
-        <source>was %1</source>
-        <translation>antes %1</translation>
-    </message>
-    <message>
-        <source>1 pod → %1</source>
-        <translation>1 pod → %1</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>%1 de %2 hechos</translation>
-    </message>
-    <message>
-        <source>finished</source>
-        <translation>terminado</translation>
-    </message>
-    <message>
-        <source>about to start</source>
-        <translation>por empezar</translation>
-    </message>
-    <message>
-        <source>static pod</source>
-        <translation>pod estático</translation>
-    </message>
-    <message>
-        <source>no node suits it</source>
-        <translation>ningún nodo le sirve</translation>
-    </message>
-    <message>
-        <source>scaled to 0</source>
-        <translation>escalado a 0</translation>
-    </message>
-    <message>
-        <source>%1 → 0</source>
-        <translation>%1 → 0</translation>
-    </message>
-    <message>
-        <source>0 pods</source>
-        <translation>0 pods</translation>
     </message>
     <message>
         <source>init container</source>
@@ -2392,18 +2240,6 @@
         <translation>la API aún dice Ready, %1 s después de su último latido</translation>
     </message>
     <message>
-        <source>target %1</source>
-        <translation>objetivo %1</translation>
-    </message>
-    <message>
-        <source>%1, target %2</source>
-        <translation>%1, objetivo %2</translation>
-    </message>
-    <message>
-        <source>%1 running</source>
-        <translation>%1 en marcha</translation>
-    </message>
-    <message>
         <source>starts its node&apos;s pods</source>
         <translation>arranca sus pods</translation>
     </message>
@@ -2542,6 +2378,34 @@
     <message>
         <source>has no rules of kube-proxy</source>
         <translation>no tiene reglas de kube-proxy</translation>
+    </message>
+    <message>
+        <source>Show only the rows that fit</source>
+        <translation>Mostrar solo las filas que caben</translation>
+    </message>
+    <message>
+        <source>Show all rows</source>
+        <translation>Mostrar todas las filas</translation>
+    </message>
+    <message>
+        <source>Keep it open</source>
+        <translation>Mantenerlo abierto</translation>
+    </message>
+    <message>
+        <source>Show its pods in one row</source>
+        <translation>Mostrar sus pods en una fila</translation>
+    </message>
+    <message>
+        <source>Show each pod with its claims</source>
+        <translation>Mostrar cada pod con sus claims</translation>
+    </message>
+    <message>
+        <source>Control</source>
+        <translation>Control</translation>
+    </message>
+    <message>
+        <source>%1 pods, such as %2</source>
+        <translation>%1 pods, como %2</translation>
     </message>
 </context>
 <context>
@@ -6612,6 +6476,265 @@
     </message>
 </context>
 <context>
+    <name>Grid</name>
+    <message>
+        <source>No node</source>
+        <translation>Sin nodo</translation>
+    </message>
+    <message>
+        <source>other nodes</source>
+        <translation>otros nodos</translation>
+    </message>
+    <message>
+        <source>{n} more rows are left out</source>
+        <translation>se omiten {n} filas más</translation>
+    </message>
+    <message>
+        <source>{n} Ready, at least {least}</source>
+        <translation>{n} Ready, al menos {least}</translation>
+    </message>
+    <message>
+        <source>measured {use}, target {aim}</source>
+        <translation>medido {use}, objetivo {aim}</translation>
+    </message>
+    <message>
+        <source>ready pod</source>
+        <translation>pod listo</translation>
+    </message>
+    <message>
+        <source>pod that is not ready</source>
+        <translation>pod que no está listo</translation>
+    </message>
+    <message>
+        <source>needs its volume</source>
+        <translation>necesita su volumen</translation>
+    </message>
+    <message>
+        <source>Desired state</source>
+        <translation>Estado deseado</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s records</source>
+        <translation>registros de etcd</translation>
+    </message>
+    <message>
+        <source>{n} Ready</source>
+        <translation>{n} Ready</translation>
+    </message>
+    <message>
+        <source>in no namespace</source>
+        <translation>en ningún namespace</translation>
+    </message>
+    <message>
+        <source>namespace {name}</source>
+        <translation>namespace {name}</translation>
+    </message>
+    <message>
+        <source>Pod, no owner</source>
+        <translation>Pod sin dueño</translation>
+    </message>
+    <message>
+        <source>static pod</source>
+        <translation>pod estático</translation>
+    </message>
+    <message>
+        <source>no record</source>
+        <translation>sin registro</translation>
+    </message>
+    <message>
+        <source>one per node</source>
+        <translation>uno por nodo</translation>
+    </message>
+    <message>
+        <source>no node suits it</source>
+        <translation>ningún nodo le sirve</translation>
+    </message>
+    <message>
+        <source>{n} available</source>
+        <translation>{n} {n|disponible|disponibles}</translation>
+    </message>
+    <message>
+        <source>Recreate: the old pods go first</source>
+        <translation>Recreate: primero salen los antiguos</translation>
+    </message>
+    <message>
+        <source>at least {n}</source>
+        <translation>al menos {n}</translation>
+    </message>
+    <message>
+        <source>at most {n}</source>
+        <translation>como mucho {n}</translation>
+    </message>
+    <message>
+        <source>{n} running</source>
+        <translation>{n} en marcha</translation>
+    </message>
+    <message>
+        <source>about to start</source>
+        <translation>por empezar</translation>
+    </message>
+    <message>
+        <source>finished</source>
+        <translation>terminado</translation>
+    </message>
+    <message>
+        <source>suspended</source>
+        <translation>suspendido</translation>
+    </message>
+    <message>
+        <source>{n} of {all} done</source>
+        <translation>{n} de {all} hechos</translation>
+    </message>
+    <message>
+        <source>{n} failed</source>
+        <translation>{n} con error</translation>
+    </message>
+    <message>
+        <source>again in {time}</source>
+        <translation>otra vez en {time}</translation>
+    </message>
+    <message>
+        <source>never again</source>
+        <translation>nunca más</translation>
+    </message>
+    <message>
+        <source>runs now</source>
+        <translation>en marcha</translation>
+    </message>
+    <message>
+        <source>no pod</source>
+        <translation>sin pod</translation>
+    </message>
+    <message>
+        <source>it has no volume</source>
+        <translation>no tiene volumen</translation>
+    </message>
+    <message>
+        <source>any node reaches it</source>
+        <translation>todo nodo lo alcanza</translation>
+    </message>
+    <message>
+        <source>some nodes reach it</source>
+        <translation>algunos nodos lo alcanzan</translation>
+    </message>
+    <message>
+        <source>a volume in zone {name}</source>
+        <translation>un volumen en la zona {name}</translation>
+    </message>
+    <message>
+        <source>a volume on {name}</source>
+        <translation>un volumen en {name}</translation>
+    </message>
+    <message>
+        <source>Volume, no claim</source>
+        <translation>Volumen sin claim</translation>
+    </message>
+    <message>
+        <source>Volume claim</source>
+        <translation>Claim de volumen</translation>
+    </message>
+    <message>
+        <source>Autoscaler</source>
+        <translation>Autoescalador</translation>
+    </message>
+    <message>
+        <source>{least} to {most} pods</source>
+        <translation>de {least} a {most} pods</translation>
+    </message>
+    <message>
+        <source>no measurement, target {aim}</source>
+        <translation>sin medida, objetivo {aim}</translation>
+    </message>
+    <message>
+        <source>{n} × {use} ÷ {aim} = {product}, limited to {to}</source>
+        <translation>{n} × {use} ÷ {aim} = {product}, limitado a {to}</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod|pods} × {use} ÷ {aim} = {product}, so {to}</source>
+        <translation>{n} {n|pod|pods} × {use} ÷ {aim} = {product}: pide {to}</translation>
+    </message>
+    <message>
+        <source>its last change:</source>
+        <translation>su último cambio:</translation>
+    </message>
+    <message>
+        <source>Disruption budget</source>
+        <translation>Presupuesto (PDB)</translation>
+    </message>
+    <message>
+        <source>{n} may go</source>
+        <translation>{n|puede|pueden} salir {n}</translation>
+    </message>
+    <message>
+        <source>{used} of {hard}</source>
+        <translation>{used} de {hard}</translation>
+    </message>
+    <message>
+        <source>quota is full</source>
+        <translation>cuota agotada</translation>
+    </message>
+    <message>
+        <source>{n} more {n|pod|pods}</source>
+        <translation>{n} {n|pod|pods} más</translation>
+    </message>
+    <message>
+        <source>{n} more {n|claim|claims}</source>
+        <translation>{n} {n|claim|claims} más</translation>
+    </message>
+    <message>
+        <source>{n} more, {unwell} not ready</source>
+        <translation>{n} más, {unwell} sin estar a punto</translation>
+    </message>
+    <message>
+        <source>{n} more, all ready</source>
+        <translation>{n} más, todo listo</translation>
+    </message>
+    <message>
+        <source>show fewer</source>
+        <translation>mostrar menos</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>arrancando</translation>
+    </message>
+    <message>
+        <source>not Ready</source>
+        <translation>no Ready</translation>
+    </message>
+    <message>
+        <source>old</source>
+        <translation>antiguo</translation>
+    </message>
+    <message>
+        <source>was v{n}</source>
+        <translation>era v{n}</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <translation>nuevo</translation>
+    </message>
+    <message>
+        <source>Deployment controller</source>
+        <translation>Controlador de Deployments</translation>
+    </message>
+    <message>
+        <source>every day at {time}</source>
+        <translation>cada día a las {time}</translation>
+    </message>
+    <message>
+        <source>every hour</source>
+        <translation>cada hora</translation>
+    </message>
+    <message>
+        <source>every minute</source>
+        <translation>cada minuto</translation>
+    </message>
+    <message>
+        <source>every {n} min</source>
+        <translation>cada {n} min</translation>
+    </message>
+</context>
+<context>
     <name>Import</name>
     <message>
         <source>no node was found</source>
@@ -9182,14 +9305,6 @@
     <message>
         <source>policy {name}</source>
         <translation>política {name}</translation>
-    </message>
-    <message>
-        <source>namespace {name}</source>
-        <translation>namespace {name}</translation>
-    </message>
-    <message>
-        <source>{count} more</source>
-        <translation>{count} más</translation>
     </message>
 </context>
 <context>
@@ -13719,26 +13834,6 @@
         <translation>Tras ocho cargas de trabajo los colores se repiten, y una trama las distingue.</translation>
     </message>
     <message>
-        <source>Newest revision</source>
-        <translation>Revisión más reciente</translation>
-    </message>
-    <message>
-        <source>newest version</source>
-        <translation>versión nueva</translation>
-    </message>
-    <message>
-        <source>Older revision</source>
-        <translation>Revisión anterior</translation>
-    </message>
-    <message>
-        <source>This pod is of an older version, and will be replaced.</source>
-        <translation>Este pod es de una versión anterior y será reemplazado.</translation>
-    </message>
-    <message>
-        <source>older version</source>
-        <translation>versión anterior</translation>
-    </message>
-    <message>
         <source>Older template</source>
         <translation>Plantilla anterior</translation>
     </message>
@@ -13879,38 +13974,6 @@
         <translation>muestra los ReplicaSets</translation>
     </message>
     <message>
-        <source>DaemonSet</source>
-        <translation>DaemonSet</translation>
-    </message>
-    <message>
-        <source>Completions of a Job</source>
-        <translation>Finalizaciones de un Job</translation>
-    </message>
-    <message>
-        <source>Each box is a run that has to succeed: done, running, or still to come.</source>
-        <translation>Cada casilla es una ejecución que debe salir bien: hecha, en marcha o pendiente.</translation>
-    </message>
-    <message>
-        <source>Clock of a CronJob</source>
-        <translation>Reloj de un CronJob</translation>
-    </message>
-    <message>
-        <source>Its next Job starts when the hands meet.</source>
-        <translation>Su próximo Job empieza cuando se juntan las agujas.</translation>
-    </message>
-    <message>
-        <source>HorizontalPodAutoscaler (HPA)</source>
-        <translation>HorizontalPodAutoscaler (HPA)</translation>
-    </message>
-    <message>
-        <source>The needle is the load, and the mark is the target. Above it, pods are added.</source>
-        <translation>La aguja es la carga y la marca es el objetivo. Por encima, se añaden pods.</translation>
-    </message>
-    <message>
-        <source>load and target (HPA)</source>
-        <translation>carga y objetivo (HPA)</translation>
-    </message>
-    <message>
         <source>ResourceQuota</source>
         <translation>ResourceQuota</translation>
     </message>
@@ -14035,20 +14098,12 @@
         <translation>pod con problemas</translation>
     </message>
     <message>
-        <source>During a rollout each pod shows its version. The newest is full.</source>
-        <translation>Durante un rollout cada pod lleva su versión. La más reciente está llena.</translation>
-    </message>
-    <message>
         <source>It shows its number, which a replacement keeps.</source>
         <translation>Lleva su número, que su sustituto conserva.</translation>
     </message>
     <message>
         <source>In a workload&apos;s box, each hexagon is one of its pods.</source>
         <translation>En la caja de una carga de trabajo, cada hexágono es uno de sus pods.</translation>
-    </message>
-    <message>
-        <source>Each small box is a node. Its base is filled when the pod there is ready.</source>
-        <translation>Cada caja pequeña es un nodo. Su base está llena cuando el pod de allí está listo.</translation>
     </message>
     <message>
         <source>Dashed arrow</source>
@@ -14181,6 +14236,30 @@
     <message>
         <source>the packet&apos;s way</source>
         <translation>camino del paquete</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Revisión</translation>
+    </message>
+    <message>
+        <source>During a rollout each pod shows its version.</source>
+        <translation>Durante un rollout, cada pod muestra su versión.</translation>
+    </message>
+    <message>
+        <source>its version</source>
+        <translation>su versión</translation>
+    </message>
+    <message>
+        <source>Volume</source>
+        <translation>Volumen</translation>
+    </message>
+    <message>
+        <source>It stands in the column of its node. A line joins the columns that can reach it.</source>
+        <translation>Está en la columna de su nodo. Una línea une las columnas que pueden alcanzarlo.</translation>
+    </message>
+    <message>
+        <source>volume</source>
+        <translation>volumen</translation>
     </message>
 </context>
 <context>

@@ -275,8 +275,8 @@ private Q_SLOTS:
         }
     }
 
-    // A rollout that does not get on: how long the cluster still waits is told in the gauge.
-    void theGaugeSaysHowLongItGoesOn() {
+    // A rollout that does not get on: how long the cluster still waits is told in the grid.
+    void theGridSaysHowLongItGoesOn() {
         tests::Stage stage;
         stage.story().boot();
         stage.story().deploy("web", 4, "400m", "512Mi");
@@ -284,21 +284,17 @@ private Q_SLOTS:
         stage.run(sim::seconds(1));
         stage.act(cluster::SetImage{.name = "web", .container = {}, .image = "web:v2-missing"});
         stage.run(sim::seconds(60));
+        canvas_->setSubject(cluster::Subject::Workloads);
         for (const QSize size : {QSize(1300, 540), QSize(1300, 400), QSize(1850, 850)}) {
             canvas_->resize(size);
             canvas_->setFrame(stage.here());
             canvas_->fit();
             const auto& scene = *static_cast<const views::CanvasScene*>(canvas_->scene());
             QVERIFY(scene.pose().progress.has_value());
-            const QRectF gauge = canvas_->viewportTransform().mapRect(
-                views::toQt(scene.layout().as<diagram::ControlPlaneLayout>()->gauge));
-            const auto words = wordsSeen();
-            QStringList there;
-            for (const views::Written& w : words)
-                if (gauge.contains(w.ink)) there << w.shown;
-            QCOMPARE(there.size(), 2);
-            QCOMPARE(there[0], views::ringText(*scene.pose().progress));
-            QCOMPARE(there[1].section(' ', 0, 0), "web"); // Its versions may follow.
+            QCOMPARE(std::ranges::count(wordsSeen(),
+                                        "Rollout: " + views::ringText(*scene.pose().progress),
+                                        &views::Written::shown),
+                     1);
         }
     }
 

@@ -2,8 +2,8 @@
 
 #include "diagram/board/board.h"
 #include "diagram/layout/workers/card_words.h"
+#include "views/canvas/grid_focus.h"
 #include "views/canvas/hues.h"
-#include "views/canvas/items/gauge_item.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/sync/scene_sync.h"
 #include "views/canvas/traffic_focus.h"
@@ -17,16 +17,6 @@
 #include <utility>
 
 namespace maqueta::views {
-
-namespace {
-
-std::pair<std::string_view, std::string_view> nameOf(const cluster::Picture& picture,
-                                                     const diagram::Gauge& gauge) {
-    const cluster::WorkloadPicture& d = picture.workloads[gauge.deployment];
-    return {d.ns, d.name};
-}
-
-} // namespace
 
 CanvasScene::CanvasScene(QObject* parent) : QGraphicsScene(parent) {
     setItemIndexMethod(QGraphicsScene::NoIndex);
@@ -50,48 +40,44 @@ void CanvasScene::setFrame(const Frame& frame) {
         spotlight_ = spotlightOf(frame.focus, std::move(spotlight_), frame.asks);
     if (!spotlight_.lit.isEmpty()) frame_.focus = spotlight_.lit;
 
-    if (takeTrafficFocus() || arranged)
+    if (takeFocus() || arranged)
         follow(nullptr);
     else if (frame_.picture != before)
         follow(before.get());
-    lightRequest();
+    lightFocus();
     followSelection();
     takePose();
 }
 
-bool CanvasScene::takeTrafficFocus() {
+bool CanvasScene::takeFocus() {
+    if (frame_.options().subject == cluster::Subject::Workloads) {
+        const diagram::GridFocus focus = gridFocusOf(frame_, marks_.selected, gridFocus_);
+        return std::exchange(gridFocus_, focus) != focus && !layout_.fleetAlone();
+    }
+
     if (frame_.options().subject != cluster::Subject::Traffic) return false;
     const diagram::TrafficFocus focus = trafficFocusOf(frame_, marks_.selected);
     return std::exchange(trafficFocus_, focus) != focus;
 }
 
-void CanvasScene::lightRequest() {
+void CanvasScene::lightFocus() {
     const auto* traffic = layout_.as<diagram::TrafficLayout>();
-    if (!traffic) return;
+    if (!traffic && !layout_.grid()) return;
 
-    spotlight_ = spotlightOf(*traffic, picture());
+    spotlight_ = traffic ? spotlightOf(*traffic, picture()) : spotlightOf(gridFocus_, frame_);
     if (!spotlight_.lit.isEmpty())
         frame_.focus = frame_.asks ? frame_.focus + spotlight_.lit : spotlight_.lit;
 }
 
 void CanvasScene::follow(const cluster::Picture* before) {
-    const auto gaugeBefore = gauge_;
-    gauge_ = diagram::gaugeOf(picture());
     using diagram::LayoutReuse;
-    // The gauge takes room from the tray. Finding it walks over all pods, so that is done once.
-    const bool sameRoom = gauge_.has_value() == gaugeBefore.has_value();
-    const LayoutReuse reuse = before && sameRoom && isNothing(marks_.dragged)
+    const LayoutReuse reuse = before && isNothing(marks_.dragged)
                                   ? diagram::reuseOf(layout_, *before, picture())
                                   : LayoutReuse::None;
     if (reuse == LayoutReuse::None) return relayout();
-    if (reuse == LayoutReuse::AllButPods) placePods();
-    const bool sameGauge = !gauge_ || nameOf(*before, *gaugeBefore) == nameOf(picture(), *gauge_);
-    if (reuse == LayoutReuse::All && sameGauge) {
-        // Items read from the picture what they show. Only the gauge keeps something of it.
-        if (auto* item = gauge_ ? items_.byKey.value(gaugeKey(*this)) : nullptr)
-            static_cast<GaugeItem*>(item)->setGauge(*gauge_);
-        return;
-    }
+    if (reuse == LayoutReuse::All) return; // Items read from the picture what they show.
+
+    placePods();
     bringIntoLine();
 }
 
@@ -99,7 +85,7 @@ void CanvasScene::takePose() {
     static const diagram::MovieMap still;
     static const std::vector<cluster::Beat> noBeats;
     static const std::vector<cluster::Transit> noTransits;
-    const bool showsMessages = frame_.messages && !layout_.as<diagram::TrafficLayout>();
+    const bool showsMessages = frame_.messages && layout_.as<diagram::ControlPlaneLayout>();
     pose_ = diagram::poseAt(
         {.picture = picture(),
          .layout = layout_,
@@ -129,6 +115,7 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
     options.whatIf = frame_.whatIf;
     options.told = told_;
     options.traffic = trafficFocus_;
+    options.grid = gridFocus_;
     options.wider *= wider();
     if (!room_.empty()) options.room = room();
     if (!options.local) options.local = modelText;
@@ -165,7 +152,7 @@ void CanvasScene::relayout() {
         if (const QString zone = toQString(m.spec.zone); !zone.isEmpty() && !zones_.contains(zone))
             zones_ << zone;
     setSceneRect(toQt(layout_.bounds).adjusted(-400, -300, 400, 300));
-    lightRequest();
+    lightFocus();
     bringIntoLine();
 }
 
@@ -179,11 +166,11 @@ void CanvasScene::bringIntoLine() {
     syncItems();
     const auto gone = [&](const Part& part) {
         // A pod may have given way to a number, or to a tile.
-        if ((board() || layout_.fleet || layout_.as<diagram::TrafficLayout>()) &&
+        if ((layout_.fleet || !layout_.as<diagram::ControlPlaneLayout>()) &&
             part.kind == Part::Kind::Pod &&
             picture().pod(part.object.ns.toStdString(), part.object.name.toStdString()))
             return false;
-        // A workload has no plate there, and lights the tiles of its pods.
+        // A workload has no row there, and lights the tiles of its pods.
         if (part.kind == Part::Kind::Object && layout_.fleetAlone()) return false;
         return boxOf(part).isNull();
     };
@@ -208,6 +195,9 @@ void CanvasScene::makeRoomFor(cluster::Role role) {
     machine.on = true;
     then.machines.push_back(machine);
     layout_ = diagram::layoutOf(then, layoutOptions(), frame_.application);
+    // A zone's column takes it in without a move.
+    if (layout_.grid() && !layout_.worker(index))
+        layout_ = diagram::layoutOf(picture(), layoutOptions(), frame_.application);
     newcomer_ = toQt(layout_.boxOf(index));
     // It has a place, but is not there yet.
     if (auto* plane = std::get_if<diagram::ControlPlaneLayout>(&layout_.subject))
@@ -311,7 +301,7 @@ void CanvasScene::layOutBoard() {
 }
 
 void CanvasScene::followSelection() {
-    if (!empty() && takeTrafficFocus()) {
+    if (!empty() && takeFocus()) {
         relayout();
         takePose();
     }

@@ -4,7 +4,6 @@
 
 #include "application/object_id.h"
 #include "diagram/layout/layout.h"
-#include "diagram/motion/gauge.h"
 #include "diagram/motion/pose.h"
 #include "views/canvas/arrange.h"
 #include "views/canvas/board_zoom.h"
@@ -83,10 +82,8 @@ public:
     // Words are others now: badges get the room that they need.
     void fitWords();
     const diagram::Pose& pose() const { return pose_; }
-    // It is empty unless a step is told in the Control plane or Traffic view. Frame::focus has its
-    // parts.
+    // It is empty unless a step is told outside Application. Frame::focus has its parts.
     const Spotlight& spotlight() const { return spotlight_; }
-    const std::optional<diagram::Gauge>& gauge() const { return gauge_; }
 
     void setLook(const Look& look);
     const Look& look() const { return look_; }
@@ -150,8 +147,8 @@ private:
     void placePods(); // and the bars of cards, for words as large as they are drawn
     void bringIntoLine();
     void takePose();
-    bool takeTrafficFocus(); // Returns whether it has changed.
-    void lightRequest();
+    bool takeFocus(); // Returns whether it has changed.
+    void lightFocus();
     // Of the machine that this item would be; none when it is no machine of this cluster.
     std::optional<cluster::Role> arriving(const DragItem& item) const;
     void makeRoomFor(cluster::Role role);
@@ -162,7 +159,7 @@ private:
     diagram::Pose pose_;
     diagram::StoryParts told_;
     Spotlight spotlight_;
-    std::optional<diagram::Gauge> gauge_; // of the picture
+    diagram::GridFocus gridFocus_;
     diagram::TrafficFocus trafficFocus_;
     Look look_;
     Marks marks_;

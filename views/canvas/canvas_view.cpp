@@ -4,10 +4,11 @@
 #include "views/canvas/canvas_access.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/controls/minimap.h"
-#include "views/canvas/controls/plate_opener.h"
+#include "views/canvas/controls/row_opener.h"
 #include "views/canvas/differences.h"
 #include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/fleet/fleet_painter.h"
+#include "views/canvas/object_ids.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/tools/card_mover.h"
 #include "views/canvas/tools/cut_tool.h"
@@ -48,7 +49,7 @@ CanvasView::CanvasView(QWidget* parent)
     new UnitMover(*this, *edits_);
     new WireTool(*this, *edits_);
     remedies_ = new RemedyTool(*this, *edits_);
-    opener_ = new PlateOpener(*this, [this] {
+    opener_ = new RowOpener(*this, [this] {
         ofSubject_.reset();
         showFrame();
     });
@@ -343,6 +344,17 @@ void CanvasView::showPart(const Part& part) {
 }
 
 bool CanvasView::canShow(const Part& part) const {
+    // The grid gives what is selected a row or a column.
+    if (const diagram::WorkloadsLayout* grid = scene_->layout().grid()) {
+        const cluster::MachinePicture* machine =
+            scene_->picture().machine(part.machine.toStdString());
+        const bool isWorker =
+            part.kind == Part::Kind::Machine && machine && machine->spec.servesPods();
+        if (isWorker || part.kind == Part::Kind::Pod ||
+            std::ranges::count(grid->folded, idOf(part.object)) > 0)
+            return true;
+    }
+
     return !boxOf(part).isNull() || tileBelow(*scene_, part) ||
            (scene_->layout().fleetAlone() && part.kind == Part::Kind::Object);
 }

@@ -30,7 +30,7 @@ class CardMover;
 class CutTool;
 class DropTool;
 class Minimap;
-class PlateOpener;
+class RowOpener;
 class RemedyTool;
 class SelectTool;
 class ZoomTool;
@@ -216,7 +216,7 @@ private:
     CutTool* cuts_ = nullptr;
     RemedyTool* remedies_ = nullptr;
     DropTool* drops_ = nullptr;
-    PlateOpener* opener_ = nullptr;
+    RowOpener* opener_ = nullptr;
 };
 
 } // namespace maqueta::views

@@ -53,6 +53,8 @@ struct Frame {
     std::vector<std::pair<story::WorkloadId, story::Outcome>> verdicts;
     // The Scheduler's decision that the caption tells, or null.
     std::shared_ptr<const cluster::SchedulerChoice> choice;
+    // Why no node took the story's pod, for as long as it waits. It may be null.
+    std::shared_ptr<const cluster::SchedulerChoice> refusal = {};
     QVector<Part> focus; // what to look at: everything else is dimmed; empty = everything counts
     QVector<Part> spokenOf = {}; // By a lesson's last sentence. It stays during a question.
     QVector<std::pair<Part, QString>> labels = {}; // A lesson writes them beside these parts.

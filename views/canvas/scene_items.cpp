@@ -26,7 +26,7 @@ Part SceneItems::partAt(QPointF at) const {
     if (best->part().kind == Part::Kind::Machine)
         for (const diagram::WorkerCard& card : scene_.layout().workers) {
             if (card.look != diagram::WorkerLook::Cards ||
-                scene_.layout().as<diagram::TrafficLayout>() ||
+                !scene_.layout().as<diagram::ControlPlaneLayout>() ||
                 scene_.picture().machines[card.machine].spec.name !=
                     best->part().machine.toStdString())
                 continue;

@@ -200,11 +200,8 @@ QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFo
     if (infoOf(format).nature != Nature::Outline) return lines.join('\n');
     const diagram::Layout layout =
         diagram::layoutOf(*frame.picture, screenLayout(frame, options), frame.application);
-    std::size_t plates = 0;
-    for (const diagram::MoreNote& more : layout.more) plates += more.count;
-    plates += layout.shapes.recordsLeftOut;
-    if (plates > 0)
-        lines << ExportText::tr("Workloads and Services that have no room: %1").arg(plates);
+    if (const std::size_t records = layout.shapes.recordsLeftOut; records > 0)
+        lines << ExportText::tr("Workloads and Services that have no room: %1").arg(records);
     return lines.join('\n');
 }
 

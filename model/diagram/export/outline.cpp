@@ -55,7 +55,7 @@ private:
                             .box = layout_.highway});
         }
         std::visit([this](const auto& subject) { outline(subject); }, layout_.subject);
-        if (only_.empty()) recordsAndNotes();
+        if (only_.empty()) outlineTraffic(draft_, picture_, layout_, options_);
         for (const ControlPlaneCard& card : layout_.controlPlanes()) controlPlane(card);
         if (const Tray* shown = layout_.tray();
             shown &&
@@ -87,13 +87,6 @@ private:
     }
 
     void zones() {
-        if (const auto* workloads = layout_.as<WorkloadsLayout>())
-            for (const NamespaceArea& area : workloads->namespaces)
-                add({.id = "namespace/" + area.name,
-                     .kind = ShapeKind::Zone,
-                     .name =
-                         say({MAQUETA_TEXT("Outline", "namespace {name}"), {{"name", area.name}}}),
-                     .box = area.box});
         for (const ZoneArea& area : layout_.zones) zone(area.label, area.name, area.box);
         if (!layout_.fleet) return;
         for (const FleetZone& column : layout_.fleet->zones)
@@ -164,49 +157,46 @@ private:
         line("road/bypass", balancer_, network_,
              {{balancerAt_, {balancerAt_.x, layout_.highway.bottom()}}});
     }
-    void outline(const WorkloadsLayout& workloads) {
-        if (!only_.empty()) return;
-        for (const WorkloadPlate& plate : workloads.plates) {
-            Shape shape = plateShape({plate.kind, plate.ns, plate.name}, plate.box);
-            const auto ready =
-                std::count_if(plate.pods.begin(), plate.pods.end(), [&](std::uint32_t index) {
-                    return stateOf(picture_.pods[index]) == ShapeState::Good;
-                });
-            shape.detail = readiness(ready, std::ssize(plate.pods));
-            add(std::move(shape));
-        }
+    // Its records are among the layout's shapes.
+    void outline(const WorkloadsLayout& grid) {
+        for (const FleetZone& column : grid.zones.zones)
+            if (only_.empty() && !column.group.name.empty())
+                zone(grid.zones.labels.columns, column.group.name, column.box);
+
+        std::vector<WorkerCard> tiles = grid.tiles;
+        std::erase_if(tiles, [&](const WorkerCard& tile) { return layout_.worker(tile.machine); });
+        workersWithoutPlace(tiles);
+
+        const std::size_t first = draft_.outline.shapes.size();
+        for (const PodSlot& slot : grid.podsInZones) pod(picture_.pods[slot.pod], slot, {});
+        for (Shape& shape : std::span(draft_.outline.shapes).subspan(first))
+            shape.shown = Shown::WherePlaced;
     }
+
     void outline(const ApplicationLayout&) {} // It has no machines.
-    // Mermaid and DOT have room for the workers that the layout only counts.
     void outline(const TrafficLayout& traffic) {
-        const std::size_t shapes = draft_.outline.shapes.size(),
-                          lines = draft_.outline.lines.size();
+        std::vector<WorkerCard> tiles;
         for (const std::uint32_t machine : std::set(traffic.folded.begin(), traffic.folded.end())) {
-            WorkerCard tile;
+            WorkerCard& tile = tiles.emplace_back();
             tile.machine = machine;
             tile.box = traffic.foldedBox;
             tile.look = WorkerLook::Tiles;
-            worker(tile);
         }
+        workersWithoutPlace(tiles);
+    }
+
+    // Mermaid and DOT have room for the workers that the layout only counts.
+    void workersWithoutPlace(const std::vector<WorkerCard>& tiles) {
+        const std::size_t shapes = draft_.outline.shapes.size(),
+                          lines = draft_.outline.lines.size();
+        for (const WorkerCard& tile : tiles) worker(tile);
+
         for (Shape& shape : std::span(draft_.outline.shapes).subspan(shapes))
             shape.shown = Shown::WhereUnplaced;
         for (Line& each : std::span(draft_.outline.lines).subspan(lines))
             each.shown = Shown::WhereUnplaced;
     }
 
-    void recordsAndNotes() {
-        outlineTraffic(draft_, picture_, layout_, options_);
-        for (const MoreNote& more : layout_.more)
-            add({.id = "more/plates",
-                 .kind = ShapeKind::Note,
-                 .name = say({MAQUETA_TEXT("Outline", "{count} more"),
-                              {{"count", std::to_string(more.count)}}}),
-                 .box = more.box});
-    }
-    std::string readiness(std::int64_t ready, std::int64_t all) const {
-        return say({MAQUETA_TEXT("Outline", "{ready} of {all} ready"),
-                    {{"ready", std::to_string(ready)}, {"all", std::to_string(all)}}});
-    }
     void process(std::size_t parent, std::uint32_t machine, ProcessKind kind, const char* name,
                  const Box& box) {
         for (const ProcessPicture& p : picture_.processes) {
@@ -319,7 +309,7 @@ private:
             shape.id += second;
             at = add(std::move(shape));
         }
-        if (at && card.look == WorkerLook::Cards)
+        if (at && card.look == WorkerLook::Cards && !layout_.grid())
             process(
                 *at, card.machine, ProcessKind::Kubelet, "kubelet",
                 {card.box.right() - kubeletWidth - 8, card.box.y + 3, kubeletWidth, kubeletHeight});

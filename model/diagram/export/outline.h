@@ -21,7 +21,7 @@ enum class ShapeKind : std::uint8_t {
     Tray,
     Machine,
     Pill,
-    Plate, // a workload or a Service in the band above the network
+    Plate, // the record of a workload or a Service
     Process,
     Pod,
     Note,

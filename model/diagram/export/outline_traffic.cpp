@@ -39,6 +39,12 @@ Shape shapeOfRecord(const DrawnShape& drawn, const cluster::Picture& picture,
         describeService(*picture.service(id.ns, id.name), picture, local, shape);
     } else if (const cluster::RouterPicture* router = picture.router(id.kind, id.ns, id.name)) {
         shape.detail = router->hostsText();
+    } else if (id.kind != "NetworkPolicy") {
+        shape.detail =
+            drawn.spoken.substr(std::min(drawn.spoken.find(": ") + 2, drawn.spoken.size()));
+        if (drawn.look == DrawnShape::Look::Failed) shape.state = ShapeState::Trouble;
+        // Mermaid and DOT get the claims from the graph, with their arrows.
+        if (id.kind == "PersistentVolumeClaim") shape.shown = Shown::WherePlaced;
     } else {
         shape.detail = drawn.texts.back().text;
         shape.shown = Shown::WherePlaced;
@@ -98,8 +104,9 @@ void outlineTraffic(OutlineDraft& draft, const cluster::Picture& picture, const 
 void outlineTrafficWords(OutlineDraft& draft, const Layout& layout) {
     using Form = DrawnShape::Form;
     for (const DrawnShape& drawn : layout.shapes.shapes) {
-        const bool isThereAlready = !drawn.object.empty() || drawn.form == Form::Band ||
-                                    layout.highway.contains(drawn.box.centre());
+        const bool isThereAlready =
+            !drawn.spoken.empty() || (!drawn.object.empty() && !layout.grid()) ||
+            drawn.form == Form::Band || layout.highway.contains(drawn.box.centre());
         if (isThereAlready || drawn.texts.empty()) continue;
 
         draft.add(

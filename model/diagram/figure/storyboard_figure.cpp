@@ -2,6 +2,7 @@
 
 #include "base/strings.h"
 #include "diagram/board/text_layout.h"
+#include "diagram/figure/grid_panel.h"
 #include "diagram/figure/machine_cards.h"
 #include "diagram/figure/panel_places.h"
 #include "diagram/figure/request_panel.h"
@@ -29,7 +30,9 @@ public:
         , options_(options) {}
 
     // Returns its lower edge.
-    double draw(const PanelPlaces& places, double top) {
+    double draw(const PanelPlaces& places, const PanelGrid& grid, double top) {
+        if (!grid.rows.empty())
+            return addCaption(addGridPanel(sketch_, grid, panel_, top, options_.pageWidth) + 8);
         if (board_.story->goal == story::Goal::Follow)
             if (const auto request = toldRequestOf(now_, requestMomentOf(*panel_.step->beat)))
                 return addCaption(addRequestPanel(sketch_, *request, top, options_.pageWidth) + 8);
@@ -360,7 +363,8 @@ private:
         if (!step) return sketch_.say(panel_.says);
         if (base::isAmong(step->milestone,
                           std::array{story::Milestone::Action, story::Milestone::Changes,
-                                     story::Milestone::Scheduled}) &&
+                                     story::Milestone::Scheduled, story::Milestone::AwaitsReady,
+                                     story::Milestone::Autoscaled}) &&
             !step->why.empty() && board_.story->goal != story::Goal::Follow)
             return sketch_.say(step->why);
         return story::saidOf(step->says,
@@ -418,10 +422,11 @@ Board storyboardFigure(const story::Storyboard& storyboard, const LayoutOptions&
     Board board;
     Sketch sketch(board, options);
     const PanelPlaces places = placesOf(storyboard, options.pageWidth);
+    const PanelGrid grid = panelGridOf(storyboard);
     double y = 0;
     for (std::size_t i = 0; i < storyboard.panels.size(); ++i)
-        y = PanelDrawer(sketch, storyboard, i, options).draw(places, y);
-    if (storyboard.story->goal == story::Goal::Follow) return board;
+        y = PanelDrawer(sketch, storyboard, i, options).draw(places, grid, y);
+    if (storyboard.story->goal == story::Goal::Follow || !grid.rows.empty()) return board;
     board.common =
         sketch.say({MAQUETA_TEXT("Board", "Each panel marks what has changed. The rest is pale.")});
     return board;

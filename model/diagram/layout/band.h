@@ -19,12 +19,6 @@ struct Band {
     double height = 0;
 };
 
-// The note "23 more" stands for boxes that found no room.
-struct MoreNote {
-    std::size_t count = 0;
-    Box box;
-};
-
 // Size of small text on a page.
 inline constexpr double pageWords = 13;
 

@@ -100,8 +100,7 @@ const CardContents& FrameBuilder::contents() const {
 }
 
 bool FrameBuilder::manyWorkers() const {
-    return workers_.size() > mostCards ||
-           (options.whatIf && options.whatIf->alwaysTiles && !workers_.empty());
+    return workers_.size() > mostCards || rows_.tiles;
 }
 
 bool FrameBuilder::asTiles() const {

@@ -15,7 +15,7 @@ using cluster::Picture;
 void layOut(FrameBuilder& frame) {
     switch (frame.options.subject) {
     case cluster::Subject::ControlPlane: layOutControlPlane(frame); break;
-    case cluster::Subject::Workloads: layOutWorkloads(frame); break;
+    case cluster::Subject::Workloads: layOutFleetAlone(frame); break;
     case cluster::Subject::Traffic:
     case cluster::Subject::Application: break; // These two need no builder.
     }
@@ -34,8 +34,11 @@ Layout layoutOf(const Picture& picture, const LayoutOptions& options,
                 const std::shared_ptr<const application::Graph>& graph) {
     if (options.subject == cluster::Subject::Application)
         return layoutAround(boardOf(&picture, options, graph), picture, options);
-    if (options.subject == cluster::Subject::Traffic) {
-        Layout layout = trafficLayoutOf(picture, options, graph.get());
+    const bool isGrid =
+        options.subject == cluster::Subject::Workloads && !showsFleetAlone(picture, options);
+    if (isGrid || options.subject == cluster::Subject::Traffic) {
+        Layout layout = isGrid ? gridLayoutOf(picture, options, graph.get())
+                               : trafficLayoutOf(picture, options, graph.get());
         layout.graph = graph;
         makeRoomForNotes(picture, options, layout);
         return layout;

@@ -1,9 +1,9 @@
 // A layout says where everything stands in the diagram. It is a pure function of a Picture, made of
 // plain numbers.
 //
-// It has a frame, which the views share, and the struct of its one view (subjects/). The frame is
-// the network (`highway`) across the middle and the workers below it. A layout is made for a room
-// (room.h). Positions that the user gave win.
+// It has a frame, which the views with a road share, and the struct of its one view (subjects/).
+// The frame is the network (`highway`) across the middle and the workers below it. A layout is made
+// for a room (room.h). Positions that the user gave win.
 #pragma once
 
 #include "application/detail.h"
@@ -52,10 +52,11 @@ struct LayoutOptions {
     std::string groupBy; // The label that groups the application. Empty: namespaces.
     FleetLabels fleet;
     std::shared_ptr<const WhatIfMarks> whatIf; // A scene takes it from its frame.
-    // Deployments ("namespace/name") that show their ReplicaSets even without a rollout.
+    // What the person has opened in the grid: the keys of its handles.
     std::set<std::string> opened;
     StoryParts told;      // A scene takes it from its frame.
     TrafficFocus traffic; // A scene takes it from its frame and its selection.
+    GridFocus grid;       // The same.
     Room room;
     bool legend = true;
     cluster::Subject subject = cluster::Subject::ControlPlane;
@@ -76,6 +77,9 @@ struct LayoutOptions {
     std::function<int(const std::string& ns, const std::string& workload)> hueOf;
     std::shared_ptr<BoardCache> boards;      // If set, boardOf() asks it.
     const std::atomic<bool>* stop = nullptr; // Once set, a figure is finished without any search.
+
+    // A window has a button for it, and a page has its own.
+    bool drawsLegend() const { return legend && !room.buttons && pageWidth == 0; }
 };
 
 // Where a cut of the network is seen: a gap in the network between the two sides, or where they do
@@ -113,9 +117,8 @@ struct Layout {
     std::vector<WorkerCard> workers;
     std::optional<Fleet> fleet;  // Set when the workers are tiles.
     std::vector<ZoneArea> zones; // Two at least, or none.
-    // Those of the Traffic view. Other views may have its records, below their workers.
+    // Those of Traffic and Workloads. Any view may have the Services, below its workers.
     ShapeList shapes;
-    std::vector<MoreNote> more;
     Box addWorker; // Empty unless the room asks for it and the cards leave a place.
     Box legend;    // Below everything else. May be empty.
 
@@ -138,6 +141,8 @@ struct Layout {
     Road rampOf(std::uint32_t machine) const;
     // The zones and pools of a large cluster have the picture to themselves, without a network.
     bool fleetAlone() const { return fleet && highway.empty(); }
+    // The Workloads view, unless that is the fleet alone.
+    const WorkloadsLayout* grid() const { return fleet ? nullptr : as<WorkloadsLayout>(); }
     // Returns the card, pill or tile of a machine, or an empty box when it has none.
     Box boxOf(std::uint32_t machine) const;
 };

@@ -80,6 +80,16 @@ bool sameTraffic(const Picture& before, const Picture& now) {
            std::ranges::equal(before.request, now.request, sameProgress);
 }
 
+// A CronJob counts the seconds to its next run.
+bool sameInGrid(const Picture& before, const Picture& now) {
+    const auto sameCountdown = [&](const cluster::WorkloadPicture& each) {
+        return !each.next ||
+               (*each.next - before.now).wholeSeconds() == (*each.next - now.now).wholeSeconds();
+    };
+    return before.autoscalers == now.autoscalers && before.claims == now.claims &&
+           before.budgets == now.budgets && std::ranges::all_of(now.workloads, sameCountdown);
+}
+
 bool sameOnBoard(const Picture& before, const Picture& now) {
     return podsStand(before, now) && before.workloads == now.workloads &&
            before.autoscalers == now.autoscalers && allStand(before.machines, now.machines) &&
@@ -96,6 +106,7 @@ LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& 
     if (layout.as<ApplicationLayout>())
         return sameOnBoard(before, now) ? LayoutReuse::All : LayoutReuse::None;
     if (layout.as<TrafficLayout>() && !sameTraffic(before, now)) return LayoutReuse::None;
+    if (layout.grid() && !sameInGrid(before, now)) return LayoutReuse::None;
     if (before.etcdRole != now.etcdRole || !allStand(before.machines, now.machines) ||
         !allStand(before.processes, now.processes) || !allStand(before.snapshots, now.snapshots) ||
         !allStand(before.faults, now.faults))

@@ -66,4 +66,11 @@ Fit fitFor(const Room& room, const std::function<Fitting(const Fit&)>& tryOut) {
     return fit;
 }
 
+Fit fitOfText(const Lettering& lettering, double pixels) {
+    // Fonts come in whole units.
+    int words = static_cast<int>(smallWords);
+    while (std::round(lettering.px(smallWords, pixels / words)) > words) ++words;
+    return {pixels / words, static_cast<double>(words)};
+}
+
 } // namespace maqueta::diagram

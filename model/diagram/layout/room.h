@@ -93,4 +93,7 @@ enum class Fitting : std::uint8_t { TooHigh, CutsNames, SmallPods, Whole };
 // view scrolls.
 Fit fitFor(const Room& room, const std::function<Fitting(const Fit&)>& tryOut);
 
+// Returns the scale at which small text gets so many pixels.
+Fit fitOfText(const Lettering& lettering, double pixels);
+
 } // namespace maqueta::diagram

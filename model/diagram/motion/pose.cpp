@@ -126,11 +126,16 @@ private:
         const PodSlot* slot = card ? base::findBy(card->pods, &PodSlot::pod, pod) : nullptr;
         if (b.kind == BeatKind::PodDecided) ms = 0;
         if (!slot || ms >= podFlightMs || m_.settled) return;
+        const double part = inOutCubic(ms / podFlightMs);
+        if (const WorkloadsLayout* grid = m_.layout.grid()) {
+            const Point waited{grid->tray.box.centre().x, slot->at.y};
+            return out_.pods.push_back({pod, between(waited, slot->at, part), slot->radius});
+        }
+
         // Where the board has no tray, a pod comes by the road.
         const Tray* tray = m_.layout.tray();
         const Point from = tray ? tray->placeOf(tray->waiting.size())
                                 : Point{card->entry.x, m_.layout.machineLane};
-        const double part = inOutCubic(ms / podFlightMs);
         out_.pods.push_back({pod, router_.toSlot(from, card->machine, slot->at).at(part),
                              12 + (slot->radius - 12) * part});
     }

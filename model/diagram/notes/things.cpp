@@ -60,13 +60,10 @@ public:
         if (const auto* plane = layout_.as<ControlPlaneLayout>()) {
             add("Shelf", plane->shelf);
             things_.others.insert(things_.others.end(),
-                                  {plane->rail, plane->gauge, plane->records.box, plane->photo});
+                                  {plane->rail, plane->records.box, plane->photo});
         }
-        if (const auto* workloads = layout_.as<WorkloadsLayout>())
-            for (const WorkloadPlate& plate : workloads->plates)
-                add(application::ObjectId{plate.kind, plate.ns, plate.name}.text(), plate.box);
         traffic();
-        for (const MoreNote& more : layout_.more) things_.others.push_back(more.box);
+        if (const WorkloadsLayout* shown = layout_.grid()) grid(*shown);
         things_.others.push_back(layout_.addWorker);
         // A legend that has given way to the notes must not push them further.
         if (layout_.boundsWithoutNotes.empty()) things_.others.push_back(layout_.legend);
@@ -90,7 +87,7 @@ private:
     // A note on a worker without a card holds on to their count.
     void traffic() {
         for (const DrawnShape& shape : layout_.shapes.shapes) {
-            if (shape.object.empty() || shape.spoken.empty())
+            if (shape.object.name.empty() || shape.spoken.empty())
                 things_.others.push_back(shape.box);
             else
                 add(shape.object.text(), shape.box);
@@ -98,6 +95,13 @@ private:
         if (const auto* shown = layout_.as<TrafficLayout>())
             for (const std::uint32_t machine : shown->folded)
                 add("Machine/" + picture_.machines[machine].spec.name, shown->foldedBox);
+    }
+
+    void grid(const WorkloadsLayout& shown) {
+        pods(shown.podsInZones);
+        for (const WorkerCard& tile : shown.tiles)
+            add("Machine/" + picture_.machines[tile.machine].spec.name, tile.box);
+        for (const api::ObjectId& id : shown.folded) add(id.text(), shown.foldedBox);
     }
 
     void machines() {

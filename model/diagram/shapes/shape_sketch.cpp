@@ -25,6 +25,37 @@ std::size_t ShapeSketch::addLabel(DrawnShape shape, std::string text,
     return add(std::move(shape));
 }
 
+std::vector<std::string> ShapeSketch::wrap(std::string_view text, const DrawnText::Style& style,
+                                           double width, std::size_t most) const {
+    std::vector<std::string> lines;
+    while (!text.empty()) {
+        const auto [word, rest] = base::cut(text, ' ');
+        const std::string longer = lines.empty() ? "" : lines.back() + ' ' + std::string(word);
+        const bool continues =
+            !lines.empty() && (lines.size() >= most || widthOf(longer, style) <= width);
+        if (continues)
+            lines.back() = longer;
+        else
+            lines.emplace_back(word);
+        text = rest;
+    }
+    return lines;
+}
+
+void ShapeSketch::addParagraph(DrawnShape shape, const std::string& text,
+                               const DrawnText::Style& style) {
+    const double pitch = 1.2 * words_ * style.size;
+    const Box room = inset(shape.box, 0.15 * words_, 0);
+    const std::vector<std::string> lines = wrap(text, style, room.w, std::size_t(room.h / pitch));
+
+    double y = room.centre().y - pitch * static_cast<double>(lines.size()) / 2;
+    for (const std::string& line : lines) {
+        shape.texts.push_back({line, {room.x, y, room.w, pitch}, style, true});
+        y += pitch;
+    }
+    add(std::move(shape));
+}
+
 void ShapeSketch::addHexagon(DrawnShape::Form form, Point at, double radius, DrawnShape::Look look,
                              ShapeHue hue) {
     add(DrawnShape{
@@ -43,6 +74,21 @@ Box TextRow::take(double width) {
     free_.x += taken.w;
     free_.w -= taken.w;
     return taken;
+}
+
+Box TextRow::takeRight(double width) {
+    const double taken = std::clamp(width, 0.0, free_.w);
+    free_.w -= taken;
+    return {free_.right(), free_.y, taken, free_.h};
+}
+
+bool TextRow::putRight(const std::string& text, const DrawnText::Style& style, double spared) {
+    const double width = sketch_.widthOf(text, style);
+    if (text.empty() || width + spared > free_.w) return false;
+
+    sketch_[shape_].texts.push_back({text, takeRight(width), style, true});
+    takeRight(0.2 * sketch_.words());
+    return true;
 }
 
 void TextRow::put(const std::string& text, DrawnText::Style style) {

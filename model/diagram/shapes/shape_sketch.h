@@ -8,6 +8,8 @@ namespace maqueta::diagram {
 inline constexpr DrawnText::Style usualText{}, softText{.ink = DrawnText::Ink::Soft},
     boldText{.bold = true}, failedText{.bold = true, .ink = DrawnText::Ink::Failed};
 
+inline constexpr DrawnText::Style warningText{.bold = true, .ink = DrawnText::Ink::Warning};
+
 class ShapeSketch {
 public:
     ShapeSketch(ShapeList& out, double words, const LocalPattern& local)
@@ -20,14 +22,20 @@ public:
     std::string say(const base::Sentence& sentence) const { return localText(sentence, local_); }
     double widthOf(std::string_view text, const DrawnText::Style& style) const;
 
+    // Breaks at spaces. The last of `most` lines has all the rest.
+    std::vector<std::string> wrap(std::string_view text, const DrawnText::Style& style,
+                                  double width, std::size_t most) const;
+
     DrawnShape& operator[](std::size_t shape) { return out_.shapes[shape]; }
     std::size_t add(DrawnShape shape);
     void add(DrawnLine line) { out_.lines.push_back(std::move(line)); }
     // A shape with one text in its middle.
     std::size_t addLabel(DrawnShape shape, std::string text, const DrawnText::Style& style);
+    // The same, in as many lines as it needs and the shape holds.
+    void addParagraph(DrawnShape shape, const std::string& text, const DrawnText::Style& style);
     void addHexagon(DrawnShape::Form form, Point at, double radius, DrawnShape::Look look,
                     ShapeHue hue);
-    void leaveOut(std::size_t records) { out_.recordsLeftOut = records; }
+    void leaveOut(std::size_t records) { out_.recordsLeftOut += records; }
     void addEnd(DrawnShape::Form form, Point at);
 
 private:
@@ -47,9 +55,12 @@ public:
         return sketch_.widthOf(text, style) <= free_.w + 0.01;
     }
     Box take(double width);
+    Box takeRight(double width);
     // A text that is too long gets smaller, and then shorter. Without any room it is left out.
     void put(const std::string& text, DrawnText::Style style);
     bool putWhole(const std::string& text, const DrawnText::Style& style);
+    // At the right end, if it fits and leaves `spared` free.
+    bool putRight(const std::string& text, const DrawnText::Style& style, double spared = 0);
 
 private:
     ShapeSketch& sketch_;

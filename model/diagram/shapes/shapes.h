@@ -13,7 +13,7 @@
 namespace maqueta::diagram {
 
 struct DrawnText {
-    enum class Ink : std::uint8_t { Plain, Soft, Failed };
+    enum class Ink : std::uint8_t { Plain, Soft, Warning, Failed };
     struct Style {
         double size = 1; // Relative to small text.
         bool bold = false;
@@ -42,19 +42,30 @@ struct DrawnShape {
         Endpoint,
         Ring,
         Cross,
-        NoEntry
+        NoEntry,
+        Stripe, // A row of the grid, in its workload's colour.
+        Column, // "No node".
+        Notch,  // Cut out of the left side of a band, for what is no record.
+        Disk,
+        Bar,
+        Dot,
+        Minus,
+        Plus,
+        Closed, // These two are the handle that opens a record.
+        Open
     };
     enum class Look : std::uint8_t { Pale, Plain, Strong, Actor, Warning, Failed };
 
     Form form = Form::Words;
     Box box;
     Look look = Look::Plain;
-    api::ObjectId object = {}; // A click selects it. Its kind may be "Visitors".
+    api::ObjectId object = {}; // A click selects it. Its kind may be "Visitors" or "Tray".
     std::string spoken = {};   // Empty where another shape speaks for the object.
     std::vector<DrawnText> texts = {};
     ShapeHue hue = {};
     std::optional<Point> tail = {}; // A close-up points there.
     bool aboveLines = false;
+    double share = 0; // How full a bar is.
 };
 
 struct DrawnLine {
@@ -63,7 +74,9 @@ struct DrawnLine {
         Stream,
         Loss,
         Choice, // These two lie on the dark close-up of a rule.
-        Chosen
+        Chosen,
+        Owns, // Between two records.
+        Link  // A controller's write, or the way to a disk.
     };
 
     Kind kind = Kind::Packet;

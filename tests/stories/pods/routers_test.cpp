@@ -210,18 +210,13 @@ private Q_SLOTS:
         story.expect("curl -siH 'Host: a.b.wild.test' 192.0.2.101:8080/a", "Hostname: green");
         story.expect("curl -siH 'Host: guest.test' 192.0.2.101", " 404 ");
         QCOMPARE(problemsOf(story), "It may not use red;edge does not take it;");
-        for (const auto subject : {cluster::Subject::ControlPlane, cluster::Subject::Workloads}) {
-            diagram::LayoutOptions options;
-            options.subject = subject;
-            const diagram::Layout layout =
-                diagram::layoutOf(story.picture(), options,
-                                  application::GraphMaker().make(story.world().storeRoot(), {}));
-            QStringList names;
-            for (const diagram::DrawnShape& shape : layout.shapes.shapes)
-                if (!shape.spoken.empty()) names << shape.object.name.c_str();
-            names.sort();
-            QCOMPARE(names.join(' '), "blue edge green guest red shop");
-        }
+        const diagram::Layout layout = diagram::layoutOf(
+            story.picture(), {}, application::GraphMaker().make(story.world().storeRoot(), {}));
+        QStringList names;
+        for (const diagram::DrawnShape& shape : layout.shapes.shapes)
+            if (!shape.spoken.empty()) names << shape.object.name.c_str();
+        names.sort();
+        QCOMPARE(names.join(' '), "blue edge green guest red shop");
 
         story.apply(R"({apiVersion: gateway.networking.k8s.io/v1beta1, kind: ReferenceGrant,
             metadata: {name: shop, namespace: far}, spec: {to: [{group: "", kind: Service}],

@@ -49,15 +49,13 @@ private Q_SLOTS:
         }
     }
 
-    void anOldVersionIsPaleAndTheNewestIsSolid() {
+    void aPodThatServesIsSolidInEveryVersion() {
         const QPoint aboveTheText(25, 14);
         const QImage old = paint(readyPod(), {.old = true, .version = 1});
         QCOMPARE(words_, QStringList{"v1"});
         const QImage newest = paint(readyPod(), {.version = 2});
         QCOMPARE(words_, QStringList{"v2"});
-        // White would make it look hollow, like a pod that is not ready.
-        const int pale = old.pixelColor(aboveTheText).lightness();
-        QVERIFY(pale > 170 && pale < 225);
+        QCOMPARE(old.pixelColor(aboveTheText), newest.pixelColor(aboveTheText));
         QVERIFY(newest.pixelColor(aboveTheText).lightness() < 140);
     }
 

@@ -72,9 +72,9 @@ class RandomClustersTest : public tests::WordChecks {
     }
     QStringList missingOn(Subject subject, const tests::DrawnWords& all) const {
         QStringList missing;
-        // Traffic folds its bystanders. views/drawn_requests checks what it has to show.
-        if (subject == Subject::ControlPlane || subject == Subject::Workloads)
-            missing = missingOnWorkers(all);
+        // Traffic and Workloads fold their bystanders. views/drawn_requests and views/drawn_grid
+        // check what they have to show.
+        if (subject == Subject::ControlPlane) missing = missingOnWorkers(all);
         const auto need = [&](const std::string& kind, const auto& object, int ready, int wanted) {
             const views::Part part = views::objectPart(kind, object.ns, object.name);
             QRectF box = stage_.canvas()->boxOf(part);
@@ -95,7 +95,7 @@ class RandomClustersTest : public tests::WordChecks {
                 missing << kind.c_str() + (" " + name) + " has no ready count";
         };
         const cluster::Picture& picture = stage_.picture();
-        if (subject == Subject::Workloads || subject == Subject::Application) {
+        if (subject == Subject::Application) {
             for (const auto& w : picture.workloads) need(w.kindName(), w, w.ready, w.wanted);
         }
         return missing;

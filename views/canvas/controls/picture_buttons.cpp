@@ -92,16 +92,6 @@ PictureButtons::PictureButtons(CanvasView& canvas) : CanvasTool(canvas), lastInT
     connect(restore_, &QAbstractButton::clicked, this, [this] {
         Q_EMIT restoreWanted(shownSnapshot(), restore_->mapToGlobal(restore_->rect().bottomLeft()));
     });
-    for (std::size_t i = 0; i < scales_.size(); ++i) {
-        QAbstractButton* button = scales_.at(i) =
-            newButton(i % 2 == 0 ? "fewerButton" : "moreButton");
-        button->setFocusPolicy(Qt::NoFocus); // The keyboard has "Scale…" in the card's menu.
-        connect(button, &QAbstractButton::clicked, this, [this, i] {
-            const diagram::RecordCard& card = plane()->records.cards.at(i / 2);
-            Q_EMIT scaleWanted(objectPart(card.kind, card.workload.ns, card.workload.name),
-                               i % 2 == 0 ? -1 : 1);
-        });
-    }
     legend_ = newButton("legendButton");
     legend_->setCheckable(true);
     connect(legend_, &QAbstractButton::toggled, this, [this] { scene().update(); });
@@ -160,13 +150,34 @@ quint32 PictureButtons::shownSnapshot() const {
     return scene().picture().snapshots[plane()->snapshot].number;
 }
 
+std::span<const diagram::RecordCard> PictureButtons::recordCards() const {
+    if (plane()) return plane()->records.cards;
+    if (const diagram::WorkloadsLayout* grid = scene().layout().grid()) return grid->scalable;
+    return {};
+}
+
+void PictureButtons::addScaleButton() {
+    const std::size_t card = scales_.size() / 2;
+    const bool adds = scales_.size() % 2 == 1;
+    QAbstractButton* button = scales_.emplace_back(newButton(adds ? "moreButton" : "fewerButton"));
+    button->setFocusPolicy(Qt::NoFocus); // The keyboard has "Scale…" in the card's menu.
+
+    connect(button, &QAbstractButton::clicked, this, [this, card, adds] {
+        if (card >= recordCards().size()) return;
+        const diagram::RecordCard& its = recordCards()[card];
+        Q_EMIT scaleWanted(objectPart(its.kind, its.workload.ns, its.workload.name), adds ? 1 : -1);
+    });
+}
+
 void PictureButtons::placeScales() {
+    while (scales_.size() < 2 * recordCards().size()) addScaleButton();
+
     for (std::size_t i = 0; i < scales_.size(); ++i) {
-        if (!plane() || i / 2 >= plane()->records.cards.size()) {
+        if (i / 2 >= recordCards().size()) {
             scales_.at(i)->hide();
             continue;
         }
-        const diagram::RecordCard& card = plane()->records.cards[i / 2];
+        const diagram::RecordCard& card = recordCards()[i / 2];
         const QString name = i % 2 == 0 ? tr("One pod fewer of %1") : tr("One more pod of %1");
         placeButton(*scales_.at(i), inView(i % 2 == 0 ? card.fewer : card.more),
                     name.arg(QString::fromStdString(card.workload.name)));

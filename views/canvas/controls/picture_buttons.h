@@ -50,6 +50,8 @@ private:
     void retranslate();
     const diagram::ControlPlaneLayout* plane() const;
     quint32 shownSnapshot() const;
+    std::span<const diagram::RecordCard> recordCards() const;
+    void addScaleButton();
     void placeScales();
     QRect inView(const diagram::Box& box) const;
     QRect outlined() const;
@@ -61,7 +63,7 @@ private:
     QAbstractButton* snapshot_;
     QAbstractButton* restore_;
     // The − and the + of each record card.
-    std::array<QAbstractButton*, 2 * diagram::mostRecordCards> scales_{};
+    std::vector<QAbstractButton*> scales_;
     QAbstractButton* legend_;
     QAbstractButton* fit_;
     Control outline_ = Control::None;

@@ -1,8 +1,9 @@
 #include "views/canvas/controls/subject_tabs.h"
 
 #include "application/graph.h"
+#include "diagram/grid/owners.h"
 #include "diagram/layout/subjects/workloads_layout.h"
-#include "views/canvas/items/workloads/plate_signs.h"
+#include "views/canvas/items/shapes/small_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
@@ -52,7 +53,8 @@ Line manyWorkloadsLine(const cluster::Picture& now) {
 
 // The first that lacks something; else how many there are.
 Line workloadsLine(const cluster::Picture& now) {
-    if (now.workloads.size() > diagram::mostPlatesAboveFleet) return manyWorkloadsLine(now);
+    constexpr std::size_t mostNamed = 24;
+    if (now.workloads.size() > mostNamed) return manyWorkloadsLine(now);
     const auto lacks = [&](const std::string& name, int has, int wanted) {
         const Line counted = manyWorkloadsLine(now); // A name that is cut tells less.
         return Line{CanvasText::tr("%1: %2 of %3").arg(toQString(name)).arg(has).arg(wanted), true,
@@ -62,11 +64,11 @@ Line workloadsLine(const cluster::Picture& now) {
         const int has = w.achieved();
         if (!cluster::runsOnSchedule(w.kind) && has < w.wanted) return lacks(w.name, has, w.wanted);
     }
-    // Pods that none of these keeps have plates, too.
-    const std::vector<diagram::WorkloadPlate> plates = diagram::platesOf(now);
-    const std::size_t all = plates.size();
+    // Pods that none of these keeps have rows, too.
+    const std::vector<diagram::PodOwner> owners = diagram::ownersOf(now);
+    const std::size_t all = owners.size();
     for (std::size_t i = now.workloads.size(); i < all; ++i) {
-        const std::vector<std::uint32_t>& pods = plates[i].pods;
+        const std::vector<std::uint32_t>& pods = owners[i].pods;
         const auto well = std::ranges::count_if(pods, [&](std::uint32_t pod) {
             const cluster::PodLook look = now.pods[pod].look;
             return look == cluster::PodLook::Ready || look == cluster::PodLook::Succeeded;
@@ -77,7 +79,7 @@ Line workloadsLine(const cluster::Picture& now) {
                    now.pods[pod].look != cluster::PodLook::Terminating;
         });
         if (recorded && well < std::ssize(pods))
-            return lacks(plates[i].name, int(well), int(pods.size()));
+            return lacks(owners[i].id.name, int(well), int(pods.size()));
     }
     return {all == 0 ? CanvasText::tr("none") : CanvasText::tr("%1 ready").arg(all)};
 }

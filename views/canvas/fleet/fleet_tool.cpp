@@ -27,12 +27,18 @@ FleetTool::FleetTool(CanvasView& canvas)
 }
 
 const diagram::Fleet* FleetTool::fleet() const {
-    return scene().layout().fleet ? &*scene().layout().fleet : nullptr;
+    const diagram::Layout& layout = scene().layout();
+    if (layout.grid() && !layout.grid()->tiles.empty()) return &layout.grid()->zones;
+    return layout.fleet ? &*layout.fleet : nullptr;
+}
+
+const std::vector<diagram::WorkerCard>& FleetTool::tiles() const {
+    const diagram::Layout& layout = scene().layout();
+    return layout.grid() ? layout.grid()->tiles : layout.workers;
 }
 
 diagram::FleetCensus FleetTool::census() const {
-    return diagram::censusOf(scene().picture(), *fleet(), scene().layout().workers,
-                             scene().frame().whatIf.get());
+    return diagram::censusOf(scene().picture(), *fleet(), tiles(), scene().frame().whatIf.get());
 }
 
 void FleetTool::follow() {
@@ -70,6 +76,8 @@ void FleetTool::fillLabels(QMenu& menu) {
     };
     const QStringList keys = view().labelKeys();
     offer(tr("Columns"), tr("zone"), &diagram::FleetLabels::columns, keys);
+    if (scene().layout().grid()) return;
+
     menu.addSeparator();
     offer(tr("Rows"), tr("pool"), &diagram::FleetLabels::rows,
           keys + QStringList{toQString(api::names::labelZone)});
@@ -85,7 +93,7 @@ std::optional<std::size_t> FleetTool::switchAt(QPoint at) const {
 
 std::optional<std::pair<std::size_t, std::size_t>> FleetTool::barAt(QPoint at) const {
     const QPointF point = view().mapToScene(at);
-    for (std::size_t pool = 0; fleet() && pool < fleet()->pools.size(); ++pool)
+    for (std::size_t pool = 0; scene().layout().fleet && pool < fleet()->pools.size(); ++pool)
         for (std::size_t zone = 0; zone < fleet()->zones.size(); ++zone)
             if (showsBars(fleet()->pools[pool], view().zoom()) &&
                 toQt(fleet()->bodyOf(zone, pool)).contains(point))
@@ -97,10 +105,9 @@ std::optional<std::pair<std::size_t, std::size_t>> FleetTool::barAt(QPoint at) c
 void FleetTool::toggle(std::size_t zone) {
     if (!fleet() || zone >= fleet()->zones.size()) return;
     const bool on = census().zones[zone].dark();
-    const std::vector<diagram::WorkerCard>& tiles = scene().layout().workers;
     QStringList machines;
-    for (std::size_t i = 0; i < tiles.size(); ++i)
-        if (const cluster::MachinePicture& m = scene().picture().machines[tiles[i].machine];
+    for (std::size_t i = 0; i < tiles().size(); ++i)
+        if (const cluster::MachinePicture& m = scene().picture().machines[tiles()[i].machine];
             fleet()->zoneOf[i] == zone && m.exists && m.on != on)
             machines << toQString(m.spec.name);
     if (machines.isEmpty()) return;
@@ -150,7 +157,11 @@ QString FleetTool::tipAt(QPoint at) const {
                tr("A double click shows its nodes.");
     if (const Part part = view().partAt(at)) {
         const bool onSwitch = !scene().powerSwitchAt(view().mapToScene(at)).isEmpty();
-        return tileOf(scene(), part) && !onSwitch ? view().spoken(part) : QString();
+        return (tileOf(scene(), part) ||
+                (scene().layout().grid() && part.kind == Part::Kind::Machine)) &&
+                       !onSwitch
+                   ? view().spoken(part)
+                   : QString();
     }
     const QPointF point = view().mapToScene(at);
     for (std::size_t zone = 0; zone < fleet()->zones.size(); ++zone)
@@ -168,9 +179,13 @@ std::optional<Qt::CursorShape> FleetTool::cursorAt(QPoint at) const {
 
 // The keyboard reaches the switch of a zone through the menu of any of its tiles.
 void FleetTool::fillMenu(QMenu& menu, const Part& part) {
-    const diagram::WorkerCard* tile = tileOf(scene(), part);
-    if (!tile) return;
-    const std::size_t zone = fleet()->zoneOf[std::size_t(tile - scene().layout().workers.data())];
+    if (!fleet() || part.kind != Part::Kind::Machine) return;
+    const auto machine = std::uint32_t(scene().picture().machineIndex(part.machine.toStdString()));
+    const auto tile = std::ranges::find(tiles(), machine, &diagram::WorkerCard::machine);
+    if (tile == tiles().end()) return;
+
+    const std::size_t zone = fleet()->zoneOf[std::size_t(tile - tiles().begin())];
+    if (fleet()->zones[zone].power.empty()) return;
     const QString text = census().zones[zone].dark() ? tr("Switch %1 on")
                          : asksWhatIf_               ? tr("What if %1 is lost?")
                                                      : tr("Cut the power of %1");

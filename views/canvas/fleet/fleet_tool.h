@@ -35,7 +35,8 @@ Q_SIGNALS:
     void labelsChosen(const maqueta::diagram::FleetLabels& labels);
 
 private:
-    const diagram::Fleet* fleet() const;
+    const diagram::Fleet* fleet() const; // It may be the zones of the grid.
+    const std::vector<diagram::WorkerCard>& tiles() const;
     diagram::FleetCensus census() const;
     std::optional<std::size_t> switchAt(QPoint at) const; // Returns its zone.
     // Returns the zone and the pool of the bar that is there.

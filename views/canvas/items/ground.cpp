@@ -388,13 +388,4 @@ void RailItem::draw(Drawing& d) {
     }
 }
 
-void MoreNotesItem::draw(Drawing& d) {
-    const Words words = softWords(d, Qt::AlignHCenter);
-    for (const diagram::MoreNote& more : canvas().layout().more)
-        if (d.look().px(words.px) <= more.box.h)
-            d.label(toQt(more.box.centre()),
-                    d.firstThatFits({CanvasText::tr("%1 more").arg(more.count)}, words, more.box.w),
-                    words);
-}
-
 } // namespace maqueta::views

@@ -82,13 +82,4 @@ protected:
     void draw(Drawing& d) override;
 };
 
-// Writes "23 more" behind the last workload that has room.
-class MoreNotesItem final : public DecorationItem {
-public:
-    explicit MoreNotesItem(const CanvasScene& scene) : DecorationItem(scene, Level::Ground) {}
-
-protected:
-    void draw(Drawing& d) override;
-};
-
 } // namespace maqueta::views

@@ -52,7 +52,7 @@ std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
     for (const diagram::Ring& ring : canvas.pose().rings) {
         const QRectF card = toQt(canvas.layout().boxOf(ring.machine));
         const bool tile = canvas.layout().fleet && canvas.layout().worker(ring.machine);
-        if (tile || card.width() < smallestRinged) continue;
+        if (tile || canvas.layout().grid() || card.width() < smallestRinged) continue;
         const bool all = saysAll(canvas, ring.machine);
         if (!all && !endsFirst(ring, canvas.pose().rings)) continue;
         if (!said.insert({ring.machine, ring.kind}).second) continue;

@@ -2,6 +2,7 @@
 
 #include "diagram/board/board.h"
 #include "diagram/layout/workers/card_content.h"
+#include "picture/pod_table.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/fleet/fleet_words.h"
 #include "views/canvas/fleet/tile_painter.h"
@@ -23,14 +24,14 @@ namespace {
 using SeenKeys = std::set<std::string_view>;
 
 constexpr std::string_view keysByImportance[] = {
-    "Crown",    "Key",        "LostVisit", "Missed",      "Unschedulable", "Failed",
-    "Troubled", "Stopped",    "Unknown",   "FullQuota",   "NoEntry",       "PreVote",
-    "Vote",     "Hourglass",  "Countdown", "Timer",       "New",           "Old",
-    "Visit",    "Waiting",    "Starting",  "Running",     "Terminating",   "Cordon",
-    "Taint",    "Request",    "Heartbeat", "Replication", "Watch",         "Ready",
-    "Endpoint", "Packet",     "Fence",     "Restarts",    "Requested",     "Used",
-    "Disk",     "Containers", "Succeeded", "Dial",        "Quota",         "Ordinal",
-    "Flag",     "Spare",      "Handle",    "Reply",       "Switch"};
+    "Crown",      "Key",       "LostVisit",   "Missed",      "Unschedulable", "Failed",
+    "Troubled",   "Stopped",   "Unknown",     "FullQuota",   "NoEntry",       "PreVote",
+    "Vote",       "Hourglass", "Countdown",   "Timer",       "Version",       "Visit",
+    "Waiting",    "Starting",  "Running",     "Terminating", "Cordon",        "Taint",
+    "Request",    "Heartbeat", "Replication", "Watch",       "Ready",         "Endpoint",
+    "Packet",     "Fence",     "Restarts",    "Requested",   "Used",          "Disk",
+    "Containers", "Succeeded", "GridVolume",  "Quota",       "Ordinal",       "Flag",
+    "Spare",      "Handle",    "Reply",       "Switch"};
 
 std::string_view keyOfLook(const cluster::PodPicture& pod) {
     using enum cluster::PodLook;
@@ -52,12 +53,21 @@ void seePods(SeenKeys& seen, const CanvasScene& scene) {
     const cluster::Picture& picture = scene.picture();
     const diagram::Layout& layout = scene.layout();
     const bool traffic = layout.as<diagram::TrafficLayout>() || scene.frame().options().onPaper;
-    for (const cluster::PodPicture& pod : picture.pods) {
+    // The well pods of one workload look alike.
+    const auto table = cluster::podTableOf(picture);
+    std::vector<std::uint32_t> pods = table->unwell();
+    constexpr std::uint32_t mostOfOneWorkload = 200;
+    for (const cluster::PodRun& run : table->runs())
+        for (std::uint32_t i = run.first; i < std::min(run.end, run.first + mostOfOneWorkload); ++i)
+            pods.push_back(i);
+
+    for (const std::uint32_t index : pods) {
+        const cluster::PodPicture& pod = picture.pods[index];
         if (pod.machine < 0 && !layout.tray()) continue;
         seen.insert(keyOfLook(pod));
-        if (picture.versionOf(pod) > 0) seen.insert(picture.isOld(pod) ? "Old" : "New");
+        if (picture.versionOf(pod) > 0) seen.insert("Version");
         if (restartsOf(pod) > 0) seen.insert("Restarts");
-        if (!pod.claims.empty()) seen.insert("Disk");
+        if (!pod.claims.empty() && !layout.grid()) seen.insert("Disk");
         if (pod.containers.size() > 1) seen.insert("Containers");
         if (signOf(pod) != PodSign::None)
             seen.insert(signOf(pod) == PodSign::Flag ? "Flag" : "Ordinal");
@@ -101,20 +111,22 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
     for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
         for (const std::string& taint : diagram::ownTaintsOf(picture.machines[card.machine]))
             if (taint != controlPlaneTaint) seen.insert("Taint");
-    if (layout.as<diagram::WorkloadsLayout>()) {
+    if (layout.grid()) {
         if (!paper &&
             std::ranges::any_of(picture.workloads, &cluster::WorkloadPicture::isDeployment))
             seen.insert("Handle");
-        if (!picture.autoscalers.empty()) seen.insert("Dial");
+        if (!picture.claims.empty()) seen.insert("GridVolume");
         for (const cluster::QuotaPicture& quota : picture.quotas)
             seen.insert(quota.share >= 1 ? "FullQuota" : "Quota");
     }
-    if (!layout.shapes.shapes.empty() && !picture.services.empty()) seen.insert("Endpoint");
+    const bool hasServices =
+        layout.grid() ? scene.frame().options().onPaper && !paper : !layout.shapes.shapes.empty();
+    if (hasServices && !picture.services.empty()) seen.insert("Endpoint");
     for (const diagram::DrawnLine& line : layout.shapes.lines)
         if (line.kind == diagram::DrawnLine::Kind::Packet) seen.insert("Packet");
     if (paper) return;
-    if (!picture.visitors.empty()) seen.insert("Visit");
-    if (picture.visits().answeredOfThousand < 1000) seen.insert("LostVisit");
+    if (!picture.visitors.empty() && !layout.grid()) seen.insert("Visit");
+    if (picture.visits().answeredOfThousand < 1000 && !layout.grid()) seen.insert("LostVisit");
     if (!pose.timers.empty()) seen.insert({"PreVote", "Vote", "Timer"});
     if (!pose.hourglasses.empty()) seen.insert("Hourglass");
     for (const diagram::Ring& ring : pose.rings)

@@ -1,7 +1,7 @@
 #include "views/canvas/items/application/board_painter.h"
 #include "views/canvas/items/shapes/shape_painter.h"
+#include "views/canvas/items/shapes/small_signs.h"
 #include "views/canvas/items/visits_item.h"
-#include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/items/workloads/pod_signs.h"
 #include "views/canvas/legend/sign_table.h"
 #include "views/style/texts.h"

@@ -1,4 +1,4 @@
-#include "views/canvas/items/workloads/plate_signs.h"
+#include "views/canvas/items/shapes/small_signs.h"
 #include "views/canvas/items/workloads/pod_inside.h"
 #include "views/canvas/items/workloads/pod_painter.h"
 #include "views/canvas/items/workloads/pod_signs.h"
@@ -51,9 +51,9 @@ SignPainter plain(bool hollow) {
     };
 }
 
-SignPainter version(int number, bool old) {
+SignPainter version(int number) {
     return [=](Drawing& d, QPointF at, double half) {
-        paintPlainPod(d, at, half, {.version = number, .old = old});
+        paintPlainPod(d, at, half, {.version = number});
     };
 }
 
@@ -61,33 +61,6 @@ SignPainter quota(double share) {
     return [=](Drawing& d, QPointF at, double half) {
         drawQuotaBar(d, boxAround(at, 4 * half - 4, 8), share);
     };
-}
-
-void paintFloors(Drawing& d, QPointF at, double half) {
-    cluster::WorkloadPicture set;
-    set.wanted = 4;
-    set.ready = 3;
-    drawFloors(d, boxAround(at, 4.1 * half, 3 * half), set, workloadHue(0, d.look().theme));
-}
-
-void paintCompletions(Drawing& d, QPointF at, double half) {
-    cluster::WorkloadPicture job;
-    job.wanted = 3;
-    job.succeeded = job.running = 1;
-    drawCompletions(d, boxAround(at, 3.7 * half, 3 * half), job, workloadHue(0, d.look().theme));
-}
-
-void paintClock(Drawing& d, QPointF at, double half) {
-    cluster::WorkloadPicture cronJob;
-    cronJob.next = sim::Time() + sim::minutes(3);
-    drawClock(d, boxAround(at, 2 * half, 2 * half), cronJob, sim::Time() + sim::minutes(2));
-}
-
-void paintDial(Drawing& d, QPointF at, double half) {
-    cluster::AutoscalerPicture scaler;
-    scaler.use = "80 %";
-    scaler.share = 1.3;
-    drawDial(d, boxAround(at, 2.8 * half, 2 * half), scaler);
 }
 
 } // namespace
@@ -139,11 +112,8 @@ std::vector<SignGroup> WorkloadSigns::groups() {
         {tr("Pattern"),
          tr("After eight workloads the colours repeat, and a pattern tells them apart."),
          pod(Ready, {.hue = hueCount + 1})},
-        {tr("Newest revision"),
-         tr("During a rollout each pod shows its version. The newest is full."), version(2, false),
-         "New", tr("newest version")},
-        {tr("Older revision"), tr("This pod is of an older version, and will be replaced."),
-         version(1, true), "Old", tr("older version")},
+        {tr("Revision"), tr("During a rollout each pod shows its version."), version(2), "Version",
+         tr("its version")},
         {tr("Older template"), tr("An old pod is half full where its version has no room."),
          pod(Ready, {.old = true})},
         {tr("Pod of a StatefulSet"), tr("It shows its number, which a replacement keeps."),
@@ -182,16 +152,12 @@ std::vector<SignGroup> WorkloadSigns::groups() {
          tr("Click it to open a Deployment into its ReplicaSets, one for each version."),
          [](Drawing& d, QPointF at, double half) { drawHandle(d, at, 1.3 * half, false); },
          "Handle", tr("shows the ReplicaSets")},
-        {tr("DaemonSet"),
-         tr("Each small box is a node. Its base is filled when the pod there is ready."),
-         paintFloors},
-        {tr("Completions of a Job"),
-         tr("Each box is a run that has to succeed: done, running, or still to come."),
-         paintCompletions},
-        {tr("Clock of a CronJob"), tr("Its next Job starts when the hands meet."), paintClock},
-        {tr("HorizontalPodAutoscaler (HPA)"),
-         tr("The needle is the load, and the mark is the target. Above it, pods are added."),
-         paintDial, "Dial", tr("load and target (HPA)"), 1.4},
+        {tr("Volume"),
+         tr("It stands in the column of its node. A line joins the columns that can reach it."),
+         [](Drawing& d, QPointF at, double half) {
+             drawVolume(d, squareAround(at, 0.85 * half), workloadHue(0, d.look().theme));
+         },
+         "GridVolume", tr("volume")},
         {tr("ResourceQuota"), tr("The namespace has used so much of its quota."), quota(0.6),
          "Quota", tr("quota used"), 2},
         {tr("Full quota"), tr("The API server refuses further pods in this namespace."), quota(1),

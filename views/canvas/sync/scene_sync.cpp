@@ -30,7 +30,7 @@ void syncSubject(SceneSync& sync, const diagram::ControlPlaneLayout& plane) {
 }
 void syncSubject(SceneSync& sync, const diagram::WorkloadsLayout& workloads) {
     if (sync.scene.layout().fleetAlone()) return;
-    syncNetwork(sync);
+    if (workloads.showsNetwork) syncNetwork(sync);
     syncWorkloads(sync, workloads);
 }
 void syncSubject(SceneSync& sync, const diagram::TrafficLayout&) {
@@ -46,13 +46,13 @@ void syncScene(SceneSync& sync, const diagram::LayoutOptions& options) {
     const CanvasScene& scene = sync.scene;
     const diagram::Layout& layout = scene.layout();
     std::visit([&](const auto& subject) { syncSubject(sync, subject); }, layout.subject);
-    if (!layout.more.empty()) sync.single<MoreNotesItem>("more", layout.bounds);
     syncShapes(sync);
-    syncWorkers(sync);
+    if (!layout.grid()) syncWorkers(sync);
     if (layout.fleet) syncFleet(sync, *layout.fleet);
     if (scene.frame().whatIf && !layout.fleet && !scene.board())
         sync.single<RanksItem>("ranks", layout.bounds);
-    if (!layout.fleetAlone() && !layout.as<diagram::TrafficLayout>()) syncVisitors(sync);
+    if (!layout.as<diagram::WorkloadsLayout>() && !layout.as<diagram::TrafficLayout>())
+        syncVisitors(sync);
     if (!scene.board()) syncFaults(sync);
     if (!options.notes.empty())
         for (diagram::PlacedNote& note : diagram::placeNotes(scene.picture(), layout, options,
@@ -90,7 +90,7 @@ void SceneSync::pod(const diagram::PodSlot& slot, bool inTray) {
                         toQString(p.ns + "/" + p.name + "/" + p.uid);
     auto* item = keep<PodItem>(key, objectPart("Pod", p.ns, p.name));
     item->setSlot(slot, inTray);
-    if (inTray || p.machine < 0) return;
+    if (inTray || p.machine < 0 || scene.layout().grid()) return;
     stack(item, Level::Pod, static_cast<std::uint32_t>(p.machine));
     // Small pods touch. Which lies above must not depend on when its item was made.
     item->setZValue(item->zValue() + 1e-12 * slot.pod);

@@ -75,7 +75,4 @@ void syncFleet(SceneSync& sync, const diagram::Fleet& fleet);
 void syncVisitors(SceneSync& sync);
 void syncFaults(SceneSync& sync);
 
-// The gauge of a rollout has an item under this key.
-QString gaugeKey(const CanvasScene& scene);
-
 } // namespace maqueta::views

@@ -1,4 +1,3 @@
-#include "views/canvas/items/gauge_item.h"
 #include "views/canvas/items/ground.h"
 #include "views/canvas/items/machines.h"
 #include "views/canvas/items/shelf_item.h"
@@ -42,11 +41,6 @@ void syncCard(SceneSync& sync, const diagram::ControlPlaneCard& card) {
 
 } // namespace
 
-QString gaugeKey(const CanvasScene& scene) {
-    const auto& d = scene.picture().workloads[scene.gauge()->deployment];
-    return QStringLiteral("gauge:%1/%2").arg(toQString(d.ns), toQString(d.name));
-}
-
 void syncControlPlane(SceneSync& sync, const diagram::ControlPlaneLayout& plane) {
     const CanvasScene& scene = sync.scene;
     if (!plane.rail.empty()) sync.single<RailItem>("rail", plane.rail);
@@ -67,12 +61,6 @@ void syncControlPlane(SceneSync& sync, const diagram::ControlPlaneLayout& plane)
                                   .arg(toQString(card.kind), toQString(ns), toQString(name)),
                               card.kind.empty() ? Part{} : objectPart(card.kind, ns, name))
             ->setCard(card);
-    }
-    if (scene.gauge() && !plane.gauge.empty()) {
-        const auto& d = scene.picture().workloads[scene.gauge()->deployment];
-        auto* item = sync.keep<GaugeItem>(gaugeKey(scene), objectPart("Deployment", d.ns, d.name));
-        item->setGauge(*scene.gauge());
-        item->place(plane.gauge);
     }
     if (!plane.photo.empty()) {
         const quint32 number = scene.picture().snapshots[plane.snapshot].number;

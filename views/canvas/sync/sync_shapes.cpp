@@ -11,6 +11,7 @@ void syncShapes(SceneSync& sync) {
         const api::ObjectId& id = shape.object;
         Part part;
         if (!id.empty()) part = id.kind == "Visitors" ? visitorsPart(id.name) : partOf(id);
+        if (id.kind == "Tray") part = {.kind = Part::Kind::Tray};
         sync.placeNth<ShapeItem>("traffic:" + std::to_string(i) + ':' + id.text(), part, i,
                                  shape.box);
     }

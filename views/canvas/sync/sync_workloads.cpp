@@ -1,25 +1,39 @@
-#include "views/canvas/items/workloads/plate_area.h"
-#include "views/canvas/items/workloads/plate_item.h"
+#include "views/canvas/items/motion.h"
+#include "views/canvas/items/workloads/column_item.h"
+#include "views/canvas/items/workloads/grid_items.h"
 #include "views/canvas/sync/scene_sync.h"
 
 namespace maqueta::views {
+namespace {
+
+void syncZoneColumns(SceneSync& sync, const diagram::WorkloadsLayout& grid) {
+    sync.single<ZoneColumnsItem>("zone columns", sync.scene.layout().bounds);
+    for (const diagram::PodSlot& slot : grid.podsInZones) sync.pod(slot, false);
+    if (grid.zones.pools.front().bars) return;
+
+    for (const diagram::WorkerCard& tile : grid.tiles)
+        if (!sync.scene.layout().worker(tile.machine))
+            sync.machine<GridTileItem>(tile.machine, tile.box, "grid tile:");
+}
+
+} // namespace
 
 void syncWorkloads(SceneSync& sync, const diagram::WorkloadsLayout& workloads) {
-    for (std::size_t i = 0; i < workloads.namespaces.size(); ++i) {
-        const diagram::NamespaceArea& area = workloads.namespaces[i];
-        const std::string quota =
-            area.quota < 0 ? "" : sync.scene.picture().quotas[std::size_t(area.quota)].name;
-        const Part part = quota.empty() ? Part{} : objectPart("ResourceQuota", area.name, quota);
-        sync.placeNth<NamespaceItem>("namespace:" + area.name + "/" + quota, part, i, area.box);
+    const diagram::Layout& layout = sync.scene.layout();
+    sync.single<GridRemarksItem>("grid remarks", layout.bounds);
+    if (!workloads.showsNetwork) {
+        sync.single<HiddenNetworkItem>("hidden network", layout.highway);
+        sync.single<GlyphsItem>("glyphs", layout.bounds);
     }
-    for (std::size_t i = 0; i < workloads.plates.size(); ++i) {
-        const diagram::WorkloadPlate& plate = workloads.plates[i];
-        // A pod that nobody owns is selected on its worker's card.
-        const Part part =
-            plate.kind == "Pod" ? Part{} : objectPart(plate.kind, plate.ns, plate.name);
-        sync.placeNth<PlateItem>("plate:" + plate.kind + ":" + plate.ns + "/" + plate.name, part, i,
-                                 plate.box);
+
+    for (const diagram::PodSlot& slot : workloads.tray.waiting) sync.pod(slot, false);
+    for (const diagram::WorkerCard& card : layout.workers) {
+        // The stripes of the rows lie between all columns and all pods.
+        sync.machine<ColumnItem>(card.machine, card.box, "column:")
+            ->setZValue(static_cast<double>(Level::Card));
+        for (const diagram::PodSlot& slot : card.pods) sync.pod(slot, false);
     }
+    if (!workloads.tiles.empty()) syncZoneColumns(sync, workloads);
 }
 
 } // namespace maqueta::views

@@ -37,6 +37,11 @@ QVector<CutTool::Stop> CutTool::stops() const {
     for (const auto& card : layout.controlPlanes())
         add(card.machine, card.ramp, card.box.centre().x);
     for (const auto& card : layout.workers) add(card.machine, card.ramp, card.box.centre().x);
+    if (const diagram::WorkloadsLayout* grid = layout.grid())
+        for (std::size_t i = 0; i < grid->tiles.size(); ++i)
+            if (!layout.worker(grid->tiles[i].machine))
+                add(grid->tiles[i].machine, {},
+                    grid->zones.zones[grid->zones.zoneOf[i]].box.centre().x);
     if (const auto* plane = layout.as<diagram::ControlPlaneLayout>();
         plane && plane->loadBalancerMachine >= 0)
         add(static_cast<std::uint32_t>(plane->loadBalancerMachine), {},

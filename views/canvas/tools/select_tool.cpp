@@ -20,7 +20,7 @@
 namespace maqueta::views {
 namespace {
 
-// A pod, a plate or a sign may lack the room for all that it has to say.
+// A pod, a record or a sign may lack the room for all that it has to say.
 QString stateInTip(const CanvasScene& scene, const Part& part) {
     if (part.kind == Part::Kind::Object) {
         if (!scene.board()) return scene.spoken(part);

@@ -2,6 +2,7 @@
 
 #include "base/strings.h"
 #include "diagram/board/board.h"
+#include "diagram/grid/owners.h"
 #include "picture/words/pod_refusal.h"
 #include "picture/words/workload_trouble.h"
 #include "story/storyboard.h"
@@ -101,7 +102,7 @@ QString clusterCounts(const Frame& frame) {
     };
     QString first = servicesText(qsizetype(picture.services.size()));
     if (frame.options().subject == cluster::Subject::Workloads)
-        first = workloadsText(qsizetype(diagram::platesOf(picture).size()));
+        first = workloadsText(qsizetype(diagram::ownersOf(picture).size()));
     if (frame.options().subject == cluster::Subject::ControlPlane)
         first = howMany(machines(cluster::Role::ControlPlane),
                         ExportText::tr("1 control-plane machine"),

@@ -3,7 +3,7 @@
 #include "base/strings.h"
 #include "diagram/layout/frame_builder.h"
 #include "diagram/layout/word_width.h"
-#include "diagram/motion/gauge.h"
+#include "diagram/layout/workers/tray.h"
 
 #include <algorithm>
 
@@ -141,16 +141,14 @@ private:
     double topOfPage() {
         out_.clientMachine = -1;
         out_.rail = {FrameBuilder::left, 10, railWidth() + 100, 32};
-        out_.gauge = {out_.rail.right() + 10, 9, 240, 34};
         return out_.rail.bottom() + 1.5 * cardGap;
     }
 
     // The tray and the rail keep their place at the right, whatever the workloads are.
     double records() {
-        const double words = frame_.words, end = FrameBuilder::left + frame_.width();
-        const double gauge = 17 * words;
-        const double right =
-            std::clamp(width() - 7.5 * words * mostRecordCards, railWidth(), railWidth() + gauge);
+        const double words = frame_.words;
+        const double right = std::clamp(width() - 7.5 * words * mostRecordCards, railWidth(),
+                                        railWidth() + 17 * words);
         const double head = std::max(30.0, 1.2 * words + 12), inset = folded() ? 3 : 4;
         RecordBand& band = out_.records;
         band.box = {FrameBuilder::left, topRow + head + 2, frame_.width(),
@@ -171,15 +169,7 @@ private:
         const double more = waiting.stuck.empty() ? 0 : std::clamp(row.right() - taken, 0.0, right);
         out_.tray.box = {row.right() - more, row.y, right - inset + more, row.h};
         if (frame_.options.told.reports) openReportedState(right, taken, waiting.all > 0);
-        out_.gauge = {end - gauge, topRow - 3, gauge, head + 2};
         out_.rail = {row.right(), topRow, right, head};
-        // Where only one of them has room, a fault makes the rail the more important.
-        if (gaugeOf(frame_.picture)) {
-            if (right - gauge >= 0.8 * railWidth())
-                out_.rail.w -= gauge;
-            else
-                (frame_.picture.faults.empty() ? out_.rail : out_.gauge) = {};
-        }
         const double gap = 1.3 * words + (folded() ? 16 : 24);
         band.lane = band.box.bottom() + gap / 2 + 3;
         return band.box.bottom() + gap;

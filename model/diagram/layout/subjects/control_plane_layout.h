@@ -51,7 +51,6 @@ struct ControlPlaneLayout {
     std::size_t snapshot = 0; // Its index into Picture::snapshots.
     std::vector<ControlPlaneCard> cards;
     Box rail;
-    Box gauge; // A rollout's progress (motion/gauge.h), beside the rail.
     Tray tray;
 };
 

@@ -29,18 +29,6 @@ struct TrafficRoom {
     bool allOpen = false;
 };
 
-bool hasLegend(const LayoutOptions& options) {
-    return options.legend && !options.room.buttons && options.pageWidth == 0;
-}
-
-// Small text gets so many pixels.
-Fit fitOfText(const Lettering& lettering, double pixels) {
-    // Fonts come in whole units.
-    int words = static_cast<int>(smallWords);
-    while (std::round(lettering.px(smallWords, pixels / words)) > words) ++words;
-    return {pixels / words, static_cast<double>(words)};
-}
-
 TrafficRoom trafficRoomOf(const LayoutOptions& options, const TrafficRecords& records,
                           bool mayOpenAll) {
     if (options.pageWidth > 0)
@@ -51,7 +39,7 @@ TrafficRoom trafficRoomOf(const LayoutOptions& options, const TrafficRecords& re
     const Room& room = options.room;
     if (room.empty()) return {{.words = unfoldedWords}, usualColumns, 1, mayOpenAll};
 
-    const double legend = hasLegend(options) ? legendRows : 0;
+    const double legend = options.drawsLegend() ? legendRows : 0;
     const auto pixelsFor = [&](double columns, double rows) {
         return std::min(room.w / columns, room.h / (rows + legend));
     };
@@ -193,7 +181,7 @@ Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& opt
         addStreams(draft);
 
     next({}, footRow);
-    if (hasLegend(options)) layout.legend = next({}, {legendRows, legendRows});
+    if (options.drawsLegend()) layout.legend = next({}, {legendRows, legendRows});
     layout.bounds =
         inset({0, 0, room.width * words, row.bottom()}, options.pageWidth > 0 ? row.x : 0, 0);
     return layout;

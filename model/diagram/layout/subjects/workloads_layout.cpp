@@ -1,233 +1,143 @@
 #include "diagram/layout/subjects/workloads_layout.h"
 
-#include "api/names.h"
+#include "diagram/grid/grid_draft.h"
+#include "diagram/layout/fleet/what_if_marks.h"
 #include "diagram/layout/frame_builder.h"
-#include "diagram/layout/word_width.h"
+#include "diagram/layout/gaps.h"
+#include "diagram/traffic/service_band.h"
 
 #include <algorithm>
-#include <map>
-#include <tuple>
 
 namespace maqueta::diagram {
 namespace {
 
-constexpr double thinHighway = 30; // No message of the control plane is drawn on it.
+// In small words.
+constexpr double gridMargin = 0.9, usualGridWidth = 76, usualGridHeight = 39, gridLegend = 3.6,
+                 badgeRow = 1.75;
 
-struct PlatesOfNamespace {
-    std::string name;
-    bool system = false; // System workloads get one line each: they are seldom of interest.
-    std::int32_t quota = -1;
-    std::vector<PlateSizer> plates = {};
-};
+// Rows fold and columns narrow before text gets smaller than a class can read.
+Fit gridFitOf(const LayoutOptions& options, double narrowest, double height) {
+    const Room& room = options.room;
+    if (options.pageWidth > 0) return {.words = pageWords};
+    if (room.empty()) return {.words = unfoldedWords};
 
-// A namespace without plates is one thing to show, too, and has the plate 0.
-struct PlateInLine {
-    std::size_t ns = 0, plate = 0;
-};
-
-// Input shared by all attempts at a layout.
-struct AllPlates {
-    std::vector<PlatesOfNamespace> namespaces = {};
-    std::vector<PlateInLine> line = {}; // Those at its end are the first to be left out.
-    bool areas = false;
-};
-
-AllPlates allPlatesOf(const cluster::Picture& picture, const LayoutOptions& options) {
-    std::map<std::pair<bool, std::string>, PlatesOfNamespace> byName;
-    const auto entry = [&](const std::string& ns) -> PlatesOfNamespace& {
-        const bool system =
-            picture.scope.system && picture.scope.ns.empty() && ns == api::names::systemNamespace;
-        return byName.try_emplace({system, ns}, PlatesOfNamespace{ns, system}).first->second;
-    };
-    for (WorkloadPlate& plate : platesOf(picture)) {
-        PlatesOfNamespace& its = entry(plate.ns);
-        its.plates.emplace_back(picture, options, std::move(plate));
-    }
-    for (std::size_t i = 0; i < picture.quotas.size(); ++i) {
-        std::int32_t& quota = entry(picture.quotas[i].ns).quota;
-        if (quota < 0 ||
-            picture.quotas[i].share > picture.quotas[static_cast<std::size_t>(quota)].share)
-            quota = static_cast<std::int32_t>(i);
-    }
-    AllPlates all{.areas = byName.size() > 1 || !picture.quotas.empty()};
-    for (auto& [name, ns] : byName) {
-        for (std::size_t i = 0; i < std::max<std::size_t>(1, ns.plates.size()); ++i)
-            all.line.push_back({all.namespaces.size(), i});
-        all.namespaces.push_back(std::move(ns));
-    }
-    // Namespaces take turns, so that a large one does not push the others out.
-    std::ranges::stable_sort(all.line, {}, [&](const PlateInLine& at) {
-        const PlatesOfNamespace& ns = all.namespaces[at.ns];
-        return std::tuple(ns.plates.empty() ? 3 : ns.plates[at.plate].urgency(), ns.system,
-                          at.plate);
-    });
-    return all;
+    const double readable = options.onPaper ? 0 : 15 * room.lettering.letters;
+    const double wanted =
+        std::max(readable, std::min(room.h / height, room.w / (0.75 * usualGridWidth)));
+    return fitOfText(room.lettering,
+                     std::max(room.lettering.smallest, std::min(wanted, room.w / narrowest)));
 }
 
-// Arranges some of the plates in a band, and counts the others.
-class PlateBand {
-public:
-    PlateBand(const AllPlates& all, const Band& band, Fold plates, double title)
-        : all_(all), band_(band), fold_(plates), title_(title) {
-        const double em = band.words;
-        const bool full = band.fold == Fold::None;
-        grid_ = {.at = {band.x, band.y},
-                 .width = band.width,
-                 .leastColumn = (full                     ? 14.5
-                                 : band.fold == Fold::Low ? 12.5
-                                                          : 10) *
-                                em,
-                 .mostColumn = 33 * em,
-                 .gap = (all.areas ? 1.05
-                         : full    ? 0.85
-                                   : 0.55) *
-                        em,
-                 .rowGap = (full ? 0.7 : 0.35) * em,
-                 .inset = all.areas ? 0.35 * em : 0};
+// The badges of faults stand above the columns, and a broken network above those.
+double roomAboveColumns(const GridDraft& draft) {
+    std::map<std::uint32_t, int> badges;
+    int most = 1;
+    for (const cluster::FaultPicture& fault : draft.picture.faults) {
+        const bool hasBadge = fault.others.empty() && !fault.machines.empty() &&
+                              draft.columns.isOwn(fault.machines.front());
+        if (hasBadge) most = std::max(most, ++badges[fault.machines.front()]);
     }
+    return draft.em(badgeRow * most + (draft.grid.showsNetwork ? 3 : 0));
+}
 
-    // Shows at most so many plates. Returns the y below them.
-    double arrange(std::size_t most) {
-        const auto first = [&](std::size_t count) {
-            return std::vector(all_.line.begin(), all_.line.begin() + std::ptrdiff_t(count));
-        };
-        most = std::min(most, all_.line.size());
-        double height = place(first(most));
-        if (band_.fold == Fold::Least && band_.height > 0 && height > band_.height) {
-            std::size_t low = 1, high = most - 1;
-            while (low < high) {
-                const std::size_t middle = (low + high + 1) / 2;
-                if (place(first(middle)) <= band_.height)
-                    low = middle;
-                else
-                    high = middle - 1;
-            }
-            // A shorter plate, or one of another namespace, may still find a gap.
-            constexpr std::size_t furtherTries = 12;
-            std::vector<PlateInLine> shown = first(low);
-            for (std::size_t i = low + 1, failed = 0; i < most && failed < furtherTries; ++i) {
-                shown.push_back(all_.line[i]);
-                if (place(shown) <= band_.height) continue;
-                shown.pop_back();
-                ++failed;
-            }
-            height = place(shown);
-        }
-        return band_.y + height + (height > 0 ? std::max(grid_.rowGap, 8.0) : 0);
+// It has a place even while it is not drawn, so that a cut can be dropped there.
+void placeGridNetwork(GridDraft& draft) {
+    Layout& layout = draft.layout;
+    const bool isDrawn = draft.grid.showsNetwork;
+    layout.highway = {draft.band.x, draft.em(isDrawn ? 1 : 0.1),
+                      draft.columns.boxes.back().right() - draft.band.x,
+                      draft.em(isDrawn ? 1.9 : 1.5)};
+    layout.machineLane = layout.podLane = layout.highway.centre().y;
+
+    for (WorkerCard& card : layout.workers)
+        if (draft.picture.machines[card.machine].exists)
+            card.ramp = {{card.entry, {card.entry.x, layout.highway.bottom()}}};
+    layout.gaps = gapsOf(draft.picture, layout);
+}
+
+// Places the rows and the columns in `room`, which may have no height. Returns the y below them.
+double placeGrid(GridDraft& draft, const GridOwners& owners, Box room) {
+    const double head = headHeightOf(draft, room.w), foot = footHeightOf(draft, room.h);
+    const double free = room.h > 0 ? std::max(1.0, (room.h - head - foot) / draft.em(1)) : 0;
+    std::vector<GridRow> rows = fittedRows(rowGroupsOf(draft.picture, owners, draft.options), free,
+                                           draft.options, draft.grid.folded);
+
+    double y = room.y + head;
+    for (GridRow& row : rows) {
+        row.top = y;
+        y += draft.em(row.height);
     }
+    room.h = std::max(room.h, y + foot - room.y);
 
-    void writeInto(WorkloadsLayout& layout, std::vector<MoreNote>& more) const {
-        auto block = blocks_.begin();
-        for (const auto& [index, plates] : shown_) {
-            const PlatesOfNamespace& ns = all_.namespaces[index];
-            for (std::size_t i = 0; i < plates.size(); ++i)
-                layout.plates.push_back(
-                    ns.plates[plates[i]].placed(block->cells[i].box, foldOf(ns), band_.words));
-            Box heading = block->heading.box;
-            if (const std::size_t rest = ns.plates.size() - plates.size(); rest > 0 && all_.areas) {
-                heading.w -= noteWidth();
-                more.push_back({rest, {heading.right(), heading.y, noteWidth(), heading.h}});
-            } else if (rest > 0) {
-                more.push_back({rest, block->cells.back().box});
-            }
-            if (all_.areas) layout.namespaces.push_back({ns.name, block->box, heading, ns.quota});
-            ++block;
-        }
-        if (elsewhere_ > 0) more.push_back({elsewhere_, block->cells.back().box});
-    }
-
-private:
-    Fold foldOf(const PlatesOfNamespace& ns) const {
-        return ns.system ? std::max(fold_, Fold::Line) : fold_;
-    }
-
-    // An area counts the plates that it leaves out at the end of its heading.
-    double noteWidth() const { return 5 * band_.words; }
-
-    PlateCell headingOf(const PlatesOfNamespace& ns, bool withNote) const {
-        if (!all_.areas) return {};
-        constexpr double longest = 9, quotaNeeds = 14, quotaWishes = 22, word = 7.5;
-        const double name = wordWidth(ns.name, 1, 1.1);
-        const double em = band_.words, note = withNote ? noteWidth() : 0;
-        return {(std::min(name, longest) + (ns.quota < 0 ? 1 : quotaNeeds)) * em + note,
-                (word + name + (ns.quota < 0 ? 0 : quotaWishes)) * em + note,
-                (band_.fold == Fold::None ? 1.9 : 1.55) * em};
-    }
-
-    double place(const std::vector<PlateInLine>& chosen) {
-        shown_.clear();
-        for (const PlateInLine& at : chosen) {
-            std::vector<std::size_t>& plates = shown_[at.ns];
-            if (!all_.namespaces[at.ns].plates.empty()) plates.push_back(at.plate);
-        }
-        const PlateCell note{.height = plate_em::head(Fold::Line) * band_.words};
-        blocks_.clear();
-        elsewhere_ = 0;
-        for (const PlatesOfNamespace& ns : all_.namespaces) elsewhere_ += ns.plates.size();
-        for (auto& [index, plates] : shown_) {
-            const PlatesOfNamespace& ns = all_.namespaces[index];
-            // While all are shown, a plate keeps its place whatever happens to it.
-            const bool whole = plates.size() == ns.plates.size();
-            if (whole) std::ranges::sort(plates);
-            PlateBlock& block = blocks_.emplace_back(PlateBlock{.heading = headingOf(ns, !whole)});
-            for (const std::size_t plate : plates)
-                block.cells.push_back(ns.plates[plate].cell(foldOf(ns), band_.words, title_));
-            if (!whole && !all_.areas) block.cells.push_back(note);
-            elsewhere_ -= ns.plates.size();
-        }
-        if (elsewhere_ > 0) blocks_.push_back({.cells = {note}});
-        return grid_.place(blocks_);
-    }
-
-    const AllPlates& all_;
-    const Band band_;
-    const Fold fold_;
-    const double title_;
-    PlateGrid grid_;
-    std::map<std::size_t, std::vector<std::size_t>> shown_; // A namespace shows these plates.
-    std::vector<PlateBlock> blocks_;                        // In the order of `shown_`.
-    std::size_t elsewhere_ = 0; // So many plates belong to namespaces that are not shown.
-};
-
-// A few of hundreds of plates would tell little, and take the room of the zones. In a what-if
-// plates and pods that wait would move the tiles.
-bool standsAlone(const FrameBuilder& frame) {
-    const std::size_t workloads = frame.picture.workloads.size();
-    return frame.manyWorkers() && !frame.onPage() &&
-           (frame.options.whatIf || workloads > mostPlatesAboveFleet);
+    placeColumns(draft, room, foot);
+    addRecords(draft, rows);
+    addCells(draft, rows);
+    addDisks(draft, rows);
+    return room.bottom();
 }
 
 } // namespace
 
-void layOutWorkloads(FrameBuilder& frame) {
-    constexpr std::size_t mostInARoom = 120, mostWithoutOne = 60;
-    constexpr double titleWords = 15, widest = 1600, emsOfPlate = 16;
-    const Room& room = frame.options.room;
-    frame.sizeWorkers({.secondPodRow = true});
-    if (standsAlone(frame)) {
-        frame.layout.subject.emplace<WorkloadsLayout>();
-        frame.placeHighway(frame.across(6, 0));
-        frame.placeWorkers();
-        return frame.finish();
-    }
-    const auto& all =
-        frame.counted.once<AllPlates>([&] { return allPlatesOf(frame.picture, frame.options); });
-    // A wider picture costs less of a screen's scale than one more row does.
-    frame.widenTo(
-        std::min(widest, emsOfPlate * frame.words * static_cast<double>(all.line.size())));
-    auto& workloads = frame.layout.subject.emplace<WorkloadsLayout>();
-    const Fit& fit = frame.layout.fit;
-    // Plates cut long names before workers have to count the pods that they cannot name.
-    PlateBand band(all, frame.bandAt(8), fit.workers == Fold::Least ? Fold::Least : fit.band,
-                   room.empty() ? frame.words * titleWords / smallWords
-                                : room.lettering.px(titleWords, fit.scale));
-    const double y = band.arrange(frame.onPage() ? all.line.size()
-                                  : room.empty() ? mostWithoutOne
-                                                 : mostInARoom);
-    if (!frame.measuring) band.writeInto(workloads, frame.layout.more);
-    frame.placeHighway(frame.across(frame.placeTray(workloads.tray, y), thinHighway));
+bool showsFleetAlone(const cluster::Picture& picture, const LayoutOptions& options) {
+    constexpr std::size_t mostWorkloads = 60;
+    const auto workers = std::size_t(std::ranges::count_if(picture.machines, takesWorkloads));
+    if (options.pageWidth > 0 || workers == 0) return false;
+    if (options.whatIf) return options.whatIf->alwaysTiles || workers > mostWorkerColumns;
+    return workers > mostCards && picture.workloads.size() > mostWorkloads;
+}
+
+void layOutFleetAlone(FrameBuilder& frame) {
+    frame.sizeWorkers({.tiles = true});
+    frame.layout.subject.emplace<WorkloadsLayout>();
+    frame.placeHighway(frame.across(6, 0));
     frame.placeWorkers();
     frame.finish();
+}
+
+Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& options,
+                    const application::Graph* graph) {
+    Layout layout;
+    WorkloadsLayout& grid = layout.subject.emplace<WorkloadsLayout>();
+    grid.showsNetwork = std::ranges::any_of(
+        picture.faults, [](const auto& fault) { return !fault.others.empty(); });
+    GridColumns columns = chooseColumns(picture, options, grid);
+
+    // Paper has no tabs, so the Services stand below the grid.
+    const bool onPage = options.pageWidth > 0;
+    const TrafficRecords services =
+        options.onPaper && !onPage ? trafficRecordsOf(picture, graph) : TrafficRecords();
+    const auto heightOfServices = [&](double width) {
+        return services.empty() ? 0 : 1 + openBandHeight(services, width - 2 * gridMargin, 1);
+    };
+    const double legend = options.drawsLegend() ? gridLegend : 0,
+                 buttons = options.room.buttons ? 1.3 : 0.4;
+
+    layout.fit = gridFitOf(options, columns.leastWidth(),
+                           usualGridHeight + legend + heightOfServices(usualGridWidth));
+    layout.fit.legend = false;
+    const double words = layout.fit.words, pixels = words * layout.fit.scale;
+    double width = options.room.empty()
+                       ? std::max(usualGridWidth, 1.5 * columns.leastWidth())
+                       : std::max(0.8 * columns.leastWidth(), options.room.w / pixels);
+    if (onPage) width = options.pageWidth / words + 2 * gridMargin;
+
+    GridDraft draft{picture,           options, layout, grid, {layout.shapes, words, options.local},
+                    std::move(columns)};
+    Box room{gridMargin * words, roomAboveColumns(draft), (width - 2 * gridMargin) * words, 0};
+    if (!options.room.empty())
+        room.h = std::max(
+            1.0, (options.room.h / pixels - buttons - legend - heightOfServices(width)) * words -
+                     room.y);
+    double y = placeGrid(draft, gridOwnersOf(picture, options), room);
+    placeGridNetwork(draft);
+
+    if (!services.empty())
+        addOpenBand(draft.sketch, {picture, services, &services.front()},
+                    {room.x, y + words, room.w, (heightOfServices(width) - 1) * words});
+    y += (heightOfServices(width) + buttons) * words;
+    layout.legend = {room.x, y, room.w, legend * words};
+    layout.bounds = inset({0, 0, width * words, layout.legend.bottom()}, onPage ? room.x : 0, 0);
+    return layout;
 }
 
 } // namespace maqueta::diagram

@@ -1,34 +1,79 @@
-// The layout of workloads has a plate for each thing that keeps pods running, and the tray of
-// waiting pods below the plates. The network and the workers follow.
-//
-// A window shows at most 120 plates, and counts the others. A page shows all.
+// The Workloads view is a grid: rows are owners, columns are workers, and each pod is drawn once or
+// counted once. grid/ has its parts.
 #pragma once
 
-#include "diagram/layout/subjects/plate.h"
-#include "diagram/layout/workers/pod_slot.h"
+#include "diagram/layout/fleet/fleet.h"
+#include "diagram/layout/subjects/record_cards.h"
+#include "picture/words/scheduler_choice.h"
 
-#include <string>
+namespace maqueta::application {
+struct Graph;
+}
 
 namespace maqueta::diagram {
 
 class FrameBuilder;
+struct Layout;
+struct LayoutOptions;
 
-// The area lies behind all plates of a namespace.
-struct NamespaceArea {
-    std::string name;
+// With more workers than this, columns are zones.
+inline constexpr std::size_t mostWorkerColumns = 8;
+// The key of the handle that shows the rows for which there is no room.
+inline constexpr const char* allGridRows = "*";
+
+// What a story, a lesson or the person looks at.
+struct GridFocus {
+    enum class Actor : std::uint8_t { Other, DeploymentController, Autoscaler, Scheduler };
+
+    std::vector<story::WorkloadId> open = {};
+    std::vector<api::ObjectId> kept = {};    // Their rows are the last to fold.
+    std::vector<story::WorkloadId> lit = {}; // The others are pale, unless it is empty.
+    std::vector<std::string> machines = {};  // They get a column, however many workers there are.
+    story::Named pod = {};
+    bool updates = false; // An open Deployment keeps a row for the ReplicaSet to come.
+    bool scales = false;  // What has an autoscaler is open.
+    bool teaches = false; // In a lesson, whatever has more to show is open.
+
+    Actor actor = Actor::Other;
+    std::string actorName = {}; // Of one that has no place of its own, in the reader's language.
+    // The ReplicaSets that have just been scaled, as "namespace/name", with their sizes before.
+    std::map<std::string, std::int64_t> sizesBefore = {};
+    std::shared_ptr<const cluster::SchedulerChoice> choice = {};
+    friend bool operator==(const GridFocus&, const GridFocus&) = default;
+};
+
+// A click here opens a row, or closes it.
+struct GridHandle {
+    std::string key; // As in LayoutOptions::opened.
+    api::ObjectId object;
     Box box;
-    Box heading = {}; // The name and the quota's bar.
-    // Index into Picture::quotas: the namespace's tightest. Its bar shows the resource of which
-    // least is left; a limit of 0 on anything but pods comes last, because it is always full.
-    std::int32_t quota = -1;
+    bool isOpen = false;
 };
 
+// Its records are in Layout::shapes, and the workers with a column in Layout::workers.
 struct WorkloadsLayout {
-    std::vector<WorkloadPlate> plates;
-    std::vector<NamespaceArea> namespaces; // A single namespace has an area only with a quota.
-    Tray tray;
+    Tray tray; // The column "No node".
+    // The columns that stand for several nodes. They have one pool, and each node has a tile.
+    Fleet zones;
+    std::vector<WorkerCard> tiles;
+    std::optional<std::size_t> controlPlane; // Index into the zones, if the picture has pods there.
+    std::vector<PodSlot> podsInZones;
+
+    std::vector<RecordCard> scalable; // The records with − and +.
+    std::vector<GridHandle> handles;
+    std::vector<api::ObjectId> folded; // The objects that share the last row.
+    Box foldedBox;
+    Box deadline;              // For the time that a stuck rollout has left.
+    Box loadName;              // For the name of the resource in the workers' bars.
+    bool showsNetwork = false; // Only while it has a fault.
 };
 
-void layOutWorkloads(FrameBuilder& frame);
+// A what-if is about nodes, and a few of hundreds of rows would tell little of a large cluster.
+// Both show zones and pools instead of the grid.
+bool showsFleetAlone(const cluster::Picture& picture, const LayoutOptions& options);
+void layOutFleetAlone(FrameBuilder& frame);
+
+Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& options,
+                    const application::Graph* graph);
 
 } // namespace maqueta::diagram

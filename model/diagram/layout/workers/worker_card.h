@@ -11,8 +11,8 @@ enum class WorkerLook : std::uint8_t { Cards, Tiles };
 
 // A view may ask for more on each card.
 struct WorkerRows {
-    bool secondPodRow = false; // Reserved in a diagram without a room.
-    bool kubelet = false;      // Shows the kubelet, in the Control plane view.
+    bool tiles = false;   // However few the workers are.
+    bool kubelet = false; // Shows the kubelet, in the Control plane view.
 };
 
 struct WorkerCard {

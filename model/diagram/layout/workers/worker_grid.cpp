@@ -35,7 +35,7 @@ double longestRowOf(const CardContents& contents) {
 
 // Nothing limits such a picture, so its cards are as wide as their names.
 CardGrid gridWithoutRoom(const CardContents& contents, WorkerRows rows, const Band& band) {
-    constexpr double usual = 260, widest = 520, widestGrid = 1900, edges = 28, secondPodRow = 94;
+    constexpr double usual = 260, widest = 520, widestGrid = 1900, edges = 28;
     const std::size_t n = contents.cards.size();
     double width = std::max(usual, longestRowOf(contents) * band.words + edges);
     for (const CardContent& card : contents.cards)
@@ -44,8 +44,6 @@ CardGrid gridWithoutRoom(const CardContents& contents, WorkerRows rows, const Ba
     if (n == 5 || n == 6) grid.columns = grid.width(n) <= widestGrid ? n : 3;
     const CardPlan plan = planFor(contents, rows, grid.cellW, band);
     grid.cellH = plan.leastHeight();
-    if (rows.secondPodRow && n <= grid.columns)
-        grid.cellH = std::clamp(plan.usefulHeight(), grid.cellH, grid.cellH + secondPodRow);
     return grid;
 }
 

@@ -3,7 +3,7 @@
 
 #include "base/strings.h"
 #include "views/canvas/items/application/figure_painter.h"
-#include "views/canvas/items/workloads/plate_signs.h"
+#include "views/canvas/items/shapes/small_signs.h"
 #include "views/style/glyphs.h"
 #include "views/style/kind_glyphs.h"
 #include "views/style/texts.h"

@@ -20,14 +20,16 @@ const diagram::DrawnShape& ShapeItem::drawn() const {
     return canvas().layout().shapes.shapes[index_];
 }
 
-// Shapes lie above all cards, in their order.
+// Shapes lie above all cards, in their order. The grounds of pods lie below those.
 void ShapeItem::setIndex(std::size_t index) {
     constexpr double besideLines = 1e-5, step = 1e-9;
     prepareGeometryChange();
     index_ = index;
     const diagram::DrawnShape& shown = drawn();
     tail_ = toQt(diagram::squareAround(shown.tail.value_or(shown.box.centre()), 4));
-    setZValue(static_cast<double>(Level::Token) + (shown.aboveLines ? besideLines : -besideLines) +
+    using enum diagram::DrawnShape::Form;
+    const Level level = shown.form == Stripe || shown.form == Column ? Level::Chip : Level::Token;
+    setZValue(static_cast<double>(level) + (shown.aboveLines ? besideLines : -besideLines) +
               step * static_cast<double>(index));
 }
 

@@ -1,7 +1,7 @@
 #include "views/canvas/items/shapes/shape_painter.h"
 
+#include "views/canvas/items/shapes/small_signs.h"
 #include "views/canvas/items/story/record_items.h"
-#include "views/canvas/items/workloads/plate_signs.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -46,6 +46,27 @@ void drawRoundShape(Drawing& d, const diagram::DrawnShape& shape, double words) 
     d.stroke(polyline({left, tip, right}), border, width);
 }
 
+// It is open at the left, where it covers the band's border.
+void drawNotch(Drawing& d, const QRectF& box, double words) {
+    const double left = box.left() - 0.1 * words;
+    const QPainterPath edge = toQt(diagram::Road{{{left, box.top()},
+                                                  {box.right(), box.top()},
+                                                  {box.right(), box.bottom()},
+                                                  {left, box.bottom()}}},
+                                   0.6 * words);
+    d.fill(edge, d(Tone::Canvas));
+    d.stroke(edge, d(Tone::RecordLine), 0.1 * words);
+}
+
+void drawScaleButton(Drawing& d, QPointF at, double radius, bool adds) {
+    const double arm = radius / 2;
+    d.dot(at, radius, d(Tone::Panel), d(Tone::Border));
+    d.stroke(polyline({at - QPointF(arm, 0), at + QPointF(arm, 0)}), d(Tone::Ink), 0.16 * radius);
+    if (adds)
+        d.stroke(polyline({at - QPointF(0, arm), at + QPointF(0, arm)}), d(Tone::Ink),
+                 0.16 * radius);
+}
+
 void drawShapeGround(Drawing& d, const diagram::DrawnShape& shape, const QColor& hue,
                      double words) {
     const QRectF box = toQt(shape.box);
@@ -55,6 +76,7 @@ void drawShapeGround(Drawing& d, const diagram::DrawnShape& shape, const QColor&
     case ShapeForm::Band:
         return d.box(box, 0.7 * words, d(Tone::Record), d(Tone::RecordLine), 0.1 * words);
     case ShapeForm::Record:
+        if (shape.look == ShapeLook::Actor) return drawRoundShape(d, shape, words);
         return drawRecord(d, box, d(borderOfShape(shape)), borderWidthOf(shape, words));
     case ShapeForm::Box:
     case ShapeForm::Pill: return drawRoundShape(d, shape, words);
@@ -63,21 +85,41 @@ void drawShapeGround(Drawing& d, const diagram::DrawnShape& shape, const QColor&
         return d.strokeAt(box.center(), hexagon({}, 0.92 * radius), hue, 0.13 * words);
     case ShapeForm::Ring: return d.dot(box.center(), radius, {}, d(Tone::Ink), 0.19 * words);
     case ShapeForm::NoEntry: return drawNoEntry(d, box.center(), radius);
+    case ShapeForm::Stripe:
+        return d.painter().fillRect(box, QColor(hue.red(), hue.green(), hue.blue(),
+                                                shape.look == ShapeLook::Pale ? 12 : 26));
+    case ShapeForm::Column:
+        return d.box(box, 0.7 * words, {}, d(Tone::Border), 0.07 * words, Qt::CustomDashLine);
+    case ShapeForm::Notch: return drawNotch(d, box, words);
+    case ShapeForm::Disk: return drawVolume(d, box, hue);
+    case ShapeForm::Bar: return drawQuotaBar(d, box, shape.share);
+    case ShapeForm::Dot: return d.dot(box.center(), radius, d(Tone::RecordLine));
+    case ShapeForm::Minus:
+    case ShapeForm::Plus:
+        return drawScaleButton(d, box.center(), radius, shape.form == ShapeForm::Plus);
+    case ShapeForm::Closed:
+    case ShapeForm::Open:
+        return drawHandle(d, box.center(), box.width(), shape.form == ShapeForm::Open);
     case ShapeForm::Cross:
         d.dot(box.center(), radius, d(Tone::Failed), d(Tone::Panel));
         return d.strokeAt(box.center(), crossGlyph(0.38 * radius), d(Tone::Panel), 0.24 * radius);
     }
 }
 
-Tone toneOfText(const diagram::DrawnText& text, ShapeLook ground) {
+QColor inkOfText(const Drawing& d, const diagram::DrawnText& text, ShapeLook ground) {
     using enum diagram::DrawnText::Ink;
-    if (ground == ShapeLook::Actor) return Tone::Panel;
-    if (text.style.ink == Failed) return Tone::Failed;
-    return text.style.ink == Soft ? Tone::InkSoft : Tone::Ink;
+    if (ground == ShapeLook::Actor) return d(Tone::Panel);
+    if (text.style.ink == Failed) return d(Tone::Failed);
+    // The amber of shapes is too light for text on white.
+    if (text.style.ink == Warning)
+        return d(Tone::Pending).darker(d.look().theme == Theme::Light ? 150 : 100);
+    return d(text.style.ink == Soft ? Tone::InkSoft : Tone::Ink);
 }
 
 QColor inkOfLine(const Drawing& d, const diagram::DrawnLine& line, const QColor& hue) {
     switch (line.kind) {
+    case diagram::DrawnLine::Kind::Owns: return d(Tone::RecordLine);
+    case diagram::DrawnLine::Kind::Link:
     case diagram::DrawnLine::Kind::Packet: return d(Tone::Ink);
     case diagram::DrawnLine::Kind::Stream: return hue;
     case diagram::DrawnLine::Kind::Loss: return d(Tone::Failed);
@@ -97,7 +139,7 @@ void drawListedShape(Drawing& d, const diagram::DrawnShape& shape, const QColor&
     for (const diagram::DrawnText& text : shape.texts) {
         const Words style{.px = std::floor(diagram::smallWords * text.style.size),
                           .weight = text.style.bold ? semiBold : regular,
-                          .ink = d(toneOfText(text, shape.look)),
+                          .ink = inkOfText(d, text, shape.look),
                           .align = text.centred ? Qt::AlignHCenter : Qt::AlignLeft,
                           .widest = text.box.w};
         if (d.look().px(style.px) <= text.box.h)
@@ -107,7 +149,7 @@ void drawListedShape(Drawing& d, const diagram::DrawnShape& shape, const QColor&
 }
 
 void drawListedLine(Drawing& d, const diagram::DrawnLine& line, const QColor& hue, double words) {
-    constexpr std::array widthOfKind{0.3, 0.24, 0.18, 0.06, 0.2};
+    constexpr std::array widthOfKind{0.3, 0.24, 0.18, 0.06, 0.2, 0.13, 0.24};
     const double length = line.road.length(), head = line.head ? std::min(0.85 * words, length) : 0;
     if (length < 1) return;
 

@@ -53,7 +53,9 @@ const cluster::SchedulerChoice* shownChoice(const CanvasScene& scene) {
     if (scene.layout().fleet) return nullptr;
 
     const DropContext& dragged = scene.marks().context;
-    if (dragged.choice.nodes.empty()) return scene.frame().choice.get();
+    // The grid has a told decision in the row of its pod.
+    if (dragged.choice.nodes.empty())
+        return scene.layout().grid() ? nullptr : scene.frame().choice.get();
     return dragged.pinned ? nullptr : &dragged.choice;
 }
 

@@ -3,7 +3,7 @@
 #include "diagram/layout/workers/pod_grid.h"
 
 #include "views/canvas/canvas_scene.h"
-#include "views/canvas/items/workloads/plate_signs.h"
+#include "views/canvas/items/shapes/small_signs.h"
 #include "views/canvas/items/workloads/pod_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
@@ -70,6 +70,8 @@ QString PodItem::spoken() const {
     const cluster::PodPicture& pod = canvas().picture().pods[slot_.pod];
     const QString said =
         QStringLiteral("%1, %2").arg(toQString(pod.name), podInWords(canvas().picture(), pod));
+    if (slot_.standsFor > 1)
+        return CanvasText::tr("%1 pods, such as %2").arg(slot_.standsFor).arg(said);
     return canvas().marks().victims.contains(part())
                ? said + ", " + DropText::tr("makes room for the selected pod")
                : said;

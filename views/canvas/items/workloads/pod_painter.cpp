@@ -52,7 +52,7 @@ public:
         const bool lives =
             pod.running && (pod.look == PodLook::Starting || pod.look == PodLook::Running ||
                             pod.look == PodLook::Ready);
-        if (lives && showsNames(look, pod, r_))
+        if (lives && (style.zoomedIn || pod.containers.size() > 1) && showsNames(look, pod, r_))
             middle_ = Middle::Names;
         else if (!version_.isEmpty() && pod.look != PodLook::Failed)
             middle_ = Middle::Version;
@@ -69,8 +69,9 @@ public:
                             qint64(signOf(pod_)),
                             ordinalOf(pod_),
                             0};
-        for (const bool bit : {style_.plain, style_.added, style_.old, style_.slotOnly, style_.dim,
-                               pod_.running, pod_.onlyRunning, troubled(), pod_.claims.empty()})
+        for (const bool bit :
+             {style_.plain, style_.inGrid, style_.added, style_.old, style_.slotOnly, style_.dim,
+              pod_.running, pod_.onlyRunning, troubled(), pod_.claims.empty()})
             key.last() = key.last() * 2 + bit;
         if (middle_ == Middle::Containers)
             for (const cluster::ContainerPicture& c : pod_.containers)
@@ -82,7 +83,8 @@ public:
     void drawShape(Drawing& d) const {
         d.painter().save();
         if (style_.dim) d.painter().setOpacity(d.painter().opacity() * dimmedPod(d.look().theme));
-        const bool disk = !pod_.claims.empty() && r_ > 5 && !style_.slotOnly && !style_.plain;
+        const bool disk =
+            !pod_.claims.empty() && r_ > 5 && !style_.slotOnly && !style_.plain && !style_.inGrid;
         drawOutline(d);
         if (middle_ == Middle::Containers) drawContainers(d, pod_, {}, r_, style_.hue);
         if (middle_ == Middle::Core && !style_.slotOnly) drawCore(d);
@@ -102,7 +104,7 @@ public:
 private:
     bool troubled() const { return pod_.trouble && !isOfResize(*pod_.trouble); }
     bool roomy() const { return r_ > 7.5; }
-    bool solid() const { return pod_.look == PodLook::Ready && pod_.running && !style_.old; }
+    bool solid() const { return pod_.look == PodLook::Ready && pod_.running; }
     QColor tint(double alpha) const {
         QColor c = hue_;
         c.setAlphaF(static_cast<float>(alpha));
@@ -128,7 +130,7 @@ private:
             if (!pod_.running)
                 d.fill(outer, d(Tone::Panel));
             else if (versioned && pod_.look == PodLook::Ready)
-                fillVersioned(d, {}, r_, hue_, style_.old);
+                d.fill(outer, hue_);
             else
                 d.fill(outer, tint(0.17));
             return d.stroke(outer, hue_, line_);
@@ -243,7 +245,10 @@ PodStyle styleOf(const CanvasScene& scene, const cluster::PodPicture& pod, QPoin
             .hue = scene.hueOf(pod.ns, pod.workload),
             .old = now.isOld(pod),
             .added = isAdded(now, pod),
-            .version = now.versionOf(pod)};
+            .version = now.versionOf(pod),
+            .inGrid = scene.layout().grid() != nullptr,
+            .zoomedIn =
+                !scene.layout().grid() || scene.look().scale > 1.1 * scene.layout().fit.scale};
 }
 
 void drawPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style) {

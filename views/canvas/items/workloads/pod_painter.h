@@ -20,10 +20,12 @@ struct PodStyle {
     int hue = 0;              // Hues from 8 on have a pattern.
     bool slotOnly = false;    // Only the dotted place that waits for it is drawn.
     bool dim = false;         // Its machine is off, so the API's status is stale.
-    bool old = false;         // Its template has been replaced, so it is drawn emptier.
+    bool old = false;         // Its template has been replaced, which shows where no version fits.
     bool added = false;       // An autoscaler has asked for it a moment ago.
     bool plain = false;       // Omits the symbol of its kind, because text may lie below.
     std::int64_t version = 0; // Written inside if it fits.
+    bool inGrid = false;      // Its volume has a row of its own.
+    bool zoomedIn = true; // Otherwise a single container stays a core, however large the pod is.
 };
 
 // Returns the style that the scene's moment gives a pod.

@@ -43,15 +43,6 @@ QString versionThatFits(const Look& look, std::int64_t version, double radius) {
     return {};
 }
 
-void fillVersioned(Drawing& d, QPointF at, double radius, const QColor& hue, bool old) {
-    if (!old) return d.fill(hexagon(at, radius), hue);
-    d.fill(hexagon(at, radius), d(Tone::Panel));
-    // A hollow pod would be one that is not ready.
-    QColor pale = hue;
-    pale.setAlphaF(0.42F);
-    d.fill(hexagon(at, radius), pale);
-}
-
 void drawVersion(Drawing& d, QPointF at, double radius, const QString& version, const QColor& ink) {
     Words words = versionWords;
     words.ink = ink;
@@ -63,19 +54,17 @@ void drawVersion(Drawing& d, QPointF at, double radius, const QString& version, 
 void paintPlainPod(Drawing& d, QPointF middle, double radius, const PlainPod& pod) {
     const QString version = versionThatFits(d.look(), pod.version, radius);
     const bool versioned = !version.isEmpty();
-    d.shape({-10, pod.hue, std::llround(radius * 64), pod.hollow * 4 + pod.old * 2 + versioned},
-            middle, {-radius - 1, -radius - 1, 2 * radius + 2, 2 * radius + 2},
-            [&](Drawing& inner) {
+    d.shape({-10, pod.hue, std::llround(radius * 64), pod.hollow * 2 + versioned}, middle,
+            {-radius - 1, -radius - 1, 2 * radius + 2, 2 * radius + 2}, [&](Drawing& inner) {
                 const QColor ink = workloadHue(pod.hue, inner.look().theme);
-                if (!pod.hollow) fillVersioned(inner, {}, radius, ink, pod.old);
-                const bool open = pod.hollow || pod.old;
+                if (!pod.hollow) inner.fill(hexagon({}, radius), ink);
+                const bool open = pod.hollow;
                 if (open) inner.stroke(hexagon({}, radius - 0.8), ink, 1.3);
                 if (!versioned)
                     inner.fill(patternOf(pod.hue, {}, radius * (open ? 0.7 : 1)),
                                open ? ink : inner(Tone::Panel));
             });
-    if (versioned)
-        drawVersion(d, middle, radius, version, d(pod.hollow || pod.old ? Tone::Ink : Tone::Panel));
+    if (versioned) drawVersion(d, middle, radius, version, d(pod.hollow ? Tone::Ink : Tone::Panel));
 }
 
 void drawPodFence(Drawing& d, QPointF at, double radius) {

@@ -13,7 +13,6 @@ struct PlainPod {
     int hue = 0; // CanvasScene::hueOf gives it.
     bool hollow = false;
     std::int64_t version = 0; // Written inside if it fits.
-    bool old = false;
 };
 void paintPlainPod(Drawing& d, QPointF middle, double radius, const PlainPod& pod);
 // From the ninth workload on, this is cut out of a hexagon of that radius. It has no slanted lines,
@@ -22,8 +21,6 @@ QPainterPath patternOf(int hue, QPointF at, double radius);
 
 // Returns "v2", or less where that is too wide for the hexagon, or nothing.
 QString versionThatFits(const Look& look, std::int64_t version, double radius);
-// The newest version fills its whole hexagon, and an old one only the tip.
-void fillVersioned(Drawing& d, QPointF at, double radius, const QColor& hue, bool old);
 void drawVersion(Drawing& d, QPointF at, double radius, const QString& version, const QColor& ink);
 
 // The fence around a pod that NetworkPolicies select. It stays within the square of that radius.

@@ -1,14 +1,18 @@
-// Plates tell the versions of a rollout, and what is wrong with a workload, at every size.
+// The rows of the grid tell the versions of a rollout, and what is wrong with a workload, at every
+// size.
+#include "diagram/grid/owners.h"
+#include "diagram/grid/schedule_words.h"
 #include "picture/words/workload_trouble.h"
 #include "test_program.h"
 #include "tests/views/canvas_stage.h"
+#include "views/canvas/canvas_scene.h"
 #include "views/style/drawing.h"
 
 #include <QMenu>
 
 using namespace maqueta;
 
-class PlatesTest : public QObject, tests::OpenCanvas {
+class GridRowsTest : public QObject, tests::OpenCanvas {
     Q_OBJECT
 
     static base::Json workload(const std::string& kind, const std::string& name, int pods,
@@ -26,7 +30,7 @@ class PlatesTest : public QObject, tests::OpenCanvas {
         return made;
     }
     void apply(std::vector<base::Json> objects) {
-        stage_->act(cluster::ApplyObjects{std::move(objects), "plates"});
+        stage_->act(cluster::ApplyObjects{std::move(objects), "rows"});
         stage_->run(sim::seconds(20));
     }
     void limit(const std::string& ns, const base::Json& hard) {
@@ -55,7 +59,7 @@ class PlatesTest : public QObject, tests::OpenCanvas {
             cluster::troubleOfWorkload(stage_->story().picture(), kind, ns, name);
         return trouble.empty() ? "" : trouble.word + ": " + trouble.plain.text();
     }
-    void showPlates(int height = 640) {
+    void showGrid(int height = 640) {
         openAnew();
         canvas_->setSubject(cluster::Subject::Workloads);
         canvas_->resize(1190, height);
@@ -76,6 +80,19 @@ class PlatesTest : public QObject, tests::OpenCanvas {
     void expectOn(const views::Part& part, const QStringList& texts) {
         const QString drawn = drawnOn(part);
         for (const QString& text : texts) QVERIFY2(drawn.contains(text), qPrintable(drawn));
+    }
+
+    // The newest comes first.
+    views::Part replicaSet(std::size_t nth) const {
+        return views::objectPart(
+            "ReplicaSet", "default",
+            stage_->story().picture().workloads.at(0).replicaSets.at(nth).name);
+    }
+    const diagram::WorkloadsLayout& grid() const {
+        return *static_cast<const views::CanvasScene*>(canvas_->scene())->layout().grid();
+    }
+    void click(const diagram::Box& box) {
+        QTest::mouseClick(surface(), Qt::LeftButton, {}, onScreen(views::toQt(box).center()));
     }
 
     const views::Part web_ = views::objectPart("Deployment", "default", "web");
@@ -112,11 +129,15 @@ private Q_SLOTS:
         apply({web});
         setImage("Deployment", "web", "web:missing");
         stage_->run(sim::seconds(50));
-        showPlates();
-        expectOn(web_, {"3 of 4", "ProgressDeadlineExceeded", "the rollout is stuck",
-                        "0 of 2 v2 ReplicaSet", "web:missing", "3 of 3 v1 ReplicaSet", "web:v1"});
-        showPlates(200);
-        expectOn(web_, {"web", "3 of 4", "ProgressDeadlineExceeded", "v1", "v2"});
+        showGrid();
+        expectOn(web_,
+                 {"3 Ready", "at least 3", "ProgressDeadlineExceeded", "the rollout is stuck"});
+        expectOn(replicaSet(0), {"ReplicaSet v2", "×2", "web:missing"});
+        expectOn(replicaSet(1), {"ReplicaSet v1", "×3", "web:v1"});
+
+        showGrid(260);
+        expectOn(web_, {"web", "×4", "ProgressDeadlineExceeded"});
+        expectOn(replicaSet(0), {"v2", "×2"});
     }
 
     void aClickOrAKeyOrTheMenuOpensADeployment() {
@@ -125,28 +146,27 @@ private Q_SLOTS:
         stage_->run(sim::seconds(60));
         stage_->act(cluster::UndoRollout{.name = "web"});
         stage_->run(sim::seconds(60));
-        showPlates();
-        expectOn(web_, {"web", "Deployment", "2 of 2"});
-        QVERIFY(!drawnOn(web_).contains("ReplicaSet"));
+        showGrid();
+        expectOn(web_, {"web", "Deployment", "×2", "2 Ready"});
+        QVERIFY(canvas_->boxOf(replicaSet(0)).isNull());
 
-        const QPoint handle = onScreen(canvas_->boxOf(web_).topRight() + QPointF(-16, 16));
-        QTest::mouseClick(surface(), Qt::LeftButton, {}, handle);
-        expectOn(web_, {"2 of 2 v3 ReplicaSet", "web:v1 was v1", "0 pods v2 ReplicaSet"});
-        QVERIFY(canvas_->spoken(web_).contains("ReplicaSet v3, web:v1, 2 of 2"));
+        click(grid().handles.at(0).box);
+        expectOn(replicaSet(0), {"ReplicaSet v3", "was v1", "×2", "web:v1"});
+        QCOMPARE(canvas_->spoken(replicaSet(1)), "ReplicaSet: v2, web:v2, ×0");
 
         canvas_->setFocusedPart(web_);
         key(Qt::Key_O);
-        QVERIFY(!drawnOn(web_).contains("ReplicaSet"));
+        QVERIFY(canvas_->boxOf(replicaSet(0)).isNull());
         QCOMPARE(canvas_->hintFor(web_), "Key O: Show its ReplicaSets");
 
         QMenu menu;
         canvas_->fillMenu(menu, web_);
         QCOMPARE(menu.actions().size(), 1);
         menu.actions().first()->trigger();
-        expectOn(web_, {"ReplicaSet"});
+        expectOn(replicaSet(0), {"ReplicaSet"});
     }
 
-    void aFullQuotaIsToldOnItsAreaAndOnEveryKindThatItRefuses() {
+    void aFullQuotaIsToldInItsRowAndOnEveryKindThatItRefuses() {
         limit("class", {{"pods", "1"}, {"requests.cpu", "4"}, {"services.nodeports", "0"}});
         limit("idle", {{"requests.cpu", "2"}});
         apply({workload("Deployment", "hello", 3, "class")});
@@ -158,12 +178,12 @@ private Q_SLOTS:
         QCOMPARE(troubleOf("StatefulSet", "class", "db"), refused);
         QCOMPARE(troubleOf("DaemonSet", "class", "logs"), refused);
         QCOMPARE(troubleOf("Job", "class", "import"), refused);
-        showPlates();
+        showGrid();
         expectOn(views::objectPart("Deployment", "class", "hello"),
-                 {"1 of 3", QString::fromStdString(refused).replace("Create:", "Create")});
+                 {"1 Ready", "×3", "FailedCreate", "exceeded quota"});
         expectOn(views::objectPart("ResourceQuota", "class", "limits"),
-                 {"quota full: pods 1 of 1"});
-        expectOn(views::objectPart("ResourceQuota", "idle", "limits"), {"idle", "cpu 0 of 2"});
+                 {"quota is full", "pods", "1 of 1"});
+        expectOn(views::objectPart("ResourceQuota", "idle", "limits"), {"requests.cpu", "0 of 2"});
 
         limit("class", {{"pods", "20"}});
         QVERIFY(stage_->story().runUntil(
@@ -191,7 +211,41 @@ private Q_SLOTS:
                  "FailedGetResourceMetric: the autoscaler needs pods that request cpu");
         QCOMPARE(troubleOf("Deployment", "default", "well"), "");
     }
+
+    void rowsThatDoNotFitShareTheLastOneUntilItIsClicked() {
+        std::vector<base::Json> all;
+        all.reserve(30);
+        for (int i = 0; i < 30; ++i)
+            all.push_back(workload("Deployment", "app-" + std::to_string(i), 1));
+        apply(all);
+        stage_->story().deploy("web", 1, "64");
+        stage_->run(sim::seconds(10));
+        showGrid(400);
+        QVERIFY(grid().folded.size() > 20);
+        expectOn(web_, {"Pending"});
+
+        click(grid().foldedBox);
+        QVERIFY(grid().folded.empty());
+    }
+
+    void theStaticPodsOfAllControlPlanesShareARow() {
+        const cluster::Picture picture =
+            cluster::pictureOf(stage_->story().world(), {.system = true});
+        const std::vector<diagram::PodOwner> owners = diagram::ownersOf(picture);
+        const auto etcd = std::ranges::find(owners, api::ObjectId{"Pod", "kube-system", "etcd"},
+                                            &diagram::PodOwner::id);
+        QVERIFY(etcd != owners.end());
+        QCOMPARE(etcd->wanted, 3);
+    }
+
+    void aCronJobSaysItsScheduleAsPeopleDo() {
+        QCOMPARE(diagram::scheduleInWords("*/5 * * * *").text(), "every 5 min");
+        QCOMPARE(diagram::scheduleInWords("*/7 * * * *").text(), "*/7 * * * *");
+        QCOMPARE(diagram::scheduleInWords("5 3 * * *").text(), "every day at 3:05");
+        QCOMPARE(diagram::scheduleInWords("5 3 * * 1").text(), "5 3 * * 1");
+        QCOMPARE(diagram::countdownText(sim::minutes(185)), "3 h 05 min");
+    }
 };
 
-MAQUETA_TEST(PlatesTest)
-#include "plates_test.moc"
+MAQUETA_TEST(GridRowsTest)
+#include "grid_rows_test.moc"

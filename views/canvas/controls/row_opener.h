@@ -1,5 +1,5 @@
-// The tool opens a Deployment's plate into its ReplicaSets, and closes it: by a click on the
-// handle, by the key O, or from the menu. What is open belongs to the view, and is not saved.
+// The tool opens a row of the grid into its parts, and closes it: by a click on the handle, by the
+// key O, or from the menu. What is open belongs to the view, and is not saved.
 #pragma once
 
 #include "views/canvas/wiring/canvas_tool.h"
@@ -9,14 +9,14 @@
 #include <string>
 
 namespace maqueta::diagram {
-struct WorkloadPlate;
+struct GridHandle;
 }
 
 namespace maqueta::views {
 
-class PlateOpener final : public CanvasTool {
+class RowOpener final : public CanvasTool {
 public:
-    PlateOpener(CanvasView& canvas, std::function<void()> changed)
+    RowOpener(CanvasView& canvas, std::function<void()> changed)
         : CanvasTool(canvas), changed_(std::move(changed)) {}
 
     const std::set<std::string>& opened() const { return opened_; }
@@ -30,11 +30,12 @@ public:
     void fillMenu(QMenu& menu, const Part& part) override;
 
 private:
-    // Each returns null unless there is a plate with a handle.
-    const diagram::WorkloadPlate* plateOf(const Part& part) const;
-    const diagram::WorkloadPlate* handleAt(QPoint at) const;
-    QString offerFor(const diagram::WorkloadPlate& plate) const;
-    void toggle(const Part& part);
+    // Each returns null when there is none.
+    const diagram::GridHandle* handleOf(const Part& part) const;
+    const diagram::GridHandle* handleAt(QPoint at) const;
+    QString offerFor(const diagram::GridHandle& handle) const;
+    // Returns false for null.
+    bool toggle(const diagram::GridHandle* handle);
 
     std::function<void()> changed_;
     std::set<std::string> opened_;

@@ -1,0 +1,244 @@
+#include "diagram/figure/grid_panel.h"
+
+#include "base/strings.h"
+#include "diagram/grid/record_words.h"
+#include "picture/machine_state.h"
+#include "story/goals.h"
+#include "story/words.h"
+#include "story/workload_pods.h"
+#include "trace/beat_object.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+constexpr std::size_t mostPanelRows = 5, mostPanelWorkers = 5;
+constexpr double panelRecordWidth = 200, panelHead = 36, panelGutter = 4;
+
+std::vector<story::WorkloadId> workloadsOfPanels(const story::Story& story) {
+    if (story.goal == story::Goal::Drain) return story.tally.touched;
+    const bool isOfController =
+        story.goal == story::Goal::Update || stepAt(story, story::Milestone::Autoscaled);
+    return isOfController && !story.workload.empty() ? std::vector{story.workload}
+                                                     : std::vector<story::WorkloadId>{};
+}
+
+// One for each version that has a pod in some panel, the newest first.
+void addPanelRows(PanelGrid& grid, const story::Storyboard& board, const story::WorkloadId& id) {
+    std::map<std::string, std::int64_t> numbers;
+    std::set<std::string> withPods;
+    for (const story::Panel& panel : board.panels) {
+        if (const auto* rollout = panel.picture->rolloutOf({id.kind, id.ns, id.name}))
+            for (const auto& [revision, number] : rollout->numbers) numbers[revision] = number;
+        for (const std::uint32_t pod : story::podsOf(*panel.picture, id).all)
+            withPods.insert(panel.picture->pods[pod].revision);
+    }
+    if (withPods.size() < 2 || numbers.empty()) return grid.rows.push_back({id});
+
+    for (const std::string& revision : withPods)
+        grid.rows.push_back({id, revision, numbers[revision]});
+    std::ranges::sort(std::span(grid.rows).last(withPods.size()), std::greater(),
+                      &PanelGrid::Row::version);
+}
+
+// The drained worker, then those with the rows' pods, in the picture's order.
+void addPanelWorkers(PanelGrid& grid, const story::Storyboard& board) {
+    std::map<std::string, int> weights{
+        {std::string(cluster::objectName(board.story->cause())), 1 << 20}};
+    for (const story::Panel& panel : board.panels)
+        for (const PanelGrid::Row& row : grid.rows)
+            for (const std::uint32_t index : story::podsOf(*panel.picture, row.workload).all) {
+                const cluster::PodPicture& pod = panel.picture->pods[index];
+                if (pod.machine >= 0)
+                    weights[panel.picture->machineAt(pod.machine)->spec.name] +=
+                        pod.created >= board.story->action->at - sim::seconds(1) ? 100 : 1;
+            }
+
+    const cluster::Picture& last = *board.panels.back().picture;
+    for (const cluster::MachinePicture& machine : last.machines)
+        if (takesWorkloads(machine) || weights.contains(machine.spec.name))
+            grid.workers.push_back(machine.spec.name);
+    grid.hasOtherWorkers = grid.workers.size() > mostPanelWorkers;
+    if (!grid.hasOtherWorkers) return;
+
+    std::ranges::stable_sort(grid.workers, std::greater(),
+                             [&](const std::string& name) { return weights[name]; });
+    grid.workers.resize(mostPanelWorkers - 1);
+    std::ranges::sort(grid.workers, {},
+                      [&](const std::string& name) { return last.machineIndex(name); });
+}
+
+class GridPanel {
+public:
+    GridPanel(Sketch& sketch, const PanelGrid& grid, const story::Panel& panel, double width)
+        : sketch_(sketch)
+        , grid_(grid)
+        , now_(*panel.picture)
+        , columns_(grid.workers.size() + (grid.hasOtherWorkers ? 2 : 1))
+        , pitch_((width - panelRecordWidth) / static_cast<double>(columns_))
+        , rowHeight_(grid.rows.size() > 3 ? 22 : 42) {}
+
+    double draw(double top) {
+        const double height = panelHead + rowHeight_ * static_cast<double>(grid_.rows.size());
+        for (std::size_t column = 0; column < columns_; ++column)
+            addColumn(column, cell(column, top, height));
+        addCorner(top);
+
+        double y = top + panelHead;
+        for (const PanelGrid::Row& row : grid_.rows) {
+            addRow(row, y);
+            y += rowHeight_;
+        }
+        return y;
+    }
+
+private:
+    bool hasTwoLines() const { return rowHeight_ > 30; }
+
+    Box cell(std::size_t column, double y, double height) const {
+        return {panelRecordWidth + panelGutter + pitch_ * static_cast<double>(column), y,
+                pitch_ - panelGutter, height};
+    }
+
+    std::size_t columnOf(const cluster::PodPicture& pod) const {
+        if (pod.machine < 0) return 0;
+        const auto worker =
+            std::ranges::find(grid_.workers, now_.machineAt(pod.machine)->spec.name);
+        return std::min(columns_ - 1, 1 + std::size_t(worker - grid_.workers.begin()));
+    }
+
+    void addColumn(std::size_t column, const Box& box) {
+        const bool isWorker = column > 0 && column <= grid_.workers.size();
+        const std::string name =
+            isWorker ? grid_.workers[column - 1]
+                     : sketch_.say({column == 0 ? MAQUETA_TEXT("Grid", "No node")
+                                                : MAQUETA_TEXT("Grid", "other nodes")});
+        const cluster::MachinePicture* machine = isWorker ? now_.machine(name) : nullptr;
+        const std::string state =
+            machine ? sketch_.say(shortWordsFor(cluster::stateOf(*machine))) : "";
+
+        const std::size_t card =
+            sketch_.box(Element::Form::Card, box, name,
+                        state.empty() ? Element::Mark::None : Element::Mark::Off);
+        sketch_[card].hollow = column == 0;
+        sketch_.write(card, {box.centre().x, box.y + 11}, shortened(name, figureBold, box.w - 4),
+                      isWorker ? figureBold : figureSoft, Label::Align::Middle);
+        if (!state.empty())
+            sketch_.write(card, {box.centre().x, box.y + 26},
+                          shortened(state, figurePlain, box.w - 4), figurePlain,
+                          Label::Align::Middle);
+    }
+
+    // The rule that the controller keeps to, or what has no row.
+    void addCorner(double top) {
+        const PanelGrid::Row& first = grid_.rows.front();
+        const story::Pods pods = story::podsOf(now_, first.workload);
+        const auto* scaler =
+            now_.autoscalerOf(first.workload.kind, first.workload.ns, first.workload.name);
+        base::Sentence says;
+        if (grid_.rowsLeftOut > 0)
+            says = {MAQUETA_TEXT("Grid", "{n} more rows are left out"),
+                    {story::number("n", grid_.rowsLeftOut)}};
+        else if (first.version > 0 && pods.workload && !pods.workload->maxSurge.empty())
+            says = {
+                MAQUETA_TEXT("Grid", "{n} Ready, at least {least}"),
+                {story::number("n", pods.serving), story::number("least", pods.workload->least)}};
+        else if (scaler && grid_.rows.size() == 1 && !scaler->use.empty())
+            says = {MAQUETA_TEXT("Grid", "measured {use}, target {aim}"),
+                    {{"use", scaler->latestUse()}, {"aim", scaler->aim}}};
+        if (!says.empty())
+            sketch_.remark({2, top + 20},
+                           shortened(sketch_.say(says), figureBold, panelRecordWidth), figureBold);
+    }
+
+    void addRecord(const PanelGrid::Row& row, const cluster::WorkloadPicture* workload,
+                   const Box& box) {
+        const auto* set = workload ? base::findBy(workload->replicaSets,
+                                                  &cluster::ReplicaSetPicture::hash, row.revision)
+                                   : nullptr;
+        const std::string version = row.version > 0 ? " v" + std::to_string(row.version) : "";
+        const std::string name = shortened(row.workload.name, figureBold, box.w - 80) + version;
+        const std::size_t card = sketch_.box(Element::Form::Card, box, name);
+        sketch_[card].hollow = !workload || (workload->isDeployment() && row.version > 0 && !set);
+        sketch_.write(card, box.corner() + Point{7, 10}, name, figureBold);
+        if (!workload || (row.version > 0 && !set)) return;
+
+        sketch_.write(card, {box.right() - 7, box.y + 10},
+                      "×" + std::to_string(set ? set->wanted : workload->wanted), figureBold,
+                      Label::Align::Right);
+        const std::string kind = set ? "ReplicaSet, " + shortImage(set->image) : row.workload.kind;
+        if (hasTwoLines())
+            sketch_.write(card, box.corner() + Point{7, 27},
+                          shortened(kind, figureSoft, box.w - 12), figureSoft);
+    }
+
+    // The pods are hollow unless they serve. A word says why.
+    void addPods(const std::vector<const cluster::PodPicture*>& pods, const Box& box) {
+        constexpr double radius = 8, apart = 16;
+        const auto serves = [](const cluster::PodPicture* pod) {
+            return pod->running && pod->look == cluster::PodLook::Ready;
+        };
+        const auto other = std::ranges::find_if_not(pods, serves);
+        const std::string word =
+            other == pods.end() ? "Ready" : sketch_.say(stateWordOf(now_, **other));
+        const auto write = [&](double y, const std::string& text) {
+            sketch_.remark({box.centre().x, box.y + y}, shortened(text, figurePlain, box.w),
+                           figurePlain, Label::Align::Middle);
+        };
+
+        const double width = apart * static_cast<double>(pods.size());
+        if (width > box.w)
+            return write(10, std::to_string(std::ranges::count_if(pods, serves)) + '/' +
+                                 std::to_string(pods.size()) + " Ready");
+
+        Point at{box.centre().x - (width - apart) / 2, box.y + 10};
+        for (const cluster::PodPicture* pod : pods) {
+            sketch_.pod(at, radius, pod->ns, pod->workload, !serves(pod));
+            sketch_.explain(serves(pod) ? "Pod" : "UnreadyPod",
+                            serves(pod) ? MAQUETA_TEXT("Grid", "ready pod")
+                                        : MAQUETA_TEXT("Grid", "pod that is not ready"));
+            at.x += apart;
+        }
+        if (hasTwoLines()) write(28, word);
+    }
+
+    void addRow(const PanelGrid::Row& row, double y) {
+        const story::Pods pods = story::podsOf(now_, row.workload);
+        addRecord(row, pods.workload, {0, y, panelRecordWidth, rowHeight_ - 2});
+
+        std::map<std::size_t, std::vector<const cluster::PodPicture*>> cells;
+        for (const std::uint32_t index : pods.all)
+            if (const cluster::PodPicture& pod = now_.pods[index];
+                row.revision.empty() || pod.revision == row.revision)
+                cells[columnOf(pod)].push_back(&pod);
+        for (const auto& [column, its] : cells) addPods(its, cell(column, y, rowHeight_));
+    }
+
+    Sketch& sketch_;
+    const PanelGrid& grid_;
+    const cluster::Picture& now_;
+    const std::size_t columns_; // "No node" comes first.
+    const double pitch_, rowHeight_;
+};
+
+} // namespace
+
+PanelGrid panelGridOf(const story::Storyboard& board) {
+    PanelGrid grid;
+    for (const story::WorkloadId& id : workloadsOfPanels(*board.story))
+        addPanelRows(grid, board, id);
+    if (grid.rows.empty()) return grid;
+
+    grid.rowsLeftOut = grid.rows.size() - std::min(grid.rows.size(), mostPanelRows);
+    grid.rows.resize(grid.rows.size() - grid.rowsLeftOut);
+    addPanelWorkers(grid, board);
+    return grid;
+}
+
+double addGridPanel(Sketch& sketch, const PanelGrid& grid, const story::Panel& panel, double top,
+                    double width) {
+    return GridPanel(sketch, grid, panel, width).draw(top);
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,261 @@
+// The columns of the grid. With more workers they narrow, and beyond eight they are zones.
+#include "diagram/grid/grid_draft.h"
+
+#include "diagram/layout/workers/card_content.h"
+#include "picture/pod_table.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace maqueta::diagram {
+namespace {
+
+// In small words.
+constexpr double columnGap = 0.45, addColumn = 2.4, headLine = 1.45, nameLine = 2.1;
+constexpr double leastRecords = 20, usualRecords = 26.7, leastNoNode = 4.6, usualNoNode = 6.5,
+                 leastColumn = 5.2, usualColumn = 9.2, widestColumn = 22;
+constexpr std::size_t mostZoneColumns = 5, mostPickedWorkers = 3;
+
+struct ColumnWidths {
+    double records, noNode, worker; // In scene units.
+};
+
+ColumnWidths columnWidthsOf(const GridDraft& draft, double width) {
+    const auto workers = static_cast<double>(std::max<std::size_t>(1, draft.columns.count() - 1));
+    const double free = width / draft.em(1) - (workers + 1) * columnGap -
+                        (draft.options.room.addWorker ? addColumn + columnGap : 0);
+    const double least = leastRecords + leastNoNode + workers * leastColumn,
+                 usual = usualRecords + usualNoNode + workers * usualColumn;
+
+    const double roomy = std::clamp((free - least) / (usual - least), -0.4, 1.7);
+    const double records = std::lerp(leastRecords, usualRecords, roomy),
+                 noNode = std::lerp(leastNoNode, usualNoNode, roomy);
+    return {draft.em(records), draft.em(noNode),
+            draft.em(std::min(widestColumn, (free - records - noNode) / workers))};
+}
+
+// A power switch has its size in scene units.
+bool hasSwitchBesideName(const GridDraft& draft, double width) {
+    return width >= draft.em(5.2) + 42;
+}
+
+double taintLinesOf(const GridDraft& draft) {
+    std::size_t most = 0;
+    for (const std::uint32_t worker : draft.columns.workers)
+        most = std::max(most, ownTaintsOf(draft.picture.machines[worker]).size());
+    return static_cast<double>(std::min<std::size_t>(most, 2));
+}
+
+void addTile(WorkloadsLayout& grid, std::uint32_t machine, std::size_t zone) {
+    WorkerCard& tile = grid.tiles.emplace_back();
+    tile.machine = machine;
+    tile.look = WorkerLook::Tiles;
+    grid.zones.zoneOf.push_back(std::uint32_t(zone));
+    grid.zones.poolOf.push_back(0);
+}
+
+void groupByZone(const cluster::Picture& picture, const std::vector<std::uint32_t>& workers,
+                 const FleetLabels& labels, WorkloadsLayout& grid) {
+    const FleetAxis zones = groupsOf(picture, workers, labels).zones.atMost(mostZoneColumns);
+    grid.zones.labels = labels;
+    for (const FleetGroup& group : zones.groups) grid.zones.zones.emplace_back().group = group;
+
+    grid.tiles.reserve(workers.size());
+    for (std::size_t i = 0; i < workers.size(); ++i) addTile(grid, workers[i], zones.groupOf[i]);
+}
+
+std::vector<std::uint32_t> pickedWorkers(const cluster::Picture& picture, const GridFocus& focus) {
+    std::set<std::uint32_t> picked;
+    for (const std::string& name : focus.machines) {
+        const std::int32_t index = picture.machineIndex(name);
+        if (index >= 0 && takesWorkloads(*picture.machineAt(index)) &&
+            picked.size() < mostPickedWorkers)
+            picked.insert(std::uint32_t(index));
+    }
+    return {picked.begin(), picked.end()};
+}
+
+// The lines at the top of a column.
+struct ColumnHead {
+    Box name, power, state;
+};
+
+ColumnHead headOfColumn(const GridDraft& draft, const Box& column, bool hasSwitch) {
+    const Box inside = inset(column, draft.em(0.4), draft.em(0.1));
+    ColumnHead head{{inside.x, inside.y, inside.w, draft.em(nameLine)},
+                    {},
+                    {inside.x, inside.y + draft.em(nameLine - 0.15), inside.w, draft.em(headLine)}};
+    if (draft.options.pageWidth > 0) return head;
+
+    if (hasSwitchBesideName(draft, column.w)) {
+        head.name.w -= 39;
+        head.power = {head.name.right(), head.name.y, 42, head.name.h};
+    } else {
+        head.power = {inside.x - 2, head.state.y, 42, draft.em(nameLine - 0.2)};
+        head.state.y = head.power.bottom();
+    }
+    if (!hasSwitch) head.power = {};
+    return head;
+}
+
+WorkerCard workerColumnAt(const GridDraft& draft, std::uint32_t machine, const Box& box,
+                          double foot) {
+    const cluster::MachinePicture& node = draft.picture.machines[machine];
+    const ColumnHead head = headOfColumn(draft, box, node.exists);
+    WorkerCard card;
+    card.machine = machine;
+    card.box = box;
+    card.words = draft.em(1);
+    card.onPage = draft.options.pageWidth > 0;
+    card.entry = card.ear = {box.right() - draft.em(0.8), box.y};
+
+    card.head = head.name;
+    card.power = head.power;
+    card.why = head.state;
+    card.taints = ownTaintsOf(node);
+    card.taintBox = {head.state.x, head.state.bottom(), head.state.w,
+                     draft.em(headLine * taintLinesOf(draft))};
+    card.podArea = inset(box, draft.em(0.3), draft.em(0.3));
+    if (foot >= draft.em(2))
+        card.load = {head.state.x, box.bottom() - draft.em(2.1), head.state.w, draft.em(1.8)};
+    return card;
+}
+
+// Tiles that would be too small to click give way to one bar, and all have its box.
+void placeTiles(GridDraft& draft, double foot) {
+    Fleet& zones = draft.grid.zones;
+    if (zones.zones.empty()) return;
+
+    std::size_t most = 1;
+    for (const FleetZone& zone : zones.zones) most = std::max(most, zone.group.nodes);
+    FleetPool& pool = zones.pools.emplace_back();
+    zones.margin = draft.em(0.6);
+    pool.body = foot - draft.em(0.6);
+    pool.top = zones.zones.front().box.bottom() - foot + draft.em(0.15);
+
+    const double width = zones.bodyOf(0, 0).w;
+    double pitch = draft.em(1.8);
+    while (pitch > 1 &&
+           std::floor(width / pitch) * std::floor(pool.body / pitch) < static_cast<double>(most))
+        pitch *= 0.97;
+    pool.across = std::max<std::size_t>(1, std::size_t(width / pitch));
+    pool.tileW = pool.tileH = 0.86 * pitch;
+    pool.bars = pitch < draft.em(0.6);
+
+    std::vector<std::size_t> placed(zones.zones.size());
+    for (std::size_t i = 0; i < draft.grid.tiles.size(); ++i) {
+        const Box body = zones.bodyOf(zones.zoneOf[i], 0);
+        const std::size_t nth = placed[zones.zoneOf[i]]++, line = nth / pool.across;
+        draft.grid.tiles[i].box =
+            pool.bars ? body
+                      : Box{body.x + pitch * static_cast<double>(nth % pool.across),
+                            body.y + pitch * static_cast<double>(line), pool.tileW, pool.tileH};
+    }
+}
+
+void addNoNodeColumn(GridDraft& draft, Box box, double foot) {
+    const double below = foot >= draft.em(2) ? draft.em(2.6) : 0;
+    box.h -= below;
+    draft.grid.tray.box = box;
+    draft.grid.loadName = {box.x, box.bottom(), box.w, below};
+
+    const std::string name = draft.sketch.say({MAQUETA_TEXT("Grid", "No node")});
+    const Box title{box.x, box.y + draft.em(0.1), box.w, draft.em(nameLine)};
+    draft.sketch.add(DrawnShape{.form = DrawnShape::Form::Column,
+                                .box = box,
+                                .object = {"Tray"},
+                                .spoken = name,
+                                .texts = {{name, title, softText, true}}});
+}
+
+} // namespace
+
+bool takesWorkloads(const cluster::MachinePicture& machine) {
+    return !machine.exists || machine.spec.servesPods();
+}
+
+double GridColumns::leastWidth() const {
+    constexpr double margins = 2;
+    return margins + leastRecords + leastNoNode + addColumn +
+           static_cast<double>(count()) * (leastColumn + columnGap) - leastColumn;
+}
+
+GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& options,
+                          WorkloadsLayout& grid) {
+    const auto table = cluster::podTableOf(picture);
+    GridColumns columns;
+    std::vector<std::uint32_t> others;
+    for (std::uint32_t i = 0; i < picture.machines.size(); ++i) {
+        if (takesWorkloads(picture.machines[i]))
+            columns.workers.push_back(i);
+        else if (!table->on(i).empty())
+            others.push_back(i);
+    }
+
+    if (columns.workers.size() > mostWorkerColumns) {
+        groupByZone(picture, columns.workers, options.fleet, grid);
+        columns.workers = pickedWorkers(picture, options.grid);
+    }
+    if (!others.empty()) {
+        const std::size_t zone = grid.zones.zones.size();
+        grid.controlPlane = zone;
+        grid.zones.zones.emplace_back().group.nodes = others.size();
+        for (const std::uint32_t machine : others) addTile(grid, machine, zone);
+    }
+
+    columns.zones = grid.zones.zones.size();
+    columns.ofMachine.resize(picture.machines.size());
+    for (std::size_t i = 0; i < grid.tiles.size(); ++i)
+        columns.ofMachine[grid.tiles[i].machine] =
+            1 + columns.workers.size() + grid.zones.zoneOf[i];
+    for (std::size_t i = 0; i < columns.workers.size(); ++i)
+        columns.ofMachine[columns.workers[i]] = 1 + i;
+    return columns;
+}
+
+double headHeightOf(const GridDraft& draft, double width) {
+    const Box column{0, 0, columnWidthsOf(draft, width).worker, draft.em(10)};
+    return headOfColumn(draft, column, true).state.bottom() +
+           draft.em(0.1 + headLine * taintLinesOf(draft));
+}
+
+double footHeightOf(const GridDraft& draft, double height) {
+    const bool isLow = height > 0 && height < draft.em(22);
+    if (draft.grid.tiles.empty()) return draft.em(isLow ? 0.1 : 2.7);
+
+    const bool hasManyTiles = draft.grid.tiles.size() > 6 * draft.columns.zones;
+    return draft.em(hasManyTiles && !isLow ? 6.6 : 2.7);
+}
+
+void placeColumns(GridDraft& draft, const Box& room, double foot) {
+    const ColumnWidths widths = columnWidthsOf(draft, room.w);
+    draft.band = {room.x, room.y, widths.records, room.h};
+    Box box = draft.band;
+    const auto next = [&](double width) {
+        return box = {box.right() + draft.em(columnGap), room.y, width, room.h};
+    };
+
+    std::vector<Box>& boxes = draft.columns.boxes;
+    addNoNodeColumn(draft, boxes.emplace_back(next(widths.noNode)), foot);
+    for (const std::uint32_t machine : draft.columns.workers)
+        draft.layout.workers.push_back(
+            workerColumnAt(draft, machine, boxes.emplace_back(next(widths.worker)), foot));
+
+    for (std::size_t i = 0; i < draft.columns.zones; ++i) {
+        FleetZone& zone = draft.grid.zones.zones[i];
+        zone.box = boxes.emplace_back(next(widths.worker));
+        const ColumnHead head = headOfColumn(draft, zone.box, i != draft.grid.controlPlane);
+        zone.title = head.name;
+        zone.power = head.power;
+        zone.counts = head.state;
+    }
+    placeTiles(draft, foot);
+    // The button "Group by" stands there.
+    if (draft.columns.zones > (draft.grid.controlPlane ? 1U : 0U))
+        draft.grid.zones.corner = {draft.band.x + draft.em(1), room.bottom() - draft.em(2.6),
+                                   draft.band.w / 2, draft.em(2.5)};
+
+    if (draft.options.room.addWorker) draft.layout.addWorker = next(draft.em(addColumn));
+}
+
+} // namespace maqueta::diagram

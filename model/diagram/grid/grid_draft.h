@@ -1,0 +1,67 @@
+// The grid while it is laid out, and the steps that add to it.
+#pragma once
+
+#include "diagram/grid/rows.h"
+#include "diagram/shapes/shape_sketch.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+
+// From the left: "No node", the workers that have a column of their own, and the zones.
+struct GridColumns {
+    std::vector<std::uint32_t> workers; // Indices into Picture::machines.
+    std::size_t zones = 0;
+    std::vector<std::size_t> ofMachine; // The column of each machine's pods.
+    std::vector<Box> boxes;
+
+    std::size_t count() const { return 1 + workers.size() + zones; }
+    std::size_t of(std::int32_t machine) const {
+        return machine < 0 ? 0 : ofMachine[std::size_t(machine)];
+    }
+    bool isOwn(std::uint32_t machine) const { return std::ranges::binary_search(workers, machine); }
+    double leastWidth() const; // Of the whole grid, in small words.
+};
+
+struct GridDraft {
+    const cluster::Picture& picture;
+    const LayoutOptions& options;
+    Layout& layout;
+    WorkloadsLayout& grid;
+    ShapeSketch sketch;
+    GridColumns columns;
+    Box band = {};                               // The records stand on it.
+    std::map<std::uint32_t, PodSlot> slots = {}; // By the index of their pod.
+
+    double em(double count) const { return count * sketch.words(); }
+    // The part of a column that lies in a row, without the gap below that.
+    Box cell(const GridRow& row, const Box& column) const {
+        const double gap = std::clamp(0.12 * row.height, 0.2, 0.7);
+        return {column.x, row.top, column.w, em(row.height - gap)};
+    }
+    DrawnShape::Look lookOf(const GridRow& row) const {
+        const auto& lit = options.grid.lit;
+        const bool isLit = lit.empty() || !row.owner || namesObject(lit, row.owner->id);
+        return isLit ? DrawnShape::Look::Plain : DrawnShape::Look::Pale;
+    }
+};
+
+inline ShapeHue hueOfRow(const GridRow& row) {
+    return row.owner ? ShapeHue{row.owner->id.ns, row.owner->id.name} : ShapeHue{};
+}
+
+// columns.cpp
+bool takesWorkloads(const cluster::MachinePicture& machine);
+GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& options,
+                          WorkloadsLayout& grid);
+double headHeightOf(const GridDraft& draft, double width);
+double footHeightOf(const GridDraft& draft, double height);
+void placeColumns(GridDraft& draft, const Box& room, double foot);
+
+// Each of these has a file of its own.
+void addRecords(GridDraft& draft, std::span<const GridRow> rows);
+void addReplicaSets(GridDraft& draft, const Box& deployment, std::span<const GridRow> sets);
+void addCells(GridDraft& draft, std::span<const GridRow> rows);
+void addDisks(GridDraft& draft, std::span<const GridRow> rows);
+
+} // namespace maqueta::diagram

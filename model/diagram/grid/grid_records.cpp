@@ -1,0 +1,276 @@
+// The left side of the grid: the band of the desired state, with a record for each row.
+#include "diagram/grid/grid_draft.h"
+
+#include "application/object_id.h"
+#include "diagram/grid/record_words.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+// In small words.
+constexpr double bandInset = 0.7, partIndent = 2.2, leastRecordLine = 1.3;
+
+void addHandle(GridDraft& draft, TextRow& line, const GridRow& row) {
+    if (draft.options.onPaper || draft.options.pageWidth > 0) return;
+
+    const Box box = line.take(draft.em(1.3));
+    const bool isOfAll = row.kind == GridRow::Kind::Folded;
+    if (!isOfAll && !canOpen(*row.owner)) return;
+
+    draft.sketch.add(DrawnShape{row.isOpen ? DrawnShape::Form::Open : DrawnShape::Form::Closed,
+                                squareAround(box.centre(), draft.em(0.55)), draft.lookOf(row)});
+    draft.grid.handles.push_back({isOfAll ? allGridRows : row.object.text(), row.object,
+                                  isOfAll ? draft.cell(row, draft.band) : grown(box, draft.em(0.2)),
+                                  row.isOpen});
+}
+
+// One record. It shows as many lines as its box holds.
+class GridRecord {
+public:
+    GridRecord(GridDraft& draft, const GridRow& row, const Box& box)
+        : draft_(draft)
+        , sketch_(draft.sketch)
+        , row_(row)
+        , words_(recordWordsOf(draft, row))
+        , box_(box)
+        , inside_(inset(box, draft.em(0.45), 0)) {
+        inside_.w -= draft.em(0.35); // The corner is folded.
+    }
+
+    void add() {
+        // A pod is selected in its cell.
+        const api::ObjectId& id = row_.object;
+        const bool isPod = id.kind == "Pod";
+        shape_ = sketch_.add(DrawnShape{DrawnShape::Form::Record, box_, look(),
+                                        isPod && !draft_.picture.pod(id.ns, id.name)
+                                            ? api::ObjectId{}
+                                            : application::drawnId(id.kind, id.ns, id.name),
+                                        isPod ? "" : words_.spoken()});
+
+        const std::vector<RecordWords::Line> lines = linesThatFit();
+        const std::size_t count = lines.size() + 1;
+        const double pitch =
+            std::min(draft_.em(2.2), (box_.h - draft_.em(0.15)) / static_cast<double>(count));
+        const Box block = inset(inside_, 0, (box_.h - pitch * static_cast<double>(count)) / 2);
+        large_ = std::clamp(pitch / draft_.em(1.5), 1.0,
+                            count > 1 && box_.w > draft_.em(20) ? 1.42 : 1.17);
+
+        const bool stateIsBelow = !lines.empty() && !isTroubled();
+        addHead(lineOf(block, 0, count), !stateIsBelow);
+        for (std::size_t i = 0; i < lines.size(); ++i)
+            addLine(lines[i], lineOf(block, i + 1, count), stateIsBelow && i == 0);
+    }
+
+private:
+    bool isTroubled() const { return words_.look != DrawnShape::Look::Plain; }
+
+    DrawnShape::Look look() const {
+        const DrawnShape::Look usual = draft_.lookOf(row_);
+        const bool acts = row_.autoscaler &&
+                          draft_.options.grid.actor == GridFocus::Actor::Autoscaler &&
+                          usual != DrawnShape::Look::Pale;
+        if (acts) return DrawnShape::Look::Actor;
+        return isTroubled() ? words_.look : usual;
+    }
+
+    // The plain words of a trouble go on in the lines that are left.
+    std::vector<RecordWords::Line> linesThatFit() const {
+        const std::size_t room =
+            std::max<std::size_t>(1,
+                                  std::size_t((box_.h / draft_.em(1) - 0.15) / leastRecordLine)) -
+            1;
+        std::vector<RecordWords::Line> lines = words_.lines;
+        if (lines.size() > room && words_.inOneLine) lines = {*words_.inOneLine};
+
+        if (isTroubled() && room > 1) {
+            const std::string whole = lines.front().text;
+            const double beside =
+                inside_.w - sketch_.widthOf(lines.front().lead, boldText) - draft_.em(0.5);
+            const std::vector<std::string> halves = sketch_.wrap(whole, usualText, beside, 2);
+            if (halves.size() == 2) {
+                lines.front().text = halves.front();
+                std::ptrdiff_t at = 0;
+                for (const std::string& more :
+                     sketch_.wrap(halves.back(), usualText, inside_.w, room - 1))
+                    lines.insert(lines.begin() + ++at, {.text = more});
+            }
+        }
+        lines.resize(std::min(lines.size(), room));
+        return lines;
+    }
+
+    Box addButton(TextRow& line, DrawnShape::Form form) {
+        const Box box = line.takeRight(draft_.em(1.7));
+        sketch_.add(DrawnShape{form,
+                               squareAround(box.centre(), std::min(draft_.em(0.7), 0.45 * box.h)),
+                               draft_.lookOf(row_)});
+        return box;
+    }
+
+    void addCount(TextRow& line) {
+        const bool hasButtons = draft_.options.room.buttons && !words_.count.empty() &&
+                                api::info(row_.object.kind).workload.scales();
+        RecordCard card{row_.object, row_.object.kind};
+        if (hasButtons) card.more = addButton(line, DrawnShape::Form::Plus);
+        line.putRight(words_.count, {large_, true});
+        if (!hasButtons) return;
+
+        card.fewer = addButton(line, DrawnShape::Form::Minus);
+        draft_.grid.scalable.push_back(std::move(card));
+    }
+
+    void addHead(const Box& box, bool withState) {
+        TextRow line(sketch_, shape_, box);
+        if (row_.kind == GridRow::Kind::Owner) {
+            addHandle(draft_, line, row_);
+            sketch_.addHexagon(DrawnShape::Form::Pod, line.take(draft_.em(1.5 * large_)).centre(),
+                               draft_.em(0.58 * large_), draft_.lookOf(row_), hueOfRow(row_));
+        }
+        addCount(line);
+
+        const DrawnText::Style name{
+            row_.kind == GridRow::Kind::Owner ? large_ : std::min(large_, 1.25), true};
+        const bool isOneLine = box.h > box_.h / 2;
+        const std::string& state =
+            isTroubled() && isOneLine && !row_.quota ? words_.lines.front().lead : words_.state;
+        if (withState)
+            line.putRight(state, stateStyle(1),
+                          std::min(sketch_.widthOf(words_.name, {1, true}), draft_.em(11)));
+        line.put(words_.name, name);
+        line.putWhole(words_.kind, softText);
+    }
+
+    DrawnText::Style stateStyle(double size) const {
+        const bool lacksPods = row_.kind == GridRow::Kind::Owner && !words_.count.empty() &&
+                               row_.owner->ready < row_.owner->wanted;
+        return lacksPods ? DrawnText::Style{size, true, DrawnText::Ink::Warning}
+                         : DrawnText::Style{size};
+    }
+
+    void addLine(const RecordWords::Line& says, const Box& box, bool withState) {
+        TextRow line(sketch_, shape_, box);
+        const double size = isTroubled() ? 1 : std::min(large_, 1.17);
+        if (withState) line.putRight(words_.state, stateStyle(size));
+
+        const bool namesTrouble = isTroubled() && says.lead == words_.lines.front().lead;
+        const DrawnText::Style alarm =
+            words_.look == DrawnShape::Look::Failed ? failedText : warningText;
+        line.put(says.lead,
+                 namesTrouble ? alarm : DrawnText::Style{says.text.empty() ? 1.25 : size, true});
+
+        const bool isAside = says.lead.empty() && !isTroubled();
+        line.putRight(says.note, softText, sketch_.widthOf(says.text, usualText));
+        line.put(says.text, {size, false, isAside ? DrawnText::Ink::Soft : DrawnText::Ink::Plain});
+    }
+
+    GridDraft& draft_;
+    ShapeSketch& sketch_;
+    const GridRow& row_;
+    const RecordWords words_;
+    const Box box_;
+    Box inside_;
+    std::size_t shape_ = 0;
+    double large_ = 1; // The size of the name, relative to small text.
+};
+
+void addDesiredStateBand(GridDraft& draft) {
+    ShapeSketch& sketch = draft.sketch;
+    const Box inside = inset(draft.band, draft.em(0.9), draft.em(0.1));
+    TextRow title(sketch, sketch.add(DrawnShape{DrawnShape::Form::Band, draft.band}),
+                  {inside.x, inside.y, inside.w, draft.em(1.9)});
+    title.put(sketch.say({MAQUETA_TEXT("Grid", "Desired state")}), {1.25, true});
+    title.putWhole(sketch.say({MAQUETA_TEXT("Grid", "etcd's records")}), softText);
+
+    Box below{inside.x, inside.y + draft.em(1.85), inside.w, draft.em(1.4)};
+    const GridFocus& focus = draft.options.grid;
+    if (focus.actorName.empty()) {
+        draft.grid.deadline = below;
+        return;
+    }
+
+    // The Scheduler takes its pods from "No node".
+    below.w = sketch.widthOf(focus.actorName, boldText) + draft.em(1);
+    below.x = (focus.actor == GridFocus::Actor::Scheduler ? draft.grid.tray.box : inside).right() -
+              below.w;
+    sketch.addLabel({DrawnShape::Form::Box, below, DrawnShape::Look::Actor}, focus.actorName,
+                    boldText);
+}
+
+void addHeading(GridDraft& draft, const GridRow& row, const Box& box) {
+    TextRow line(draft.sketch, draft.sketch.add(DrawnShape{DrawnShape::Form::Words, box}),
+                 inset(box, draft.em(0.45), 0));
+    if (row.kind == GridRow::Kind::Folded) {
+        addHandle(draft, line, row);
+        draft.grid.foldedBox = box;
+        draft.sketch.leaveOut(row.count);
+    }
+    const DrawnText::Style usual{1, row.kind == GridRow::Kind::Namespace, DrawnText::Ink::Soft};
+    line.put(recordWordsOf(draft, row).name, row.unwell > 0 ? warningText : usual);
+}
+
+Box indented(Box box, double by) {
+    return {box.x + by, box.y, box.w - by, box.h};
+}
+
+// Its arrow points at the number that it writes.
+Box addAutoscalerRecord(GridDraft& draft, const GridRow& row, Box box, const Box& workload) {
+    box.y += draft.em(0.6);
+    box.h -= draft.em(0.6);
+    GridRecord(draft, row, box).add();
+
+    const double x = box.right() - draft.em(draft.options.room.buttons ? 3.6 : 1.8);
+    draft.sketch.add(
+        DrawnLine{DrawnLine::Kind::Link, {{{x, box.y}, {x, workload.bottom() - draft.em(0.15)}}}});
+    return box;
+}
+
+// A pod, a claim or a budget hangs from the record above it.
+Box addPartRecord(GridDraft& draft, const GridRow& row, const Box& cell, const Box& parent) {
+    const Box box =
+        indented(cell, parent.x - cell.x + draft.em(partIndent) * (parent.x > cell.x ? 0.6 : 0.8));
+    GridRecord(draft, row, box).add();
+
+    const double x = (parent.x + box.x) / 2, y = box.centre().y;
+    draft.sketch.add(DrawnLine{.kind = DrawnLine::Kind::Owns,
+                               .road = {{{x, parent.bottom()}, {x, y}, {box.x, y}}},
+                               .head = false});
+    return box;
+}
+
+} // namespace
+
+void addRecords(GridDraft& draft, std::span<const GridRow> rows) {
+    using enum GridRow::Kind;
+    addDesiredStateBand(draft);
+
+    Box owner, ordinal; // The last records of these kinds.
+    std::string pod;
+    for (auto row = rows.begin(); row != rows.end(); ++row) {
+        const Box box = draft.cell(*row, inset(draft.band, draft.em(bandInset), 0));
+        if (row->kind == Namespace || row->kind == Folded || row->kind == Rest) {
+            addHeading(draft, *row, indented(box, row->kind == Rest ? draft.em(partIndent) : 0));
+        } else if (row->kind == ReplicaSet) {
+            const auto end = std::find_if(
+                row, rows.end(), [](const GridRow& each) { return each.kind != ReplicaSet; });
+            addReplicaSets(draft, owner, {row, end});
+            row = end - 1;
+            owner = draft.cell(*row, owner);
+        } else if (row->kind == Autoscaler) {
+            owner = addAutoscalerRecord(draft, *row, box, owner);
+        } else if (row->kind == Owner || !row->owner) {
+            GridRecord(draft, *row, box).add();
+            owner = box;
+            pod.clear();
+        } else if (row->kind == Ordinal) {
+            ordinal = addPartRecord(draft, *row, box, owner);
+            pod = row->object.name;
+        } else {
+            addPartRecord(draft, *row, box,
+                          row->object.name.ends_with('-' + pod) ? ordinal : owner);
+        }
+    }
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,235 @@
+// The pods of a row, in the columns of their nodes. A cell that is full becomes a count.
+#include "diagram/grid/grid_draft.h"
+
+#include "diagram/grid/record_words.h"
+#include "picture/pod_table.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace maqueta::diagram {
+namespace {
+
+// In small words.
+constexpr double leastPodRadius = 0.62, largestPodRadius = 3.2, podWordLine = 1.4;
+// In radii.
+constexpr double podPitchX = 2.05, podPitchY = 2.25;
+
+class GridCell {
+public:
+    GridCell(GridDraft& draft, const cluster::PodTable& table, const GridRow& row,
+             std::size_t column)
+        : draft_(draft)
+        , table_(table)
+        , row_(row)
+        , column_(column)
+        , box_(inset(draft.cell(row, draft.columns.boxes[column]), draft.em(0.25), 0)) {}
+
+    // It takes the foot of the cell, or all of an empty one.
+    void addVerdict(const cluster::NodeChoice& verdict, bool hasPods) {
+        using enum cluster::NodeChoice::Rank;
+        const double height = hasPods ? std::min(draft_.em(2.6), box_.h - draft_.em(1.5)) : box_.h;
+        if (height < draft_.em(1.2)) return;
+
+        box_.h -= height;
+        const Box room{box_.x, box_.bottom(), box_.w, height};
+        const DrawnShape shape =
+            verdict.rank == Best ? DrawnShape{DrawnShape::Form::Box, room, DrawnShape::Look::Actor}
+                                 : DrawnShape{DrawnShape::Form::Words, room};
+        draft_.sketch.addParagraph(shape, draft_.sketch.say(verdict.reason),
+                                   verdict.rank == RuledOut ? warningText : usualText);
+    }
+
+    void addPods(std::vector<std::uint32_t> pods) {
+        const bool hasWords = row_.kind == GridRow::Kind::ReplicaSet && box_.h >= draft_.em(4);
+        if (hasWords) box_.h -= draft_.em(podWordLine);
+
+        const std::size_t lines = bestLinesFor(pods.size());
+        if (radiusFor(pods.size(), lines) < draft_.em(leastPodRadius)) return addCounts(pods);
+
+        if (row_.kind != GridRow::Kind::Folded)
+            std::ranges::stable_sort(pods, {},
+                                     [&](std::uint32_t pod) { return table_.rows()[pod].created; });
+        addHexagons(pods, lines);
+        if (hasWords) addStateWord(pods);
+    }
+
+private:
+    double fullRadius() const {
+        const double ofHeight = std::min(0.45 * box_.h, 0.31 * box_.h + draft_.em(0.3));
+        return std::min(ofHeight, draft_.em(largestPodRadius));
+    }
+
+    double radiusFor(std::size_t pods, std::size_t lines) const {
+        const std::size_t across = (pods + lines - 1) / lines;
+        return std::min({fullRadius(), box_.w / (podPitchX * static_cast<double>(across)),
+                         box_.h / (podPitchY * static_cast<double>(lines))});
+    }
+
+    // More than three lines are quicker read as a number.
+    std::size_t bestLinesFor(std::size_t pods) const {
+        constexpr std::array<std::size_t, 3> choices{1, 2, 3};
+        return std::ranges::max(choices, {},
+                                [&](std::size_t lines) { return radiusFor(pods, lines); });
+    }
+
+    void addSlot(const PodSlot& slot) {
+        draft_.slots.emplace(slot.pod, slot);
+        if (column_ == 0)
+            draft_.grid.tray.waiting.push_back(slot);
+        else if (column_ <= draft_.layout.workers.size())
+            draft_.layout.workers[column_ - 1].pods.push_back(slot);
+        else
+            draft_.grid.podsInZones.push_back(slot);
+    }
+
+    void addHexagons(const std::vector<std::uint32_t>& pods, std::size_t lines) {
+        const double radius = radiusFor(pods.size(), lines);
+        const std::size_t across = (pods.size() + lines - 1) / lines;
+        const auto offset = [](std::size_t nth, std::size_t of) {
+            return static_cast<double>(nth) - static_cast<double>(of - 1) / 2;
+        };
+
+        for (std::size_t i = 0; i < pods.size(); ++i)
+            addSlot({pods[i],
+                     box_.centre() + Point{offset(i % across, across) * podPitchX,
+                                           offset(i / across, lines) * podPitchY} *
+                                         radius,
+                     radius});
+    }
+
+    // One word for pods that are alike, and else how many of them are Ready.
+    void addStateWord(const std::vector<std::uint32_t>& pods) {
+        std::set<std::string> words;
+        int ready = 0;
+        for (const std::uint32_t pod : pods) {
+            words.insert(draft_.sketch.say(stateWordOf(draft_.picture, draft_.picture.pods[pod])));
+            ready += table_.rows()[pod].look == cluster::PodLook::Ready;
+        }
+
+        const std::string text = words.size() == 1
+                                     ? *words.begin()
+                                     : draft_.sketch.say({MAQUETA_TEXT("Grid", "{n} Ready"),
+                                                          {{"n", std::to_string(ready)}}});
+        const DrawnText::Style style = ready > 0 ? boldText : softText;
+        if (draft_.sketch.widthOf(text, style) > box_.w + draft_.em(0.5)) return;
+        draft_.sketch.addLabel({DrawnShape::Form::Words,
+                                {box_.x - draft_.em(0.25), box_.bottom() - draft_.em(0.1),
+                                 box_.w + draft_.em(0.5), draft_.em(podWordLine)},
+                                draft_.lookOf(row_)},
+                               text, style);
+    }
+
+    double leastWidthOfCount(std::size_t count) const {
+        return draft_.em(2 * leastPodRadius) +
+               draft_.sketch.widthOf(std::to_string(count), boldText);
+    }
+
+    // One pod stands for all, unless they are of several workloads or only the number has room.
+    void addCount(std::span<const std::uint32_t> pods, const Box& room, DrawnText::Ink ink) {
+        const double spare = room.w / leastWidthOfCount(pods.size());
+        const DrawnText::Style style{
+            std::clamp(std::min(0.8 * spare, room.h / draft_.em(1.5)), 1.0, 1.67), true, ink};
+        const std::string text = std::to_string(pods.size());
+        const double width = std::min(room.w, draft_.sketch.widthOf(text, style));
+        const bool hasHexagon = row_.kind != GridRow::Kind::Folded && spare >= 1;
+        const double radius =
+            hasHexagon
+                ? std::min({fullRadius(), 0.45 * room.h, (room.w - width) / 2, draft_.em(1.7)})
+                : 0;
+
+        const double left = room.centre().x - radius - width / 2;
+        if (hasHexagon)
+            addSlot({.pod = pods.front(),
+                     .at = {left + radius, room.centre().y},
+                     .radius = radius,
+                     .standsFor = pods.size()});
+        draft_.sketch.addLabel({DrawnShape::Form::Words,
+                                {left + 2 * radius, room.y, width, room.h},
+                                draft_.lookOf(row_)},
+                               text, style);
+    }
+
+    // Those that run and are Ready, and the others.
+    void addCounts(std::vector<std::uint32_t>& pods) {
+        using enum DrawnText::Ink;
+        const auto isWell = [&](std::uint32_t pod) {
+            return (table_.rows()[pod].well && table_.rows()[pod].running) ||
+                   table_.rows()[pod].look == cluster::PodLook::Succeeded;
+        };
+        const auto end = std::partition(pods.begin(), pods.end(), isWell);
+        const std::span<const std::uint32_t> well(pods.begin(), end), others(end, pods.end());
+        if (others.empty() || well.empty())
+            return addCount(pods, box_, others.empty() ? Plain : Warning);
+
+        if (box_.h >= draft_.em(2.8)) {
+            addCount(well, lineOf(box_, 0, 2), Plain);
+            return addCount(others, lineOf(box_, 1, 2), Warning);
+        }
+        const double first = box_.w * leastWidthOfCount(well.size()) /
+                             (leastWidthOfCount(well.size()) + leastWidthOfCount(others.size()));
+        addCount(well, {box_.x, box_.y, first, box_.h}, Plain);
+        addCount(others, {box_.x + first, box_.y, box_.w - first, box_.h}, Warning);
+    }
+
+    GridDraft& draft_;
+    const cluster::PodTable& table_;
+    const GridRow& row_;
+    std::size_t column_;
+    Box box_; // What is left for pods.
+};
+
+void addStripe(GridDraft& draft, const GridRow& row) {
+    using enum GridRow::Kind;
+    const Box box = draft.cell(
+        row, {draft.band.right(), 0, draft.columns.boxes.back().right() - draft.band.right(), 0});
+    if (row.quota) {
+        const Box cell = draft.cell(row, draft.grid.tray.box);
+        draft.sketch.add(DrawnShape{.form = DrawnShape::Form::Bar,
+                                    .box = inset(cell, draft.em(0.4), cell.h / 2 - draft.em(0.35)),
+                                    .share = row.quota->share});
+    }
+
+    const bool holdsThings = (row.kind == Owner && !row.isOpen) || row.set || row.claim ||
+                             row.kind == Ordinal || !row.pods.empty();
+    if (holdsThings)
+        draft.sketch.add(DrawnShape{.form = DrawnShape::Form::Stripe,
+                                    .box = box,
+                                    .look = draft.lookOf(row),
+                                    .hue = hueOfRow(row)});
+}
+
+// What the Scheduler says of each column's worker, if this is the row of its pod.
+std::vector<const cluster::NodeChoice*> verdictsIn(const GridDraft& draft, const GridRow& row) {
+    std::vector<const cluster::NodeChoice*> verdicts(draft.columns.count());
+    const cluster::SchedulerChoice* choice = draft.options.grid.choice.get();
+    if (!choice || std::ranges::count(row.pods, std::uint32_t(draft.picture.podIndex(
+                                                    choice->ns, choice->pod))) == 0)
+        return verdicts;
+
+    for (const std::uint32_t worker : draft.columns.workers)
+        verdicts[draft.columns.ofMachine[worker]] =
+            choice->of(draft.picture.machines[worker].spec.name);
+    return verdicts;
+}
+
+} // namespace
+
+void addCells(GridDraft& draft, std::span<const GridRow> rows) {
+    const auto table = cluster::podTableOf(draft.picture);
+    for (const GridRow& row : rows) {
+        addStripe(draft, row);
+        std::vector<std::vector<std::uint32_t>> pods(draft.columns.count());
+        for (const std::uint32_t pod : row.pods)
+            pods[draft.columns.of(table->rows()[pod].machine)].push_back(pod);
+
+        const std::vector<const cluster::NodeChoice*> verdicts = verdictsIn(draft, row);
+        for (std::size_t column = 0; column < pods.size(); ++column) {
+            GridCell cell(draft, *table, row, column);
+            if (verdicts[column]) cell.addVerdict(*verdicts[column], !pods[column].empty());
+            if (!pods[column].empty()) cell.addPods(std::move(pods[column]));
+        }
+    }
+}
+
+} // namespace maqueta::diagram

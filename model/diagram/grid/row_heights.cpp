@@ -1,0 +1,136 @@
+// When room is short, bystanders get one line each, and then share the last row.
+#include "diagram/grid/rows.h"
+
+#include "picture/indices.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+constexpr double namespaceRow = 1.6, bystanderRow = 2.7, rowOnPaper = 4.4;
+constexpr double leastOpenness = 0.6; // Bystanders fold before open rows get lower than this.
+
+bool isOpenGroup(const RowGroup& group) {
+    return group.rank == RowGroup::Rank::Open;
+}
+
+const std::string& namespaceOf(const RowGroup& group) {
+    return group.rows.front().object.ns;
+}
+
+double heightOfGroup(const RowGroup& group, double openness) {
+    double height = 0;
+    for (const GridRow& row : group.rows)
+        height += row.least + (isOpenGroup(group) ? openness * (row.most - row.least) : 0);
+    return height;
+}
+
+bool hasSeveralNamespaces(const std::vector<RowGroup>& groups) {
+    return std::ranges::any_of(groups, [&](const RowGroup& group) {
+        return !namespaceOf(group).empty() && namespaceOf(group) != namespaceOf(groups.front());
+    });
+}
+
+// By rank, for as long as they fit. What is open is shown even if the view must scroll.
+std::vector<bool> groupsThatFit(const std::vector<RowGroup>& groups, double height,
+                                std::size_t most) {
+    const double heading = hasSeveralNamespaces(groups) ? namespaceRow : 0;
+    std::vector<bool> shown(groups.size());
+    std::set<std::string_view> namespaces;
+    std::size_t count = 0;
+
+    for (const std::size_t i :
+         cluster::indicesBy(groups.size(), [&](std::size_t group) { return groups[group].rank; })) {
+        height -= heightOfGroup(groups[i], leastOpenness) +
+                  (namespaces.insert(namespaceOf(groups[i])).second ? heading : 0);
+        const double forTheRest = ++count == groups.size() ? 0 : oneLineRow;
+        const bool mustShow = count == 1 || isOpenGroup(groups[i]);
+        if (!mustShow && (height < forTheRest || count > most)) break;
+        shown[i] = true;
+    }
+    return shown;
+}
+
+void foldInto(GridRow& last, const RowGroup& group, std::vector<api::ObjectId>& folded) {
+    const PodOwner* owner = group.rows.front().owner;
+    ++last.count;
+    last.unwell += group.rank == RowGroup::Rank::Unwell || (owner && owner->ready < owner->wanted);
+    for (const GridRow& row : group.rows) {
+        last.pods.insert(last.pods.end(), row.pods.begin(), row.pods.end());
+        if (!row.object.empty()) folded.push_back(row.object);
+    }
+}
+
+// The largest value up to `high` at which `fits` holds, or else 0.
+template <class Fits>
+double largestThatFits(double high, const Fits& fits) {
+    constexpr int halvings = 16;
+    double low = 0;
+    for (int i = 0; i < halvings; ++i) {
+        const double middle = (low + high) / 2;
+        (fits(middle) ? low : high) = middle;
+    }
+    return low;
+}
+
+// Open rows grow first. The others rise to one level, so a row that needs more seldom moves any.
+void shareHeight(std::vector<RowGroup>& groups, double height) {
+    const auto assign = [&](double openness, double level) {
+        double sum = 0;
+        for (RowGroup& group : groups)
+            for (GridRow& row : group.rows) {
+                row.height = isOpenGroup(group) ? row.least + openness * (row.most - row.least)
+                                                : std::clamp(level, row.least, row.most);
+                sum += row.height;
+            }
+        return sum;
+    };
+    if (height == 0) {
+        assign(0.8, rowOnPaper);
+        return;
+    }
+
+    const double highest = std::ranges::any_of(groups, isOpenGroup) ? bystanderRow : height;
+    const double openness =
+        largestThatFits(1, [&](double tried) { return assign(tried, 0) <= height; });
+    assign(openness, largestThatFits(
+                         highest, [&](double tried) { return assign(openness, tried) <= height; }));
+}
+
+} // namespace
+
+std::vector<GridRow> fittedRows(std::vector<RowGroup> groups, double height,
+                                const LayoutOptions& options, std::vector<api::ObjectId>& folded) {
+    constexpr std::size_t mostGroups = 120;
+    constexpr double unlimited = 1e9;
+    const bool showsAll = options.opened.contains(allGridRows),
+               hasHeadings = hasSeveralNamespaces(groups);
+    const std::vector<bool> fits =
+        groupsThatFit(groups, showsAll || height == 0 ? unlimited : height,
+                      options.pageWidth > 0 ? groups.size() : mostGroups);
+
+    std::vector<RowGroup> shown;
+    GridRow last{.kind = GridRow::Kind::Folded, .most = bystanderRow, .isOpen = showsAll};
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+        if (!fits[i]) {
+            foldInto(last, groups[i], folded);
+            continue;
+        }
+        const std::string& ns = namespaceOf(groups[i]);
+        if (hasHeadings && (shown.empty() || namespaceOf(shown.back()) != ns))
+            shown.push_back({.rows = {{.kind = GridRow::Kind::Namespace,
+                                       .object = {"Namespace", {}, ns},
+                                       .least = namespaceRow,
+                                       .most = 2}}});
+        shown.push_back(std::move(groups[i]));
+    }
+    if (last.count > 0 || showsAll) shown.emplace_back().rows.push_back(std::move(last));
+    shareHeight(shown, height);
+
+    std::vector<GridRow> rows;
+    for (RowGroup& group : shown) std::ranges::move(group.rows, std::back_inserter(rows));
+    return rows;
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,68 @@
+// Which rows the grid has, and how high they are. Heights are in small words, with the gap below.
+#pragma once
+
+#include "diagram/grid/owners.h"
+#include "diagram/layout/layout.h"
+
+namespace maqueta::diagram {
+
+inline constexpr double oneLineRow = 1.8, twoLineRow = 3.2;
+
+struct GridOwners {
+    std::vector<PodOwner> owners; // In the order of the records in the Control plane view.
+    std::vector<const cluster::ClaimPicture*> unusedClaims;
+};
+
+// It points into the picture and its GridOwners.
+struct GridRow {
+    enum class Kind : std::uint8_t {
+        Owner,
+        ReplicaSet, // Without `set`, it keeps the place of one to come.
+        Ordinal,    // One pod of a StatefulSet, which may be gone.
+        Claim,
+        Autoscaler,
+        Budget,
+        Quota,
+        Namespace,
+        Rest,  // The pods and claims of its owner that have no row.
+        Folded // The owners that have no row.
+    };
+
+    Kind kind = Kind::Owner;
+    const PodOwner* owner = nullptr;
+    api::ObjectId object = {};
+    double least = oneLineRow, most = twoLineRow + 0.6;
+    std::vector<std::uint32_t> pods = {}; // Each pod of the picture is in exactly one row.
+    bool isOpen = false;                  // Its owner's parts have rows.
+    std::size_t count = 0, unwell = 0;    // What a Rest or Folded row stands for.
+
+    const cluster::ReplicaSetPicture* set = nullptr;
+    const cluster::ClaimPicture* claim = nullptr;
+    const cluster::AutoscalerPicture* autoscaler = nullptr;
+    const cluster::BudgetPicture* budget = nullptr;
+    const cluster::QuotaPicture* quota = nullptr;
+
+    double height = 0;
+    double top = 0; // In scene units.
+};
+
+// Rows that are shown together, or not at all.
+struct RowGroup {
+    // The last fold first.
+    enum class Rank : std::uint8_t { Open, Kept, Unwell, Usual, System };
+
+    Rank rank = Rank::Usual;
+    std::vector<GridRow> rows = {};
+};
+
+GridOwners gridOwnersOf(const cluster::Picture& picture, const LayoutOptions& options);
+std::vector<RowGroup> rowGroupsOf(const cluster::Picture& picture, const GridOwners& all,
+                                  const LayoutOptions& options);
+// Folds what has no room, and shares the height out (row_heights.cpp). A height of 0 is no limit.
+std::vector<GridRow> fittedRows(std::vector<RowGroup> groups, double height,
+                                const LayoutOptions& options, std::vector<api::ObjectId>& folded);
+
+bool canOpen(const PodOwner& owner);
+bool namesObject(const std::vector<api::ObjectId>& list, const api::ObjectId& id);
+
+} // namespace maqueta::diagram

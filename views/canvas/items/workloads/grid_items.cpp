@@ -1,0 +1,103 @@
+#include "views/canvas/items/workloads/grid_items.h"
+
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/fleet/fleet_words.h"
+#include "views/canvas/fleet/tile_painter.h"
+#include "views/canvas/items/workloads/column_item.h"
+#include "views/canvas/legend/machine_signs.h"
+#include "views/canvas/words.h"
+#include "views/style/texts.h"
+
+namespace maqueta::views {
+
+void ZoneColumnsItem::drawHead(Drawing& d, std::size_t zone) {
+    const diagram::WorkloadsLayout& grid = *canvas().layout().grid();
+    const diagram::FleetZone& column = grid.zones.zones[zone];
+    const diagram::FleetCount& count = census_.zones[zone];
+    d.box(toQt(column.box), 9, d(count.dark() ? Tone::DarkMachine : Tone::Panel),
+          d(count.dark() ? Tone::Failed : Tone::Border), d.look().stroke(1.2));
+    if (!column.power.empty() && d.look().controls)
+        drawPowerSwitch(d, toQt(column.power).center(), !count.dark());
+    if (d.look().px(12) > column.counts.h) return;
+
+    const bool isPlane = zone == grid.controlPlane;
+    const QStringList names =
+        isPlane ? QStringList{CanvasText::tr("Control plane"), CanvasText::tr("Control")}
+                : namesOfZone(grid.zones, zone);
+    const double room = isPlane ? column.counts.w : column.title.w;
+    Words name{.px = 14, .weight = semiBold, .ink = d(Tone::Ink)};
+    if (!d.fits(names.first(), name, room)) name.px = 12;
+    const QString fitting = d.firstThatFits(names, name, room);
+    name.widest = room;
+    d.label({column.title.x, column.title.centre().y}, fitting.isEmpty() ? names.last() : fitting,
+            name);
+
+    const QStringList trouble = troubleOfZone(count, nullptr);
+    const Words words = trouble.isEmpty() ? softWords(d) : boldWords(d);
+    d.label({column.counts.x, column.counts.centre().y},
+            d.firstThatFits(trouble + QStringList{nodesText(count.nodes)}, words, column.counts.w),
+            words);
+}
+
+void ZoneColumnsItem::draw(Drawing& d) {
+    const diagram::WorkloadsLayout& grid = *canvas().layout().grid();
+    const cluster::Picture& picture = canvas().picture();
+    if (counted_ != canvas().frame().picture || labels_ != grid.zones.labels) {
+        census_ = diagram::censusOf(picture, grid.zones, grid.tiles);
+        counted_ = canvas().frame().picture;
+        labels_ = grid.zones.labels;
+    }
+
+    const diagram::NodeResource resource = scarcerResourceOf(picture);
+    const bool hasBars = grid.zones.pools.front().bars;
+    for (std::size_t zone = 0; zone < grid.zones.zones.size(); ++zone) {
+        drawHead(d, zone);
+        if (hasBars)
+            drawRequestedShare(d, toQt(grid.zones.bodyOf(zone, 0)),
+                               census_.zones[zone].load(resource), true);
+    }
+    if (hasBars) return;
+
+    for (std::size_t i = 0; i < grid.tiles.size(); ++i) {
+        diagram::TileState state = census_.tiles[i];
+        state.load = requestedOf(picture.machines[grid.tiles[i].machine], resource);
+        drawTile(d, toQt(grid.tiles[i].box), state);
+    }
+}
+
+void GridRemarksItem::draw(Drawing& d) {
+    const diagram::WorkloadsLayout& grid = *canvas().layout().grid();
+    const double em = d.look().px(12);
+    if (const auto& wait = canvas().pose().progress; wait && em <= grid.deadline.h)
+        d.label({grid.deadline.x, grid.deadline.centre().y},
+                d.firstThatFits({"Rollout: " + ringText(*wait), ringText(*wait)}, boldWords(d),
+                                grid.deadline.w),
+                boldWords(d));
+
+    const QRectF room = toQt(grid.loadName);
+    if (2.3 * em > room.height()) return;
+
+    const Words words = softWords(d, Qt::AlignHCenter);
+    const QPointF apart(0, 0.6 * em);
+    d.label(room.center() - apart, namesOfResource(scarcerResourceOf(canvas().picture())).first(),
+            words);
+    d.label(room.center() + apart,
+            d.firstThatFits({CanvasText::tr("requested")}, words, room.width() + 0.8 * em), words);
+}
+
+QString HiddenNetworkItem::spoken() const {
+    return CanvasText::tr("Virtual network");
+}
+
+void HiddenNetworkItem::draw(Drawing& d) {
+    const DropVerdict drop = canvas().verdictFor(part());
+    const bool isWanted = (drop.accepted && !drop.ground) || selected() ||
+                          canvas().marks().focused == part() ||
+                          canvas().frame().focus.contains(part());
+    if (!isWanted) return;
+
+    d.pill(box(), d(Tone::Road), d(Tone::RoadLine));
+    d.label({box().x() + box().height(), box().center().y()}, spoken(), softWords(d));
+}
+
+} // namespace maqueta::views
