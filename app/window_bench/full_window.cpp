@@ -19,9 +19,8 @@ struct FullWindowFigures {
 };
 
 // With the settings of FullCluster.
-document::Document fullDocument() {
-    document::Document document =
-        loadedCluster(FullCluster::nodes - 3, FullCluster::deployments, FullCluster::pods);
+document::Document fullDocument(int deployments, int pods) {
+    document::Document document = loadedCluster(FullCluster::nodes - 3, deployments, pods);
     document.settings.values.insert({{"podNetwork.clusterMaskSize", 9},
                                      {"apiServer.eventTtl", 300},
                                      {"apiServer.maxInFlight", 100'000},
@@ -30,11 +29,11 @@ document::Document fullDocument() {
     return document;
 }
 
-bool runUntilFull(Stage& stage) {
+bool runUntilFull(Stage& stage, std::size_t pods) {
     constexpr int fillTimeoutMs = 2'400'000;
     const QDeadlineTimer limit(fillTimeoutMs);
     if (!stage.waitFor([&] { return stage.moment() != nullptr; }, fillTimeoutMs)) return false;
-    while (stage.moment()->frame.picture->podCounts().running < FullCluster::pods) {
+    while (stage.moment()->frame.picture->podCounts().running < pods) {
         const sim::Time next = stage.moment()->frame.picture->now + sim::seconds(29);
         stage.window->session().seek(next + sim::seconds(1));
         if (!stage.waitFor([&] { return stage.moment()->frame.picture->now >= next; },
@@ -159,11 +158,14 @@ FullWindowFigures measureFullWindow() {
     useSoftwareRendering();
     const QTemporaryDir folder;
     const QString file = folder.filePath(QStringLiteral("full.maqueta"));
-    if (const base::Status saved = saveDocument(fullDocument(), file.toStdString()); !saved)
+    if (const base::Status saved = saveDocument(
+            fullDocument(FullCluster::deployments, FullCluster::pods), file.toStdString());
+        !saved)
         return {.error = saved.error().message};
     Stage stage(file);
     stage.window->show();
-    if (!runUntilFull(stage)) return {.error = "the window's cluster did not fill"};
+    if (!runUntilFull(stage, FullCluster::pods))
+        return {.error = "the window's cluster did not fill"};
     FullWindowFigures figures{.error = "the window did not show what was asked for"};
     figures.frame = framesOfSubjects(stage);
     figures.selection = selectionsOfParts(stage);
@@ -182,6 +184,29 @@ std::optional<Figure> figureOfFullWindow(Lab& lab,
 
 std::optional<Figure> frameFull(Lab& lab) {
     return figureOfFullWindow(lab, &FullWindowFigures::frame);
+}
+
+// The full cluster has too many workloads for the grid, so this one has fewer. One is updated.
+std::optional<Figure> frameGrid(Lab& lab) {
+    constexpr int deployments = 60, pods = 15'000;
+    useSoftwareRendering();
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("grid.maqueta"));
+    lab.error = "the window did not show the cluster";
+    if (!saveDocument(fullDocument(deployments, pods), file.toStdString())) return {};
+
+    Stage stage(file);
+    stage.window->show();
+    if (!runUntilFull(stage, pods)) return {};
+
+    stage.window->canvas()->setSubject(Subject::Workloads);
+    stage.window->session().act(
+        cluster::SetImage{.name = "load-0", .container = {}, .image = "load:v2"});
+    stage.window->session().play();
+    if (!stage.waitForFrames(600)) return {};
+
+    lab.error.clear();
+    return Figure{quantile(stage.app.busyFrames, 0.95), "ms"};
 }
 
 std::optional<Figure> selectFull(Lab& lab) {

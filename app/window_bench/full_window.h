@@ -7,6 +7,7 @@
 namespace maqueta::app {
 
 std::optional<Figure> frameFull(Lab& lab);
+std::optional<Figure> frameGrid(Lab& lab);
 std::optional<Figure> selectFull(Lab& lab);
 std::optional<Figure> searchFull(Lab& lab);
 

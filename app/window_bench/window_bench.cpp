@@ -303,6 +303,7 @@ constexpr auto benches = std::to_array<Bench>({
     {"export_application", exportApplication},
     {"export_tangle", exportTangle},
     {"export_entries", exportEntries},
+    {"frame_grid_p95", frameGrid},
     {"frame_full_p95", frameFull},
     {"select_full", selectFull},
     {"search_full", searchFull},
