@@ -261,6 +261,12 @@ private Q_SLOTS:
         QVERIFY(!entries("file").contains("Open recent"));
         stage_.preferences().addRecentFile("shop.maqueta");
         QVERIFY(entries("file").contains("Open recent"));
+
+        QVERIFY(!entries("arrange").contains("Align"));
+        stage_.canvas()->selectAll();
+        QVERIFY(entries("arrange").contains("Align"));
+
+        QVERIFY(!entries("view").contains("Theme"));
         stage_.preferences().setTheme(app::ThemeChoice::Dark);
         QCOMPARE(entries("theme"), QStringList({"System default", "Light", "✓Dark"}));
     }

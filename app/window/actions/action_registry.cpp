@@ -146,7 +146,7 @@ void ActionRegistry::refresh(std::string_view id) {
     fill(*menu, id);
 }
 
-// A submenu without entries is disabled.
+// A submenu without entries is disabled, and one that does not apply is left out.
 void ActionRegistry::fill(QMenu& menu, std::string_view id) {
     for (const QByteArray& name : entriesOf(*rowOf(id))) {
         if (name == "-") menu.addSeparator();
@@ -154,6 +154,9 @@ void ActionRegistry::fill(QMenu& menu, std::string_view id) {
         if (row && row->fill) row->fill(menu);
         QAction* entry = action(idOf(name));
         if (!entry) continue;
+        const bool applies = !row->enabled || row->enabled();
+        if (row->kind == Action::Kind::Menu && !applies) continue;
+
         menu.addAction(entry);
         if (row->kind == Action::Kind::Choice)
             entry->setActionGroup(action(id)->menu()->findChild<QActionGroup*>());

@@ -37,8 +37,7 @@ std::vector<Action> MenuTable::rows() {
         menu("editSelected", tr("Edit selected"),
              "editObject editYaml editLabels editTaints expose"),
         menu("annotate", tr("Annotate"), "addNote addArrow addFrame"),
-        menu("view", tr("&View"),
-             "show zoom panels arrange time - legend present - theme language"),
+        menu("view", tr("&View"), "show zoom panels arrange time - legend present"),
         menu("show", tr("Show"),
              "controlPlane workloads traffic application - namespace systemPods allKinds "
              "allMessages"),
@@ -49,17 +48,12 @@ std::vector<Action> MenuTable::rows() {
              "dockBeside paletteNames resetLayout"),
         menu("arrange", tr("Arrange"), "byRole byZone byLabel inGrid - align tidyUp"),
         menu("byLabel", tr("Workers by label"), "labels"),
-        menu("align", tr("Align"),
-             "alignLeft alignCentre alignRight alignTop alignMiddle alignBottom - "
-             "spreadAcross spreadDown"),
         menu("time", tr("Time"),
              "play nextBeat previousBeat nextEvent previousEvent toBeginning toNewest slower "
              "faster - runUntil branches lanes"),
         menu("runUntil", tr("Run until"), "goals"),
         menu("branches", tr("Branches"), "branchList"),
         menu("lanes", tr("Timeline"), "oneLane fiveLanes - wholeRun"),
-        menu("theme", tr("Theme"), "systemTheme lightTheme darkTheme"),
-        menu("language", tr("Language"), "english spanish"),
         menu("cluster", tr("&Cluster"),
              "addWorker add deploy - break repair - takeSnapshot snapshots - whatIf sendRequest "
              "whoTalks "
@@ -79,7 +73,9 @@ std::vector<Action> MenuTable::rows() {
         menu("demonstrations", tr("Demonstrations"), "demonstrationList"),
         menu("openLessons", tr("Open"), "openLesson openCourse"),
         menu("help", tr("&Help"), "firstSteps manual keys signs glossary about"),
-        // In no menu: the preferences have it, and the search names it.
+        // In no menu: the preferences have these, and the search names them.
+        menu("theme", tr("Theme"), "systemTheme lightTheme darkTheme"),
+        menu("language", tr("Language"), "english spanish"),
         menu("motion", tr("Motion"), "systemMotion fullMotion reducedMotion"),
 
         handledByView(tr("Tab, Enter"), tr("Walk through the parts, open one")),

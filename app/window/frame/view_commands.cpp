@@ -56,7 +56,17 @@ std::vector<Action> ViewCommands::actions() {
         scope_.system = !scope_.system;
         applyScope();
     };
+
+    Action alignMenu =
+        Action::menu("align", tr("Align"),
+                     "alignLeft alignCentre alignRight alignTop alignMiddle alignBottom - "
+                     "spreadAcross spreadDown");
+    alignMenu.enabled = [=] {
+        return canvas->subject() == Subject::ControlPlane && canvas->selection().size() > 1;
+    };
+
     return {
+        alignMenu,
         view("controlPlane", tr("Control plane"), Subject::ControlPlane),
         view("workloads", tr("Workloads"), Subject::Workloads),
         view("traffic", tr("Traffic"), Subject::Traffic),
