@@ -380,7 +380,7 @@ private Q_SLOTS:
         Desk desk;
         const auto service = desk.drop("Service");
         const auto entry = desk.drop("Ingress");
-        desk.open("Events");
+        desk.open("YAML");
         const application::Wire wire = application::wire(*desk.graph(), entry, service);
         desk.panel.focusField(views::partOf(entry).object, QString::fromStdString(wire.askedField));
         desk.asked.push_back(wire.act);

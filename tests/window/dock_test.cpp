@@ -50,6 +50,22 @@ private Q_SLOTS:
     void initTestCase() { stage_.open(); }
     void cleanupTestCase() { stage_.close(); }
 
+    void aTabWithoutAButtonComesWhenItsPageOpens() {
+        const auto* tabs =
+            stage_.window().dock()->findChild<QTabBar*>(QString(), Qt::FindDirectChildrenOnly);
+        const auto shown = [&] {
+            QStringList names;
+            for (int i = 0; i < tabs->count(); ++i)
+                if (tabs->isTabVisible(i)) names << tabs->tabText(i);
+            return names.join(' ');
+        };
+        QCOMPARE(shown(), "Events Charts Terminal");
+
+        stage_.window().findChild<QAction*>("queue")->trigger();
+        stage_.window().dock()->close();
+        QCOMPARE(shown(), "Events Queue Charts Terminal");
+    }
+
     void oneAtATimeAndNoneAtFirst() {
         QVERIFY(!stage_.window().dock()->openPage());
         for (const char* name : {"Events", "Lesson", "Charts", "Terminal"}) {

@@ -168,6 +168,10 @@ QToolButton* Dock::addPage(QWidget* page, Head head) {
     return opener;
 }
 
+void Dock::hideTabUntilOpened(const QWidget* page) {
+    tabs_->setTabVisible(indexOf(page), false);
+}
+
 void Dock::addPassingPage(QWidget* page) {
     if (indexOf(page) >= 0) return;
     pages_->addWidget(page);
@@ -212,6 +216,8 @@ QWidget* Dock::openPage() const {
 void Dock::open(QWidget* page) {
     const int index = indexOf(page);
     if (index < 0 || openPage() == page) return;
+    if (!tabs_->isTabVisible(index)) tabs_->setTabVisible(index, true);
+
     // A terminal starts when it is seen, so the page before must not appear on the way.
     pages_->setCurrentIndex(index);
     show();

@@ -22,6 +22,7 @@ public:
     enum class Head { Tabs, Own };
     // In the order of their tabs. The button opens and closes the page, wherever it is put.
     QToolButton* addPage(QWidget* page, Head head = Head::Tabs);
+    void hideTabUntilOpened(const QWidget* page);
     // Adds a closable page without a button. A page is added only once.
     void addPassingPage(QWidget* page);
     void removePage(QWidget* page); // The page stays a child of the dock.

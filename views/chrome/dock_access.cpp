@@ -30,6 +30,7 @@ public:
     }
     QAccessible::State state() const override {
         QAccessible::State state = parent()->state();
+        state.invisible = state.invisible || !bar_->isTabVisible(index_);
         state.selectable = true;
         state.selected = index_ == bar_->currentIndex();
         state.focused = state.selected && bar_->hasFocus();

@@ -7,8 +7,6 @@
 #include "views/editor/form/controls.h"
 #include "views/editor/form/form.h"
 #include "views/editor/yaml/yaml_editor.h"
-#include "views/events/events_page.h"
-#include "views/inspector/why_page.h"
 #include "views/style/fonts.h"
 
 #include <QKeyEvent>
@@ -50,8 +48,6 @@ EditorPanel::EditorPanel(QWidget* parent)
     , pages_(new QStackedWidget(left_))
     , nothing_(form::wrappedLabel({}, "plain", pages_))
     , form_(new form::Form(pages_))
-    , why_(new WhyPage(pages_))
-    , events_(new EventsPage(pages_))
     , right_(new QWidget(this))
     , yaml_(new YamlEditor(right_)) {
     compose();
@@ -70,10 +66,8 @@ void EditorPanel::compose() {
     new FreshTabs(tabs_);
     close_->setText("×");
     close_->setFocusPolicy(Qt::TabFocus);
-    for (QWidget* page : std::initializer_list<QWidget*>{nothing_, form_, why_, events_})
-        pages_->addWidget(page);
-    why_->setContentsMargins(14, 0, 0, 0);
-    events_->document()->setDocumentMargin(14);
+    pages_->addWidget(nothing_);
+    pages_->addWidget(form_);
     auto* rule = newNamed<QFrame>("divider", left_);
     rule->setFixedHeight(1);
 
@@ -109,13 +103,10 @@ void EditorPanel::connectEditors() {
     connect(form_, &form::Form::partWanted, this, &EditorPanel::partWanted);
     connect(form_, &form::Form::yamlWanted, this, &EditorPanel::focusYaml);
     connect(form_, &form::Form::pagesChanged, this, &EditorPanel::showTabs);
-    connect(why_, &WhyPage::beatWanted, this, &EditorPanel::beatWanted);
-    connect(events_, &EventsPage::beatWanted, this, &EditorPanel::beatWanted);
     connect(close_, &QToolButton::clicked, this, &EditorPanel::closeWanted);
     connect(tabs_, &QTabBar::currentChanged, this, [this](int index) {
-        const int page = tabs_->tabData(index).toInt();
-        extra_ = page < 0 ? std::optional(Extra(page)) : std::nullopt;
-        extra_ ? showContent() : form_->showPage(page);
+        onYamlTab_ = index == form_->titles().size();
+        onYamlTab_ ? showContent() : form_->showPage(index);
     });
 }
 
@@ -164,13 +155,13 @@ void EditorPanel::tryFocus() {
     const std::string pointer = wanted_->pointer.toStdString();
     if (!form_->hasField(pointer)) return;
     wanted_.reset();
-    extra_.reset();
+    onYamlTab_ = false;
     showTabs();
     form_->focusField(pointer);
 }
 
 void EditorPanel::focusYaml() {
-    if (right_->isHidden()) extra_ = Extra::Yaml;
+    if (right_->isHidden()) onYamlTab_ = true;
     showTabs();
     yaml_->setFocus();
 }
@@ -193,7 +184,6 @@ void EditorPanel::showHead() {
                           : tr("The API has no such object, so there is nothing to edit."));
     setAccessibleName(tr("Edit"));
     tabs_->setAccessibleName(tr("Pages of the form"));
-    events_->setAccessibleName(tr("Events"));
     close_->setAccessibleName(tr("Close"));
     close_->setToolTip(tr("Close"));
 }
@@ -205,35 +195,29 @@ void EditorPanel::showTabs() {
         if (beside) pages_->removeWidget(yaml_);
         beside ? right_->layout()->addWidget(yaml_) : void(pages_->addWidget(yaml_));
         if (beside) yaml_->show();
-        if (focused) extra_ = Extra::Yaml;
+        if (focused) onYamlTab_ = true;
     }
     right_->setVisible(beside && facts_.manifest);
-    QList<std::pair<QString, int>> wanted;
-    for (const QString& title : form_->titles()) wanted.append({title, int(wanted.size())});
-    if (facts_.manifest) {
-        wanted.append({{tr("Why?"), int(Extra::Why)}, {tr("Events"), int(Extra::Events)}});
-        if (!beside) wanted.append({QStringLiteral("YAML"), int(Extra::Yaml)});
-    }
-    if (beside && extra_ == Extra::Yaml) extra_.reset();
+    if (beside) onYamlTab_ = false;
+
+    QStringList wanted = form_->titles();
+    if (facts_.manifest && !beside) wanted << QStringLiteral("YAML");
+
     const QSignalBlocker quiet(tabs_);
     while (tabs_->count() > wanted.size()) tabs_->removeTab(tabs_->count() - 1);
     for (int i = 0; i < wanted.size(); ++i) {
         if (i == tabs_->count()) tabs_->addTab({});
-        tabs_->setTabText(i, wanted[i].first);
-        tabs_->setTabData(i, wanted[i].second);
-        if (wanted[i].second == (extra_ ? int(*extra_) : form_->page())) tabs_->setCurrentIndex(i);
+        tabs_->setTabText(i, wanted[i]);
     }
+    tabs_->setCurrentIndex(onYamlTab_ ? tabs_->count() - 1 : form_->page());
     tabs_->setVisible(!wanted.isEmpty());
     showContent();
 }
 
-// Why? and Events are filled only while they are open.
 void EditorPanel::showContent() {
     if (!facts_.manifest) return pages_->setCurrentWidget(nothing_);
-    if (!extra_) return pages_->setCurrentWidget(form_);
-    if (extra_ == Extra::Yaml) return pages_->setCurrentWidget(yaml_);
-    extra_ == Extra::Why ? why_->show(facts_) : events_->show(facts_);
-    pages_->setCurrentWidget(extra_ == Extra::Why ? static_cast<QWidget*>(why_) : events_);
+    if (onYamlTab_) return pages_->setCurrentWidget(yaml_);
+    pages_->setCurrentWidget(form_);
 }
 
 bool EditorPanel::event(QEvent* event) {

@@ -29,8 +29,6 @@ namespace maqueta::views {
 namespace form {
 class Form;
 }
-class EventsPage;
-class WhyPage;
 class YamlEditor;
 
 class EditorPanel : public QWidget {
@@ -64,7 +62,6 @@ Q_SIGNALS:
     // An action that is not an API request.
     void actWanted(const maqueta::cluster::Intervention& act);
     void partWanted(const maqueta::views::Part& part);
-    void beatWanted(quint64 seq);
     void closeWanted();
 
 protected:
@@ -72,8 +69,6 @@ protected:
     bool focusNextPrevChild(bool next) override;
 
 private:
-    // The tabs after the form's pages.
-    enum class Extra : int { Why = -1, Events = -2, Yaml = -3 };
     struct Asked {
         cluster::EditObjects act;
         bool byYaml = false;
@@ -92,8 +87,8 @@ private:
 
     Facts facts_;
     std::optional<Facts> unshown_; // Facts that arrived while the panel was closed.
-    std::optional<Extra> extra_;   // Empty while a page of the form is open.
-    std::deque<Asked> asked_;      // Edits that await an answer.
+    bool onYamlTab_ = false;
+    std::deque<Asked> asked_; // Edits that await an answer.
     std::optional<WantedField> wanted_;
 
     QWidget* left_;
@@ -105,8 +100,6 @@ private:
     QStackedWidget* pages_;
     QLabel* nothing_;
     form::Form* form_;
-    WhyPage* why_;
-    EventsPage* events_;
     QWidget* right_;
     YamlEditor* yaml_;
 };

@@ -42,7 +42,7 @@ void Selection::connectPanels() {
     connect(inspector, &Inspector::closeWanted, this, &Selection::closeDetails);
     connect(workspace_.dock, &DockPages::podChosen, this, &Selection::showDetails);
     connect(workspace_.dock, &views::Dock::pageChanged, this, [this] {
-        // The Edit panel tells what Details does, and the picture needs the room.
+        // Both panels together leave the picture too little room.
         if (workspace_.dock->isOpen(DockPages::Page::Edit)) closeDetailsUnlessPinned();
         workspace_.refresh();
     });
@@ -151,7 +151,7 @@ void Selection::openWhereRoomIs() {
     const CanvasView* canvas = workspace_.canvas;
     const bool room = workspace_.window->width() >= roomyWidth ||
                       canvas->keepsItsSizeIn(canvas->width() - workspace_.inspector->width());
-    // The Edit panel says the same, and the application has it.
+    // The Edit panel takes room already, and in the application a selection opens it.
     const bool edited = workspace_.dock->isOpen(DockPages::Page::Edit) ||
                         (canvas->subject() == cluster::Subject::Application &&
                          inspected_.kind != Part::Kind::Visitors);

@@ -34,14 +34,16 @@ DockPages::DockPages(Session& session, QWidget* parent)
     addWithButton(Page::Charts, views::ButtonIcon::Charts);
     addWithButton(Page::Terminal, views::ButtonIcon::Terminal);
     if (realShell_) addPage(realShell_);
+    for (const Page page : {Page::Edit, Page::Queue, Page::Lesson, Page::RealShell})
+        if (has(page)) hideTabUntilOpened(widgetOf(page));
     nameAll();
+
     QStringList schedulers;
     for (const scheduler::Profile& profile : scheduler::profiles())
         schedulers << views::toQString(profile.name);
     editor_->setSchedulers(schedulers);
     connect(&session, &Session::editAnswered, editor_, &views::EditorPanel::showAnswer);
     connect(editor_, &views::EditorPanel::actWanted, &session, &Session::act);
-    connect(editor_, &views::EditorPanel::beatWanted, this, &DockPages::beatWanted);
     connect(editor_, &views::EditorPanel::closeWanted, this, &DockPages::close);
     connect(events_, &views::EventList::chosen, this, &DockPages::beatWanted);
     connect(queue_, &views::QueuePanel::chosen, this, &DockPages::podChosen);
