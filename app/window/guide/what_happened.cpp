@@ -3,6 +3,7 @@
 #include "app/window/files/picture_saver.h"
 #include "app/window/preferences/preferences.h"
 #include "views/palette/palette_view.h"
+#include "views/whatif/whatif_state.h"
 
 namespace maqueta::app {
 namespace {
@@ -85,7 +86,9 @@ void WhatHappened::setMoment(const Moment& moment) {
                 action.story = moment.story;
     }
 
-    card_->setVisible(open_ && !listed_.empty());
+    // The answer to a what-if stands in the caption and in its own panel.
+    const bool showsAnswer = moment.whatIf && moment.whatIf->speaks && moment.whatIf->afterwards;
+    card_->setVisible(open_ && !listed_.empty() && !showsAnswer);
     if (!card_->isHidden()) showRows(moment);
 }
 
