@@ -123,6 +123,7 @@ public:
     // From now on the places of words are added here, roughly and in scene units, so that others
     // can keep clear of them.
     void tellWords(QVector<QRectF>* into) { told_ = into; }
+    QVector<QRectF>* toldWords() const { return told_; }
 
     QPainter& painter() { return p_; }
     const Look& look() const { return look_; }

@@ -59,9 +59,15 @@ void drawEnlarged(Drawing& d, QPointF origin, double larger, double strength,
     if (flat.stock && inside.type() <= QTransform::TxScale && std::abs(inside.m11() - 1) < 1e-6)
         inside = QTransform::fromTranslate(inside.dx(), inside.dy());
     painter.setWorldTransform(inside);
+
+    QVector<QRectF> words;
     Drawing inner(painter, flat, strength);
+    if (d.toldWords()) inner.tellWords(&words);
     draw(inner);
     painter.setWorldTransform(world);
+
+    for (const QRectF& box : std::as_const(words))
+        d.toldWords()->append({origin + box.topLeft() * larger, box.size() * larger});
 }
 
 const diagram::Element& ElementItem::element() const {
