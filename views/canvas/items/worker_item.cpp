@@ -31,6 +31,18 @@ QString briefZoneText(const QString& zone, const QStringList& all) {
     return CanvasText::tr("zone %1").arg(tells ? QStringLiteral("…") + end : zone);
 }
 
+// Returns whether a word of that width finds room above the numbers of a card's bars.
+bool hasRoomAboveBars(const diagram::WorkerCard& card, double width) {
+    if (card.load.empty()) return true;
+
+    const diagram::Box word{card.load.right() - width, card.load.y - card.words, width, card.words};
+    const auto isInTheWay = [&](const diagram::PodSlot& slot) {
+        return slot.nameBox.intersects(word) || slot.figure.intersects(word);
+    };
+    const bool hasFoot = !card.notes.empty() || !card.taints.empty() || card.podsUnseen > 0;
+    return !hasFoot && std::ranges::none_of(card.pods, isInTheWay);
+}
+
 } // namespace
 
 void WorkerItem::drawKubeletLine(Drawing& d, const QRectF& line, bool hears) {
@@ -152,7 +164,8 @@ void WorkerItem::drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card) {
 }
 
 // The solid bar is what was promised, the needle what is used.
-void WorkerItem::drawBar(Drawing& d, const QRectF& line, const QString& name, const Load& load) {
+void WorkerItem::drawBar(Drawing& d, const QRectF& line, const QString& name, const Load& load,
+                         const QString& percent) {
     const Look& look = d.look();
     QRectF bar(line.x(), line.center().y() - 5, line.width(), 10);
     if (look.px(12) <= line.height()) {
@@ -165,7 +178,6 @@ void WorkerItem::drawBar(Drawing& d, const QRectF& line, const QString& name, co
         bar.setLeft(line.x() + longer + 7);
         const Words number{
             .px = 12, .weight = medium, .ink = look(Tone::Ink), .align = Qt::AlignRight};
-        const QString percent = QStringLiteral("%1 %");
         bar.setRight(line.right() - 6 - d.width(percent.arg(100), number));
         d.text({line.right(), baseline}, percent.arg(qRound(load.requested * 100)), number);
     }
@@ -187,24 +199,41 @@ std::pair<WorkerItem::Load, WorkerItem::Load> WorkerItem::cpuAndMemory() const {
             {ofMemory(m.requestedMemory), ofMemory(m.usedMemory)}};
 }
 
+// The numbers would be read as use. All cards say in the same way that they are requests, so that
+// their bars are equally long.
+void WorkerItem::drawBars(Drawing& d, const diagram::WorkerCard& card) {
+    const QString heading = CanvasText::tr("requested");
+    const Words soft = softWords(d, Qt::AlignRight);
+    const double width = d.width(heading, soft);
+    const bool hasHeading = std::ranges::all_of(
+        canvas().layout().workers, [&](const auto& each) { return hasRoomAboveBars(each, width); });
+
+    QRectF line = toQt(card.load);
+    line.setHeight(line.height() / 2);
+    if (hasHeading && d.look().px(12) <= line.height())
+        d.label({line.right(), line.y() - card.words / 2}, heading, soft);
+
+    const auto [cpu, memory] = cpuAndMemory();
+    const QString percent = hasHeading ? QStringLiteral("%1 %") : CanvasText::tr("%1 % req.");
+    drawBar(d, line, CanvasText::tr("CPU"), cpu, percent);
+    drawBar(d, line.translated(0, line.height()), CanvasText::tr("Memory"), memory, percent);
+}
+
 void WorkerItem::drawRequests(Drawing& d, const diagram::WorkerCard& card) {
     // Its pods' requests are still on record, but a class would read them as use.
     if (!machine().on) return;
 
+    if (card.bars) return drawBars(d, card);
+
     const auto [cpu, memory] = cpuAndMemory();
-    QRectF line = toQt(card.load);
-    if (card.bars) {
-        line.setHeight(line.height() / 2);
-        drawBar(d, line, CanvasText::tr("CPU"), cpu);
-        drawBar(d, line.translated(0, line.height()), CanvasText::tr("Memory"), memory);
-        return;
-    }
+    const QRectF line = toQt(card.load);
     const Words words = softWords(d);
     if (d.look().px(12) > line.height()) return;
     // All cards say it in the same way, whatever their numbers are.
     for (const QString& way :
          {CanvasText::tr("Requested: CPU %1 % · Memory %2 %"),
-          CanvasText::tr("CPU %1 % · Memory %2 %"), CanvasText::tr("CPU %1 % · Mem %2 %")}) {
+          CanvasText::tr("Requested: CPU %1 % · Mem %2 %"),
+          CanvasText::tr("Req. CPU %1 % · Mem %2 %"), CanvasText::tr("CPU %1 % · Mem %2 %")}) {
         if (!d.fits(way.arg(88).arg(88), words, line.width())) continue;
         d.label({line.x(), line.center().y()},
                 way.arg(qRound(cpu.requested * 100)).arg(qRound(memory.requested * 100)), words);

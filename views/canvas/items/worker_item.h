@@ -18,6 +18,7 @@ private:
     void drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool hears);
     void drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card);
     void drawFloor(Drawing& d, const QRectF& floor);
+    void drawBars(Drawing& d, const diagram::WorkerCard& card);
     void drawRequests(Drawing& d, const diagram::WorkerCard& card);
     void drawNotes(Drawing& d, const diagram::WorkerCard& card);
     // Shares of what the node has. While the Scheduler decides, `added` takes the place of `used`.
@@ -27,7 +28,8 @@ private:
         double added = 0;
     };
     std::pair<Load, Load> cpuAndMemory() const;
-    void drawBar(Drawing& d, const QRectF& line, const QString& name, const Load& load);
+    void drawBar(Drawing& d, const QRectF& line, const QString& name, const Load& load,
+                 const QString& percent);
 
     bool loadCovered_ = false; // by the badge, in this drawing
 };
