@@ -50,7 +50,7 @@ const PodSlot* slotFor(const cluster::Picture& picture, const WorkerCard& card, 
 
 Road roadToPod(const WorkerCard& card, const PodSlot& slot) {
     constexpr double abovePod = 2, besidePod = 6;
-    const double above = card.podArea.y - 1;
+    const double above = card.kubelet.empty() ? card.podArea.y - 1 : card.kubelet.centre().y;
     const bool upperRow = std::none_of(card.pods.begin(), card.pods.end(), [&](const auto& other) {
         return other.at.y < slot.at.y - slot.radius && std::abs(other.at.x - slot.at.x) < 60;
     });

@@ -10,7 +10,8 @@ namespace {
 
 using cluster::FlowEnd;
 
-constexpr std::int64_t mostDotsASecond = 8; // The eye can follow so many from the entrance.
+constexpr double usualDotsASecond = 8; // The eye can follow so many from the entrance.
+constexpr double mostDotsASecond = 20; // More would touch one another.
 constexpr double dotUnitsPerMs = 0.26;
 constexpr double shortestWayMs = 700;
 constexpr double longestWayMs = 4200;
@@ -22,7 +23,7 @@ struct DotStream {
     bool calls;
     double beatsASecond;
 };
-constexpr DotStream dotStreams[] = {{false, 10}, {true, 30}};
+constexpr DotStream dotStreams[] = {{false, mostDotsASecond}, {true, 30}};
 
 // Multiples of an irrational number spread evenly between 0 and 1, and need no chance.
 double spreadEvenly(std::int64_t n, double step) {
@@ -66,11 +67,11 @@ std::optional<VisitDot> dotOnItsWay(const cluster::Picture& picture, const Road&
 
 } // namespace
 
+// The dots grow with the root of the visits, so that a crowd looks like one and still has room.
 std::int64_t visitsPerDot(const cluster::Picture& picture) {
-    const std::int64_t perSecond = picture.visits().perSecond;
-    for (std::int64_t tens = 1;; tens *= 10)
-        for (const std::int64_t each : {tens, 2 * tens, 5 * tens})
-            if (each * mostDotsASecond >= perSecond) return each;
+    const auto visits = static_cast<double>(picture.visits().perSecond);
+    const double dots = std::clamp(std::sqrt(visits), usualDotsASecond, mostDotsASecond);
+    return std::max<std::int64_t>(1, std::llround(std::ceil(visits / dots)));
 }
 
 std::vector<VisitDot> visitDotsAt(const cluster::Picture& picture, const Layout& layout,

@@ -100,6 +100,19 @@ private Q_SLOTS:
         QVERIFY(words.contains("1 dot = 5 visits"));
     }
 
+    void tenTimesTheVisitsHaveTwiceTheDots() {
+        tests::Stage stage;
+        open(stage);
+        const auto dots = [&] {
+            return std::ranges::count(dotsOf(stage.here()), false, &diagram::VisitDot::call);
+        };
+        const auto few = dots();
+
+        stage.act(cluster::SetVisitors{.to = "service/default/web", .perSecond = 400});
+        stage.run(sim::seconds(60));
+        QVERIFY2(dots() >= 2 * few, qPrintable(QString("%1, then %2").arg(few).arg(dots())));
+    }
+
     void onlyThePodsOfADeadNodeAreBlamedUntilKubernetesNotices() {
         tests::Stage stage;
         open(stage);

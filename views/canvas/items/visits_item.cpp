@@ -39,6 +39,16 @@ QString visitRateText(double perSecond) {
     return CanvasText::tr("%1/s").arg(number);
 }
 
+QString visitorsText(const cluster::Picture& picture) {
+    return CanvasText::tr("Visitors") + ' ' + visitRateText(double(picture.visits().perSecond));
+}
+
+// In the Control plane view, the client stands where visitors enter the network.
+bool isEntranceTaken(const diagram::Layout& layout) {
+    const auto* plane = layout.as<diagram::ControlPlaneLayout>();
+    return plane && plane->clientMachine >= 0;
+}
+
 // Returns the reason. Several pods of one workload on one node have the same.
 QString visitLossText(const cluster::Picture& picture, const diagram::VisitLoss& loss) {
     const auto plain = [](std::string_view name) { return toQString(name).section('/', -1); };
@@ -105,6 +115,14 @@ double clearOfWords(QPointF at, double radius, const QVector<QRectF>& words) {
     return std::max(0.0, (nearest - radius) / fading);
 }
 
+QVector<QRectF> boxesOfPods(const diagram::Layout& layout) {
+    QVector<QRectF> boxes;
+    for (const diagram::WorkerCard& card : layout.workers)
+        for (const diagram::PodSlot& slot : card.pods)
+            boxes << toQt(diagram::squareAround(slot.at, slot.radius));
+    return boxes;
+}
+
 } // namespace
 
 void drawVisitDot(Drawing& d, QPointF at, const QColor& hue) {
@@ -161,8 +179,7 @@ std::vector<std::int32_t> VisitsItem::drawFigures(Drawing& d, const diagram::Vis
 void VisitsItem::drawEntrance(Drawing& d) {
     const diagram::Layout& layout = canvas().layout();
     const Words words = boldWords(d);
-    const QString text = CanvasText::tr("Visitors") + ' ' +
-                         visitRateText(double(canvas().picture().visits().perSecond));
+    const QString text = visitorsText(canvas().picture());
     const double px = d.look().px(12), h = 1.5 * px;
     const QRectF pill(layout.highway.x, layout.podLane - h / 2, d.width(text, words) + h, h);
     d.pill(pill, d(Tone::Panel), d(Tone::InkSoft), 1.2);
@@ -181,10 +198,16 @@ void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>&
     const double room = right - layout.highway.x - 14 * px; // The entrance needs the rest.
     if (losses.empty()) {
         const std::int64_t perDot = diagram::visitsPerDot(picture);
-        const QString key = CanvasText::tr("1 dot = %1 visits").arg(perDot);
+        QStringList parts;
+        if (isEntranceTaken(layout)) parts << visitorsText(picture);
+        if (perDot > 1 && !canvas().frame().reducedMotion)
+            parts << CanvasText::tr("1 dot = %1 visits").arg(perDot);
+
         const Words words = softWords(d, Qt::AlignRight);
-        if (perDot > 1 && !canvas().frame().reducedMotion && d.fits(key, words, room / 2))
-            d.label({right, y}, key, words);
+        const double besideBalancer = right - layout.highway.centre().x - 6 * px;
+        const QString key =
+            d.firstThatFits({parts.join(" · "), parts.value(0)}, words, besideBalancer);
+        if (!key.isEmpty()) d.label({right, y}, key, words);
         return;
     }
     const QString reason = visitLossText(picture, losses.front());
@@ -217,13 +240,16 @@ void VisitsItem::drawDots(Drawing& d) {
             if (element.form == diagram::Element::Form::Ingress ||
                 element.form == diagram::Element::Form::Sign)
                 covered << toQt(element.box);
+    // Only the sign of a lost visit lies on a pod.
+    const QVector<QRectF> withPods = covered + boxesOfPods(canvas().layout());
+
     for (const diagram::VisitDot& dot : diagram::visitDotsAt(
              picture, canvas().layout(), *frame.film, frame.movieMs, frame.speed)) {
         const QPointF at = toQt(dot.at);
         // A ring spreads from a lost dot. It grows in steps, so the stock has each of them.
         const double spread = dot.lost ? 1 + std::round(*dot.lost * 8) / 10 : 1;
         const double radius = dot.lost ? lostVisitRadius(look) : visitDotRadius(look);
-        const double opacity = clearOfWords(at, radius * spread, covered);
+        const double opacity = clearOfWords(at, radius * spread, dot.lost ? covered : withPods);
         if (opacity <= 0) continue;
         if (dot.lost) {
             d.painter().setOpacity(opacity * (1 - *dot.lost));
@@ -253,7 +279,7 @@ void VisitsItem::draw(Drawing& d) {
     const diagram::VisitRates rates = diagram::visitRatesOf(picture);
     const std::vector<std::int32_t> said = drawFigures(d, rates);
     if (!canvas().board() && 1.2 * d.look().px(12) <= layout.highway.h) {
-        drawEntrance(d);
+        if (!isEntranceTaken(layout)) drawEntrance(d);
         std::vector<diagram::VisitLoss> unsaid = rates.losses;
         std::erase_if(unsaid, [&](const diagram::VisitLoss& loss) {
             return (loss.step.end == FlowEnd::Lost || loss.step.end == FlowEnd::AnswerLost) &&
