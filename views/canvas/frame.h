@@ -43,6 +43,9 @@ struct Frame {
     std::shared_ptr<const diagram::MovieMap> film;      // none: nothing moves
     std::shared_ptr<const diagram::Cast> cast;          // whose colour is which; may be none
     std::shared_ptr<const diagram::WhatIfMarks> whatIf; // It is null outside a what-if.
+    // In a comparison: the other side's picture, and the records that both sides show.
+    std::shared_ptr<const cluster::Picture> compared;
+    diagram::StoryParts comparedParts;
     double movieMs = 0;
     Caption caption;
     // The story of the last action, and its step while the caption tells that. Each may be null.

@@ -57,6 +57,7 @@ struct LayoutOptions {
     StoryParts told;      // A scene takes it from its frame.
     TrafficFocus traffic; // A scene takes it from its frame and its selection.
     GridFocus grid;       // The same.
+    std::shared_ptr<const cluster::Picture> compared; // The other side of a comparison, or null.
     Room room;
     bool legend = true;
     cluster::Subject subject = cluster::Subject::ControlPlane;
