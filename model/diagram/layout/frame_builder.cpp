@@ -40,6 +40,20 @@ bool hasSpareCell(const CardGrid& grid, std::size_t cards, double width) {
     return cards % grid.columns > 0 && grid.cellW + cardGap >= width;
 }
 
+// The button "Add a worker" gives up its words where that helps the cards to stay in one row.
+double addButtonColumn(std::size_t cards, const Band& band) {
+    constexpr double withWords = 9;
+    constexpr double bare = 3;
+    constexpr double roomyCard = 15;
+    constexpr double leastCard = 12;
+    const auto cardBeside = [&](double button) {
+        return ((band.width - button * band.words) / double(cards) - cardGap) / band.words;
+    };
+
+    const bool narrows = cardBeside(withWords) < roomyCard && cardBeside(bare) >= leastCard;
+    return (narrows ? bare : withWords) * band.words + cardGap;
+}
+
 // A Node object without a machine gets a card, too. That card has no switch and no ramp.
 bool hasWorkerCard(const cluster::MachinePicture& node, WorkerRows rows) {
     if (!node.exists || node.spec.role == cluster::Role::Worker) return true;
@@ -50,6 +64,15 @@ bool hasWorkerCard(const cluster::MachinePicture& node, WorkerRows rows) {
     };
     return node.spec.servesPods() && (!rows.kubelet || std::ranges::all_of(node.taints, letsIn));
 }
+
+std::vector<std::uint32_t> machinesWithCards(const cluster::Picture& picture, WorkerRows rows) {
+    std::vector<std::uint32_t> all;
+    for (std::uint32_t i = 0; i < picture.machines.size(); ++i)
+        if (hasWorkerCard(picture.machines[i], rows)) all.push_back(i);
+    return all;
+}
+
+struct ComparedContents : CardContents {}; // Counted keeps one value of each type.
 
 } // namespace
 
@@ -96,7 +119,7 @@ Band FrameBuilder::bandAt(double y) const {
 }
 
 const CardContents& FrameBuilder::contents() const {
-    return counted.once<CardContents>([&] { return contentsOf(picture, workers_); });
+    return counted.once<CardContents>([&] { return contentsOf(picture, workers_, options.hueOf); });
 }
 
 bool FrameBuilder::manyWorkers() const {
@@ -109,12 +132,8 @@ bool FrameBuilder::asTiles() const {
 }
 
 void FrameBuilder::sizeWorkers(WorkerRows rows) {
-    workers_ = counted.once<std::vector<std::uint32_t>>([&] {
-        std::vector<std::uint32_t> all;
-        for (std::uint32_t i = 0; i < picture.machines.size(); ++i)
-            if (hasWorkerCard(picture.machines[i], rows)) all.push_back(i);
-        return all;
-    });
+    workers_ =
+        counted.once<std::vector<std::uint32_t>>([&] { return machinesWithCards(picture, rows); });
     rows_ = rows;
     if (workers_.empty() || asTiles() || onPage() || !options.room.empty()) return;
     const CardGrid usual = workerGridOf(contents(), rows, {left, 0, baseWidth, words});
@@ -158,20 +177,37 @@ Box FrameBuilder::placed(Box box, std::uint32_t machine) const {
     return {corner.x, corner.y, box.w, box.h};
 }
 
+// Both sides of a comparison take the grid of the side that needs more.
+CardGrid FrameBuilder::gridIn(const Band& band) const {
+    const CardGrid own = workerGridOf(contents(), rows_, band);
+    if (!options.compared) return own;
+
+    const std::vector<std::uint32_t> others = machinesWithCards(*options.compared, rows_);
+    if (others.size() > mostCards) return own;
+    const auto& otherContents = counted.once<ComparedContents>(
+        [&] { return ComparedContents{contentsOf(*options.compared, others, options.hueOf)}; });
+    const CardGrid other = workerGridOf(otherContents, rows_, band);
+
+    const auto need = [](const CardGrid& grid, std::size_t cards) {
+        return std::tuple(cards, grid.height(cards), grid.cellW, -int(grid.fitting));
+    };
+    return need(other, others.size()) > need(own, workers_.size()) ? other : own;
+}
+
 // The button "Add a worker" takes a column of its own, unless the last row has a cell to spare.
 CardGrid FrameBuilder::gridBeside(double button, const Band& band) const {
     Band narrow = band;
     narrow.width -= button;
-    const CardGrid grid = workerGridOf(contents(), rows_, narrow);
+    const CardGrid grid = gridIn(narrow);
     if (button == 0 || grid.rows(workers_.size()) < 2) return grid;
-    const CardGrid whole = workerGridOf(contents(), rows_, band);
+    const CardGrid whole = gridIn(band);
     return hasSpareCell(whole, workers_.size(), button) ? whole : grid;
 }
 
 // Returns the y below the cards.
 double FrameBuilder::placeCards(const Band& band) {
     const bool adds = options.room.addWorker && layout.fit.band == Fold::None && !workers_.empty();
-    const double button = adds ? 9 * words + cardGap : 0;
+    const double button = adds ? addButtonColumn(workers_.size(), band) : 0;
     const CardGrid grid =
         onPage() ? workerGridOnPage(picture, workers_, rows_, band) : gridBeside(button, band);
     cards_ = grid.fitting;
@@ -295,7 +331,7 @@ Road FrameBuilder::vertical(Point from, double toY, const Box& own) const {
 void FrameBuilder::finish() {
     if (measuring) return;
     if (!layout.fleetAlone()) layout.gaps = gapsOf(picture, layout);
-    placeCardsFor(picture, words, layout);
+    placeCardsFor(picture, words, layout, options.hueOf);
     if (!workers_.empty() && !layout.fleet) layout.zones = areasOf(picture, layout);
     Box all = united(layout.highway, {left, frameTop, width_, 40});
     if (layout.fleet) all = united(all, layout.fleet->box);

@@ -97,6 +97,7 @@ private:
     double placeRecordsBelow(double y); // Returns the y below them.
     const CardContents& contents() const;
     double legendHeight() const;
+    CardGrid gridIn(const Band& band) const;
     CardGrid gridBeside(double button, const Band& band) const;
     double placeCards(const Band& band);
     bool free(double x, double y0, double y1, const Box& own) const;

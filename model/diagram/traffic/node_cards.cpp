@@ -56,6 +56,9 @@ std::vector<int> claimsToCards(const TrafficDraft& draft) {
     for (const cluster::ServicePicture* service : draft.services)
         for (const cluster::EndpointPicture& endpoint : service->endpoints)
             raise(endpoint.node, HasEndpoint);
+    if (draft.options.compared) // Both sides of a comparison draw the same machines.
+        for (const MachinePicture& other : draft.options.compared->machines)
+            if (other.exists && isInTrouble(other)) raise(other.spec.name, Troubled);
     for (const std::string& machine : draft.options.traffic.machines) raise(machine, Asked);
     if (!draft.request) return claims;
 

@@ -41,6 +41,14 @@ double radiusOfPods(const TrafficDraft& draft) {
     return draft.size(1, 1.35);
 }
 
+void sortByWorkload(const TrafficDraft& draft, std::span<PodCell> cells) {
+    std::ranges::sort(cells, {}, [&](const PodCell& cell) {
+        const cluster::PodPicture& pod = draft.picture.pods[cell.slot.pod];
+        return std::tuple(workloadOrder(draft.options.hueOf, pod.ns, pod.workload), pod.created,
+                          cell.slot.pod);
+    });
+}
+
 // By their claims to a name.
 std::vector<PodCell> podCellsOf(const TrafficDraft& draft, const CardContent& content,
                                 double widest) {
@@ -52,6 +60,8 @@ std::vector<PodCell> podCellsOf(const TrafficDraft& draft, const CardContent& co
             {pod.slot, std::max(std::min((name + 0.4) * words, widest), 2.4 * radiusOfPods(draft)),
              claimOf(draft, draft.picture.pods[pod.slot.pod])});
     }
+
+    sortByWorkload(draft, cells);
     std::ranges::stable_sort(cells, std::greater(), &PodCell::claim);
     return cells;
 }
@@ -81,10 +91,7 @@ std::size_t countNamed(std::span<const PodCell> cells, double room, double words
 }
 
 void placeNamed(const TrafficDraft& draft, std::span<PodCell> cells, Box room, WorkerCard& card) {
-    std::ranges::sort(cells, {}, [&](const PodCell& cell) {
-        const cluster::PodPicture& pod = draft.picture.pods[cell.slot.pod];
-        return std::tie(pod.ns, pod.workload, pod.created, pod.name);
-    });
+    sortByWorkload(draft, cells);
 
     const double words = draft.sketch.words(), radius = radiusOfPods(draft),
                  needed = widthOfCells(cells);

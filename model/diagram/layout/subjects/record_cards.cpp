@@ -26,9 +26,8 @@ StoryParts partsOf(const story::Story* story) {
     return out;
 }
 
-std::vector<RecordCard>
-recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
-              const std::function<int(const std::string&, const std::string&)>& hueOf) {
+std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
+                                      const HueOf& hueOf) {
     std::vector<RecordCard> cards;
     const auto add = [&](const story::WorkloadId& name, bool withoutRecord) {
         const auto isIts = [&](const RecordCard& card) {
@@ -52,7 +51,7 @@ recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
     for (std::size_t i = 0; i < cards.size(); ++i) cards[i].rank = i;
     std::ranges::sort(cards, {}, [&](const RecordCard& card) {
         const story::WorkloadId& name = card.workload;
-        return std::tuple(hueOf ? hueOf(name.ns, name.name) : 0, name.name, name.ns, name.kind);
+        return std::pair(workloadOrder(hueOf, name.ns, name.name), name.kind);
     });
     return cards;
 }

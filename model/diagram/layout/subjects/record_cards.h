@@ -3,10 +3,9 @@
 #pragma once
 
 #include "diagram/layout/geometry.h"
+#include "diagram/layout/workload_order.h"
 #include "picture/picture.h"
 #include "story/story.h"
-
-#include <functional>
 
 namespace maqueta::diagram {
 
@@ -43,9 +42,8 @@ struct RecordBand {
 
 // The story's workloads, those whose containers run without a record, and then the first others.
 // They stand in the order of `hueOf`, which is the order in which they came.
-std::vector<RecordCard>
-recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
-              const std::function<int(const std::string&, const std::string&)>& hueOf);
+std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
+                                      const HueOf& hueOf);
 // Puts them into the row, and their counts above it.
 void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& picture,
                       const Box& row, double words, RecordBand& band);

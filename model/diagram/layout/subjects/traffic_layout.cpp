@@ -60,6 +60,19 @@ TrafficRoom trafficRoomOf(const LayoutOptions& options, const TrafficRecords& re
                        1.0)};
 }
 
+// Services follow their workloads' order. Those without a workload come last.
+void sortServices(TrafficRecords& records, const HueOf& hueOf) {
+    if (!hueOf) return;
+
+    const auto isService = [](const TrafficRecord& record) { return record.service != nullptr; };
+    const auto first = std::ranges::find_if(records, isService);
+    const auto end = std::find_if_not(first, records.end(), isService);
+    std::ranges::stable_sort(first, end, {}, [&](const TrafficRecord& record) {
+        return std::pair(record.workload.empty(),
+                         workloadOrder(hueOf, record.id.ns, record.workload));
+    });
+}
+
 // The first is open. Without anything to look at, that is where visitors come in.
 std::vector<const TrafficRecord*> recordsInFocus(const TrafficDraft& draft,
                                                  const TrafficRecords& records) {
@@ -141,7 +154,8 @@ void addNetwork(TrafficDraft& draft, const Box& row) {
 
 Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& options,
                        const application::Graph* graph) {
-    const TrafficRecords records = trafficRecordsOf(picture, graph);
+    TrafficRecords records = trafficRecordsOf(picture, graph);
+    sortServices(records, options.hueOf);
     const std::optional<ToldRequest> request = toldRequestOf(picture, options.traffic.request);
     const TrafficRoom room = trafficRoomOf(options, records, options.onPaper && !request);
     const double words = room.fit.words;

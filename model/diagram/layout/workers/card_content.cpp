@@ -2,6 +2,7 @@
 
 #include "base/strings.h"
 #include "diagram/layout/word_width.h"
+#include "diagram/layout/workers/pod_cells.h"
 #include "picture/pod_table.h"
 
 #include <algorithm>
@@ -22,6 +23,7 @@ struct Tenant {
     PodSlot slot;
     cluster::Trouble trouble;
     bool visited = false;
+    WorkloadOrder order = {};
 };
 
 // A name breaks behind the separator that is nearest to its middle.
@@ -129,7 +131,7 @@ CardContent contentOf(const Picture& picture, std::uint32_t machine, std::vector
         return picture.pods[t.slot.pod];
     };
     std::stable_sort(tenants.begin(), tenants.end(), [&](const Tenant& a, const Tenant& b) {
-        return podOf(a).created < podOf(b).created;
+        return std::tie(a.order, podOf(a).created) < std::tie(b.order, podOf(b).created);
     });
     CardContent card;
     card.machine = machine;
@@ -187,7 +189,8 @@ std::vector<std::string> ownTaintsOf(const cluster::MachinePicture& node) {
     return taints;
 }
 
-CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> workers) {
+CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> workers,
+                        const HueOf& hueOf) {
     CardContents out;
     out.daemons = std::any_of(picture.workloads.begin(), picture.workloads.end(),
                               [](const auto& each) { return cluster::runsOnEachNode(each.kind); });
@@ -203,6 +206,8 @@ CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> w
         if (homes.try_emplace(pod.workload, pod.ns).first->second != pod.ns)
             namesakes.insert(pod.workload);
     }
+
+    const ReservedCells reserved = reserveCells(picture, workers.size(), hueOf);
     for (const std::uint32_t machine : workers) {
         std::vector<Tenant> tenants;
         for (const std::uint32_t i : table->on(machine)) {
@@ -217,8 +222,13 @@ CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> w
                                                  return service.leadsTo(pod.ns, pod.workload);
                                              });
             tenants.push_back({slot, picture.troubleOf(pod), visited});
+            if (hueOf) tenants.back().order = workloadOrder(hueOf, pod.ns, pod.workload);
         }
-        out.cards.push_back(contentOf(picture, machine, std::move(tenants), out.daemons));
+
+        CardContent card = contentOf(picture, machine, std::move(tenants), out.daemons);
+        for (PodSet* set : {&card.all, &card.usual})
+            set->pods = podsInCells(picture, set->pods, reserved);
+        out.cards.push_back(std::move(card));
     }
     return out;
 }

@@ -7,6 +7,7 @@
 #pragma once
 
 #include "diagram/layout/workers/pod_slot.h"
+#include "diagram/layout/workload_order.h"
 #include "picture/picture.h"
 
 #include <span>
@@ -22,12 +23,16 @@ double smallWidth(std::string_view text);
 // Returns the width of "who · word: plain" in the same way, with room for a longer language.
 double noteWidth(std::string_view who, const cluster::Trouble& trouble);
 
+// Every card in a window has room for so many pods.
+inline constexpr std::size_t leastPodCells = 6;
+
 // A large pod has its name below it.
 struct NamedPod {
     PodSlot slot;
     double name = 0;
     double broken = 0;    // Width of the name on two lines.
     bool visited = false; // There are visitors, and a Service leads to it.
+    bool isGap = false;   // The cell has no pod; see pod_cells.h.
 };
 
 // Pods of one workload and version that stand side by side, with one name behind them.
@@ -38,7 +43,6 @@ struct PodRow {
     bool visited = false;
 };
 
-// The oldest pods come first, so that a newcomer takes the next free place and moves nobody.
 struct PodSet {
     std::vector<NamedPod> pods;
     std::vector<PodRow> rows;
@@ -69,8 +73,10 @@ struct CardContents {
     bool daemons = false;
 };
 
-// `workers` are indices into Picture::machines.
-CardContents contentsOf(const cluster::Picture& picture, std::span<const std::uint32_t> workers);
+// `workers` are indices into Picture::machines. Pods stand in the order of their workloads, or
+// without `hueOf` in that of their age.
+CardContents contentsOf(const cluster::Picture& picture, std::span<const std::uint32_t> workers,
+                        const HueOf& hueOf = {});
 
 // Kubernetes puts this taint on a cordoned node.
 inline constexpr std::string_view cordonTaint = "node.kubernetes.io/unschedulable:NoSchedule";

@@ -18,8 +18,7 @@ constexpr double rowNames[] = {12, 12, 9, leastName};
 constexpr double highestRowLine = 2.2;
 
 std::size_t roundedUp(std::size_t count, std::size_t step) {
-    constexpr std::size_t least = 6;
-    return std::max(least, (count + step - 1) / step * step);
+    return std::max(leastPodCells, (count + step - 1) / step * step);
 }
 
 // A line breaks between words, so it is seldom full.
@@ -78,7 +77,13 @@ double CardPlan::leastRadius() const {
 }
 
 double CardPlan::largestRadius() const {
-    return std::max(32.0, 2 * like_.words);
+    const double largest = std::max(32.0, 2 * like_.words);
+    if (like_.onPage || !like_.rows.kubelet) return largest;
+
+    // Pods shrink with a card that narrows, so that they stay in their rows.
+    constexpr double podsInRow = 4;
+    const double fitting = std::floor((inside_ / podsInRow - besideLargePod) / 2);
+    return std::clamp(fitting, std::max(usualPod, leastRadius()), largest);
 }
 
 // The line is the least one of the fold, or higher.

@@ -5,7 +5,8 @@
 
 namespace maqueta::diagram {
 
-void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout) {
+void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout,
+                   const HueOf& hueOf) {
     if (layout.grid()) return;
     if (Tray* tray = layout.tray()) fillTray(waitingPodsOf(picture), words, *tray);
     if (layout.fleet || layout.workers.empty() || layout.as<TrafficLayout>()) return;
@@ -17,7 +18,7 @@ void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout
         machines.push_back(card.machine);
     }
     // The cards fold only as far as their own size asks, whatever the picture had to do.
-    const CardContents contents = contentsOf(picture, machines);
+    const CardContents contents = contentsOf(picture, machines, hueOf);
     for (const Fold fold : {Fold::None, Fold::Low, Fold::Line, Fold::Least}) {
         const CardPlan plan(contents, *cards.front(), fold);
         if (fold != Fold::Least && !plan.holds(cards.front()->box.h)) continue;

@@ -12,6 +12,7 @@ inline constexpr double largestCardWords = 26;
 inline constexpr double largestPodWords = 32;
 
 // Places all that is inside the cards and the tray, for small words of that size.
-void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout);
+void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout,
+                   const HueOf& hueOf = {});
 
 } // namespace maqueta::diagram

@@ -10,7 +10,6 @@ namespace {
 constexpr double visitsWidth = 3.9; // In units of the small font size, as is the next.
 constexpr double longVisits = 5.8;
 constexpr double shortName = 7; // A name this short stays on one line below a pod.
-constexpr double besideLargePod = 8;
 constexpr double beforePodName = 5;
 constexpr double betweenPodColumns = 12; // A request passes there.
 
@@ -59,7 +58,7 @@ double flowLarge(const LargePods& size, const PodSet& set, const Box& area, std:
             const double width = widthOf(i) + growth * std::max(0.0, pitch - widthOf(i));
             const double own = wantsTwoLines(set.pods[i].name * size.words, width - 2) ? 2 : 1;
             lines = std::max(lines, own + (hasFigure(i) ? 1 : 0));
-            if (out) {
+            if (out && !set.pods[i].isGap) {
                 PodSlot& slot = out->emplace_back(set.pods[i].slot);
                 slot.at = {x + width / 2, y + above + size.radius};
                 slot.radius = size.radius;

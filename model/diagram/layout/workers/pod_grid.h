@@ -16,6 +16,8 @@ struct PodMeasures {
 inline constexpr double leastName = 3.9;
 inline constexpr double wholeName = 1000;
 
+inline constexpr double besideLargePod = 8;
+
 struct LargePods : PodMeasures {
     double radius = 0;
 

@@ -11,7 +11,7 @@ namespace maqueta::diagram {
 namespace {
 
 // A card is at least so many small words wide at each fold.
-constexpr double narrowestCard[] = {13, 12, 9, 7};
+constexpr double narrowestCard[] = {12, 12, 9, 7};
 
 CardPlan planFor(const CardContents& contents, WorkerRows rows, double width, const Band& band) {
     WorkerCard like;
@@ -31,6 +31,15 @@ double longestRowOf(const CardContents& contents) {
             longest =
                 std::max(longest, row.name + podInRow * static_cast<double>(row.slots.size()));
     return longest;
+}
+
+bool cutsNames(const CardContents& contents, double width, double words) {
+    constexpr double edges = 3;
+    const auto cutsTitle = [&](const CardContent& card) {
+        return nameAt + switchRoom + (card.name + edges) * words > width;
+    };
+    return longestRowOf(contents) + edges > width / words ||
+           std::ranges::any_of(contents.cards, cutsTitle);
 }
 
 // Nothing limits such a picture, so its cards are as wide as their names.
@@ -76,7 +85,10 @@ CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band
         grid.cellH = planFor(contents, extra, grid.cellW, band).leastHeight();
         if (!best || grid.height(n) <= std::max(band.height, best->height(n))) best = grid;
         const bool fits = best->height(n) <= band.height;
-        if (share >= widest || (fits && share >= comfortable * band.words)) break;
+        // A single row rather narrows, so that a panel at the side moves no card to another row.
+        const bool keepsOneRow = rows == 1 && !cutsNames(contents, share, band.words);
+        const bool wideEnough = keepsOneRow || share >= comfortable * band.words;
+        if (share >= widest || (fits && wideEnough)) break;
     }
     const auto rows = static_cast<double>(best->rows(n));
     const double share = (band.height + cardGap) / rows - cardGap;
@@ -85,11 +97,7 @@ CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band
     const double least = band.fold == Fold::Least ? 3.2 * band.words : best->cellH;
     best->cellH = std::max(least, std::min(share, useful));
     const CardPlan plan = planFor(contents, extra, best->cellW, band);
-    bool cuts = best->cellH < plan.wholeHeight() ||
-                longestRowOf(contents) + edges > best->cellW / band.words;
-    for (const CardContent& card : contents.cards)
-        cuts = cuts || nameAt + switchRoom + (card.name + edges) * band.words > best->cellW;
-    if (cuts)
+    if (best->cellH < plan.wholeHeight() || cutsNames(contents, best->cellW, band.words))
         best->fitting = Fitting::CutsNames;
     else if (!plan.holdsLargePods(best->cellH))
         best->fitting = Fitting::SmallPods;

@@ -1,0 +1,20 @@
+// Each of a few workloads has the same cells on every card. A cell stays empty while its pod is
+// replaced, so an update moves no pod of another workload.
+#pragma once
+
+#include "diagram/layout/workers/card_content.h"
+
+namespace maqueta::diagram {
+
+// The workload of each cell.
+using ReservedCells = std::vector<const cluster::WorkloadPicture*>;
+
+// Returns none where the cards would have to grow for them.
+ReservedCells reserveCells(const cluster::Picture& picture, std::size_t workers,
+                           const HueOf& hueOf);
+
+// Returns the pods in their cells, with gaps. Those beyond their workload's share come last.
+std::vector<NamedPod> podsInCells(const cluster::Picture& picture,
+                                  const std::vector<NamedPod>& pods, const ReservedCells& reserved);
+
+} // namespace maqueta::diagram
