@@ -26,11 +26,13 @@ void CanvasScene::setFrame(const Frame& frame) {
     const std::shared_ptr<const cluster::Picture> before = frame_.picture;
     const bool ofPlane = frame.options().subject == cluster::Subject::ControlPlane;
     diagram::StoryParts told = diagram::partsOf(ofPlane ? frame.story.get() : nullptr);
+    if (ofPlane && frame.compared) told = frame.comparedParts;
     told.reports = ofPlane && frame.step && frame.step->reports();
     const bool arranged =
         std::exchange(told_, told) != told || frame.layout != frame_.layout ||
         frame.whatIf != frame_.whatIf || frame.machines != frame_.machines ||
         frame.teaches != frame_.teaches ||
+        (!board() && !layout_.fleet && frame.compared != frame_.compared) ||
         ((board() || !layout_.shapes.shapes.empty()) && frame.application != frame_.application);
     frame_ = frame;
     if (empty()) return;
@@ -106,12 +108,13 @@ void CanvasScene::takePose() {
 diagram::Room CanvasScene::room() const {
     diagram::Room room = room_;
     room.buttons = hasButtons_;
-    room.addWorker = hasButtons_ && frame_.machines && !look_.presenting;
+    room.addWorker = hasButtons_ && frame_.machines && !look_.presenting && !frame_.compared;
     return room;
 }
 
 diagram::LayoutOptions CanvasScene::layoutOptions() const {
     diagram::LayoutOptions options = frame_.options();
+    options.compared = frame_.compared;
     options.whatIf = frame_.whatIf;
     options.told = told_;
     options.traffic = trafficFocus_;
@@ -158,8 +161,9 @@ void CanvasScene::relayout() {
 
 void CanvasScene::placePods() {
     const double words = look_.px(diagram::smallWords);
-    diagram::placeCardsFor(
-        picture(), words <= diagram::largestPodWords ? words : diagram::smallWords, layout_);
+    diagram::placeCardsFor(picture(),
+                           words <= diagram::largestPodWords ? words : diagram::smallWords, layout_,
+                           layoutOptions().hueOf);
 }
 
 void CanvasScene::bringIntoLine() {
