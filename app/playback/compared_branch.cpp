@@ -1,5 +1,8 @@
 #include "app/playback/compared_branch.h"
 
+#include "story/conclusion.h"
+#include "views/canvas/words.h"
+
 #include <algorithm>
 
 namespace maqueta::app {
@@ -12,6 +15,29 @@ constexpr std::ptrdiff_t mostBeatsBeside = 600;
 ComparedBranch::ComparedBranch(std::uint32_t branch, const history::History& shown)
     : branch_(branch), history_(shown) {
     history_.switchTo(branch, shown.now());
+}
+
+// `beats` end at the displayed moment. A teller cannot go back, so it then begins again.
+void ComparedBranch::followStories(std::span<const cluster::Beat> beats) {
+    if (beats.empty() || beats.back().seq < told_) {
+        teller_ = {};
+        told_ = 0;
+    }
+
+    const auto unseen = std::ranges::upper_bound(beats, told_, {}, &cluster::Beat::seq);
+    for (const cluster::Beat& beat : std::span(unseen, beats.end())) {
+        teller_.see(beat);
+        told_ = beat.seq;
+    }
+}
+
+views::Caption ComparedBranch::conclusionAt(const cluster::Picture& now) const {
+    if (const auto last = teller_.story()) {
+        views::Caption closing =
+            views::captionText(story::closingOf(*last, teller_.stories(), now));
+        if (!closing.bold.isEmpty()) return closing;
+    }
+    return views::captionText(story::stateOf(now));
 }
 
 Comparison ComparedBranch::beside(const Moment& mine, QString name, sim::Time trail) {
@@ -38,6 +64,13 @@ Comparison ComparedBranch::beside(const Moment& mine, QString name, sim::Time tr
     frame.messages = mine.frame.messages;
     frame.speed = mine.frame.speed;
     frame.settled = mine.frame.settled;
+
+    followStories({beats.begin(), end});
+    frame.caption = conclusionAt(*frame.picture);
+    frame.compared = mine.frame.picture;
+    frame.comparedParts = diagram::partsOf(mine.frame.story.get());
+    if (frame.comparedParts == diagram::StoryParts{})
+        frame.comparedParts = diagram::partsOf(teller_.story().get());
     return out;
 }
 

@@ -7,6 +7,7 @@
 #include "application/graph_maker.h"
 #include "history/history.h"
 #include "picture/picture_maker.h"
+#include "story/teller.h"
 
 namespace maqueta::app {
 
@@ -24,10 +25,15 @@ public:
     Comparison beside(const Moment& mine, QString name, sim::Time trail);
 
 private:
+    void followStories(std::span<const cluster::Beat> beats);
+    views::Caption conclusionAt(const cluster::Picture& now) const;
+
     std::uint32_t branch_;
     history::History history_;
     cluster::PictureMaker pictures_;
     application::GraphMaker graphs_;
+    story::Teller teller_;
+    cluster::RecordSeq told_ = 0; // The last beat that the teller has seen.
 };
 
 } // namespace maqueta::app

@@ -64,6 +64,18 @@ void MomentMaker::addChoice(views::Frame& frame, const diagram::Director::Told& 
                              tr("The Scheduler only writes the record.");
 }
 
+void MomentMaker::addComparison(Moment& moment, sim::Time trail) {
+    moment.comparison = branches_.beside(moment, trail);
+    if (!moment.comparison) return;
+
+    views::Frame& other = moment.comparison->frame;
+    if (run_.comparedFilter_) run_.comparedFilter_->drawOver(other);
+    if (says() != Narrator::Says::All) other.caption = Narrator::symptomsOf(*other.picture);
+
+    moment.frame.compared = other.picture;
+    moment.frame.comparedParts = other.comparedParts;
+}
+
 views::Caption MomentMaker::captionOf(const diagram::Director::Told* told) const {
     if (told && told->story) return Narrator::captionOf(*told->story, says());
     if (!lesson_) return {};
@@ -156,9 +168,7 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     out->edits = editor_.edits().list(journal);
     if (journal.forksAt(history_.now()))
         out->fork = tr("branch %1").arg(journal.branches().size() + 1);
-    out->comparison = branches_.beside(*out, trail);
-    if (out->comparison && run_.comparedFilter_)
-        run_.comparedFilter_->drawOver(out->comparison->frame);
+    addComparison(*out, trail);
     out->memoryUsed = branches_.memoryUsed();
     out->recording = editor_.recording();
     out->origin = editor_.document().origin;

@@ -34,6 +34,7 @@ private:
     sim::Time trailBegin() const;
     void tell(Moment& moment);
     void addRefusal(views::Frame& frame);
+    void addComparison(Moment& moment, sim::Time trail);
     void addChoice(views::Frame& frame, const diagram::Director::Told& told);
     Narrator::Says says() const;
     views::Caption captionOf(const diagram::Director::Told* told) const;

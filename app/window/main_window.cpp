@@ -139,6 +139,8 @@ void MainWindow::showMoment() {
     for (Feature* feature : workspace_.features) feature->prepare(*moment, display);
     canvas()->setFrame(display.frame);
     captionStrip()->setCaption(display.frame.caption, display.counts);
+    captionStrip()->setCompared(moment->comparison ? moment->comparison->frame.caption
+                                                   : views::Caption{});
     captionStrip()->setOffer(display.offer);
     timeline()->setState(display.timeline);
     showProgress(display.progress);

@@ -135,6 +135,29 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!pane->isVisible(), tests::waitMs);
     }
 
+    void comparedSidesShareALayoutAndEachConcludes() {
+        startBranch();
+        choose("main", "Show it");
+        QTRY_COMPARE_WITH_TIMEOUT(stage_.now().branchId, 0U, tests::waitMs);
+        choose("branch 2", "Compare side by side");
+        stage_.goTo(stage_.picture().now + sim::seconds(70));
+        auto* pane = stage_.window().findChild<app::ComparePane*>();
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.window().palette()->isHidden(), tests::waitMs);
+
+        for (const char* name : {"control-plane-3", "worker-1", "worker-4"}) {
+            const views::Part card{.kind = views::Part::Kind::Machine, .machine = name};
+            QTRY_COMPARE_WITH_TIMEOUT(pane->canvas()->boxOf(card), stage_.canvas()->boxOf(card),
+                                      tests::waitMs);
+        }
+
+        stage_.window().captionStrip()->notify({}, false); // It says where they part.
+        const QString said = stage_.window().captionStrip()->text();
+        QVERIFY2(said.section("On the other branch:", 1).contains("worker-1"), qPrintable(said));
+
+        QTest::mouseClick(pane->findChild<QToolButton*>(), Qt::LeftButton);
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.window().palette()->isVisible(), tests::waitMs);
+    }
+
     void deletingOneAsksFirst() {
         startBranch();
         choose("main", "Show it");

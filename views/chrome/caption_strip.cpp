@@ -110,6 +110,17 @@ void CaptionStrip::setCaption(const Caption& caption, Counts counts) {
     update();
 }
 
+void CaptionStrip::setCompared(const Caption& caption) {
+    if (std::exchange(compared_, caption) == caption) return;
+    announceText();
+    update();
+}
+
+bool CaptionStrip::showsBoth() const {
+    const bool showsCaption = notice_.isEmpty() && prompt_.bold.isEmpty() && !field_;
+    return showsCaption && !compared_.bold.isEmpty();
+}
+
 void CaptionStrip::setPresenting(bool presenting) {
     presenting_ = presenting;
     updateGeometry();
@@ -133,7 +144,12 @@ void CaptionStrip::keepFree(int width) {
 }
 
 QString CaptionStrip::text() const {
-    return notice_.isEmpty() ? shown().bold + ' ' + shown().rest : notice_;
+    if (!notice_.isEmpty()) return notice_;
+
+    QString said = shown().bold + ' ' + shown().rest;
+    if (showsBoth())
+        said += ' ' + tr("On the other branch: %1").arg(compared_.bold + ' ' + compared_.rest);
+    return said;
 }
 
 void CaptionStrip::resizeEvent(QResizeEvent*) {
@@ -180,7 +196,16 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
     Drawing d(p, look);
     const double room =
         width() - x - numberWidth() - keptFree_ - (offer_->isHidden() ? 0 : offer_->width());
-    whole_ = drawCaption(d, said, {x, 1, room, height() - 1.0});
+    QRectF box(x, 1, room, height() - 1.0);
+    bool otherIsWhole = true;
+    if (showsBoth()) {
+        const int middle = width() / 2;
+        p.fillRect(middle, 0, 1, height(), panelColour(Tone::Line));
+        otherIsWhole = drawCaption(d, compared_, box.adjusted(middle, 0, 0, 0));
+        box.setRight(middle - margin);
+    }
+    whole_ = drawCaption(d, said, box) && otherIsWhole;
+
     if (!keys_.isEmpty()) {
         p.setFont(panelFont(12));
         p.setPen(panelColour(Tone::InkSoft));

@@ -21,6 +21,8 @@ public:
     enum class Counts : quint8 { Beats, Problems };
 
     void setCaption(const Caption& caption, Counts counts = Counts::Beats);
+    // The other branch's conclusion takes the right half, until it is empty.
+    void setCompared(const Caption& caption);
     // A button behind the sentence offers what it speaks of. An empty text takes it away.
     void setOffer(const QString& text);
     // It takes the place of the caption until it is empty, and `keys` that of the beat's number.
@@ -55,10 +57,12 @@ private:
     void retranslate();
     void announceText();
     int numberWidth() const;
+    bool showsBoth() const;
     void placeButtons();
     const Caption& shown() const { return prompt_.bold.isEmpty() ? caption_ : prompt_; }
 
     Caption caption_, prompt_;
+    Caption compared_;
     QString keys_;
     QWidget* field_ = nullptr;
     Counts counts_ = Counts::Beats;

@@ -211,10 +211,10 @@ void EditorConnections::setMoment(const Moment& moment) {
     if (onBoard()) controls_->setState(moment.frame);
 }
 
-// A lesson keeps the caption for itself, and so does an exercise, which gives no advice.
+// A lesson keeps the caption for itself, and so do a comparison and an exercise.
 void EditorConnections::prepare(const Moment& moment, Display& display) {
-    if (moment.lesson.id.isEmpty() && !moment.exercise)
-        tellOfSubject(workspace_.canvas->subject(), moment, part_, display);
+    const bool captionIsFree = moment.lesson.id.isEmpty() && !moment.exercise && !moment.comparison;
+    if (captionIsFree) tellOfSubject(workspace_.canvas->subject(), moment, part_, display);
 }
 
 // The panel takes room from the picture, which must not move below a hand that drags.

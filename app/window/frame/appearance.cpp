@@ -139,6 +139,7 @@ void Appearance::applyMotion() {
 void Appearance::applyPreferences() {
     applyMotion();
     workspace_.canvas->setTextScale(workspace_.preferences->textSize() / 100.0);
+    workspace_.compare->canvas()->setTextScale(workspace_.preferences->textSize() / 100.0);
     applyTheme();
     session().setMemoryBudget(std::size_t(workspace_.preferences->memoryBudget()) << 20);
 }
@@ -160,6 +161,7 @@ void Appearance::setPresenting(bool presenting) {
     const Workspace& w = workspace_;
     presenting_ = presenting;
     w.canvas->setPresenting(presenting);
+    w.compare->canvas()->setPresenting(presenting);
     w.top->setPresenting(presenting);
     w.caption->setPresenting(presenting);
     if (presenting) {

@@ -1,5 +1,6 @@
 #include "app/window/panels/compare_pane.h"
 
+#include "views/canvas/canvas_scene.h"
 #include "views/canvas/differences.h"
 #include "views/chrome/chrome.h"
 #include "views/chrome/widgets.h"
@@ -23,6 +24,8 @@ ComparePane::ComparePane(views::CanvasView* shown, QWidget* parent)
     canvas_->setFrameShape(QFrame::NoFrame);
     canvas_->setAttribute(Qt::WA_TransparentForMouseEvents);
     canvas_->setFocusPolicy(Qt::NoFocus);
+    // It has no buttons, but equal rooms give both sides one layout.
+    static_cast<views::CanvasScene*>(canvas_->scene())->leaveRoomForButtons();
     close_->setText(QStringLiteral("✕"));
     connect(close_, &QToolButton::clicked, this, &ComparePane::closeWanted);
     retranslate();
@@ -61,6 +64,7 @@ void ComparePane::setMoment(const Moment& moment) {
     frame.reducedMotion = frame.reducedMotion || shown_->currentFrame().reducedMotion;
     canvas_->setSubject(shown_->subject());
     canvas_->setFrame(frame);
+    canvas_->select(shown_->selection()); // Traffic opens the selected record.
     shown_->setDifferences(views::differences(here, there));
     const auto marked = views::differences(there, here);
     canvas_->setDifferences(marked);
@@ -74,9 +78,10 @@ void ComparePane::setMoment(const Moment& moment) {
         here_->move(0, 4);
         here_->adjustSize();
     }
-    if (here_->isHidden())
-        for (views::CanvasView* view : {shown_, canvas_})
-            view->setViewportMargins(0, here_->height(), 0, 0);
+    if (here_->isHidden()) {
+        shown_->setViewportMargins(0, here_->height(), layout()->contentsMargins().left(), 0);
+        canvas_->setViewportMargins(0, here_->height(), 0, 0);
+    }
     here_->show();
     words_->setText(say(moment.comparison->name, differences_ == 0
                                                      ? tr("no differences")

@@ -177,7 +177,7 @@ bool WindowLayout::showsSidePanel() const {
 
 void WindowLayout::setPresenting(bool presenting) {
     presenting_ = presenting;
-    views_.palette->setHidden(presenting);
+    views_.palette->setHidden(hidesPalette());
     Q_EMIT lookChanged();
     share();
 }
@@ -204,6 +204,7 @@ void WindowLayout::dragDock(int length) {
 void WindowLayout::share() {
     const QSize least = presenting_ ? leastPresentedCanvas : leastCanvas;
     for (QWidget* page : std::as_const(pages_)) page->setGeometry(centre_->rect());
+    views_.palette->setHidden(hidesPalette());
     shareWidth(least.width());
     shareHeight(least.height());
 }

@@ -63,6 +63,7 @@ protected:
 private:
     bool filterPage(QWidget* page, QEvent* event);
     void coverSidePanels();
+    bool hidesPalette() const { return presenting_ || !views_.compare->isHidden(); }
     void share();
     void shareWidth(int canvasWidth);
     void shareHeight(int leastHeight);
