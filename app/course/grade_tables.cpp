@@ -1,26 +1,12 @@
 #include "app/course/grade_tables.h"
 
+#include "base/csv.h"
 #include "base/strings.h"
-#include "base/utf8.h"
 
 namespace maqueta::app {
 namespace {
 
-constexpr const char* byteOrderMark = "\xEF\xBB\xBF";
-
-// A spreadsheet takes an apostrophe to mean that the rest is text. One that splits at another
-// separator does not see the quotes, so a cell may begin after each separator in the text.
-std::string csvCell(const std::string& text) {
-    std::string out = text.starts_with('\t') || text.starts_with('\r') ? "\"'" : "\"";
-    bool mayBegin = true;
-    for (const char c : base::validUtf8(text)) {
-        if (mayBegin && base::contains("=+-@", c)) out += '\'';
-        const bool isBlank = static_cast<unsigned char>(c) <= ' ' || c == '"';
-        mayBegin = base::contains(",;\t\r\n", c) || (mayBegin && isBlank);
-        out.append(c == '"' ? 2 : 1, c == '\0' ? ' ' : c);
-    }
-    return out + '"';
-}
+using base::csvCell;
 
 std::string csvRow(const lessons::Grade& grade, std::size_t questions) {
     std::string row = csvCell(grade.file) + ',' + csvCell(lessons::nameOf(grade));
@@ -62,7 +48,7 @@ std::vector<std::string> remarksOnRows(const std::vector<lessons::Grade>& rows) 
 }
 
 std::string gradesAsCsv(const lessons::Lesson& lesson, const std::vector<lessons::Grade>& rows) {
-    std::string csv = std::string(byteOrderMark) + "file,name,solved";
+    std::string csv = std::string(base::csvByteOrderMark) + "file,name,solved";
     for (std::size_t i = 0; lesson.exercise && i < lesson.exercise->goals.size(); ++i)
         csv.append(",goal_").append(std::to_string(i + 1));
     csv += ",broken_rules";
@@ -96,7 +82,7 @@ std::string gradesToImport(const lessons::Lesson& lesson, const std::vector<less
                            lessons::Student::Platform platform, lessons::Language language) {
     const bool moodle = platform == lessons::Student::Platform::Moodle;
     const bool spanish = language == lessons::Language::Spanish;
-    std::string csv = byteOrderMark;
+    std::string csv = base::csvByteOrderMark;
     if (!moodle)
         csv += "Student,ID,Section," + csvCell(lesson.title.in(language)) +
                "\r\nPoints Possible,,,100\r\n";
