@@ -80,6 +80,8 @@ library qt6-base/trixie with_cmake . -DQT_UNITY_BUILD=ON -DQT_GENERATE_SBOM=OFF 
     -DFEATURE_printsupport=OFF -DFEATURE_concurrent=OFF -DFEATURE_xml=OFF -DFEATURE_jpeg=OFF \
     -DFEATURE_system_zlib=OFF
 library qt6-svg/trixie with_cmake . -DQT_UNITY_BUILD=ON -DQT_GENERATE_SBOM=OFF
+# Some sources of Qt Charts undefine a macro before their first include, so they are compiled one by one.
+library qt6-charts/trixie with_cmake . -DQT_UNITY_BUILD=OFF -DQT_GENERATE_SBOM=OFF
 
 # The others have the versions that the archive for Linux has, so that both programs read the same input.
 library openssl/bookworm with_perl no-shared no-module no-dso no-engine no-legacy no-tests no-autoload-config
