@@ -5,7 +5,6 @@ project(maqueta VERSION 0.1.0 LANGUAGES CXX DESCRIPTION "A visual simulator of a
 
 option(MAQUETA_GUI "Build the window (needs Qt Widgets and Svg)" ON)
 # Each of these four requires what it needs. With one of them off, the program says so at that place.
-option(MAQUETA_CHARTS "Draw charts (needs Qt Charts)" ON)
 option(MAQUETA_GIF "Write films as GIF (needs giflib)" ON)
 option(MAQUETA_VIDEO "Write films as WebM and MP4 (needs FFmpeg's libraries)" ON)
 option(MAQUETA_SHELL "Run the person's own shell in the window (needs a pseudo-terminal)" ON)
@@ -159,10 +158,7 @@ foreach(unit shell shell_hot shell_rare shell_rare_hot)
 endforeach()
 
 if(MAQUETA_GUI)
-    find_package(Qt6 REQUIRED COMPONENTS Widgets Svg LinguistTools)
-    if(MAQUETA_CHARTS)
-        find_package(Qt6 REQUIRED COMPONENTS Charts)
-    endif()
+    find_package(Qt6 REQUIRED COMPONENTS Widgets Svg Charts LinguistTools)
     set(window_headers <QtWidgets> ${standard_headers} ${CMAKE_SOURCE_DIR}/model/picture/picture.h)
     add_subdirectory(views)
 endif()

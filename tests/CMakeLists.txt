@@ -72,9 +72,9 @@ function(maqueta_tests folder base)
     if(NOT MAQUETA_GUI)
         list(FILTER files EXCLUDE REGEX "translations_test")
     endif()
-    # These look at what the two options leave out.
-    if(NOT MAQUETA_CHARTS OR NOT MAQUETA_SHELL)
-        list(FILTER files EXCLUDE REGEX "^window/(.*/)?(clients|dock|usage_charts|window_layout)_test")
+    # These look at what the option leaves out.
+    if(NOT MAQUETA_SHELL)
+        list(FILTER files EXCLUDE REGEX "^window/(.*/)?(clients|dock|window_layout)_test")
     endif()
     # Two tests of tests/platform call POSIX. On Windows, platform/windows takes their place.
     if(NOT WIN32)

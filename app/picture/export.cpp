@@ -4,6 +4,7 @@
 #include "app/console/output.h"
 #include "app/console/progress_line.h"
 #include "app/input/manifests.h"
+#include "app/picture/chart_file.h"
 #include "app/picture/design.h"
 #include "app/picture/export_options.h"
 #include "app/picture/film_page.h"
@@ -70,6 +71,12 @@ Appearance (--subject and --only also apply to the text formats, except .yaml):
   --transparent   omit the background
   --no-legend     omit the legend of messages and symbols
   --no-caption    omit the caption under the diagram
+
+Charts, as .svg, .pdf, .png or .csv (they accept --title, --theme and --language):
+
+  --chart C       draw values over time: story (the last action, with its steps), run,
+                  control-plane or autoscaler. For CPU and memory: cluster, Node/NAME or
+                  KIND/NAMESPACE/NAME, such as Deployment/default/web
 
 Animations:
 
@@ -342,6 +349,17 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
     tellBrokenRules(history.world());
     const base::Status answers =
         scripted ? checkAnswers(history, plan, from, "--at") : base::Status();
+    const auto statusOfScript = [&] {
+        const int status = complainOfChecks(checks, plan.script.file);
+        return answers ? status : complain(answers.error(), workFailed);
+    };
+
+    if (wish.chart) {
+        Player player(document, plan.configuration, std::move(history));
+        const base::Status written = writeChart(*player.moment(), *wish.chart, wish);
+        return written ? statusOfScript() : complain(written.error(), workFailed);
+    }
+
     const auto drawn = design ? design->graphIn(history.world().storeRoot(), scripted) : nullptr;
     // Manifests alone have no notes, and their figure needs no film.
     if (design && plan.file.empty())
@@ -358,8 +376,7 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
     if (plan.file.empty() && !scripted)
         source.frame.cast = views::castOf(*application::graphOf(plan.objects));
     if (const int status = writeExport(source, wish, document); status != success) return status;
-    const int status = complainOfChecks(checks, plan.script.file);
-    return answers ? status : complain(answers.error(), workFailed);
+    return statusOfScript();
 }
 
 } // namespace

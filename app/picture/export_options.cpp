@@ -1,7 +1,9 @@
 #include "app/picture/export_options.h"
 
 #include "app/input/manifests.h"
+#include "app/picture/chart_file.h"
 #include "views/canvas/words.h"
+#include "views/charts/chart_export.h"
 
 #include <QStringList>
 
@@ -154,6 +156,41 @@ base::Result<views::FigureOptions> figureWish(const Arguments& arguments) {
     return figure;
 }
 
+base::Status readThemeAndLanguage(const Arguments& arguments, ExportWish& wish) {
+    const std::string theme = arguments.value("--theme").value_or("light");
+    if (theme != "light" && theme != "dark")
+        return Error{.message = "--theme is light or dark, not \"" + theme + "\""};
+    wish.options.theme = theme == "dark" ? views::Theme::Dark : views::Theme::Light;
+    if (arguments.has("--theme")) wish.theme = wish.options.theme;
+
+    wish.language = arguments.value("--language").value_or("en");
+    if (wish.language != "en" && wish.language != "es")
+        return Error{.message = "--language is en or es, not \"" + wish.language + "\""};
+    return {};
+}
+
+base::Result<ExportWish> chartWish(const Arguments& arguments, ExportWish wish) {
+    if (views::chartEndingOf(wish.path).isEmpty())
+        return Error{.message = "with --chart, --to must end in .svg, .pdf, .png or .csv"};
+    const char* useless =
+        firstGiven(arguments, {"--subject",   "--page",        "--no-title",      "--no-footer",
+                               "--split",     "--namespace",   "--group-by",      "--no-state",
+                               "--detail",    "--no-problems", "--side-file",     "--size",
+                               "--scale",     "--only",        "--view",          "--transparent",
+                               "--no-legend", "--no-caption",  "--with-document", "--with-secrets",
+                               "--film",      "--fps"});
+    if (useless) return Error{.message = std::string(useless) + " cannot be used with --chart"};
+
+    const auto choice = chartNamed(arguments.value("--chart").value_or(""));
+    if (!choice) return choice.error();
+    if (const base::Status read = readThemeAndLanguage(arguments, wish); !read) return read.error();
+
+    wish.chart = *choice;
+    wish.chartTitle = views::toQString(arguments.value("--title").value_or(""));
+    wish.options.document = false;
+    return wish;
+}
+
 } // namespace
 
 base::Result<Arguments> exportArguments(const std::vector<std::string>& words) {
@@ -164,6 +201,7 @@ base::Result<Arguments> exportArguments(const std::vector<std::string>& words) {
                              {"--to"},
                              {"--theme"},
                              {"--subject"},
+                             {"--chart"},
                              {"--title"},
                              {"--page"},
                              {"--no-title", false},
@@ -197,6 +235,10 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     const auto to = arguments.value("--to");
     if (!to) return Error{.message = "--to is missing: name the file to write"};
     wish.path = QString::fromStdString(*to);
+    if (arguments.has("--chart")) return chartWish(arguments, std::move(wish));
+    if (views::chartEndingOf(wish.path) == "csv")
+        return Error{.message = "a .csv file has the values of a chart, so it needs --chart"};
+
     const views::FormatInfo* info = views::formatOfFile(wish.path);
     if (!info)
         return Error{.message = "--to must end in " + views::endingsText().toStdString() +
@@ -208,14 +250,7 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
         return Error{.message =
                          std::string(useless) + " does not apply to a ." + info->name + " file"};
     views::PictureOptions& options = wish.options;
-    const std::string theme = arguments.value("--theme").value_or("light");
-    if (theme != "light" && theme != "dark")
-        return Error{.message = "--theme is light or dark, not \"" + theme + "\""};
-    options.theme = theme == "dark" ? views::Theme::Dark : views::Theme::Light;
-    if (arguments.has("--theme")) wish.theme = options.theme;
-    wish.language = arguments.value("--language").value_or("en");
-    if (wish.language != "en" && wish.language != "es")
-        return Error{.message = "--language is en or es, not \"" + wish.language + "\""};
+    if (const base::Status read = readThemeAndLanguage(arguments, wish); !read) return read.error();
     const std::string subject = arguments.value("--subject").value_or("control-plane");
     const views::Figure kind = subject == "architecture" ? views::Figure::Architecture
                                : subject == "storyboard" ? views::Figure::Storyboard

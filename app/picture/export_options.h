@@ -3,6 +3,7 @@
 
 #include "app/console/arguments.h"
 #include "app/picture/film.h"
+#include "app/playback/charts/chart_maker.h"
 #include "picture/picture.h"
 #include "views/export/picture_format.h"
 #include "views/export/picture_options.h"
@@ -21,6 +22,8 @@ struct ExportWish {
     std::optional<views::Theme> theme; // Without one a web page follows the reader's system.
     std::string language = "en";
     std::optional<std::string> sideFile;
+    std::optional<ChartChoice> chart; // It is written in place of a picture.
+    QString chartTitle;
 };
 
 // Its words taken apart; an error is a wrong usage, here and below.

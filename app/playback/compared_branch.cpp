@@ -51,6 +51,8 @@ Comparison ComparedBranch::beside(const Moment& mine, QString name, sim::Time tr
         std::ranges::find_if(transits, [&](const cluster::Transit& t) { return t.sent >= trail; });
 
     Comparison out{.name = std::move(name), .frame = {}};
+    out.series = history_.series().samples();
+    out.usage = history_.series().usage();
     views::Frame& frame = out.frame;
     frame.picture = std::make_shared<const cluster::Picture>(pictures_.make(history_.world()));
     frame.application = graphs_.make(history_.world().storeRoot(), mine.frame.picture->scope);

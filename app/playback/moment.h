@@ -56,6 +56,8 @@ struct RunInfo {
 struct Comparison {
     QString name;
     views::Frame frame;
+    std::vector<history::Series::Sample> series = {};
+    history::Usage usage = {};
 };
 
 // An action of the person, and its verdict at the displayed moment.

@@ -20,6 +20,7 @@
 #include "app/window/guide/first_steps.h"
 #include "app/window/guide/help.h"
 #include "app/window/guide/what_happened.h"
+#include "app/window/panels/chart_commands.h"
 #include "app/window/whatif/whatif_connections.h"
 
 namespace maqueta::app {
@@ -43,6 +44,7 @@ void addFeatures(Workspace& workspace) {
     new RecordingConnections(workspace, *course);
     new ResultsConnections(workspace, *course);
     new WhatIfConnections(workspace);
+    new ChartCommands(workspace);
     new Search(workspace);
     new FirstSteps(workspace);
     new WhatHappened(workspace);

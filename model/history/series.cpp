@@ -46,8 +46,7 @@ void Series::sample(const cluster::World& world) {
     api::forEachObject(root.table, api::Kind::Pod, {}, [this](const api::Object& object) {
         if (api::isSystemObject(object)) return;
         const auto& pod = api::objectAs<api::Pod>(&object);
-        if (pod.status.phase == api::PodPhase::Succeeded ||
-            pod.status.phase == api::PodPhase::Failed)
+        if (pod.finished() || pod.meta.deletionTime)
             ++now_.ended;
         else if (pod.nodeName.empty())
             ++now_.waiting;
@@ -61,9 +60,9 @@ void Series::sample(const cluster::World& world) {
     now_.commit = commitLatency(world);
     const cluster::TrafficState& traffic = *world.traffic();
     for (const cluster::VisitorGroup& group : traffic.groups) {
-        const cluster::VisitCounts lately = group.lately(now_.at);
-        now_.visits += lately.sent;
-        now_.lostVisits += lately.timedOut + lately.refused;
+        now_.answeredVisits += group.all.answered;
+        now_.failedVisits += group.all.timedOut + group.all.refused;
+        now_.visitRate += group.wish.perSecond;
     }
     now_.median = traffic.median.value_or(sim::Duration());
     now_.p99 = traffic.p99.value_or(sim::Duration());

@@ -29,7 +29,7 @@ public:
     struct Sample {
         sim::Time at;
         // Pods by what the API says: without a node; with one and on their way; Ready; running and
-        // not Ready, or not heard of; Succeeded or Failed.
+        // not Ready, or not heard of; Succeeded, Failed or Terminating.
         std::uint32_t waiting = 0;
         std::uint32_t starting = 0;
         std::uint32_t ready = 0;
@@ -39,9 +39,11 @@ public:
         // How long a write lately took to be committed, of the members that took some; zero when
         // none can be committed.
         sim::Duration commit;
-        // Visits of the last ten seconds, and how long their answers took.
-        std::int64_t visits = 0;
-        std::int64_t lostVisits = 0; // refused, or not answered in time
+        // Totals of all visitors since they came, so that any two samples give an exact rate.
+        std::int64_t answeredVisits = 0;
+        std::int64_t failedVisits = 0; // refused, or not answered in time
+        std::int64_t visitRate = 0;    // Visits a second, as the user has set them.
+        // How long answers lately took; zero when there were none.
         sim::Duration median;
         sim::Duration p99; // but for one in a hundred
         std::uint32_t pods() const { return waiting + starting + ready + notReady + ended; }

@@ -1,10 +1,13 @@
 #include "history/usage.h"
 
+#include "api/kinds/deployment.h"
 #include "api/kinds/network/service.h"
 #include "api/kinds/pod.h"
 #include "api/kinds/pod_resize.h"
 #include "api/names.h"
+#include "api/system_objects.h"
 #include "api/view/cluster_view.h"
+#include "api/view/workloads.h"
 #include "api/walk.h"
 #include "cluster/world.h"
 #include "picture/workload_picture_maker.h"
@@ -17,6 +20,8 @@ namespace maqueta::history {
 namespace {
 
 using UsageNow = std::map<std::string, Usage::Values>;
+
+constexpr const char* podCountPrefix = "pods of ";
 
 std::string trackKey(std::string_view kind, std::string_view ns, std::string_view name) {
     return std::string(kind).append("/").append(ns).append("/").append(name);
@@ -32,12 +37,17 @@ void forEachRuntime(const cluster::World& world, F&& f) {
 // A quiet cluster has the same stamp from second to second, and its pods are then not added up.
 std::uint64_t usageStamp(const cluster::World& world, const store::Root& root) {
     sim::Fingerprint stamp;
-    for (const api::Kind kind :
-         {api::Kind::Pod, api::Kind::Service, api::Kind::HorizontalPodAutoscaler})
+    const auto addRevisions = [&](api::Kind kind) {
         api::forEachKey(root.table, api::prefixOf(kind),
                         [&](const api::Text&, const store::KeyValue& entry) {
                             stamp.add(static_cast<std::uint64_t>(entry.modRevision));
                         });
+    };
+    for (const api::Kind kind :
+         {api::Kind::Pod, api::Kind::Service, api::Kind::HorizontalPodAutoscaler})
+        addRevisions(kind);
+    for (const api::Kind kind : api::workloadKinds()) addRevisions(kind);
+
     forEachRuntime(world, [&](const std::string&, const node::Runtime& runtime, sim::Time now) {
         for (const auto& pod : runtime.pods())
             for (const node::ContainerRecord& container : pod->containers) {
@@ -53,12 +63,20 @@ std::uint64_t usageStamp(const cluster::World& world, const store::Root& root) {
 // Whole numbers add up to the same in any order.
 struct Amounts {
     std::int64_t cpuRequested = 0, cpuUsed = 0, memoryRequested = 0, memoryUsed = 0;
+    std::int64_t runningPods = 0;
+    std::int64_t readyPods = 0;
 
     void operator+=(const Amounts& more) {
         cpuRequested += more.cpuRequested;
         cpuUsed += more.cpuUsed;
         memoryRequested += more.memoryRequested;
         memoryUsed += more.memoryUsed;
+        runningPods += more.runningPods;
+        readyPods += more.readyPods;
+    }
+    Usage::Values podCounts() const {
+        return {static_cast<float>(runningPods), static_cast<float>(readyPods), Usage::unknown,
+                Usage::unknown};
     }
     Usage::Values values() const {
         constexpr float mebibyte = 1024 * 1024;
@@ -68,6 +86,16 @@ struct Amounts {
     }
 };
 
+// Asks the machine, because a pod runs on when the API has lost its record.
+std::int64_t runningOutsideKubeSystem(const node::Runtime& runtime, sim::Time now) {
+    std::int64_t count = 0;
+    for (const auto& pod : runtime.pods()) {
+        const bool isOfUser = !pod->ofMachine && pod->ns != "kube-system";
+        if (isOfUser && pod->anyRunning(now)) ++count;
+    }
+    return count;
+}
+
 // Adds the pods up. Requests are what the API says, and use is what runs in truth.
 class UsageCounter {
 public:
@@ -76,6 +104,7 @@ public:
             world, [&](const std::string& name, const node::Runtime& runtime, sim::Time now) {
                 nodes_[name] = {
                     &runtime, now, {0, runtime.usedCpuMilli(now), 0, runtime.usedMemoryBytes(now)}};
+                userPods_.runningPods += runningOutsideKubeSystem(runtime, now);
             });
         api::forEachObject(root.table, api::Kind::Service, {}, [&](const api::Object& object) {
             const api::Service& service = api::readService(object);
@@ -92,7 +121,12 @@ public:
     bool hasPods() const { return pods_.size() <= Usage::mostPods; }
     UsageNow all() const {
         UsageNow out;
-        for (const auto& [key, sum] : sums_) out[key] = sum.values();
+        for (const auto& [key, sum] : sums_) {
+            out[key] = sum.values();
+            if (!key.starts_with("Service/")) out[podCountPrefix + key] = sum.podCounts();
+        }
+        out[podCountPrefix + trackKey("Cluster", {}, {})] = userPods_.podCounts();
+
         Amounts cluster;
         for (const auto& [name, node] : nodes_) {
             cluster += node.sum;
@@ -122,9 +156,18 @@ private:
             if (const node::PodRecord* record =
                     host.runtime ? host.runtime->find(pod.meta.uid) : nullptr)
                 for (const node::ContainerRecord& container : record->containers)
-                    if (container.current.running(host.now))
+                    if (container.current.running(host.now)) {
                         its += {0, container.cpuMilli, 0, container.memoryBytes};
+                        its.runningPods = 1;
+                    }
         }
+
+        its.readyPods = pod.ready() && !pod.meta.deletionTime ? 1 : 0;
+        if (!api::isSystemObject(pod)) {
+            userPods_.readyPods += its.readyPods;
+            if (pod.meta.ns == "kube-system") userPods_.runningPods += its.runningPods;
+        }
+
         if (pods_.empty() || !isSibling(*pods_.back().first, pod)) findGroups(pod);
         for (Amounts* sum : groups_) *sum += its;
         pods_.emplace_back(&pod, its);
@@ -152,6 +195,7 @@ private:
 
     const store::Root& root_;
     std::map<std::string, Amounts> sums_;
+    Amounts userPods_;
     std::map<std::string_view, Host> nodes_;
     // Services are found by their namespace and the first label of their selector.
     std::map<std::array<std::string_view, 3>, std::vector<std::pair<const api::Service*, Amounts*>>>
@@ -160,12 +204,32 @@ private:
     std::vector<Amounts*> groups_; // The last pod counts in these.
 };
 
+void addDesiredPods(const api::Object& workload, UsageNow& now) {
+    if (api::isMadeByWorkload(workload)) return;
+
+    const api::ObjectId id = api::idOf(workload);
+    const std::string key = podCountPrefix + trackKey(id.kind, id.ns, id.name);
+    Usage::Values& counts = now.try_emplace(key, Amounts().podCounts()).first->second;
+    counts[Usage::Desired] = static_cast<float>(api::countsOf(workload).wanted);
+
+    const auto* deployment = api::objectCast<api::Deployment>(&workload);
+    if (deployment && deployment->strategy == api::Deployment::Strategy::RollingUpdate)
+        counts[Usage::LeastAllowed] =
+            static_cast<float>(deployment->replicas - deployment->slack().missing);
+}
+
 Usage::Values scalingOf(const cluster::AutoscalerPicture& scaler) {
     int aim = 100;
     if (scaler.aim.ends_with('%')) std::from_chars(scaler.aim.data(), &scaler.aim.back(), aim);
-    return {static_cast<float>(scaler.replicas),    static_cast<float>(scaler.wanted),
-            static_cast<float>(scaler.least),       static_cast<float>(scaler.most),
-            static_cast<float>(scaler.share * aim), static_cast<float>(aim)};
+    Usage::Values values{static_cast<float>(scaler.replicas),    static_cast<float>(scaler.wanted),
+                         static_cast<float>(scaler.least),       static_cast<float>(scaler.most),
+                         static_cast<float>(scaler.share * aim), static_cast<float>(aim)};
+
+    // The status has zeros until the autoscaler has looked, and it never asks for none.
+    if (scaler.replicas == 0) values[Usage::Current] = Usage::unknown;
+    if (scaler.wanted == 0) values[Usage::Wanted] = Usage::unknown;
+    if (scaler.use.empty()) values[Usage::Use] = Usage::unknown;
+    return values;
 }
 
 // Every other point goes, but never the first or the last one.
@@ -190,6 +254,11 @@ const Usage::Points& Usage::of(std::string_view kind, std::string_view ns,
     return found != tracks_->end() && found->key == key ? *found->points : none;
 }
 
+const Usage::Points& Usage::podsOf(std::string_view kind, std::string_view ns,
+                                   std::string_view name) const {
+    return of(std::string(podCountPrefix).append(kind), ns, name);
+}
+
 std::size_t Usage::points() const {
     std::size_t count = 0;
     for (const Track& track : *tracks_) count += track.points->size();
@@ -203,6 +272,9 @@ void Usage::sample(const cluster::World& world) {
     const UsageCounter counter(world, root);
     hasPods_ = counter.hasPods();
     UsageNow now = counter.all();
+    for (const api::Kind kind : api::workloadKinds())
+        api::forEachObject(root.table, kind, {},
+                           [&](const api::Object& workload) { addDesiredPods(workload, now); });
     api::forEachObject(
         root.table, api::Kind::HorizontalPodAutoscaler, {}, [&](const api::Object& object) {
             now[trackKey("HorizontalPodAutoscaler", object.meta.ns, object.meta.name)] =

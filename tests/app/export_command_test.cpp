@@ -66,6 +66,20 @@ spec: {selector: {app: finder}, ports: [{port: 80}]}
     }
 
 private Q_SLOTS:
+    void aChartLeavesInFourFormats() {
+        write("chart.maqueta", story());
+        for (const auto& [file, mark] :
+             {std::pair("chart.svg", "that really run"), std::pair("chart.pdf", "%PDF"),
+              std::pair("chart.png", "PNG"), std::pair("chart.csv", "from_s,to_s")}) {
+            QCOMPARE(run({"chart.maqueta", "--chart", "story", "--to", file}).status, 0);
+            QVERIFY2(read(file).contains(mark), file);
+        }
+
+        QCOMPARE(run({"chart.maqueta", "--chart", "Node/none", "--to", "chart.csv"}).status, 1);
+        QCOMPARE(run({"--chart", "pie", "--to", "chart.csv"}).status, 2);
+        QCOMPARE(run({"--chart", "run", "--to", "chart.gif"}).status, 2);
+    }
+
     void theJsonHasEveryObject_data() {
         QTest::addColumn<QStringList>("more");
         QTest::newRow("after a run") << QStringList();

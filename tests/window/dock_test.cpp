@@ -9,6 +9,9 @@
 #include "views/terminal/shell_view.h"
 #include "window/window_stage.h"
 
+#include <QClipboard>
+#include <QComboBox>
+#include <QMenu>
 #include <QMimeData>
 #include <QPlainTextEdit>
 
@@ -195,22 +198,26 @@ private Q_SLOTS:
     void chartsShowWhatThePictureShows() {
         stage_.session().seek(stage_.session().latest()->frame.picture->now + sim::seconds(20));
         stage_.window().dock()->open(child<views::ChartsPage>());
-        const views::Chart* pods = child<views::ChartsPage>()->findChildren<views::Chart*>()[0];
-        QTRY_VERIFY_WITH_TIMEOUT(pods->data().seconds.size() >= 60, waitMs);
-        QTRY_COMPARE_WITH_TIMEOUT(std::size_t(pods->data().lines[0].values.back()), readyPods(),
-                                  waitMs);
-        const views::Chart* api = child<views::ChartsPage>()->findChildren<views::Chart*>()[1];
-        const auto& requests = api->data().lines[0].values;
-        QVERIFY(*std::max_element(requests.begin(), requests.end()) > 5);
+        child<views::ChartsPage>()->findChild<QComboBox*>()->setCurrentText("Whole run");
+        const views::Chart* pods = child<views::Chart>();
+        QTRY_VERIFY_WITH_TIMEOUT(pods->content().to >= 60, waitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(std::size_t(pods->content().lanes[0].lines[0].curve.back().value),
+                                  readyPods(), waitMs);
         QVERIFY(!pods->accessibleDescription().isEmpty());
     }
 
     void aClickInAChartGoesToThatMoment() {
         views::Chart* pods = child<views::ChartsPage>()->findChildren<views::Chart*>()[0];
         const QPoint at(int(pods->xOf(40)), pods->height() / 2);
-        QTest::mouseClick(pods->viewport(), Qt::LeftButton, {}, at);
+        QTest::mouseClick(pods, Qt::LeftButton, {}, at);
         QTRY_VERIFY_WITH_TIMEOUT(
             std::abs(stage_.session().latest()->frame.picture->now.seconds() - 40) < 1, waitMs);
+    }
+
+    void aChartIsCopiedAsBitmapAndAsSvg() {
+        child<views::ChartsPage>()->findChild<QMenu*>()->actions().first()->trigger();
+        const QMimeData* copied = QApplication::clipboard()->mimeData();
+        QVERIFY(copied->hasImage() && copied->data("image/svg+xml").contains("Whole run"));
     }
 
     void theLessonPageHasTheCourseAndThenTheSentences() {

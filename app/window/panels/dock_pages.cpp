@@ -1,6 +1,6 @@
 #include "app/window/panels/dock_pages.h"
 
-#include "app/playback/chart_figures.h"
+#include "app/playback/charts/chart_maker.h"
 #include "app/window/containers/container_shell_page.h"
 #include "app/window/panels/own_shell.h"
 #include "scheduler/framework/registry.h"
@@ -49,7 +49,8 @@ DockPages::DockPages(Session& session, QWidget* parent)
     connect(queue_, &views::QueuePanel::chosen, this, &DockPages::podChosen);
     connect(lesson_, &views::LessonPage::beatWanted, this, &DockPages::beatWanted);
     connect(lesson_, &views::LessonPage::courseWanted, this, &DockPages::courseWanted);
-    connect(charts_, &views::ChartsPage::momentChosen, this, &DockPages::timeWanted);
+    connect(charts_->chart(), &views::Chart::stepChosen, this, &DockPages::beatWanted);
+    connect(charts_->chart(), &views::Chart::momentChosen, this, &DockPages::timeWanted);
     connect(&session, &Session::opened, terminal_, &ContainerShellPage::openTerminal);
     views::onLanguageChange(this, [this] { nameAll(); });
 }
@@ -99,10 +100,8 @@ void DockPages::setMoment(const Moment& moment) {
         }
         lesson_->setState(state, told);
     } else if (page == charts_) {
-        charts_->setBegin(moment.frame.film->begin().seconds());
-        charts_->setSamples(chartSamplesOf(moment));
-        charts_->setSelection(selectionFiguresOf(moment, selected_));
-        charts_->setNow(moment.frame.picture->now.seconds());
+        const ChartChoice choice{charts_->scope(), chartedObject(selected_)};
+        charts_->chart()->setContent(chartOf(moment, choice), moment.frame.picture->now.seconds());
     }
 }
 

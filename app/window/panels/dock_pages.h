@@ -24,6 +24,7 @@ public:
 
     const QVector<QToolButton*>& openers() const { return openers_; } // for the timeline
     views::EditorPanel* editor() const { return editor_; }
+    views::ChartsPage* charts() const { return charts_; }
     ContainerShellPage* terminal() const { return terminal_; }
     bool has(Page page) const { return widgetOf(page) != nullptr; }
     bool isOpen(Page page) const { return openPage() == widgetOf(page); }

@@ -16,6 +16,7 @@ constexpr QSize leastPresentedCanvas(760, 400);
 constexpr int usualDockHeight = 264; // Twelve lines of a terminal.
 constexpr int usualFormHeight = 224; // A heading and three rows of fields.
 constexpr int lowPageHeight = 174;   // A heading, three table rows and a footer.
+constexpr int highPageHeight = 400;  // Three lanes of a chart.
 constexpr int usefulDockHeight = 140;
 constexpr int usefulDockWidth = 320;
 constexpr int highWindow = 780;
@@ -240,6 +241,7 @@ void WindowLayout::shareHeight(int leastHeight) {
     int usual = usualDockHeight;
     if (centre_->height() < highWindow && dock->pageHasOwnHead()) usual = usualFormHeight;
     if (centre_->height() < highWindow && dock->openPage() == lowPage_) usual = lowPageHeight;
+    if (dock->openPage() == highPage_) usual = highPageHeight;
     const int chosen = settings_.value(dockHeightKey).toInt();
     const int wanted = chosen > 0 ? chosen : views::scaled(usual);
     const int bottom = roomTakenBy(bottomPanels_).height();

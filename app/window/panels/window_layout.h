@@ -39,6 +39,7 @@ public:
     // hides it when another page is shown, and in showBoard().
     void addPage(QWidget* page);
     void keepDockLowFor(const QWidget* page) { lowPage_ = page; } // Applies in a low window.
+    void makeDockHighFor(const QWidget* page) { highPage_ = page; }
     void showSidePanel(QWidget* panel); // Also when another one covers it.
     void showBoard();
     // Returns a function that first brings the picture back from behind a page.
@@ -81,6 +82,7 @@ private:
     QList<QWidget*> sidePanels_; // The one that was shown last comes first.
     QList<QWidget*> bottomPanels_, bars_, pages_;
     const QWidget* lowPage_ = nullptr;
+    const QWidget* highPage_ = nullptr;
     bool presenting_ = false;
 };
 

@@ -3,6 +3,8 @@
 #include "views/charts/chart.h"
 #include "window/window_stage.h"
 
+#include <QComboBox>
+
 using namespace maqueta;
 
 class UsageChartsTest : public QObject {
@@ -13,9 +15,10 @@ class UsageChartsTest : public QObject {
     views::ChartsPage* page() const { return stage_.window().findChild<views::ChartsPage*>(); }
     // Returns what the chart of CPU says is requested at its end, in thousandths of a core.
     qint64 requested() const {
-        const views::ChartData& cpu = page()->findChildren<views::Chart*>()[0]->data();
-        if (!cpu.title.startsWith("CPU") || cpu.seconds.empty()) return -1;
-        return qRound64(cpu.lines[0].values.back() * (cpu.title == "CPU, cores" ? 1000 : 1));
+        for (const views::ChartLane& lane : page()->chart()->content().lanes)
+            if (lane.title.startsWith("CPU") && !lane.lines[1].curve.empty())
+                return qRound64(lane.lines[1].curve.back().value);
+        return -1;
     }
 
 private Q_SLOTS:
@@ -26,15 +29,14 @@ private Q_SLOTS:
         stage_.session().pause();
         QTRY_VERIFY_WITH_TIMEOUT(!stage_.now().playing, tests::waitMs);
         stage_.window().dock()->open(page());
+        page()->findChild<QComboBox*>()->setCurrentText("Selection");
         const auto picture = stage_.now().frame.picture;
 
         stage_.canvas()->select({{.kind = views::Part::Kind::Machine, .machine = "worker-1"}});
         QTRY_COMPARE_WITH_TIMEOUT(requested(), picture->machine("worker-1")->requestedCpuMilli,
                                   tests::waitMs);
-        QVERIFY(page()->findChildren<views::Chart*>()[0]->data().seconds.front() <
+        QVERIFY(page()->chart()->content().lanes[0].lines[1].curve.front().from <
                 picture->now.seconds() - 10);
-        QVERIFY(
-            !page()->findChildren<views::Chart*>()[2]->isVisible()); // A node has no autoscaler.
 
         const cluster::PodPicture& pod = picture->pods[0];
         stage_.canvas()->select({views::objectPart("Pod", pod.ns, pod.name)});

@@ -1,0 +1,150 @@
+#include "app/playback/charts/chart_maker.h"
+
+#include "app/playback/charts/lane_choice.h"
+#include "views/canvas/object_ids.h"
+#include "views/style/texts.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace maqueta::app {
+namespace {
+
+using views::ChartData;
+using views::ChartScope;
+using views::ChartText;
+
+double endOfMeasurements(const Moment& moment) {
+    const double now = std::floor(moment.frame.picture->now.seconds());
+    return moment.series->empty() ? now : std::max(now, secondOfSample(moment.series->back().at));
+}
+
+// A story that has not reached its goal goes on, and so may that of a compared branch.
+double endOfStory(const Moment& moment) {
+    constexpr double toMeasureAgain = 30; // Two rounds of an autoscaler.
+    const story::Story& story = *moment.story;
+    sim::Time last = story.steps.empty() ? story.action->at : story.steps.back()->beat->at;
+    for (const auto& time :
+         {story.tally.lastPodReady, story.tally.lastPodEnded, story.tally.lastPodDeleted})
+        last = std::max(last, time.value_or(last));
+
+    const bool goesOn = moment.conclusion.outcome != story::Outcome::Met || moment.comparison;
+    if (goesOn) last = std::max(last, moment.frame.picture->now);
+    return last.seconds() + (story.goal == story::Goal::Load ? toMeasureAgain : 0);
+}
+
+// The margins show how things were before and after, and hold samples however sparse those are.
+void spanStory(ChartData& chart, const Moment& moment, double end) {
+    const story::Story& story = *moment.story;
+    const double begin = story.action->at.seconds();
+    const double betweenSamples = (chart.to - chart.from) / double(moment.series->size() + 1);
+    const double margin = std::max({3.0, (end - begin) / 8, 3 * betweenSamples});
+    const double interval = views::roundInterval(margin / 2);
+
+    chart.from = std::max(0.0, interval * std::floor((begin - margin) / interval));
+    chart.to = std::min(end + margin, std::max(chart.to, begin + margin));
+    chart.earliestClick = (story.action->at + sim::microseconds(1)).seconds(); // Survives rounding.
+
+    for (const auto& step : story.steps) {
+        const bool decisive = step->milestone == story::Milestone::Dropped ||
+                              step->milestone == story::Milestone::Autoscaled;
+        chart.marks.push_back({step->beat->at.seconds(), views::sentenceText(step->title),
+                               step->beat->seq, decisive});
+    }
+}
+
+void markActions(ChartData& chart, const Moment& moment) {
+    for (const JudgedAction& action : moment.actions)
+        if (const cluster::Beat& beat = *action.story->action; beat.at.seconds() >= chart.from)
+            chart.marks.push_back({beat.at.seconds(), action.title, beat.seq});
+
+    constexpr std::ptrdiff_t mostMarks = 9;
+    if (std::ssize(chart.marks) > mostMarks)
+        chart.marks.erase(chart.marks.begin(), chart.marks.end() - mostMarks);
+}
+
+ChartData timeAxisOf(const Moment& moment, ChartScope scope) {
+    constexpr double startUp = 30; // Its messages would dwarf all later ones.
+    ChartData chart;
+    chart.from = std::floor(moment.frame.film->begin().seconds());
+    chart.to = std::max(chart.from + 1, endOfMeasurements(moment));
+
+    if (scope == ChartScope::Story) {
+        spanStory(chart, moment, endOfStory(moment));
+    } else if (scope == ChartScope::ControlPlane && moment.story && !moment.story->isSetUp) {
+        spanStory(chart, moment, chart.to);
+    } else {
+        if (scope == ChartScope::ControlPlane && chart.to >= 2 * startUp)
+            chart.from = std::max(chart.from, startUp);
+        markActions(chart, moment);
+    }
+
+    if (!chart.marks.empty()) chart.to = std::max(chart.to, chart.marks.back().at);
+
+    // The axis grows in jumps, so that the chart stands still while time runs.
+    const double jump = views::roundInterval((chart.to - chart.from) / 20);
+    chart.to = jump * std::ceil(chart.to / jump);
+    return chart;
+}
+
+QString titleOfChart(const Moment& moment, const ChartChoice& choice) {
+    switch (choice.scope) {
+    case ChartScope::Story: return views::sentenceText(story::titleOf(*moment.story));
+    case ChartScope::Selection:
+        return choice.selected.empty()
+                   ? ChartText::tr("Whole cluster")
+                   : views::toQString(choice.selected.kind + ' ' + choice.selected.name);
+    case ChartScope::Autoscaler: return ChartText::tr("Autoscaler");
+    case ChartScope::ControlPlane: return ChartText::tr("Control plane");
+    case ChartScope::WholeRun: break;
+    }
+    return ChartText::tr("Whole run");
+}
+
+// Each lane gets the other branch's first line. All of its lines would be too many.
+void addComparedLines(ChartData& chart, const std::vector<views::ChartLane>& other,
+                      const QString& branch) {
+    for (std::size_t i = 0; i < std::min(chart.lanes.size(), other.size()); ++i)
+        chart.lanes[i].lines.push_back({ChartText::tr("in %1").arg(branch),
+                                        other[i].lines.front().curve, views::Tone::Partitioned,
+                                        Qt::DashDotLine});
+}
+
+} // namespace
+
+api::ObjectId chartedObject(const views::Part& part) {
+    using Kind = views::Part::Kind;
+    if (part.kind == Kind::Machine || part.kind == Kind::Process)
+        return {"Node", {}, part.machine.toStdString()};
+    if (part.kind == Kind::Pod || part.kind == Kind::Object) return views::idOf(part.object);
+    return {};
+}
+
+bool isMeasured(const Moment& moment, const api::ObjectId& id) {
+    if (id.kind == "Pod" && moment.frame.picture->pod(id.ns, id.name)) return true;
+    if (id.kind == "Node" && moment.frame.picture->machine(id.name)) return true;
+    return !moment.usage.of(id.kind, id.ns, id.name).empty() ||
+           !moment.usage.podsOf(id.kind, id.ns, id.name).empty();
+}
+
+ChartData chartOf(const Moment& moment, ChartChoice choice) {
+    if (choice.scope == ChartScope::Story && !moment.story) choice.scope = ChartScope::WholeRun;
+    if (!isMeasured(moment, choice.selected)) choice.selected = {};
+
+    ChartData chart = timeAxisOf(moment, choice.scope);
+    chart.title = titleOfChart(moment, choice);
+    const Measurements own(*moment.series, moment.usage, chart.from, chart.to);
+    if (!moment.comparison) {
+        chart.lanes = chooseLanes(moment, choice, own, own.hasVisits());
+        return chart;
+    }
+
+    const Comparison& compared = *moment.comparison;
+    const Measurements other(compared.series, compared.usage, chart.from, chart.to);
+    const bool withVisits = own.hasVisits() || other.hasVisits();
+    chart.lanes = chooseLanes(moment, choice, own, withVisits);
+    addComparedLines(chart, chooseLanes(moment, choice, other, withVisits), compared.name);
+    return chart;
+}
+
+} // namespace maqueta::app

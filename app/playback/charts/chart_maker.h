@@ -1,0 +1,20 @@
+// Makes the chart of a moment: its span of time, its steps, and the lanes of one or two branches.
+#pragma once
+
+#include "app/playback/moment.h"
+#include "views/charts/chart_data.h"
+
+namespace maqueta::app {
+
+struct ChartChoice {
+    views::ChartScope scope = views::ChartScope::Story;
+    api::ObjectId selected = {}; // Empty for the whole cluster.
+};
+
+api::ObjectId chartedObject(const views::Part& part);
+bool isMeasured(const Moment& moment, const api::ObjectId& id);
+
+// Without a story it shows the whole run, and for what is not measured the whole cluster.
+views::ChartData chartOf(const Moment& moment, ChartChoice choice);
+
+} // namespace maqueta::app

@@ -1,0 +1,32 @@
+// Every lane that a chart can have.
+#pragma once
+
+#include "api/view/object_id.h"
+#include "app/playback/charts/measurements.h"
+#include "picture/picture.h"
+
+namespace maqueta::app {
+
+views::ChartLane visitsLane(const Measurements& measured);
+views::ChartLane responseTimeLane(const Measurements& measured);
+
+views::ChartLane podStatesLane(const Measurements& measured);
+// Sets the truth on the machines against what the API says.
+views::ChartLane runningPodsLane(const Measurements& measured);
+// `target` is Desired or LeastAllowed.
+views::ChartLane readyPodsLane(const Measurements& measured, const api::ObjectId& workload, int hue,
+                               history::Usage::PodCount target);
+views::ChartLane revisionsLane(const Measurements& measured,
+                               const cluster::WorkloadPicture& deployment, int hue);
+
+views::ChartLane cpuLane(const Measurements& measured, const api::ObjectId& id);
+views::ChartLane memoryLane(const Measurements& measured, const api::ObjectId& id);
+views::ChartLane loadLane(const Measurements& measured, const cluster::AutoscalerPicture& scaler);
+views::ChartLane replicasLane(const Measurements& measured,
+                              const cluster::AutoscalerPicture& scaler);
+
+views::ChartLane apiLane(const Measurements& measured);
+views::ChartLane etcdLane(const Measurements& measured);
+views::ChartLane commitLane(const Measurements& measured);
+
+} // namespace maqueta::app
