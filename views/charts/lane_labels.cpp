@@ -7,6 +7,13 @@
 namespace maqueta::views {
 namespace {
 
+// The scale has room for four digits.
+QString scaleNumber(double value) {
+    if (value >= 1e6) return chartNumber(value / 1e6) + 'M';
+    if (value >= 1e4) return chartNumber(value / 1e3) + 'k';
+    return chartNumber(value);
+}
+
 class LaneLabels {
 public:
     LaneLabels(Drawing& d, const ChartLane& lane, const LaneScale& scale)
@@ -34,7 +41,7 @@ public:
 
     void writeScale() {
         const Words words = chartWords(d_(Tone::InkFaint), regular, Qt::AlignRight);
-        d_.label(scale_.box.topLeft() + QPointF(-gap, 2), chartNumber(scale_.highest), words);
+        d_.label(scale_.box.topLeft() + QPointF(-gap, 2), scaleNumber(scale_.highest), words);
         d_.label(scale_.box.bottomLeft() + QPointF(-gap, -4), chartNumber(0), words);
     }
 
