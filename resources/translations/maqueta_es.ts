@@ -2407,16 +2407,256 @@
         <source>%1 pods, such as %2</source>
         <translation>%1 pods, como %2</translation>
     </message>
+    <message>
+        <source>%1 % req.</source>
+        <translation>%1 % res.</translation>
+    </message>
+    <message>
+        <source>Requested: CPU %1 % · Mem %2 %</source>
+        <translation>Solicitado: CPU %1 % · Mem. %2 %</translation>
+    </message>
+    <message>
+        <source>Req. CPU %1 % · Mem %2 %</source>
+        <translation>Sol. CPU %1 % · Mem. %2 %</translation>
+    </message>
 </context>
 <context>
-    <name>ChartFigures</name>
+    <name>ChartText</name>
     <message>
-        <source>now</source>
+        <source>Whole cluster</source>
+        <translation>Todo el clúster</translation>
+    </message>
+    <message>
+        <source>Autoscaler</source>
+        <translation>Autoscaler</translation>
+    </message>
+    <message>
+        <source>Control plane</source>
+        <translation>Control plane</translation>
+    </message>
+    <message>
+        <source>Whole run</source>
+        <translation>Todo el tiempo</translation>
+    </message>
+    <message>
+        <source>in %1</source>
+        <translation>en %1</translation>
+    </message>
+    <message>
+        <source>whole cluster</source>
+        <translation>todo el clúster</translation>
+    </message>
+    <message>
+        <source>used</source>
+        <translation>en uso</translation>
+    </message>
+    <message>
+        <source>requested</source>
+        <translation>solicitados</translation>
+    </message>
+    <message>
+        <source>none since %1</source>
+        <translation>nada desde %1</translation>
+    </message>
+    <message>
+        <source>Visits</source>
+        <translation>Visitas</translation>
+    </message>
+    <message>
+        <source>each second</source>
+        <translation>por segundo</translation>
+    </message>
+    <message>
+        <source>answered</source>
+        <translation>respondidas</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>fallidas</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>fallos: %1</translation>
+    </message>
+    <message>
+        <source>Response time</source>
+        <translation>Latencia</translation>
+    </message>
+    <message>
+        <source>of visits, in ms</source>
+        <translation>de las visitas, en ms</translation>
+    </message>
+    <message>
+        <source>median</source>
+        <translation>mediana</translation>
+    </message>
+    <message>
+        <source>Pods</source>
+        <translation>Pods</translation>
+    </message>
+    <message>
+        <source>as the API has them</source>
+        <translation>según la API</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Ready</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>en espera</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>arrancando</translation>
+    </message>
+    <message>
+        <source>not ready</source>
+        <translation>no Ready</translation>
+    </message>
+    <message>
+        <source>that really run</source>
+        <translation>que de verdad funcionan</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>en marcha</translation>
+    </message>
+    <message>
+        <source>Kubernetes still counts %1 Ready</source>
+        <translation>Kubernetes aún cuenta %1 Ready</translation>
+    </message>
+    <message>
+        <source>desired</source>
+        <translation>como objetivo</translation>
+    </message>
+    <message>
+        <source>least allowed</source>
+        <translation>mínimo permitido</translation>
+    </message>
+    <message>
+        <source>Ready pods</source>
+        <translation>Pods Ready</translation>
+    </message>
+    <message>
+        <source>%1 too few</source>
+        <translation>%1 de menos</translation>
+    </message>
+    <message>
+        <source>never below %1</source>
+        <translation>nunca menos de %1</translation>
+    </message>
+    <message>
+        <source>Ready, by ReplicaSet</source>
+        <translation>Ready, por ReplicaSet</translation>
+    </message>
+    <message>
+        <source>of revision %1</source>
+        <translation>de la revisión %1</translation>
+    </message>
+    <message>
+        <source>new (revision %1)</source>
+        <translation>del nuevo (rev. %1)</translation>
+    </message>
+    <message>
+        <source>old (revision %1)</source>
+        <translation>del antiguo (rev. %1)</translation>
+    </message>
+    <message>
+        <source>CPU, millicores</source>
+        <translation>CPU, milinúcleos</translation>
+    </message>
+    <message>
+        <source>Memory, MiB</source>
+        <translation>Memoria, MiB</translation>
+    </message>
+    <message>
+        <source>Load per pod</source>
+        <translation>Carga por pod</translation>
+    </message>
+    <message>
+        <source>in % of its request</source>
+        <translation>en % de lo solicitado</translation>
+    </message>
+    <message>
+        <source>in % of the target</source>
+        <translation>en % del objetivo</translation>
+    </message>
+    <message>
+        <source>measured</source>
+        <translation>medido</translation>
+    </message>
+    <message>
+        <source>target</source>
+        <translation>objetivo</translation>
+    </message>
+    <message>
+        <source>Replicas</source>
+        <translation>Réplicas</translation>
+    </message>
+    <message>
+        <source>no autoscaler</source>
+        <translation>sin autoscaler</translation>
+    </message>
+    <message>
+        <source>current</source>
         <translation>ahora</translation>
     </message>
     <message>
-        <source>highest</source>
-        <translation>máximo</translation>
+        <source>at least</source>
+        <translation>como mínimo</translation>
+    </message>
+    <message>
+        <source>at most</source>
+        <translation>como máximo</translation>
+    </message>
+    <message>
+        <source>API servers</source>
+        <translation>API servers</translation>
+    </message>
+    <message>
+        <source>messages a second</source>
+        <translation>mensajes por segundo</translation>
+    </message>
+    <message>
+        <source>requests</source>
+        <translation>peticiones</translation>
+    </message>
+    <message>
+        <source>watch events</source>
+        <translation>eventos de watch</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s members</source>
+        <translation>Miembros de etcd</translation>
+    </message>
+    <message>
+        <source>replication</source>
+        <translation>de replicación</translation>
+    </message>
+    <message>
+        <source>votes</source>
+        <translation>votos</translation>
+    </message>
+    <message>
+        <source>A write in etcd</source>
+        <translation>Escritura en etcd</translation>
+    </message>
+    <message>
+        <source>latency in ms</source>
+        <translation>latencia en ms</translation>
+    </message>
+    <message>
+        <source>to commit</source>
+        <translation>al commit</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Pasos</translation>
+    </message>
+    <message>
+        <source>nothing measured</source>
+        <translation>sin mediciones</translation>
     </message>
 </context>
 <context>
@@ -8705,10 +8945,6 @@
     <message>
         <source>Workers by label</source>
         <translation>Workers por etiqueta</translation>
-    </message>
-    <message>
-        <source>Align</source>
-        <translation>Alinear</translation>
     </message>
     <message>
         <source>Time</source>
@@ -20912,6 +21148,25 @@
     </message>
 </context>
 <context>
+    <name>maqueta::app::ChartCommands</name>
+    <message>
+        <source>The chart is on the clipboard</source>
+        <translation>La gráfica está en el portapapeles</translation>
+    </message>
+    <message>
+        <source>Save the chart</source>
+        <translation>Guardar la gráfica</translation>
+    </message>
+    <message>
+        <source>A chart&apos;s name ends in .svg, .pdf, .png or .csv.</source>
+        <translation>El nombre de una gráfica termina en .svg, .pdf, .png o .csv.</translation>
+    </message>
+    <message>
+        <source>Written to %1</source>
+        <translation>Escrito en %1</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::ClientCommands</name>
     <message>
         <source>Connect kubectl…</source>
@@ -24035,6 +24290,10 @@ GPL-3.0-or-later</translation>
         <source>All messages</source>
         <translation>Todos los mensajes</translation>
     </message>
+    <message>
+        <source>Align</source>
+        <translation>Alinear</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::WhatHappened</name>
@@ -24605,6 +24864,10 @@ GPL-3.0-or-later</translation>
         <source>step %1 of %2</source>
         <translation>paso %1 de %2</translation>
     </message>
+    <message>
+        <source>On the other branch: %1</source>
+        <translation>En la otra rama: %1</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::CauseChain</name>
@@ -24631,152 +24894,40 @@ GPL-3.0-or-later</translation>
 <context>
     <name>maqueta::views::ChartsPage</name>
     <message>
-        <source>Pods, as the API has them</source>
-        <translation>Pods, según la API</translation>
+        <source>This story</source>
+        <translation>Esta historia</translation>
     </message>
     <message>
-        <source>Ready</source>
-        <translation>Ready</translation>
+        <source>Selection</source>
+        <translation>Selección</translation>
     </message>
     <message>
-        <source>waiting</source>
-        <translation>en espera</translation>
+        <source>Autoscaler</source>
+        <translation>Autoscaler</translation>
     </message>
     <message>
-        <source>starting</source>
-        <translation>arrancando</translation>
+        <source>Control plane</source>
+        <translation>Control plane</translation>
     </message>
     <message>
-        <source>not ready</source>
-        <translation>no listos</translation>
+        <source>Whole run</source>
+        <translation>Todo el tiempo</translation>
     </message>
     <message>
-        <source>The API, messages a second</source>
-        <translation>La API, mensajes por segundo</translation>
+        <source>What the chart shows</source>
+        <translation>Qué muestra la gráfica</translation>
     </message>
     <message>
-        <source>requests</source>
-        <translation>peticiones</translation>
+        <source>Export</source>
+        <translation>Exportar</translation>
     </message>
     <message>
-        <source>watch events</source>
-        <translation>eventos de watch</translation>
+        <source>Copy the chart</source>
+        <translation>Copiar la gráfica</translation>
     </message>
     <message>
-        <source>replication</source>
-        <translation>replicación</translation>
-    </message>
-    <message>
-        <source>votes</source>
-        <translation>votos</translation>
-    </message>
-    <message>
-        <source>etcd&apos;s members, messages a second</source>
-        <translation>Miembros de etcd, mensajes por segundo</translation>
-    </message>
-    <message>
-        <source>Commit of a write in etcd, ms</source>
-        <translation>Commit de una escritura en etcd, ms</translation>
-    </message>
-    <message>
-        <source>commit latency</source>
-        <translation>latencia de commit</translation>
-    </message>
-    <message>
-        <source>Visits a second</source>
-        <translation>Visitas por segundo</translation>
-    </message>
-    <message>
-        <source>visits</source>
-        <translation>visitas</translation>
-    </message>
-    <message>
-        <source>without an answer</source>
-        <translation>sin respuesta</translation>
-    </message>
-    <message>
-        <source>Answers to visitors, ms</source>
-        <translation>Respuestas a los visitantes, ms</translation>
-    </message>
-    <message>
-        <source>half of them take</source>
-        <translation>la mitad tarda</translation>
-    </message>
-    <message>
-        <source>99 of 100 take</source>
-        <translation>99 de 100 tardan</translation>
-    </message>
-    <message>
-        <source>requested</source>
-        <translation>solicitado</translation>
-    </message>
-    <message>
-        <source>used</source>
-        <translation>en uso</translation>
-    </message>
-    <message>
-        <source>CPU, thousandths of a core</source>
-        <translation>CPU, milésimas de núcleo</translation>
-    </message>
-    <message>
-        <source>CPU, cores</source>
-        <translation>CPU, núcleos</translation>
-    </message>
-    <message>
-        <source>Memory, MiB</source>
-        <translation>Memoria, MiB</translation>
-    </message>
-    <message>
-        <source>Memory, GiB</source>
-        <translation>Memoria, GiB</translation>
-    </message>
-    <message>
-        <source>Replicas of the autoscaler %1</source>
-        <translation>Réplicas del autoescalador %1</translation>
-    </message>
-    <message>
-        <source>current</source>
-        <translation>actuales</translation>
-    </message>
-    <message>
-        <source>wanted</source>
-        <translation>deseadas</translation>
-    </message>
-    <message>
-        <source>min.</source>
-        <translation>mín.</translation>
-    </message>
-    <message>
-        <source>max.</source>
-        <translation>máx.</translation>
-    </message>
-    <message>
-        <source>What the autoscaler measures, %</source>
-        <translation>Lo que mide el autoescalador, %</translation>
-    </message>
-    <message>
-        <source>Pods and messages</source>
-        <translation>Pods y mensajes</translation>
-    </message>
-    <message>
-        <source>CPU and memory</source>
-        <translation>CPU y memoria</translation>
-    </message>
-    <message>
-        <source>The whole cluster. Select a part to see its own.</source>
-        <translation>Todo el clúster. Selecciona una parte para ver lo suyo.</translation>
-    </message>
-    <message>
-        <source>%1. Pods are too many for a chart each.</source>
-        <translation>%1. Hay demasiados pods para una gráfica de cada uno.</translation>
-    </message>
-    <message>
-        <source>target</source>
-        <translation>objetivo</translation>
-    </message>
-    <message>
-        <source>This build of Maqueta has no charts, so it shows their numbers.</source>
-        <translation>Esta versión de Maqueta no tiene gráficas, así que muestra sus cifras.</translation>
+        <source>Save as %1…</source>
+        <translation>Guardar como %1…</translation>
     </message>
 </context>
 <context>
@@ -24910,16 +25061,8 @@ GPL-3.0-or-later</translation>
         <translation>Páginas del formulario</translation>
     </message>
     <message>
-        <source>Events</source>
-        <translation>Eventos</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>Cerrar</translation>
-    </message>
-    <message>
-        <source>Why?</source>
-        <translation>¿Por qué?</translation>
     </message>
 </context>
 <context>
