@@ -36,10 +36,12 @@ std::string leaderOf(const cluster::Picture& now, cluster::ProcessKind kind) {
     return {};
 }
 
-base::Sentence stateBefore(const cluster::Picture& now) {
+base::Sentence stateBefore(const cluster::Picture& now, Goal goal) {
     const Conclusion state = stateOf(now);
     if (state.outcome != Outcome::Met) return state.says;
-    if (now.etcdLeader < 0 || now.etcdMembers < 2) return state.why;
+    if (Goals(Goal::Drain, Goal::Update, Goal::Load).has(goal) || now.etcdLeader < 0 ||
+        now.etcdMembers < 2)
+        return state.why;
     return {
         MAQUETA_TEXT("Story", "{machine} leads etcd, and {n} {n|pod runs|pods run}."),
         {{"machine", now.machines[now.processes[std::size_t(now.etcdLeader)].machine].spec.name},
@@ -131,8 +133,10 @@ Storyboard storyboardOf(std::shared_ptr<const Story> story, sim::Time now,
     if (compares) {
         const sim::Time first = std::min(story->action->at, steps.front()->beat->at);
         const auto before = pictureAt(first - sim::milliseconds(100));
-        out.panels.push_back(
-            {before, nullptr, {MAQUETA_TEXT("Story", "Before")}, stateBefore(*before)});
+        out.panels.push_back({before,
+                              nullptr,
+                              {MAQUETA_TEXT("Story", "Before")},
+                              stateBefore(*before, story->goal)});
     }
     std::ranges::stable_sort(steps, {},
                              [&](const auto& step) { return importanceOf(*step, story->goal); });

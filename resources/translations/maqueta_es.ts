@@ -18463,6 +18463,10 @@
         <source>A volume outlives its pod: the claim {claim} keeps the data of {name}.</source>
         <translation>Un volumen dura más que su pod: el claim {claim} guarda los datos de {name}.</translation>
     </message>
+    <message>
+        <source>{name} needs a local disk, which no other node can use.</source>
+        <translation>{name} necesita un disco local, que ningún otro nodo puede usar.</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>

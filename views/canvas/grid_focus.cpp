@@ -77,6 +77,18 @@ void takeSizesBefore(GridFocus& focus, const std::vector<cluster::Beat>& beats, 
     }
 }
 
+// Each side has a story of its own, so only what both know decides.
+GridFocus comparedFocus(GridFocus focus, const Frame& frame) {
+    focus.choice = nullptr;
+    focus.teaches = false;
+    for (const story::WorkloadId& id : frame.comparedParts.workloads) {
+        const cluster::WorkloadKey key{id.kind, id.ns, id.name};
+        const bool rollsOut = frame.picture->rolloutOf(key) || frame.compared->rolloutOf(key);
+        (rollsOut ? focus.open : focus.kept).push_back(id);
+    }
+    return focus;
+}
+
 void takeSelection(GridFocus& focus, const Part& part, const cluster::Picture& picture,
                    const GridFocus& before) {
     const std::string node = nodeOfPod(podOfPart(part, picture), picture);
@@ -92,6 +104,8 @@ GridFocus gridFocusOf(const Frame& frame, const QVector<Part>& selected, const G
     GridFocus focus{.teaches = frame.teaches,
                     .choice = frame.choice ? frame.choice : frame.refusal};
     if (selected.size() == 1) takeSelection(focus, selected.first(), picture, before);
+
+    if (frame.compared) return comparedFocus(std::move(focus), frame);
 
     const story::Story* story = frame.story && !frame.story->isSetUp && !frame.story->steps.empty()
                                     ? frame.story.get()

@@ -26,7 +26,7 @@ QString aboutObject(const cluster::Beat& beat, const QString& pattern,
 std::string modelText(const char* pattern) {
     for (const char* context : {"Story", "Refusals", "Warnings", "Reasons", "Trouble", "Treatment",
                                 "Drains", "Application", "Board", "Findings", "Recording",
-                                "Expectations", "Import", "WhatIf", "Choice", "Traffic"})
+                                "Expectations", "Import", "WhatIf", "Choice", "Traffic", "Grid"})
         if (std::string text = translatedPattern(context, pattern); text != pattern) return text;
     return translatedPattern("Interventions", pattern);
 }

@@ -224,10 +224,14 @@ private:
 
 } // namespace
 
-PanelGrid panelGridOf(const story::Storyboard& board) {
+PanelGrid panelGridOf(const story::Storyboard& board, const HueOf& hueOf) {
+    std::vector<story::WorkloadId> workloads = workloadsOfPanels(*board.story);
+    std::ranges::stable_sort(workloads, {}, [&](const story::WorkloadId& id) {
+        return workloadOrder(hueOf, id.ns, id.name);
+    });
+
     PanelGrid grid;
-    for (const story::WorkloadId& id : workloadsOfPanels(*board.story))
-        addPanelRows(grid, board, id);
+    for (const story::WorkloadId& id : workloads) addPanelRows(grid, board, id);
     if (grid.rows.empty()) return grid;
 
     grid.rowsLeftOut = grid.rows.size() - std::min(grid.rows.size(), mostPanelRows);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "diagram/figure/sketch.h"
+#include "diagram/layout/workload_order.h"
 #include "story/storyboard.h"
 
 namespace maqueta::diagram {
@@ -21,7 +22,7 @@ struct PanelGrid {
     bool hasOtherWorkers = false; // They share one more column.
 };
 
-PanelGrid panelGridOf(const story::Storyboard& board);
+PanelGrid panelGridOf(const story::Storyboard& board, const HueOf& hueOf = {});
 // Returns its lower edge.
 double addGridPanel(Sketch& sketch, const PanelGrid& grid, const story::Panel& panel, double top,
                     double width);

@@ -41,8 +41,13 @@ bool hasSwitchBesideName(const GridDraft& draft, double width) {
 
 double taintLinesOf(const GridDraft& draft) {
     std::size_t most = 0;
-    for (const std::uint32_t worker : draft.columns.workers)
-        most = std::max(most, ownTaintsOf(draft.picture.machines[worker]).size());
+    for (const std::uint32_t worker : draft.columns.workers) {
+        const cluster::MachinePicture& own = draft.picture.machines[worker];
+        const auto* compared =
+            draft.options.compared ? draft.options.compared->machine(own.spec.name) : nullptr;
+        most =
+            std::max({most, ownTaintsOf(own).size(), compared ? ownTaintsOf(*compared).size() : 0});
+    }
     return static_cast<double>(std::min<std::size_t>(most, 2));
 }
 

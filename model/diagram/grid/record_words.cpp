@@ -35,6 +35,7 @@ public:
             break;
         case Rest: rest(); break;
         case Folded: folded(); break;
+        case Blank:
         case ReplicaSet: break; // replica_sets.cpp
         }
         return std::move(out_);

@@ -54,7 +54,7 @@ std::vector<bool> groupsThatFit(const std::vector<RowGroup>& groups, double heig
 
 void foldInto(GridRow& last, const RowGroup& group, std::vector<api::ObjectId>& folded) {
     const PodOwner* owner = group.rows.front().owner;
-    ++last.count;
+    last.count += group.rows.front().kind != GridRow::Kind::Blank;
     last.unwell += group.rank == RowGroup::Rank::Unwell || (owner && owner->ready < owner->wanted);
     for (const GridRow& row : group.rows) {
         last.pods.insert(last.pods.end(), row.pods.begin(), row.pods.end());
@@ -99,6 +99,27 @@ void shareHeight(std::vector<RowGroup>& groups, double height) {
 }
 
 } // namespace
+
+void alignRows(std::vector<RowGroup>& groups, const std::vector<RowGroup>& otherSide) {
+    const auto objectOf = [](const RowGroup& group) -> const api::ObjectId& {
+        return group.rows.front().object;
+    };
+    auto next = groups.begin();
+    for (const RowGroup& other : otherSide) {
+        auto own = std::ranges::find(groups, objectOf(other), objectOf);
+        if (own == groups.end()) own = groups.insert(next, {other.rank});
+        next = own + 1;
+
+        own->rank = std::min(own->rank, other.rank);
+        for (std::size_t i = 0; i < other.rows.size(); ++i) {
+            if (i == own->rows.size())
+                own->rows.push_back(
+                    {.kind = GridRow::Kind::Blank, .object = other.rows[i].object, .most = 0});
+            own->rows[i].least = std::max(own->rows[i].least, other.rows[i].least);
+            own->rows[i].most = std::max(own->rows[i].most, other.rows[i].most);
+        }
+    }
+}
 
 std::vector<GridRow> fittedRows(std::vector<RowGroup> groups, double height,
                                 const LayoutOptions& options, std::vector<api::ObjectId>& folded) {

@@ -95,7 +95,7 @@ private:
                          .owner = &owner_,
                          .object = {"HorizontalPodAutoscaler", scaler->ns, scaler->name},
                          .least = twoLineRow + 0.7,
-                         .most = 7.4,
+                         .most = 9,
                          .autoscaler = scaler});
         rows_.front().most = std::min(rows_.front().most, 7.0);
         return true;
@@ -229,12 +229,11 @@ GridOwners gridOwnersOf(const cluster::Picture& picture, const LayoutOptions& op
     std::vector<PodOwner> owners = ownersOf(picture);
     GridOwners all{{}, assignClaims(picture, owners)};
 
-    std::vector<int> hues(owners.size());
-    for (std::size_t i = 0; options.hueOf && i < owners.size(); ++i)
-        hues[i] = options.hueOf(owners[i].id.ns, owners[i].id.name);
-    const auto place = [&](std::size_t i) {
-        return std::tie(hues[i], owners[i].id.name, owners[i].id.ns, owners[i].id.kind);
-    };
+    std::vector<WorkloadOrder> orders;
+    orders.reserve(owners.size());
+    for (const PodOwner& owner : owners)
+        orders.push_back(workloadOrder(options.hueOf, owner.id.ns, owner.id.name));
+    const auto place = [&](std::size_t i) { return std::tie(orders[i], owners[i].id.kind); };
     for (const std::size_t i : cluster::indicesBy(owners.size(), place))
         all.owners.push_back(std::move(owners[i]));
     return all;

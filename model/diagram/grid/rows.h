@@ -24,6 +24,7 @@ struct GridRow {
         Budget,
         Quota,
         Namespace,
+        Blank, // Only the other side of a comparison has a row here.
         Rest,  // The pods and claims of its owner that have no row.
         Folded // The owners that have no row.
     };
@@ -58,6 +59,8 @@ struct RowGroup {
 GridOwners gridOwnersOf(const cluster::Picture& picture, const LayoutOptions& options);
 std::vector<RowGroup> rowGroupsOf(const cluster::Picture& picture, const GridOwners& all,
                                   const LayoutOptions& options);
+// Gives both sides of a comparison the same rows at the same heights (row_heights.cpp).
+void alignRows(std::vector<RowGroup>& groups, const std::vector<RowGroup>& otherSide);
 // Folds what has no room, and shares the height out (row_heights.cpp). A height of 0 is no limit.
 std::vector<GridRow> fittedRows(std::vector<RowGroup> groups, double height,
                                 const LayoutOptions& options, std::vector<api::ObjectId>& folded);

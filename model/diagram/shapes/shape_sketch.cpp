@@ -10,8 +10,15 @@ namespace maqueta::diagram {
 double ShapeSketch::widthOf(std::string_view text, const DrawnText::Style& style) const {
     constexpr double widerDigit = 0.03, rounding = 0.2;
     const auto digits = static_cast<double>(std::ranges::count_if(text, base::isDigit));
+    // wordWidth() counts bytes, so it takes "×" for two letters.
+    constexpr double surplusOfByte = 0.38;
+    const auto continues = [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U; };
+    const double surplus =
+        surplusOfByte * static_cast<double>(std::ranges::count_if(text, continues));
+
     return words_ * style.size *
-           (wordWidth(text, 1, style.bold ? 1.08 : 1.03) + widerDigit * digits + rounding);
+           (wordWidth(text, 1, style.bold ? 1.08 : 1.03) + widerDigit * digits + rounding -
+            surplus);
 }
 
 std::size_t ShapeSketch::add(DrawnShape shape) {

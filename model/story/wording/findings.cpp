@@ -42,6 +42,20 @@ Sentence obstacleIs(const cluster::Trouble& trouble) {
     return {MAQUETA_TEXT("Story", "The obstacle: {why}."), {}, {{"why", trouble.plain}}};
 }
 
+// With a local volume, the refusals of the other nodes say nothing.
+Sentence obstacleOfPods(const Picture& now, const Pods& pods, const cluster::Trouble& trouble) {
+    for (const std::uint32_t index : pods.all) {
+        const cluster::PodPicture& pod = now.pods[index];
+        const cluster::MachinePicture* home =
+            pod.machine < 0 ? now.machine(pod.volumeNode) : nullptr;
+        if (home && (!home->ready || home->unschedulable))
+            return {
+                MAQUETA_TEXT("Story", "{name} needs a local disk, which no other node can use."),
+                {{"name", pod.name}}};
+    }
+    return obstacleIs(trouble);
+}
+
 // Why the workload lacks pods, and what helps.
 Sentence whyHeldUp(const Picture& now, const Pods& pods) {
     if (!pods.workload) return obstacleIs(troubleAmong(now, pods.all, true));
@@ -55,7 +69,7 @@ Sentence whyHeldUp(const Picture& now, const Pods& pods) {
                                       "back, or delete its Node."),
                 {{"node", now.machineAt(pods.ending->machine)->spec.name}}};
     case Holdup::Paused: return {MAQUETA_TEXT("Story", "Its rollout is paused. Resume it.")};
-    case Holdup::Trouble: return obstacleIs(trouble) + remedyFor(now, pods, trouble);
+    case Holdup::Trouble: return obstacleOfPods(now, pods, trouble) + remedyFor(now, pods, trouble);
     case Holdup::None: break;
     }
 

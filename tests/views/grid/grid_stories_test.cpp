@@ -131,6 +131,25 @@ private Q_SLOTS:
         QVERIFY2(stage.conclusion().contains("A volume outlives its pod"),
                  qPrintable(stage.conclusion()));
     }
+
+    void comparedSidesHaveTheirRowsAtOneHeight() {
+        tests::GridStage stage(4);
+        stage.apply(tests::GridStage::pods("web", 2));
+        const auto before = std::make_shared<const cluster::Picture>(stage.picture());
+        stage.apply(tests::GridStage::database("db", 2));
+        const auto after = std::make_shared<const cluster::Picture>(stage.picture());
+
+        const auto placeOfWeb = [](const cluster::Picture& own,
+                                   const std::shared_ptr<const cluster::Picture>& other) {
+            diagram::LayoutOptions options;
+            options.subject = cluster::Subject::Workloads;
+            options.room = {680, 500};
+            options.compared = other;
+            return diagram::layoutOf(own, options).grid()->handles.back().box;
+        };
+        QVERIFY(placeOfWeb(*before, after) == placeOfWeb(*after, before));
+        QVERIFY(placeOfWeb(*before, nullptr) != placeOfWeb(*after, nullptr));
+    }
 };
 
 MAQUETA_TEST(GridStoriesTest)

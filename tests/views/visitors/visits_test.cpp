@@ -85,19 +85,17 @@ private Q_SLOTS:
             QVERIFY2(std::abs(gets - share) < 0.35 * share, qPrintable(QString::number(gets)));
         }
         QVERIFY(rates.losses.empty());
-        for (const auto subject : {cluster::Subject::ControlPlane, cluster::Subject::Workloads}) {
-            const auto dots = dotsOf(under(subject, stage.here()));
-            QVERIFY(std::ranges::count(dots, false, &diagram::VisitDot::call) >= 8);
-            QVERIFY(std::ranges::count(dots, true, &diagram::VisitDot::call) >= 4);
-            for (const diagram::VisitDot& dot : dots) {
-                QVERIFY(!dot.lost);
-                QCOMPARE(picture.pods[std::size_t(dot.pod)].workload,
-                         std::string(dot.call ? "api" : "web"));
-            }
+        const auto dots = dotsOf(stage.here());
+        QVERIFY(std::ranges::count(dots, false, &diagram::VisitDot::call) >= 8);
+        QVERIFY(std::ranges::count(dots, true, &diagram::VisitDot::call) >= 4);
+        for (const diagram::VisitDot& dot : dots) {
+            QVERIFY(!dot.lost);
+            QCOMPARE(picture.pods[std::size_t(dot.pod)].workload,
+                     std::string(dot.call ? "api" : "web"));
         }
-        const QStringList words = drawn(under(cluster::Subject::Workloads, stage.here())).words;
+        const QStringList words = drawn(stage.here()).words;
         QCOMPARE(words.filter(QRegularExpression("^\\d+/s$")).size(), 6);
-        QVERIFY(words.contains("1 dot = 5 visits"));
+        QVERIFY(words.join(' ').contains("1 dot = 5 visits"));
     }
 
     void tenTimesTheVisitsHaveTwiceTheDots() {
@@ -120,7 +118,7 @@ private Q_SLOTS:
         const std::int32_t dead = podOf(before, "api").machine;
         stage.act(cluster::PowerOff{before.machines[std::size_t(dead)].spec.name});
         stage.run(sim::seconds(20));
-        const views::Frame frame = under(cluster::Subject::Workloads, stage.here());
+        const views::Frame frame = stage.here();
         const diagram::VisitRates rates = diagram::visitRatesOf(*frame.picture);
         QStringList blamed;
         for (const diagram::VisitLoss& loss : rates.losses) {
@@ -145,8 +143,7 @@ private Q_SLOTS:
         stage.run(sim::seconds(50));
         const cluster::Picture after = stage.story().picture();
         QVERIFY(diagram::visitRatesOf(after).losses.empty());
-        QCOMPARE(drawn(under(cluster::Subject::Workloads, stage.here())).words.count("0/s"),
-                 blamed.size());
+        QCOMPARE(drawn(stage.here()).words.count("0/s"), blamed.size());
     }
 
     void trafficDrawsTheStreamsOfTheOpenService() {
@@ -178,7 +175,7 @@ private Q_SLOTS:
         tests::Stage stage;
         open(stage, "db");
         const auto says = [&](const char* pattern) {
-            const QStringList words = drawn(under(cluster::Subject::Workloads, stage.here())).words;
+            const QStringList words = drawn(stage.here()).words;
             return words.filter(QRegularExpression(pattern)).size() == 1;
         };
         QVERIFY(says("lost: db is not found"));
@@ -214,7 +211,7 @@ private Q_SLOTS:
     void withReducedMotionTheFiguresStayAndNothingTravels() {
         tests::Stage stage;
         open(stage);
-        views::Frame frame = under(cluster::Subject::Workloads, stage.here()), earlier = frame;
+        views::Frame frame = stage.here(), earlier = frame;
         frame.transits = earlier.transits = nullptr;
         earlier.movieMs -= 100;
         QVERIFY(drawn(frame).image != drawn(earlier).image);

@@ -28,6 +28,11 @@ Fit gridFitOf(const LayoutOptions& options, double narrowest, double height) {
                      std::max(room.lettering.smallest, std::min(wanted, room.w / narrowest)));
 }
 
+bool hasFaultOfNetwork(const cluster::Picture& picture) {
+    return std::ranges::any_of(picture.faults,
+                               [](const auto& fault) { return !fault.others.empty(); });
+}
+
 // The badges of faults stand above the columns, and a broken network above those.
 double roomAboveColumns(const GridDraft& draft) {
     std::map<std::uint32_t, int> badges;
@@ -59,14 +64,18 @@ void placeGridNetwork(GridDraft& draft) {
 double placeGrid(GridDraft& draft, const GridOwners& owners, Box room) {
     const double head = headHeightOf(draft, room.w), foot = footHeightOf(draft, room.h);
     const double free = room.h > 0 ? std::max(1.0, (room.h - head - foot) / draft.em(1)) : 0;
-    std::vector<GridRow> rows = fittedRows(rowGroupsOf(draft.picture, owners, draft.options), free,
-                                           draft.options, draft.grid.folded);
+    std::vector<RowGroup> groups = rowGroupsOf(draft.picture, owners, draft.options);
+    if (const auto& other = draft.options.compared)
+        alignRows(groups, rowGroupsOf(*other, gridOwnersOf(*other, draft.options), draft.options));
+    std::vector<GridRow> rows =
+        fittedRows(std::move(groups), free, draft.options, draft.grid.folded);
 
     double y = room.y + head;
     for (GridRow& row : rows) {
         row.top = y;
         y += draft.em(row.height);
     }
+    std::erase_if(rows, [](const GridRow& row) { return row.kind == GridRow::Kind::Blank; });
     room.h = std::max(room.h, y + foot - room.y);
 
     placeColumns(draft, room, foot);
@@ -98,8 +107,8 @@ Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& option
                     const application::Graph* graph) {
     Layout layout;
     WorkloadsLayout& grid = layout.subject.emplace<WorkloadsLayout>();
-    grid.showsNetwork = std::ranges::any_of(
-        picture.faults, [](const auto& fault) { return !fault.others.empty(); });
+    grid.showsNetwork =
+        hasFaultOfNetwork(picture) || (options.compared && hasFaultOfNetwork(*options.compared));
     GridColumns columns = chooseColumns(picture, options, grid);
 
     // Paper has no tabs, so the Services stand below the grid.

@@ -79,10 +79,10 @@ void GridRemarksItem::draw(Drawing& d) {
 
     const Words words = softWords(d, Qt::AlignHCenter);
     const QPointF apart(0, 0.6 * em);
-    d.label(room.center() - apart, namesOfResource(scarcerResourceOf(canvas().picture())).first(),
-            words);
+    const QString says = namesOfResource(scarcerResourceOf(canvas().picture())).first();
+    d.label(room.center() - apart, says.section(' ', 0, 0), words);
     d.label(room.center() + apart,
-            d.firstThatFits({CanvasText::tr("requested")}, words, room.width() + 0.8 * em), words);
+            d.firstThatFits({says.section(' ', 1)}, words, room.width() + 0.8 * em), words);
 }
 
 QString HiddenNetworkItem::spoken() const {
