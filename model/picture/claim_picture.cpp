@@ -27,6 +27,18 @@ void addVolume(const api::PersistentVolume& volume, ClaimPicture& out) {
     }
 }
 
+// A provisioner makes the volume a moment before the claim names it.
+ClaimPicture* claimThatAwaits(const api::PersistentVolume& volume,
+                              std::vector<ClaimPicture>& claims) {
+    if (!volume.claimRef || volume.phase == "Released") return nullptr;
+
+    const auto found = std::ranges::find_if(claims, [&](const ClaimPicture& claim) {
+        return claim.volume.empty() && claim.name == volume.claimRef->name.view() &&
+               claim.ns == volume.claimRef->ns.view();
+    });
+    return found == claims.end() ? nullptr : &*found;
+}
+
 } // namespace
 
 bool ClaimPicture::isReachableFrom(const MachinePicture& node) const {
@@ -60,7 +72,10 @@ void paintClaims(const store::Root& root, Picture& picture) {
     for (const api::Object* object : view.all(api::Kind::PersistentVolume)) {
         if (claimed.contains(object->meta.name.str())) continue;
         const api::PersistentVolume volume = api::readVolume(*object);
-        addVolume(volume, picture.claims.emplace_back(ClaimPicture{.phase = volume.phase.str()}));
+        ClaimPicture* claim = claimThatAwaits(volume, picture.claims);
+        addVolume(volume,
+                  claim ? *claim
+                        : picture.claims.emplace_back(ClaimPicture{.phase = volume.phase.str()}));
     }
 }
 

@@ -32,7 +32,8 @@ public:
         if (height < draft_.em(1.2)) return;
 
         box_.h -= height;
-        const Box room{box_.x, box_.bottom(), box_.w, height};
+        const Box room = inset({box_.x, box_.bottom(), box_.w, height}, 0,
+                               std::max(0.0, height / 2 - draft_.em(1.9)));
         const DrawnShape shape =
             verdict.rank == Best ? DrawnShape{DrawnShape::Form::Box, room, DrawnShape::Look::Actor}
                                  : DrawnShape{DrawnShape::Form::Words, room};

@@ -91,7 +91,10 @@ private:
         if (cluster::runsOnEachNode(its.kind))
             out_.lines = {{.text = say(its.wanted > 0 ? MAQUETA_TEXT("Grid", "one per node")
                                                       : MAQUETA_TEXT("Grid", "no node suits it"))}};
-        if (row_.isOpen && its.isDeployment()) limits(its);
+
+        // A lesson comes to the limits with its first update.
+        const bool isTooEarly = draft_.options.grid.teaches && its.replicaSets.size() < 2;
+        if (row_.isOpen && its.isDeployment() && !isTooEarly) limits(its);
     }
 
     // The pods are counted as they are drawn. The status follows them a moment later.

@@ -8,7 +8,7 @@
 namespace maqueta::diagram {
 namespace {
 
-constexpr double namespaceRow = 1.6, bystanderRow = 2.7, rowOnPaper = 4.4;
+constexpr double namespaceRow = 1.6, bystanderRow = 4.4, rowOnPaper = 4.4;
 constexpr double leastOpenness = 0.6; // Bystanders fold before open rows get lower than this.
 
 bool isOpenGroup(const RowGroup& group) {

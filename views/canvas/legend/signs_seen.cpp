@@ -112,9 +112,7 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
         for (const std::string& taint : diagram::ownTaintsOf(picture.machines[card.machine]))
             if (taint != controlPlaneTaint) seen.insert("Taint");
     if (layout.grid()) {
-        if (!paper &&
-            std::ranges::any_of(picture.workloads, &cluster::WorkloadPicture::isDeployment))
-            seen.insert("Handle");
+        if (!layout.grid()->handles.empty()) seen.insert("Handle");
         if (!picture.claims.empty()) seen.insert("GridVolume");
         for (const cluster::QuotaPicture& quota : picture.quotas)
             seen.insert(quota.share >= 1 ? "FullQuota" : "Quota");
@@ -133,7 +131,7 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
         seen.insert(ring.kind == diagram::Wait::Kind::LeaderLease ? "Timer" : "Countdown");
     // The sign comes and goes with each heartbeat, and the legend would flicker with it.
     for (const cluster::ProcessPicture& process : picture.processes)
-        if (diagram::mayBeMissed(picture, process)) seen.insert("Missed");
+        if (!layout.grid() && diagram::mayBeMissed(picture, process)) seen.insert("Missed");
 }
 
 std::vector<std::string> keysSeen(const CanvasScene& scene) {

@@ -17,7 +17,8 @@ void LessonLabelsItem::draw(Drawing& d) {
         if (its.isEmpty()) continue;
         QRectF pill(0, 0, d.width(text, words) + 18, d.look().px(14) + 10);
         pill.moveCenter({its.center().x(), its.bottom() + pill.height() / 2 - 3});
-        if (part.kind != Part::Kind::Machine && its.width() > 2 * pill.width())
+        if (part.kind != Part::Kind::Machine && !canvas().layout().grid() &&
+            its.width() > 2 * pill.width())
             pill.moveBottomRight(its.bottomRight() - QPointF(8, 5));
         if (part.object.is(api::Kind::Pod)) {
             // Its name stands below it, so the label goes there only when a neighbour is in the
@@ -27,7 +28,9 @@ void LessonLabelsItem::draw(Drawing& d) {
             const bool isFree = std::ranges::none_of(canvas().walk(), [&](const Part& other) {
                 return other.object.is(api::Kind::Pod) && canvas().boxOf(other).intersects(beside);
             });
-            pill = isFree ? beside : pill.translated(0, d.look().px(12) + 10);
+            pill = isFree && beside.right() <= box().right()
+                       ? beside
+                       : pill.translated(0, d.look().px(12) + 10);
         }
         pill.moveLeft(std::max(box().left(), std::min(pill.left(), box().right() - pill.width())));
         d.pill(pill, d(Tone::Ink), d(Tone::Panel), 1.5);
