@@ -51,6 +51,22 @@ Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture&
             fields};
 }
 
+// Whether all visits were answered in the first second on record between these times. The record
+// gets thinner with age, and may have none.
+std::optional<bool> wasCalmBetween(const Picture& now, sim::Time from, sim::Time until) {
+    std::optional<bool> calm;
+    for (const cluster::VisitorsPicture& group : now.visitors) {
+        const auto first = std::ranges::find_if(group.flows.seconds, [&](const auto& second) {
+            return second->ended > from && second->ended < until;
+        });
+        if (first == group.flows.seconds.end()) continue;
+        calm = calm.value_or(true) && std::ranges::all_of((*first)->flows, [](const auto& flow) {
+                   return flow.step.end == FlowEnd::Served;
+               });
+    }
+    return calm;
+}
+
 // From the fault to the last visit that failed. Empty where the story has not seen one fail.
 Sentence outageOf(const Story& story, const Picture& now, std::int64_t lost) {
     const Step* dropped = stepAt(story, Milestone::Dropped);
@@ -59,6 +75,17 @@ Sentence outageOf(const Story& story, const Picture& now, std::int64_t lost) {
     sim::Time last = story.action->at;
     for (const cluster::VisitorsPicture& group : now.visitors)
         last = std::max(last, group.lastLostVisit);
+
+    // A few visits may fail much later, when the replacements start. That does not lengthen the
+    // outage.
+    constexpr sim::Duration longestVisit = sim::seconds(8);
+    if (dropped && last > dropped->beat->at + longestVisit) {
+        const std::optional<bool> calm =
+            wasCalmBetween(now, dropped->beat->at + longestVisit, last);
+        if (!calm) return {};
+        if (*calm) last = dropped->beat->at;
+    }
+
     const bool endedByDrop = dropped && last <= dropped->beat->at + sim::seconds(2);
     if (!endedByDrop && story.meanwhile.actedAgain) return {};
 
