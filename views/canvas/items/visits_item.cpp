@@ -99,7 +99,7 @@ bool drawVisitFigure(Drawing& d, const diagram::PodSlot& slot, double gets, doub
              : d.firstThatFits({rate}, words, room.width());
     if (text.isEmpty()) return false;
     const double w = d.width(text, words) + 2 * pad;
-    const double x = slot.name == diagram::PodName::Below ? room.center().x() - w / 2 : room.x();
+    const double x = room.x();
     if (lost) d.box({x, room.y(), w, room.height()}, pad, look(Tone::Failed));
     d.label({x + pad, room.center().y()}, text, words);
     return text == inWords;

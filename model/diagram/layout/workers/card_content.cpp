@@ -70,7 +70,7 @@ PodSet podSetOf(const Picture& picture, std::span<const Tenant> tenants) {
         PodSlot below = tenant.slot;
         below.name = PodName::Below;
         const std::string name = labelOf(pod, below);
-        set.pods.push_back({below, smallWidth(name), brokenWidth(name), tenant.visited});
+        set.pods.push_back({below, smallWidth(name), brokenWidth(name)});
         if (pod.look != PodLook::Terminating) ++set.staying;
         const auto sameWorkload = [&](const auto& group) {
             return picture.pods[group.front()->slot.pod].workloadKey() == pod.workloadKey();

@@ -30,9 +30,8 @@ inline constexpr std::size_t leastPodCells = 6;
 struct NamedPod {
     PodSlot slot;
     double name = 0;
-    double broken = 0;    // Width of the name on two lines.
-    bool visited = false; // There are visitors, and a Service leads to it.
-    bool isGap = false;   // The cell has no pod; see pod_cells.h.
+    double broken = 0;  // Width of the name on two lines.
+    bool isGap = false; // The cell has no pod; see pod_cells.h.
 };
 
 // Pods of one workload and version that stand side by side, with one name behind them.
@@ -40,7 +39,7 @@ struct PodRow {
     std::vector<PodSlot> slots;
     double name = 0;
     bool troubled = false;
-    bool visited = false;
+    bool visited = false; // There are visitors, and a Service leads to it.
 };
 
 struct PodSet {

@@ -50,7 +50,7 @@ CardPlan::CardPlan(const CardContents& contents, const WorkerCard& like, Fold fo
     like_.rows = like.rows;
     like_.onPage = like.onPage;
     like_.words = like.words;
-    measures_ = {like.words, !like.rows.kubelet && !like.onPage && fold < Fold::Line};
+    measures_ = {like.words};
     if (contents.daemons && !like.onPage && fold < Fold::Line) {
         const PodRows rows = rowsOf(0);
         std::size_t lines = 1;

@@ -33,14 +33,13 @@ double flowLarge(const LargePods& size, const PodSet& set, const Box& area, std:
     const double above = 1;
     const double below = std::max(1.2 * size.radius, size.radius + above);
     const auto cellOf = [&](double name) { return std::max(least, name * size.words + apart); };
-    const auto hasFigure = [&](std::size_t i) { return size.figures && set.pods[i].visited; };
     // A name takes two lines where one would push its neighbours aside.
     const auto widthOf = [&](std::size_t i) {
         if (i >= set.pods.size()) return least;
         const NamedPod& pod = set.pods[i];
         const double name =
             cellOf(pod.name > shortName && cellOf(pod.name) > 1.2 * pitch ? pod.broken : pod.name);
-        return std::min(area.w, std::max(name, hasFigure(i) ? visitsWidth * size.words : 0));
+        return std::min(area.w, name);
     };
     count = std::max(count, set.pods.size());
     double y = area.y;
@@ -57,13 +56,12 @@ double flowLarge(const LargePods& size, const PodSet& set, const Box& area, std:
         for (std::size_t i = first; i < last; ++i) {
             const double width = widthOf(i) + growth * std::max(0.0, pitch - widthOf(i));
             const double own = wantsTwoLines(set.pods[i].name * size.words, width - 2) ? 2 : 1;
-            lines = std::max(lines, own + (hasFigure(i) ? 1 : 0));
+            lines = std::max(lines, own);
             if (out && !set.pods[i].isGap) {
                 PodSlot& slot = out->emplace_back(set.pods[i].slot);
                 slot.at = {x + width / 2, y + above + size.radius};
                 slot.radius = size.radius;
                 slot.nameBox = {x + 1, slot.at.y + below, width - 2, own * line};
-                if (hasFigure(i)) slot.figure = {x + 1, slot.nameBox.bottom(), width - 2, line};
             }
             x += width;
         }
@@ -90,8 +88,7 @@ double podRowPitch(const PodRows& size) {
 
 // Returns the width of a row without its pods.
 double wordsWidth(const PodRows& size, const PodRow& row, double longestName) {
-    const double figure = size.figures && row.visited ? visitsWidth : 0;
-    return beforePodName + (std::min(row.name, longestName) + figure) * size.words;
+    return beforePodName + std::min(row.name, longestName) * size.words;
 }
 
 double podRowWidth(const PodRows& size, const PodRow& row, double longestName) {
@@ -152,7 +149,7 @@ void placeRow(const PodRows& size, const PodRow& row, const Box& cell, std::vect
     }
     const double behind = cell.right() - x - beforePodName;
     const double spare = (behind - beforePodName) / size.words - row.name;
-    const bool counted = row.visited && (size.figures || spare >= visitsWidth);
+    const bool counted = row.visited && spare >= visitsWidth;
     const double figure = counted ? std::clamp(spare, visitsWidth, longVisits) * size.words : 0;
     const double room = behind - figure;
     const double height =

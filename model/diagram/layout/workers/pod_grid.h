@@ -9,7 +9,6 @@ namespace maqueta::diagram {
 // The same for all cards of a diagram.
 struct PodMeasures {
     double words = 0;
-    bool figures = false; // Visit rates have room of their own. Otherwise they get what is left.
 };
 
 // A name is never made narrower than this, in small words. It then still shows both its ends.
