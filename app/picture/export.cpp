@@ -62,7 +62,7 @@ Appearance (--subject and --only also apply to the text formats, except .yaml):
   --theme T       light or dark (default: light)
   --subject S     a view: control-plane (the default), workloads, traffic or application. Or a
                   figure: architecture (who talks to whom) or storyboard (the last action, in
-                  three to five panels)
+                  three or four panels)
   --only NAME     draw only this machine or pod (NAMESPACE/NAME); can be repeated
   --view X,Y,W,H  draw only this rectangle, measured in pixels at 100 %
   --size WxH      the size in pixels (default: 1600x1000, or 960x600 for an animation; with --only

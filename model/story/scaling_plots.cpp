@@ -14,6 +14,10 @@ bool hasScaleSum(const Beat& beat) {
     return conditions::byAutoscaler(beat) && !beat.get(field::use).empty();
 }
 
+bool hasLowerSum(const Beat& beat) {
+    return hasScaleSum(beat) && beat.get(field::to) < beat.get(field::from);
+}
+
 bool hasLimitedSum(const Beat& beat) {
     return hasScaleSum(beat) && beat.get(field::why) == "limited";
 }
@@ -45,10 +49,14 @@ constexpr Plot autoscalerMeasures(cluster::When when, const char* why) {
 }
 
 constexpr Plot ofAutoscaler[] = {
+    autoscalerAsks(hasLowerSum,
+                   MAQUETA_TEXT("Story",
+                                "{count} {count|pod|pods} × {use} ÷ {aim} target = {product}; it "
+                                "shrinks only after a wait, and within its limits.")),
     autoscalerAsks(hasLimitedSum,
                    MAQUETA_TEXT("Story",
                                 "{count} {count|pod|pods} × {use} measured ÷ {aim} target = "
-                                "{product}. Its limits on size and speed make that {to}.")),
+                                "{product}, but its limits on size and speed allow {to}.")),
     autoscalerAsks(hasScaleSum,
                    MAQUETA_TEXT("Story",
                                 "{count} {count|pod|pods} × {use} measured ÷ {aim} target = "
@@ -112,8 +120,8 @@ constexpr Plot controllerWaits = rolloutPlot(
         "Story",
         "It may stop no old pod now: at least {least} must stay available (maxUnavailable)."));
 constexpr Plot controllerSwaps = rolloutPlot(
-    Milestone::Swapped, MAQUETA_TEXT("Story", "One is Ready: an old one goes"),
-    MAQUETA_TEXT("Story", "A new pod is Ready, so the [Deployment controller] lets an old one go."),
+    Milestone::Swapped, MAQUETA_TEXT("Story", "One is Ready: it swaps more"),
+    MAQUETA_TEXT("Story", "A new pod is Ready, so the [Deployment controller] swaps more."),
     MAQUETA_TEXT("Story", "It changes only the ReplicaSets' numbers, within its limits. "
                           "Terminating pods no longer count."));
 constexpr Plot oldSetEnds = rolloutPlot(
@@ -124,6 +132,26 @@ constexpr Plot oldSetEndsFirst = rolloutPlot(
     Milestone::OldSetEmpty, MAQUETA_TEXT("Story", "All old pods go first"), emptiesOldSet,
     MAQUETA_TEXT("Story", "The strategy is Recreate, so two versions never run at once."));
 
+// A StatefulSet and a DaemonSet have no ReplicaSets. Their controllers delete the pods themselves.
+constexpr Plot nextPodGoes{
+    BeatKind::PodDeleted,
+    nullptr,
+    Goals(Goal::Update),
+    Milestone::Swapped,
+    Move::Writes,
+    MAQUETA_TEXT("Story", "One is Ready: the next goes"),
+    MAQUETA_TEXT("Story",
+                 "A new pod is Ready, so the [Controller Manager] deletes the next old one."),
+    MAQUETA_TEXT("Story",
+                 "It waits for each new pod, so that a broken version never replaces them all."),
+    MAQUETA_TEXT("Story", "marks its record")};
+
+bool deletesNextPod(const Story& story, const Beat& beat) {
+    const bool byItsOwner = conditions::byStatefulSet(beat) || conditions::byDaemonSet(beat);
+    return story.goal == Goal::Update && beat.kind == BeatKind::PodDeleted && byItsOwner &&
+           story.tally.lastPodReady && stepAt(story, Milestone::Deleted);
+}
+
 const Plot* plotOfScale(const Story& story, const Beat& scale) {
     const bool ofNewSet = scale.get(field::how) == "new";
     const bool emptiesOld = !ofNewSet && scale.get(field::old) == 0;
@@ -131,7 +159,7 @@ const Plot* plotOfScale(const Story& story, const Beat& scale) {
     if (emptiesOld) return &oldSetEnds;
 
     if (!story.tally.lastPodReady) {
-        if (!ofNewSet || scale.get(field::to) < scale.get(field::from)) return nullptr;
+        if (!ofNewSet || scale.get(field::to) <= scale.get(field::from)) return nullptr;
         return scale.get(field::created) ? &newSetIsMade : &newSetGrows;
     }
 
@@ -153,6 +181,7 @@ bool isOfRollout(const Story& story, const Beat& beat) {
 
 const Plot* rolloutPlotFor(const Story& story, const Beat& beat) {
     if (isOfRollout(story, beat)) return plotOfScale(story, beat);
+    if (deletesNextPod(story, beat)) return &nextPodGoes;
 
     // Waiting has no beat. When the first container starts, the controller has done all that it
     // may.

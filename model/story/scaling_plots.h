@@ -10,7 +10,7 @@ std::span<const Plot> autoscalerPlots();
 
 // Whether the Deployment controller scales a ReplicaSet for this story's update.
 bool isOfRollout(const Story& story, const cluster::Beat& beat);
-// The same change means something else at each stage, so these rows need the story. Their words are
+// The same change means something else at each stage, so these rows need the story. AwaitsReady is
 // filled from Tally::lastScale. Returns null when the beat is no such step.
 const Plot* rolloutPlotFor(const Story& story, const cluster::Beat& beat);
 

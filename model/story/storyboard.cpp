@@ -96,6 +96,14 @@ Panel lastPanel(const Story& story, sim::Time shown, sim::Time now, const Pictur
                 end.says};
 }
 
+base::Sentence waitBefore(const Step& step, const Story& story) {
+    const Step* waited = stepAt(story, Milestone::Toleration);
+    if (!waited || step.milestone != Milestone::Deleted) return {};
+    return {MAQUETA_TEXT("Story", "It has waited {span} first."),
+            {},
+            {{"span", spanOf(step.beat->at - waited->beat->at)}}};
+}
+
 // A request changes nothing, so it needs no panel before or after. Its end is always shown.
 std::vector<Panel> requestPanels(const Story& story, const PictureAt& pictureAt) {
     using enum Milestone;
@@ -130,7 +138,9 @@ Storyboard storyboardOf(std::shared_ptr<const Story> story, sim::Time now,
         steps.size() < panelsBeforeTheLast ||
         Goals(Goal::Fault, Goal::Repair, Goal::Maintenance, Goal::Drain, Goal::Grow)
             .has(story->goal);
-    if (compares) {
+    // The eviction from a lost node needs that panel's room.
+    const bool evicts = story->goal == Goal::Fault && stepAt(*story, Milestone::Deleted);
+    if (compares && !evicts) {
         const sim::Time first = std::min(story->action->at, steps.front()->beat->at);
         const auto before = pictureAt(first - sim::milliseconds(100));
         out.panels.push_back({before,
@@ -140,9 +150,7 @@ Storyboard storyboardOf(std::shared_ptr<const Story> story, sim::Time now,
     }
     std::ranges::stable_sort(steps, {},
                              [&](const auto& step) { return importanceOf(*step, story->goal); });
-    const bool evicts = story->goal == Goal::Fault && stepAt(*story, Milestone::Deleted);
-    steps.resize(
-        std::min(steps.size(), panelsBeforeTheLast + (evicts ? 1 : 0) - out.panels.size()));
+    steps.resize(std::min(steps.size(), panelsBeforeTheLast - out.panels.size()));
     std::ranges::sort(steps, {}, [](const auto& step) { return step->beat->seq; });
     for (const auto& step : steps) {
         // What a restore will undo is shown with all that came of it.
@@ -150,7 +158,7 @@ Storyboard storyboardOf(std::shared_ptr<const Story> story, sim::Time now,
             step->milestone == Milestone::Changes
                 ? std::max(step->beat->at, story->action->at - sim::milliseconds(100))
                 : step->beat->at;
-        out.panels.push_back({pictureAt(at), step, step->title});
+        out.panels.push_back({pictureAt(at), step, step->title, waitBefore(*step, *story)});
     }
     out.panels.push_back(lastPanel(*story, out.panels.back().picture->now, now, pictureAt, all));
     return out;

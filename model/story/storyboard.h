@@ -1,4 +1,4 @@
-// A storyboard tells a story in three to five still pictures, for a handout.
+// A storyboard tells a story in three or four still pictures, for a handout.
 #pragma once
 
 #include "picture/picture.h"

@@ -82,7 +82,8 @@ bool mayJoinAt(Milestone milestone, Goal goal) {
 
 // Keeps a story to one pod and its replacement. Returns false for a beat about another.
 bool takeUp(Story& story, Milestone milestone, const Beat& beat) {
-    const bool isOfAnyPod = milestone == Milestone::Blocked || milestone == Milestone::Toleration;
+    const bool isOfAnyPod = base::isAmong(
+        milestone, std::array{Milestone::Blocked, Milestone::Toleration, Milestone::Swapped});
     if (cluster::objectKind(beat) != "Pod" || isOfAnyPod) return true;
     const bool goes =
         base::isAmong(beat.kind, std::array{BeatKind::PodDeleted, BeatKind::PodEnded}) ||
@@ -90,7 +91,11 @@ bool takeUp(Story& story, Milestone milestone, const Beat& beat) {
     Named& role = goes ? story.lost : story.followed;
     const Named pod = namedIn(beat.object);
     if (!role.empty()) return role == pod && milestone != Milestone::Created;
-    const WorkloadId workload = workloadOfPod(beat);
+    // Not every beat of the Scheduler or a kubelet names the workload.
+    const bool isOfScaled =
+        tellsOfScaling(story) && pod.name.starts_with(story.workload.name + '-');
+    const WorkloadId workload =
+        isOfScaled && beat.get(field::workload).empty() ? story.workload : workloadOfPod(beat);
     // After a restore one workload returns and another goes.
     const bool related =
         story.goal == Goal::Restore
@@ -127,10 +132,12 @@ std::string_view taintedNodeOf(const Story& story) {
 // A pod's usual way is left out. One that was stuck is followed to its end.
 bool isRoutineOfScaling(const Story& story, Milestone milestone) {
     using enum Milestone;
-    const bool wasStuck = !story.followed.empty();
-    return tellsOfScaling(story) &&
-           (base::isAmong(milestone, std::array{Created, Deleted, Stopped}) ||
-            (!wasStuck && (milestone == Scheduled || milestone == Started)));
+    if (base::isAmong(milestone, std::array{Created, Deleted, Stopped}))
+        return tellsOfScaling(story);
+
+    const bool wasStuck = stepAt(story, Unfit) || stepAt(story, Failed);
+    const bool isOnItsWay = milestone == Scheduled || milestone == Started;
+    return isOnItsWay && !wasStuck && (tellsOfScaling(story) || story.goal == Goal::Update);
 }
 
 bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
@@ -341,7 +348,8 @@ bool Teller::tell(Story& story, const Beat& beat) {
     const bool opens = story.action->get(field::isRequest) && !stepAt(story, Milestone::Action);
     if (opens && !opensRequest(story, beat)) return false;
     const Plot* ofRollout = rolloutPlotFor(story, beat);
-    const Beat& own = ofRollout ? *story.tally.lastScale : beat;
+    const Beat& own =
+        ofRollout && ofRollout->milestone == Milestone::AwaitsReady ? *story.tally.lastScale : beat;
     const Beat& shown = opens ? beatOfRequest(story, beat) : own;
     const Plot* plot = ofRollout ? ofRollout : plotFor(shown, story.goal);
     if (!plot || !isWorthTelling(story, plot->milestone, beat) ||

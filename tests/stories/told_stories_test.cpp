@@ -223,7 +223,8 @@ private:
         QVERIFY(std::equal(before.begin(), before.end(), story.steps.begin()));
         before = story.steps;
         if (!step.pod.empty() && step.milestone != story::Milestone::Blocked) {
-            QVERIFY(step.pod == story.followed || step.pod == story.lost);
+            QVERIFY(step.pod == story.followed || step.pod == story.lost ||
+                    step.milestone == story::Milestone::Swapped);
             if (story.goal != story::Goal::Restore)
                 QVERIFY(step.pod.name.starts_with(story.workload.name));
         }
@@ -239,6 +240,15 @@ private:
         if (place.machine.empty())
             return base::findBy(now.processes, &cluster::ProcessPicture::kind, place.process);
         return now.processOn(now.machine(place.machine), place.process);
+    }
+
+    static int wantedBy(const Beat& scaled, const Picture& now) {
+        for (const cluster::WorkloadPicture& workload : now.workloads) {
+            if (scaled.object == "Deployment default/" + workload.name) return workload.wanted;
+            for (const cluster::ReplicaSetPicture& set : workload.replicaSets)
+                if (scaled.object == "ReplicaSet default/" + set.name) return set.wanted;
+        }
+        return -1;
     }
 
     void checkPicture(const story::Story& story, const Picture& now) {
@@ -264,8 +274,7 @@ private:
             QCOMPARE(now.machineAt(pod->machine)->spec.name, beat.get(field::node));
         }
         if (beat.kind == BeatKind::ReplicasChanged)
-            QCOMPARE(now.workload({"Deployment", "default", beat.get(field::name)})->wanted,
-                     *beat.get(field::to));
+            QCOMPARE(wantedBy(beat, now), *beat.get(field::to));
         if (beat.kind == BeatKind::LeaderElected) QVERIFY(processAt(step.actor, now)->leads);
         if (beat.kind == BeatKind::NodeNotReady)
             QVERIFY(!now.machine(beat.get(field::name))->ready);

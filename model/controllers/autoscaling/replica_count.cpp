@@ -229,7 +229,12 @@ private:
             for (const Text& pod : unready_) measured_[pod] = 0;
         const std::optional<Use> again = use();
         if (!again) return std::nullopt;
-        sum_ = sumOf(*again, std::ssize(measured_));
+
+        // Pods that count as idle add nothing, so the sum keeps the figure that the status shows.
+        const ScaleSum ofAll = sumOf(*again, std::ssize(measured_));
+        if (ratio < 1.0) sum_ = ofAll;
+        sum_.product = ofAll.product;
+
         const double second = again->ratio;
         if (isWithinTolerance(second) || (ratio < 1.0 && second > 1.0) ||
             (ratio > 1.0 && second < 1.0))

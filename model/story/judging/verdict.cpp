@@ -48,7 +48,13 @@ Verdict judgeLoad(const Story& story, const Picture& now) {
         story.workloads.empty() ? judgeVisitors(story, now) : judgeWorkloads(story, now);
     if (verdict.finding != Finding::Done) return verdict;
     if (Obstacle shortage = shortageAmong(now, story.tally.touched)) return *shortage;
-    return {awaitsMeasurement(story, now) ? Finding::AwaitsMeasurement : Finding::Done};
+    if (awaitsMeasurement(story, now)) return {Finding::AwaitsMeasurement};
+
+    const auto* scaler =
+        now.autoscalerOf(story.workload.kind, story.workload.ns, story.workload.name);
+    const bool wantsMore =
+        scaler && scaler->complaint.reason == "TooManyReplicas" && scaler->share > 1;
+    return wantsMore ? Verdict{.finding = Finding::AtMaximum, .count = scaler->most} : verdict;
 }
 
 Verdict judgeGoal(const Story& story, const Picture& now) {

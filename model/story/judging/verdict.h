@@ -51,6 +51,7 @@ enum class Finding : std::uint8_t {
     RolloutPaused,
     Restarted,
     Autoscaled,
+    AtMaximum,
     HangUnnoticed,
     SuitsNoNode,
     EndUnconfirmed,

@@ -208,6 +208,9 @@ constexpr FindingWords findingWords[] = {
      MAQUETA_TEXT("Story", "{name} runs for now, but has been restarted {n} {n|time|times}.")},
     {Finding::Autoscaled, MAQUETA_TEXT("Story", "The autoscaler decides"), "",
      MAQUETA_TEXT("Story", "You asked for {n}, but its autoscaler decides that number.")},
+    {Finding::AtMaximum, MAQUETA_TEXT("Story", "At maxReplicas"), "",
+     MAQUETA_TEXT("Story", "The load stays above the autoscaler's target, but maxReplicas allows "
+                           "only {n} {n|pod|pods}.")},
     {Finding::HangUnnoticed, MAQUETA_TEXT("Story", "Not noticed"),
      MAQUETA_TEXT("Story", "Kubernetes has not noticed: {name} counts {n} of {all} as Ready."),
      MAQUETA_TEXT("Story", "It learns of a program that hangs only when a probe fails.")},

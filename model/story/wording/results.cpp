@@ -81,12 +81,8 @@ Result afterAutoscaling(const Story& story, const Picture& now) {
         {"name", id.name},    number("from", from),
         number("n", pods),    {"before", std::string(first->beat->get(field::use))},
         {"use", scaler->use}, {"aim", scaler->aim}};
-    const bool isAtMaximum = pods >= scaler->most && scaler->share > 1;
     const Sentence why{
-        isAtMaximum
-            ? MAQUETA_TEXT("Story",
-                           "That is above its target of {aim}, but maxReplicas allows no more.")
-            : MAQUETA_TEXT("Story", "The autoscaler aims at {aim}, and acted after {span}."),
+        MAQUETA_TEXT("Story", "The autoscaler aims at {aim}, and acted after {span}."),
         fields,
         {{"span", spanOf(first->beat->at - story.action->at)}}};
     return {
