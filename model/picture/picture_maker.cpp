@@ -39,6 +39,10 @@ std::vector<std::pair<std::string, std::int64_t>> keptKindsIn(const store::Table
     return kinds;
 }
 
+AutoscalerPicture::Sum pictureOfSum(const controllers::ScaleSum& sum) {
+    return {sum.pods, sum.use, sum.aim, sum.productText(), sum.asked, sum.isLimited()};
+}
+
 // Fills one picture from one world; what the API says is read from the store's newest committed
 // root.
 class Painter {
@@ -168,7 +172,7 @@ private:
             const auto& memories = w_.controllerManagerOf(w_.process(p.id)).state().scales;
             for (AutoscalerPicture& scaler : picture_.autoscalers)
                 if (const auto* memory = memories.find(controllers::Key{scaler.ns, scaler.name}))
-                    scaler.lastSum = memory->lastSum;
+                    scaler.lastSum = pictureOfSum(memory->lastSum);
         }
     }
 

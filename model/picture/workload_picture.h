@@ -2,7 +2,6 @@
 #pragma once
 
 #include "api/kind.h"
-#include "controllers/autoscaling/scale_sum.h"
 #include "picture/pod_picture.h"
 #include "sim/time.h"
 
@@ -108,6 +107,15 @@ struct WorkloadPicture {
 
 // A HorizontalPodAutoscaler and what it steers.
 struct AutoscalerPicture {
+    // pods × use ÷ aim = product. Without pods there is none.
+    struct Sum {
+        std::int64_t pods = 0;
+        std::string use = {}, aim = {}, product = {};
+        std::int64_t asked = 0;
+        bool isLimited = false; // It asked for another number than the rounded product.
+        friend bool operator==(const Sum&, const Sum&) = default;
+    };
+
     std::string ns;
     std::string name;
     std::string kind; // of its target
@@ -122,7 +130,7 @@ struct AutoscalerPicture {
     std::string aim;
     double share = 0; // use / aim
     std::optional<sim::Time> scaled;
-    controllers::ScaleSum lastSum = {}; // A Controller Manager that restarts forgets it.
+    Sum lastSum = {}; // A Controller Manager that restarts forgets it.
     Complaint complaint = {};
 
     // Its status follows its change of the workload a moment later.

@@ -66,13 +66,18 @@ struct Measure {
     std::string text;
     double amount = 0;
 };
-Measure measureIn(const api::MetricValue& value) {
+Measure measureIn(const api::MetricValue& value, bool isMeasuredMemory = false) {
     if (const auto percent = value.averageUtilization)
         return {std::to_string(*percent) + " %", static_cast<double>(*percent)};
     const std::string text = value.averageValue.str();
     const auto amount = base::Quantity::parse(text);
     if (text.empty() || !amount) return {};
-    return {text, static_cast<double>(amount->milliValue())};
+
+    // The status has memory in bytes.
+    constexpr std::int64_t milliPerMebibyte = std::int64_t{1000} << 20;
+    const std::int64_t mebibytes = amount->milliValue() / milliPerMebibyte;
+    return {isMeasuredMemory ? std::to_string(mebibytes) + "Mi" : text,
+            static_cast<double>(amount->milliValue())};
 }
 
 class WorkloadPainter {
@@ -330,7 +335,9 @@ AutoscalerPicture autoscalerPictureOf(const api::Object& object) {
         if (aim.text.empty()) continue;
         const bool known =
             measured && i < measured->size() && (*measured)[i].type == spec.metrics[i].type;
-        const Measure use = known ? measureIn((*measured)[i].current) : Measure();
+        const Measure use =
+            known ? measureIn((*measured)[i].current, spec.metrics[i].name == api::names::memory)
+                  : Measure();
         const double share = aim.amount > 0 ? use.amount / aim.amount : 0;
         if (!out.aim.empty() && share <= out.share) continue;
         out.aim = aim.text;

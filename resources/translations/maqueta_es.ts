@@ -6922,10 +6922,6 @@
         <translation>{n} {n|claim|claims} más</translation>
     </message>
     <message>
-        <source>{n} more, {unwell} not ready</source>
-        <translation>{n} más, {unwell} sin estar a punto</translation>
-    </message>
-    <message>
         <source>{n} more, all ready</source>
         <translation>{n} más, todo listo</translation>
     </message>
@@ -6972,6 +6968,14 @@
     <message>
         <source>every {n} min</source>
         <translation>cada {n} min</translation>
+    </message>
+    <message>
+        <source>{name}: its budget needs {n} Ready, so no pod may go</source>
+        <translation>{name}: su presupuesto exige {n} Ready, así que ningún pod puede salir</translation>
+    </message>
+    <message>
+        <source>{n} more, {unwell} waiting or stuck</source>
+        <translation>{n} más, {unwell} en espera o con fallos</translation>
     </message>
 </context>
 <context>
@@ -18336,10 +18340,6 @@
         <translation>El [autoescalador] vuelve a medir y mantiene {replicas} {replicas|pod|pods}.</translation>
     </message>
     <message>
-        <source>{count} {count|pod|pods} × {use} measured ÷ {aim} target = {product}. Its limits on size and speed make that {to}.</source>
-        <translation>{count} {count|pod|pods} × {use} medido ÷ {aim} de objetivo = {product}. Sus límites de tamaño y ritmo lo dejan en {to}.</translation>
-    </message>
-    <message>
         <source>{count} {count|pod|pods} × {use} measured ÷ {aim} target = {product}, rounded up. It changes only the desired state.</source>
         <translation>{count} {count|pod|pods} × {use} medido ÷ {aim} de objetivo = {product}, redondeado al alza. Solo cambia el estado deseado.</translation>
     </message>
@@ -18404,14 +18404,6 @@
         <translation>Ahora no puede parar ningún pod antiguo: al menos {least} {least|debe seguir disponible|deben seguir disponibles} (maxUnavailable).</translation>
     </message>
     <message>
-        <source>One is Ready: an old one goes</source>
-        <translation>Uno está Ready: sale uno antiguo</translation>
-    </message>
-    <message>
-        <source>A new pod is Ready, so the [Deployment controller] lets an old one go.</source>
-        <translation>Hay un pod nuevo Ready: el [controlador de Deployments] quita uno antiguo.</translation>
-    </message>
-    <message>
         <source>It changes only the ReplicaSets&apos; numbers, within its limits. Terminating pods no longer count.</source>
         <translation>Solo cambia los números de los ReplicaSets, dentro de sus límites. Los pods Terminating ya no cuentan.</translation>
     </message>
@@ -18444,10 +18436,6 @@
         <translation>Mira a intervalos y no cambia nada entre medias.</translation>
     </message>
     <message>
-        <source>That is above its target of {aim}, but maxReplicas allows no more.</source>
-        <translation>Supera su objetivo de {aim}, pero maxReplicas no permite más.</translation>
-    </message>
-    <message>
         <source>The autoscaler aims at {aim}, and acted after {span}.</source>
         <translation>El autoescalador busca {aim} y actuó al cabo de {span}.</translation>
     </message>
@@ -18466,6 +18454,46 @@
     <message>
         <source>{name} needs a local disk, which no other node can use.</source>
         <translation>{name} necesita un disco local, que ningún otro nodo puede usar.</translation>
+    </message>
+    <message>
+        <source>{count} {count|pod|pods} × {use} ÷ {aim} target = {product}; it shrinks only after a wait, and within its limits.</source>
+        <translation>{count} {count|pod|pods} × {use} ÷ {aim} de objetivo = {product}; solo reduce tras una espera, y dentro de sus límites.</translation>
+    </message>
+    <message>
+        <source>{count} {count|pod|pods} × {use} measured ÷ {aim} target = {product}, but its limits on size and speed allow {to}.</source>
+        <translation>{count} {count|pod|pods} × {use} medido ÷ {aim} de objetivo = {product}, pero sus límites de tamaño y ritmo permiten {to}.</translation>
+    </message>
+    <message>
+        <source>One is Ready: it swaps more</source>
+        <translation>Uno está Ready: cambia más</translation>
+    </message>
+    <message>
+        <source>A new pod is Ready, so the [Deployment controller] swaps more.</source>
+        <translation>Hay un pod nuevo Ready: el [controlador de Deployments] cambia más.</translation>
+    </message>
+    <message>
+        <source>One is Ready: the next goes</source>
+        <translation>Uno está Ready: sale el siguiente</translation>
+    </message>
+    <message>
+        <source>A new pod is Ready, so the [Controller Manager] deletes the next old one.</source>
+        <translation>Hay un pod nuevo Ready: el [Controller Manager] borra el siguiente antiguo.</translation>
+    </message>
+    <message>
+        <source>It waits for each new pod, so that a broken version never replaces them all.</source>
+        <translation>Espera a cada pod nuevo, para que una versión rota nunca los sustituya a todos.</translation>
+    </message>
+    <message>
+        <source>It has waited {span} first.</source>
+        <translation>Antes ha esperado {span}.</translation>
+    </message>
+    <message>
+        <source>At maxReplicas</source>
+        <translation>En maxReplicas</translation>
+    </message>
+    <message>
+        <source>The load stays above the autoscaler&apos;s target, but maxReplicas allows only {n} {n|pod|pods}.</source>
+        <translation>La carga sigue sobre el objetivo del autoescalador, pero maxReplicas solo permite {n} {n|pod|pods}.</translation>
     </message>
 </context>
 <context>

@@ -516,9 +516,10 @@ private Q_SLOTS:
             if (subject != cluster::Subject::Traffic) QVERIFY(figure.millimetres.height() <= 245);
             QVERIFY(figure.says("recommendationservice") && figure.says("worker-2 has no power"));
             const bool isTraffic = subject == cluster::Subject::Traffic;
-            QVERIFY(figure.texts.contains(isTraffic && workers > 5
-                                              ? QStringLiteral("+%1").arg(workers - 3)
-                                              : QStringLiteral("worker-%1").arg(workers)));
+            QString last = QStringLiteral("worker-%1").arg(workers);
+            if (isTraffic && workers > 5) last = QStringLiteral("+%1").arg(workers - 3);
+            if (subject == cluster::Subject::Workloads && workers > 6) last = "zone b";
+            QVERIFY(figure.texts.contains(last));
             for (const char* absent :
                  {"kubectl", "Snapshots", "Waiting", "The last thing", "in use"})
                 QVERIFY2(!figure.says(absent), absent);

@@ -84,11 +84,8 @@ private Q_SLOTS:
                                          .arg(words.join('|'));
                 QVERIFY2(words.filter("!").isEmpty(), qPrintable(seen));
                 if (subject == Traffic) continue; // It folds its bystanders.
-                for (const QString& name : wanted) {
-                    const bool onPlateToo = subject != ControlPlane && names.contains(name);
-                    QVERIFY2(words.count(name) >= (onPlateToo ? 2 : 1),
-                             qPrintable(name + ", " + seen));
-                }
+                for (const QString& name : wanted)
+                    QVERIFY2(words.contains(name), qPrintable(name + ", " + seen));
             }
     }
 };

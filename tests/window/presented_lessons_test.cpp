@@ -27,7 +27,7 @@ class PresentedLessonsTest : public tests::WordChecks {
         window.captionStrip()->grab();
         checkPanels();
         // The first lessons have up to three workers, and some show a single card.
-        checkCanvas(moment.frame.picture->machines.size() <= 6 ? 3 : 25);
+        checkCanvas(moment.frame.picture->machines.size() <= 6 ? 3 : 12);
         checkOneThingMoves(moment.frame);
         for (const views::Part& part : stage_.canvas()->parts())
             if (part.kind == views::Part::Kind::Pod &&

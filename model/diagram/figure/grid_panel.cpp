@@ -3,6 +3,8 @@
 #include "base/strings.h"
 #include "diagram/grid/record_words.h"
 #include "picture/machine_state.h"
+#include "picture/pod_table.h"
+#include "picture/words/workload_trouble.h"
 #include "story/goals.h"
 #include "story/words.h"
 #include "story/workload_pods.h"
@@ -16,29 +18,47 @@ namespace {
 constexpr std::size_t mostPanelRows = 5, mostPanelWorkers = 5;
 constexpr double panelRecordWidth = 200, panelHead = 36, panelGutter = 4;
 
-std::vector<story::WorkloadId> workloadsOfPanels(const story::Story& story) {
-    if (story.goal == story::Goal::Drain) return story.tally.touched;
+// Those that stay on the node come first, because they are what a reader asks about.
+std::vector<story::WorkloadId> workloadsOfDrain(const story::Storyboard& board) {
+    std::vector<story::WorkloadId> all;
+    const cluster::Picture& last = *board.panels.back().picture;
+    const auto table = cluster::podTableOf(last);
+    if (const std::int32_t node = last.machineIndex(cluster::objectName(board.story->cause()));
+        node >= 0)
+        for (const std::uint32_t pod : table->on(std::size_t(node)))
+            story::addWorkload(all, story::workloadOf(last.pods[pod]));
+
+    for (const story::WorkloadId& id : board.story->tally.touched) story::addWorkload(all, id);
+    return all;
+}
+
+std::vector<story::WorkloadId> workloadsOfPanels(const story::Storyboard& board) {
+    const story::Story& story = *board.story;
+    if (story.goal == story::Goal::Drain) return workloadsOfDrain(board);
+
     const bool isOfController =
         story.goal == story::Goal::Update || stepAt(story, story::Milestone::Autoscaled);
     return isOfController && !story.workload.empty() ? std::vector{story.workload}
                                                      : std::vector<story::WorkloadId>{};
 }
 
-// One for each version that has a pod in some panel, the newest first.
+// One for each version that is wanted or has a pod in some panel, the newest first.
 void addPanelRows(PanelGrid& grid, const story::Storyboard& board, const story::WorkloadId& id) {
     std::map<std::string, std::int64_t> numbers;
-    std::set<std::string> withPods;
+    std::set<std::string> shown;
     for (const story::Panel& panel : board.panels) {
-        if (const auto* rollout = panel.picture->rolloutOf({id.kind, id.ns, id.name}))
+        if (const auto* rollout = panel.picture->rolloutOf({id.kind, id.ns, id.name})) {
+            shown.insert(rollout->revision);
             for (const auto& [revision, number] : rollout->numbers) numbers[revision] = number;
+        }
         for (const std::uint32_t pod : story::podsOf(*panel.picture, id).all)
-            withPods.insert(panel.picture->pods[pod].revision);
+            shown.insert(panel.picture->pods[pod].revision);
     }
-    if (withPods.size() < 2 || numbers.empty()) return grid.rows.push_back({id});
+    if (shown.size() < 2 || numbers.empty()) return grid.rows.push_back({id});
 
-    for (const std::string& revision : withPods)
+    for (const std::string& revision : shown)
         grid.rows.push_back({id, revision, numbers[revision]});
-    std::ranges::sort(std::span(grid.rows).last(withPods.size()), std::greater(),
+    std::ranges::sort(std::span(grid.rows).last(shown.size()), std::greater(),
                       &PanelGrid::Row::version);
 }
 
@@ -90,7 +110,13 @@ public:
             addRow(row, y);
             y += rowHeight_;
         }
-        return y;
+
+        const base::Sentence obstacle = firstObstacle();
+        if (obstacle.empty()) return y;
+        sketch_.remark({2, y + 11},
+                       shortened(sketch_.say(obstacle), figureBold, cell(columns_, 0, 0).x - 8),
+                       tinted(figureBold, Tint::Failed));
+        return y + 16;
     }
 
 private:
@@ -150,6 +176,24 @@ private:
         if (!says.empty())
             sketch_.remark({2, top + 20},
                            shortened(sketch_.say(says), figureBold, panelRecordWidth), figureBold);
+    }
+
+    base::Sentence firstObstacle() const {
+        for (const PanelGrid::Row& row : grid_.rows) {
+            const story::WorkloadId& id = row.workload;
+            const cluster::Trouble trouble =
+                cluster::troubleOfWorkload(now_, id.kind, id.ns, id.name);
+            if (!trouble.empty())
+                return {"{name}: {why}", {{"name", id.name}}, {{"why", trouble.plain}}};
+
+            for (const cluster::BudgetPicture& budget : now_.budgets)
+                if (budget.allowed == 0 && budget.ns == id.ns && budget.workload == id.name &&
+                    !now_.drains.empty())
+                    return {MAQUETA_TEXT("Grid",
+                                         "{name}: its budget needs {n} Ready, so no pod may go"),
+                            {{"name", id.name}, story::number("n", budget.needed)}};
+        }
+        return {};
     }
 
     void addRecord(const PanelGrid::Row& row, const cluster::WorkloadPicture* workload,
@@ -225,10 +269,10 @@ private:
 } // namespace
 
 PanelGrid panelGridOf(const story::Storyboard& board, const HueOf& hueOf) {
-    std::vector<story::WorkloadId> workloads = workloadsOfPanels(*board.story);
-    std::ranges::stable_sort(workloads, {}, [&](const story::WorkloadId& id) {
-        return workloadOrder(hueOf, id.ns, id.name);
-    });
+    std::vector<story::WorkloadId> workloads = workloadsOfPanels(board);
+    std::ranges::stable_sort(
+        std::span(workloads).first(std::min(workloads.size(), mostPanelRows)), {},
+        [&](const story::WorkloadId& id) { return workloadOrder(hueOf, id.ns, id.name); });
 
     PanelGrid grid;
     for (const story::WorkloadId& id : workloads) addPanelRows(grid, board, id);

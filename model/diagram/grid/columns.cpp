@@ -1,7 +1,9 @@
 // The columns of the grid. With more workers they narrow, and beyond eight they are zones.
 #include "diagram/grid/grid_draft.h"
 
+#include "diagram/layout/word_width.h"
 #include "diagram/layout/workers/card_content.h"
+#include "picture/machine_state.h"
 #include "picture/pod_table.h"
 
 #include <algorithm>
@@ -14,7 +16,7 @@ namespace {
 constexpr double columnGap = 0.45, addColumn = 2.4, headLine = 1.45, nameLine = 2.1;
 constexpr double leastRecords = 20, usualRecords = 26.7, leastNoNode = 4.6, usualNoNode = 6.5,
                  leastColumn = 5.2, usualColumn = 9.2, widestColumn = 22;
-constexpr std::size_t mostZoneColumns = 5, mostPickedWorkers = 3;
+constexpr std::size_t mostZoneColumns = 5, mostPickedWorkers = 3, mostColumnsOnPage = 6;
 
 struct ColumnWidths {
     double records, noNode, worker; // In scene units.
@@ -25,7 +27,9 @@ ColumnWidths columnWidthsOf(const GridDraft& draft, double width) {
     const double free = width / draft.em(1) - (workers + 1) * columnGap -
                         (draft.options.room.addWorker ? addColumn + columnGap : 0);
     const double least = leastRecords + leastNoNode + workers * leastColumn,
-                 usual = usualRecords + usualNoNode + workers * usualColumn;
+                 usual =
+                     usualRecords + usualNoNode +
+                     workers * std::max(usualColumn, std::min(draft.columns.longestName, 12.0) + 1);
 
     const double roomy = std::clamp((free - least) / (usual - least), -0.4, 1.7);
     const double records = std::lerp(leastRecords, usualRecords, roomy),
@@ -36,7 +40,7 @@ ColumnWidths columnWidthsOf(const GridDraft& draft, double width) {
 
 // A power switch has its size in scene units.
 bool hasSwitchBesideName(const GridDraft& draft, double width) {
-    return width >= draft.em(5.2) + 42;
+    return width >= draft.em(std::max(5.2, draft.columns.longestName + 0.6)) + 42;
 }
 
 double taintLinesOf(const GridDraft& draft) {
@@ -80,6 +84,14 @@ std::vector<std::uint32_t> pickedWorkers(const cluster::Picture& picture, const 
     return {picked.begin(), picked.end()};
 }
 
+bool needsStateLine(const GridDraft& draft) {
+    const auto hasNews = [&](std::uint32_t worker) {
+        return cluster::stateOf(draft.picture.machines[worker]) != cluster::MachineState::Well;
+    };
+    return draft.columns.zones > 0 || draft.options.compared ||
+           std::ranges::any_of(draft.columns.workers, hasNews);
+}
+
 // The lines at the top of a column.
 struct ColumnHead {
     Box name, power, state;
@@ -96,8 +108,15 @@ ColumnHead headOfColumn(const GridDraft& draft, const Box& column, bool hasSwitc
         head.name.w -= 39;
         head.power = {head.name.right(), head.name.y, 42, head.name.h};
     } else {
-        head.power = {inside.x - 2, head.state.y, 42, draft.em(nameLine - 0.2)};
-        head.state.y = head.power.bottom();
+        // The head keeps its height where it can, so that narrowing moves no row.
+        head.name.h = draft.em(1.6);
+        head.power = {inside.x - 2, head.name.bottom(), 42,
+                      head.state.bottom() - head.name.bottom()};
+        if (needsStateLine(draft))
+            head.state.y = head.power.bottom();
+        else
+            head.state = {head.power.right(), head.state.y,
+                          std::max(1.0, inside.right() - head.power.right()), head.state.h};
     }
     if (!hasSwitch) head.power = {};
     return head;
@@ -114,15 +133,16 @@ WorkerCard workerColumnAt(const GridDraft& draft, std::uint32_t machine, const B
     card.onPage = draft.options.pageWidth > 0;
     card.entry = card.ear = {box.right() - draft.em(0.8), box.y};
 
+    const Box inside = inset(box, draft.em(0.4), 0);
     card.head = head.name;
     card.power = head.power;
     card.why = head.state;
     card.taints = ownTaintsOf(node);
-    card.taintBox = {head.state.x, head.state.bottom(), head.state.w,
+    card.taintBox = {inside.x, head.state.bottom(), inside.w,
                      draft.em(headLine * taintLinesOf(draft))};
     card.podArea = inset(box, draft.em(0.3), draft.em(0.3));
     if (foot >= draft.em(2))
-        card.load = {head.state.x, box.bottom() - draft.em(2.1), head.state.w, draft.em(1.8)};
+        card.load = {inside.x, box.bottom() - draft.em(2.1), inside.w, draft.em(1.8)};
     return card;
 }
 
@@ -185,6 +205,12 @@ double GridColumns::leastWidth() const {
            static_cast<double>(count()) * (leastColumn + columnGap) - leastColumn;
 }
 
+double GridColumns::roomyWidth() const {
+    constexpr double beforeWorkers = 42, besideName = 4;
+    return beforeWorkers +
+           static_cast<double>(count() - 1) * std::max(usualColumn, longestName + besideName);
+}
+
 GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& options,
                           WorkloadsLayout& grid) {
     const auto table = cluster::podTableOf(picture);
@@ -197,7 +223,7 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
             others.push_back(i);
     }
 
-    if (columns.workers.size() > mostWorkerColumns) {
+    if (columns.workers.size() > (options.pageWidth > 0 ? mostColumnsOnPage : mostWorkerColumns)) {
         groupByZone(picture, columns.workers, options.fleet, grid);
         columns.workers = pickedWorkers(picture, options.grid);
     }
@@ -215,6 +241,9 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
             1 + columns.workers.size() + grid.zones.zoneOf[i];
     for (std::size_t i = 0; i < columns.workers.size(); ++i)
         columns.ofMachine[columns.workers[i]] = 1 + i;
+    for (const std::uint32_t worker : columns.workers)
+        columns.longestName = std::max(
+            columns.longestName, wordWidth(hostOf(picture.machines[worker].spec.name), 1, 1.06));
     return columns;
 }
 

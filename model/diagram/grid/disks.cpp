@@ -83,7 +83,7 @@ void addDisk(GridDraft& draft, const GridRow& row, const PodSlot* user) {
                                                        draft.em(0.6))),
                  height = std::min(cell.h, draft.em(3.2));
     const Box disk = inset(cell, (cell.w - width) / 2, (cell.h - height) / 2),
-              front{disk.x, disk.y + 0.3 * disk.h, disk.w, 0.7 * disk.h};
+              front{disk.x, disk.y + 0.2 * disk.h, disk.w, 0.8 * disk.h};
     draft.sketch.add(DrawnShape{.form = DrawnShape::Form::Disk,
                                 .box = disk,
                                 .look = draft.lookOf(row),

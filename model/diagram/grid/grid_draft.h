@@ -12,6 +12,7 @@ namespace maqueta::diagram {
 struct GridColumns {
     std::vector<std::uint32_t> workers; // Indices into Picture::machines.
     std::size_t zones = 0;
+    double longestName = 0;             // Of those workers, in small words.
     std::vector<std::size_t> ofMachine; // The column of each machine's pods.
     std::vector<Box> boxes;
 
@@ -20,7 +21,9 @@ struct GridColumns {
         return machine < 0 ? 0 : ofMachine[std::size_t(machine)];
     }
     bool isOwn(std::uint32_t machine) const { return std::ranges::binary_search(workers, machine); }
-    double leastWidth() const; // Of the whole grid, in small words.
+    // Of the whole grid, in small words.
+    double leastWidth() const;
+    double roomyWidth() const;
 };
 
 struct GridDraft {
@@ -48,6 +51,14 @@ struct GridDraft {
 
 inline ShapeHue hueOfRow(const GridRow& row) {
     return row.owner ? ShapeHue{row.owner->id.ns, row.owner->id.name} : ShapeHue{};
+}
+
+// Where the whole has no room, the tag tells versions apart. Other texts stay as they are.
+inline std::string imageThatFits(const std::string& image, const TextRow& line,
+                                 const DrawnText::Style& style) {
+    const std::size_t tag = image.rfind(':');
+    const bool isImage = tag != std::string::npos && image.find(' ') == std::string::npos;
+    return isImage && !line.fits(image, style) ? image.substr(tag) : image;
 }
 
 // columns.cpp

@@ -16,14 +16,17 @@ void addHandle(GridDraft& draft, TextRow& line, const GridRow& row) {
     if (draft.options.onPaper || draft.options.pageWidth > 0) return;
 
     const Box box = line.take(draft.em(1.3));
-    const bool isOfAll = row.kind == GridRow::Kind::Folded;
-    if (!isOfAll && !canOpen(*row.owner)) return;
+    const bool opensOwner = row.owner && canOpen(*row.owner),
+               isRecord = row.kind == GridRow::Kind::Owner;
+    if (isRecord && !opensOwner) return;
 
-    draft.sketch.add(DrawnShape{row.isOpen ? DrawnShape::Form::Open : DrawnShape::Form::Closed,
+    const bool isOpen = row.isOpen && row.kind != GridRow::Kind::Rest;
+    const api::ObjectId object = opensOwner ? row.owner->id : api::ObjectId{};
+    draft.sketch.add(DrawnShape{isOpen ? DrawnShape::Form::Open : DrawnShape::Form::Closed,
                                 squareAround(box.centre(), draft.em(0.55)), draft.lookOf(row)});
-    draft.grid.handles.push_back({isOfAll ? allGridRows : row.object.text(), row.object,
-                                  isOfAll ? draft.cell(row, draft.band) : grown(box, draft.em(0.2)),
-                                  row.isOpen});
+    draft.grid.handles.push_back(
+        {opensOwner ? object.text() : allGridRows, object,
+         isRecord ? grown(box, draft.em(0.2)) : draft.cell(row, draft.band), isOpen});
 }
 
 // One record. It shows as many lines as its box holds.
@@ -55,7 +58,7 @@ public:
             std::min(draft_.em(2.2), (box_.h - draft_.em(0.15)) / static_cast<double>(count));
         const Box block = inset(inside_, 0, (box_.h - pitch * static_cast<double>(count)) / 2);
         large_ = std::clamp(pitch / draft_.em(1.5), 1.0,
-                            count > 1 && box_.w > draft_.em(20) ? 1.42 : 1.17);
+                            box_.h > draft_.em(2.6) && box_.w > draft_.em(20) ? 1.42 : 1.17);
 
         const bool stateIsBelow = !lines.empty() && !isTroubled();
         addHead(lineOf(block, 0, count), !stateIsBelow);
@@ -161,8 +164,11 @@ private:
                  namesTrouble ? alarm : DrawnText::Style{says.text.empty() ? 1.25 : size, true});
 
         const bool isAside = says.lead.empty() && !isTroubled();
-        line.putRight(says.note, softText, sketch_.widthOf(says.text, usualText));
-        line.put(says.text, {size, false, isAside ? DrawnText::Ink::Soft : DrawnText::Ink::Plain});
+        const double spared = sketch_.widthOf(says.text, usualText);
+        if (!line.putRight(says.note, softText, spared))
+            line.putRight(says.briefNote, softText, spared);
+        line.put(isAside ? imageThatFits(says.text, line, usualText) : says.text,
+                 {size, false, isAside ? DrawnText::Ink::Soft : DrawnText::Ink::Plain});
     }
 
     GridDraft& draft_;
@@ -185,15 +191,14 @@ void addDesiredStateBand(GridDraft& draft) {
 
     Box below{inside.x, inside.y + draft.em(1.85), inside.w, draft.em(1.4)};
     const GridFocus& focus = draft.options.grid;
-    if (focus.actorName.empty()) {
-        draft.grid.deadline = below;
-        return;
-    }
+    draft.grid.remark = below;
+    if (focus.actorName.empty()) return;
 
     // The Scheduler takes its pods from "No node".
     below.w = sketch.widthOf(focus.actorName, boldText) + draft.em(1);
     below.x = (focus.actor == GridFocus::Actor::Scheduler ? draft.grid.tray.box : inside).right() -
               below.w;
+    draft.grid.remark.w = std::min(inside.w, below.x - inside.x);
     sketch.addLabel({DrawnShape::Form::Box, below, DrawnShape::Look::Actor}, focus.actorName,
                     boldText);
 }
@@ -201,8 +206,8 @@ void addDesiredStateBand(GridDraft& draft) {
 void addHeading(GridDraft& draft, const GridRow& row, const Box& box) {
     TextRow line(draft.sketch, draft.sketch.add(DrawnShape{DrawnShape::Form::Words, box}),
                  inset(box, draft.em(0.45), 0));
+    if (row.kind != GridRow::Kind::Namespace) addHandle(draft, line, row);
     if (row.kind == GridRow::Kind::Folded) {
-        addHandle(draft, line, row);
         draft.grid.foldedBox = box;
         draft.sketch.leaveOut(row.count);
     }
@@ -257,7 +262,7 @@ void addRecords(GridDraft& draft, std::span<const GridRow> rows) {
             addReplicaSets(draft, owner, {row, end});
             row = end - 1;
             owner = draft.cell(*row, owner);
-        } else if (row->kind == Autoscaler) {
+        } else if (row->kind == Autoscaler && !row->isOpen) {
             owner = addAutoscalerRecord(draft, *row, box, owner);
         } else if (row->kind == Owner || !row->owner) {
             GridRecord(draft, *row, box).add();

@@ -34,9 +34,10 @@ public:
         box_.h -= height;
         const Box room = inset({box_.x, box_.bottom(), box_.w, height}, 0,
                                std::max(0.0, height / 2 - draft_.em(1.9)));
-        const DrawnShape shape =
-            verdict.rank == Best ? DrawnShape{DrawnShape::Form::Box, room, DrawnShape::Look::Actor}
-                                 : DrawnShape{DrawnShape::Form::Words, room};
+        // Without a box, it would read as the label of the pods above it.
+        const DrawnShape shape{
+            verdict.rank == Best || hasPods ? DrawnShape::Form::Box : DrawnShape::Form::Words, room,
+            verdict.rank == Best ? DrawnShape::Look::Actor : DrawnShape::Look::Plain};
         draft_.sketch.addParagraph(shape, draft_.sketch.say(verdict.reason),
                                    verdict.rank == RuledOut ? warningText : usualText);
     }

@@ -68,7 +68,10 @@ private:
         // The rows of its pods tell their own.
         const bool podsTell = row_.isOpen && its.workload && !its.workload->isDeployment() &&
                               its.workload->complaint.reason.empty();
-        if (!podsTell) trouble(its.trouble(picture_));
+        const cluster::Trouble found = its.trouble(picture_);
+        const bool limitsMatterMore =
+            row_.isOpen && its.workload && !its.workload->paused && !cluster::isFailure(found);
+        if (!podsTell && !limitsMatterMore) trouble(found);
     }
 
     void withoutRecord(const cluster::PodPicture& pod) {
@@ -88,6 +91,8 @@ private:
 
         out_.count = "×" + std::to_string(its.wanted);
         out_.lines = {{.text = shortImage(its.image)}};
+        // The arrow of an autoscaler must point at the number.
+        if (picture_.autoscalerOf(row_.object.kind, its.ns, its.name)) out_.lines.clear();
         if (cluster::runsOnEachNode(its.kind))
             out_.lines = {{.text = say(its.wanted > 0 ? MAQUETA_TEXT("Grid", "one per node")
                                                       : MAQUETA_TEXT("Grid", "no node suits it"))}};
@@ -126,9 +131,10 @@ private:
                                         {number("n", deployment.least)}),
                           atMost = say(MAQUETA_TEXT("Grid", "at most {n}"),
                                        {number("n", deployment.most)});
-        out_.lines = {{all, atMost, "maxSurge " + deployment.maxSurge},
-                      {serving, atLeast, "maxUnavailable " + deployment.maxUnavailable}};
-        out_.inOneLine = {serving, atLeast, all + ", " + atMost};
+        out_.lines = {
+            {all, atMost, "maxSurge " + deployment.maxSurge, "maxSurge"},
+            {serving, atLeast, "maxUnavailable " + deployment.maxUnavailable, "maxUnavailable"}};
+        out_.inOneLine = {serving, atLeast, all + ", " + atMost, all};
     }
 
     void job(const cluster::WorkloadPicture& its) {
@@ -186,7 +192,7 @@ private:
     }
 
     void autoscaler(const cluster::AutoscalerPicture& its) {
-        const controllers::ScaleSum& sum = its.lastSum;
+        const cluster::AutoscalerPicture::Sum& sum = its.lastSum;
         out_.name = say(MAQUETA_TEXT("Grid", "Autoscaler"));
         out_.kind = say(MAQUETA_TEXT("Grid", "{least} to {most} pods"),
                         {number("least", its.least), number("most", its.most)});
@@ -199,13 +205,13 @@ private:
         if (sum.pods == 0) return;
 
         const std::string text =
-            say(sum.isLimited()
+            say(sum.isLimited
                     ? MAQUETA_TEXT("Grid", "{n} × {use} ÷ {aim} = {product}, limited to {to}")
                     : MAQUETA_TEXT("Grid", "{n} {n|pod|pods} × {use} ÷ {aim} = {product}, so {to}"),
                 {number("n", sum.pods),
                  {"use", sum.use},
                  {"aim", sum.aim},
-                 {"product", sum.productText()},
+                 {"product", sum.product},
                  number("to", sum.asked)});
         out_.inOneLine = {text};
         out_.lines.push_back({.text = say(MAQUETA_TEXT("Grid", "its last change:"))});
@@ -222,6 +228,7 @@ private:
     void quota(const cluster::QuotaPicture& its) {
         out_.state =
             say(MAQUETA_TEXT("Grid", "{used} of {hard}"), {{"used", its.used}, {"hard", its.hard}});
+        out_.state.insert(0, its.resource.substr(its.resource.rfind('.') + 1) + ' ');
         out_.lines = {{.text = its.resource}};
         if (its.share < 1) return;
 
@@ -241,8 +248,9 @@ private:
     }
 
     void folded() {
-        const char* pattern = row_.unwell > 0 ? MAQUETA_TEXT("Grid", "{n} more, {unwell} not ready")
-                                              : MAQUETA_TEXT("Grid", "{n} more, all ready");
+        const char* pattern = row_.unwell > 0
+                                  ? MAQUETA_TEXT("Grid", "{n} more, {unwell} waiting or stuck")
+                                  : MAQUETA_TEXT("Grid", "{n} more, all ready");
         out_.name = say(row_.count > 0 ? pattern : MAQUETA_TEXT("Grid", "show fewer"),
                         {number("n", row_.count), number("unwell", row_.unwell)});
     }

@@ -10,6 +10,7 @@ struct RecordWords {
         std::string lead = {}; // Bold.
         std::string text = {};
         std::string note = {}; // At the right, if there is room.
+        std::string briefNote = {};
     };
 
     std::string name = {};

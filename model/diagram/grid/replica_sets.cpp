@@ -47,10 +47,9 @@ void addSetRecord(GridDraft& draft, const GridRow& row, const Box& box, bool has
 
     if (before) last.put("×" + std::to_string(*before) + " →", {1.17, false, DrawnText::Ink::Soft});
     last.put(count, {large, true});
-    if (lines == 2)
-        last.putWhole(image, boldText);
-    else
-        TextRow(sketch, shape, lineOf(inside, 1, lines)).put(image, {1.17, true});
+    if (lines == 2) last.putWhole(image, boldText);
+    if (TextRow middle(sketch, shape, lineOf(inside, 1, lines)); lines == 3)
+        middle.put(imageThatFits(image, middle, boldText), {1.17, true});
 }
 
 // It leaves the controller at the top or the bottom where it can, which gives the change room.

@@ -32,30 +32,61 @@ bool hasSeveralNamespaces(const std::vector<RowGroup>& groups) {
     });
 }
 
-// By rank, for as long as they fit. What is open is shown even if the view must scroll.
-std::vector<bool> groupsThatFit(const std::vector<RowGroup>& groups, double height,
-                                std::size_t most) {
+// Counts claims instead of naming them, from the last, until the group is no higher than that.
+void foldClaims(RowGroup& group, double height) {
+    std::vector<GridRow>& rows = group.rows;
+    const auto isClaim = [](const GridRow& row) { return row.claim != nullptr; };
+    if (heightOfGroup(group, 0) <= height || std::ranges::count_if(rows, isClaim) < 2) return;
+
+    const auto rest = [&] { return std::ranges::find(rows, GridRow::Kind::Rest, &GridRow::kind); };
+    if (rest() == rows.end())
+        rows.push_back(
+            {.kind = GridRow::Kind::Rest, .owner = rows.front().owner, .most = oneLineRow});
+    for (std::size_t i = rows.size() - 1; i > 0 && heightOfGroup(group, 0) > height; --i) {
+        if (!isClaim(rows[i])) continue;
+        rows.erase(rows.begin() + std::ptrdiff_t(i));
+        ++rest()->count;
+    }
+}
+
+// By rank, for as long as they fit. What is open or kept is shown even if the view must scroll.
+std::vector<bool> groupsThatFit(std::vector<RowGroup>& groups, double height, std::size_t most) {
+    using enum RowGroup::Rank;
     const double heading = hasSeveralNamespaces(groups) ? namespaceRow : 0;
     std::vector<bool> shown(groups.size());
-    std::set<std::string_view> namespaces;
+    std::set<std::string> namespaces;
     std::size_t count = 0;
+    double forOpenRows = 0; // Only bystanders have to leave it free.
 
     for (const std::size_t i :
          cluster::indicesBy(groups.size(), [&](std::size_t group) { return groups[group].rank; })) {
-        height -= heightOfGroup(groups[i], leastOpenness) +
-                  (namespaces.insert(namespaceOf(groups[i])).second ? heading : 0);
+        RowGroup& group = groups[i];
+        if (namespaces.insert(namespaceOf(group)).second) height -= heading;
         const double forTheRest = ++count == groups.size() ? 0 : oneLineRow;
-        const bool mustShow = count == 1 || isOpenGroup(groups[i]);
-        if (!mustShow && (height < forTheRest || count > most)) break;
+        const double free = height - forTheRest - (group.rank > Unwell ? forOpenRows : 0);
+
+        std::vector<GridRow> whole = group.rows;
+        if (!isOpenGroup(group)) foldClaims(group, free);
+        const bool mustShow = count == 1 || group.rank <= Kept;
+        if (!mustShow && (heightOfGroup(group, 0) > free || count > most)) {
+            group.rows = std::move(whole);
+            break;
+        }
+
         shown[i] = true;
+        height -= heightOfGroup(group, 0);
+        forOpenRows += heightOfGroup(group, leastOpenness) - heightOfGroup(group, 0);
     }
     return shown;
 }
 
 void foldInto(GridRow& last, const RowGroup& group, std::vector<api::ObjectId>& folded) {
-    const PodOwner* owner = group.rows.front().owner;
-    last.count += group.rows.front().kind != GridRow::Kind::Blank;
-    last.unwell += group.rank == RowGroup::Rank::Unwell || (owner && owner->ready < owner->wanted);
+    const GridRow& first = group.rows.front();
+    const bool waits = first.owner ? first.owner->ready < first.owner->wanted
+                                   : first.claim && first.claim->volume.empty();
+    last.count += first.kind != GridRow::Kind::Blank;
+    last.unwell += group.rank == RowGroup::Rank::Unwell || waits;
+
     for (const GridRow& row : group.rows) {
         last.pods.insert(last.pods.end(), row.pods.begin(), row.pods.end());
         if (!row.object.empty()) folded.push_back(row.object);

@@ -10,7 +10,7 @@ namespace {
 
 using RowKind = GridRow::Kind;
 
-constexpr std::size_t mostSetRows = 4, mostOrdinalRows = 5, mostClaimRows = 5;
+constexpr std::size_t mostSetRows = 4, mostOrdinalRows = 5, mostClaimRows = 12;
 constexpr double highestRow = 10, verdictRow = 5.2;
 
 GridRow claimRowOf(const cluster::ClaimPicture& claim, const PodOwner* owner) {
@@ -46,9 +46,9 @@ public:
         const bool isTroubled = !owner_.trouble(picture_).empty();
         if (isTroubled && !open) rows_.front().least = twoLineRow;
 
-        const bool scales = addAutoscaler() && (focus_.scales || focus_.teaches);
         if (open && owner_.workload->isDeployment()) addReplicaSets();
         if (open && !owner_.workload->isDeployment()) addOrdinals();
+        const bool scales = addAutoscaler(open) && (focus_.scales || focus_.teaches);
         addOtherClaims(open);
         for (const cluster::BudgetPicture& budget : picture_.budgets)
             if (budget.workload == owner_.id.name && budget.ns == owner_.id.ns &&
@@ -83,21 +83,23 @@ private:
 
     RowGroup::Rank rankOfClosed(bool isTroubled) const {
         using enum RowGroup::Rank;
-        if (isTroubled) return Unwell;
+        const bool holdsDrain =
+            !picture_.drains.empty() && rows_.back().budget && rows_.back().budget->allowed == 0;
+        if (isTroubled || holdsDrain) return Unwell;
         return owner_.id.ns == "kube-system" ? System : Usual;
     }
 
-    bool addAutoscaler() {
+    bool addAutoscaler(bool open) {
         const auto* scaler = picture_.autoscalerOf(owner_.id.kind, owner_.id.ns, owner_.id.name);
         if (!scaler) return false;
 
         rows_.push_back({.kind = RowKind::Autoscaler,
                          .owner = &owner_,
                          .object = {"HorizontalPodAutoscaler", scaler->ns, scaler->name},
-                         .least = twoLineRow + 0.7,
-                         .most = 9,
+                         .least = open ? oneLineRow : twoLineRow + 0.7,
+                         .most = open ? twoLineRow + 0.6 : 9,
                          .autoscaler = scaler});
-        rows_.front().most = std::min(rows_.front().most, 7.0);
+        if (!open) rows_.front().most = verdictRow;
         return true;
     }
 

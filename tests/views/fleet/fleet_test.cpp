@@ -70,7 +70,9 @@ class FleetTest : public QObject, tests::OpenCanvas {
         }
         canvas_->resize(size);
         views::Frame frame;
-        frame.picture = std::make_shared<const cluster::Picture>(picture);
+        auto shown = std::make_shared<cluster::Picture>(picture);
+        shown->workloads.resize(61); // With fewer, the view is the grid.
+        frame.picture = shown;
         frame.whatIf = std::move(whatIf);
         canvas_->setFrame(frame);
         canvas_->show();

@@ -88,6 +88,13 @@ class DrawnGridTest : public QObject {
         return counts;
     }
 
+    // An open Deployment counts its pods, which its status follows a little later.
+    static std::int64_t readyPodsOf(const api::ClusterView& view, const api::Object& deployment) {
+        return std::ranges::count_if(
+            view.all<api::Pod>("default", deployment.meta.name.str() + '-'),
+            [](const api::Pod* pod) { return pod->ready() && !pod->meta.terminating(); });
+    }
+
     void checkRecords(const views::CanvasScene& scene, const api::ClusterView& view) {
         for (const api::Kind kind : {api::Kind::Deployment, api::Kind::ReplicaSet,
                                      api::Kind::StatefulSet, api::Kind::DaemonSet})
@@ -105,16 +112,23 @@ class DrawnGridTest : public QObject {
                          qPrintable(text));
                 static const QRegularExpression ready("(\\d+) Ready");
                 if (const auto drawn = ready.match(text); drawn.hasMatch())
-                    QCOMPARE(drawn.captured(1).toInt(), stored.ready);
+                    QCOMPARE(drawn.captured(1).toInt(),
+                             record->spoken.find("at least") == std::string::npos
+                                 ? stored.ready
+                                 : readyPodsOf(view, *object));
                 ++records_;
             }
     }
 
     void checkClaims(const views::CanvasScene& scene, const api::ClusterView& view) {
+        int counted = 0;
         for (const api::Object* claim : view.all(api::Kind::PersistentVolumeClaim)) {
             const api::ObjectId id{"PersistentVolumeClaim", "default", claim->meta.name.str()};
             if (std::ranges::count(scene.layout().grid()->folded, id) == 1) continue;
-            QVERIFY2(recordOf(scene, id.kind, id.name), id.name.c_str());
+            if (!recordOf(scene, id.kind, id.name)) {
+                ++counted;
+                continue;
+            }
 
             const api::PersistentVolumeClaim stored = api::readClaim(*claim);
             QStringList disks;
@@ -126,6 +140,11 @@ class DrawnGridTest : public QObject {
                                            : columnOf(scene, stored.selectedNode.str()).c_str());
             ++claims_;
         }
+
+        for (const Shape& shape : scene.layout().shapes.shapes)
+            if (const QString text = tests::GridStage::textOf(shape); text.contains("more claim"))
+                counted -= text.section(' ', 0, 0).toInt();
+        QCOMPARE(counted, 0);
     }
 
     static void checkOverlaps(views::CanvasScene& scene) {

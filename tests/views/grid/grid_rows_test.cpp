@@ -6,9 +6,11 @@
 #include "test_program.h"
 #include "tests/views/canvas_stage.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/fleet/fleet_tool.h"
 #include "views/style/drawing.h"
 
 #include <QMenu>
+#include <QSignalSpy>
 
 using namespace maqueta;
 
@@ -244,6 +246,19 @@ private Q_SLOTS:
         QCOMPARE(diagram::scheduleInWords("5 3 * * *").text(), "every day at 3:05");
         QCOMPARE(diagram::scheduleInWords("5 3 * * 1").text(), "5 3 * * 1");
         QCOMPARE(diagram::countdownText(sim::minutes(185)), "3 h 05 min");
+    }
+
+    void aZoneHasASwitchAndAClickGivesAWorkerItsColumn() {
+        stage_ = std::make_unique<tests::Stage>(cluster::makeTopology(1, 12));
+        stage_->story().boot();
+        showGrid();
+        const QSignalSpy asked(new views::FleetTool(*canvas_), &views::FleetTool::powerWanted);
+        click(grid().zones.zones.at(0).power);
+        QCOMPARE(asked.size(), 1);
+        QCOMPARE(std::size_t(asked[0][0].toStringList().size()), grid().zones.zones[0].group.nodes);
+
+        click(grid().tiles.at(4).box);
+        expectOn({.kind = views::Part::Kind::Machine, .machine = "worker-5"}, {"worker-5"});
     }
 };
 

@@ -38,7 +38,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("titles");
         const QString begins = "A new ReplicaSet is made; It waits for a Ready pod; ";
         QTest::newRow("four pods")
-            << "replicas: 4" << begins + "One is Ready: an old one goes; The last old pod goes";
+            << "replicas: 4" << begins + "One is Ready: it swaps more; The last old pod goes";
         QTest::newRow("one pod") << "replicas: 1" << begins + "The last old pod goes";
         QTest::newRow("Recreate") << "replicas: 3, strategy: {type: Recreate}"
                                   << "All old pods go first; Then the new pods come";
@@ -93,6 +93,7 @@ private Q_SLOTS:
             spec: {minReplicas: 2, maxReplicas: 9, targetCPUUtilizationPercentage: 50,
             scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}})");
         cluster::SetUsage load;
+        load.ns = "default";
         load.workload = "web";
         load.cpuMilli = 360;
         stage.actAndWait(load, 90);
@@ -149,6 +150,19 @@ private Q_SLOTS:
         };
         QVERIFY(placeOfWeb(*before, after) == placeOfWeb(*after, before));
         QVERIFY(placeOfWeb(*before, nullptr) != placeOfWeb(*after, nullptr));
+    }
+
+    void aLateLossDoesNotLengthenAnOutage() {
+        tests::GridStage stage(4);
+        stage.apply(tests::GridStage::pods("web", 4) + tests::graphs::service("web", "{port: 80}"));
+        stage.actAndWait(cluster::SetVisitors{.to = "service/default/web", .perSecond = 40}, 20);
+        stage.actAndWait(cluster::PowerOff{"worker-2"}, 420);
+
+        cluster::Picture now = stage.picture();
+        now.visitors.front().lastLostVisit = now.now - sim::seconds(60);
+        const auto told = stage.lastStory();
+        const QString why = story::conclusionOf(*told, now).why.text().c_str();
+        QVERIFY2(why.contains(" s, until the Service dropped"), qPrintable(why));
     }
 };
 

@@ -94,7 +94,8 @@ private Q_SLOTS:
                      std::string(dot.call ? "api" : "web"));
         }
         const QStringList words = drawn(stage.here()).words;
-        QCOMPARE(words.filter(QRegularExpression("^\\d+/s$")).size(), 6);
+        QVERIFY(drawn(under(cluster::Subject::Workloads, stage.here()))
+                    .words.contains("Visitors 40/s · 100 % answered"));
         QVERIFY(words.join(' ').contains("1 dot = 5 visits"));
     }
 
@@ -128,8 +129,7 @@ private Q_SLOTS:
             blamed << QString::fromStdString(pod.workload);
         }
         QVERIFY(blamed.contains("api"));
-        QCOMPARE(drawn(frame).words.filter(QRegularExpression("^(loses |−)\\d+/s$")).size(),
-                 blamed.size());
+        QCOMPARE(drawn(frame).words.filter("lost").size(), 1);
         const diagram::Box card =
             diagram::layoutOf(*frame.picture, frame.options()).boxOf(std::uint32_t(dead));
         int lost = 0;
@@ -143,7 +143,7 @@ private Q_SLOTS:
         stage.run(sim::seconds(50));
         const cluster::Picture after = stage.story().picture();
         QVERIFY(diagram::visitRatesOf(after).losses.empty());
-        QCOMPARE(drawn(stage.here()).words.count("0/s"), blamed.size());
+        QVERIFY(drawn(stage.here()).words.filter("lost").isEmpty());
     }
 
     void trafficDrawsTheStreamsOfTheOpenService() {
@@ -217,7 +217,7 @@ private Q_SLOTS:
         QVERIFY(drawn(frame).image != drawn(earlier).image);
         frame.reducedMotion = earlier.reducedMotion = true;
         QCOMPARE(drawn(frame).image, drawn(earlier).image);
-        QCOMPARE(drawn(frame).words.filter(QRegularExpression("^\\d+/s$")).size(), 6);
+        QCOMPARE(drawn(frame).words.filter("Visitors 40/s").size(), 1);
     }
 
     void theLogStaysSmallAndKeepsWhatADotNeeds() {

@@ -58,8 +58,11 @@ void FaultItem::drawBadge(Drawing& d, const QRectF& b, const QStringList& ways, 
         d.strokeAt(cross, crossGlyph(3.6), look(lit ? Tone::Panel : Tone::Ink), look.stroke(1.8));
     }
     Words words{.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .above = true};
-    d.label({b.x() + 12, b.center().y()},
-            d.firstThatFits(ways, words, b.width() - besideWordsIn(look)), words);
+    const double room = b.width() - besideWordsIn(look);
+    const QString fitting = d.firstThatFits(ways, words, room);
+    if (fitting.isEmpty()) words.widest = std::max(1.0, room + 8);
+    d.label({b.x() + (fitting.isEmpty() ? 7 : 12), b.center().y()},
+            fitting.isEmpty() ? ways.last() : fitting, words);
 }
 
 } // namespace maqueta::views

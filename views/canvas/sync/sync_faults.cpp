@@ -68,7 +68,8 @@ void syncFaults(SceneSync& sync) {
         // A page lists its faults, so a cut that is seen nowhere needs no badge.
         const auto* own = base::findBy(layout.gaps, &diagram::Gap::fault, std::uint32_t(i));
         if (cut && sync.scene.look().paper && !(own && own->x)) continue;
-        const double edge = cut ? 46 : FaultItem::inset(toQt(home));
+        const double inset = layout.grid() ? -2 : FaultItem::inset(toQt(home));
+        const double edge = cut ? 46 : inset;
         const double width = std::min(
             FaultItem::width(sync.scene.look(), FaultItem::words(all[i], sync.scene.picture())),
             home.w - 2 * edge);

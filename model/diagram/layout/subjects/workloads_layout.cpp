@@ -126,7 +126,7 @@ Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& option
     layout.fit.legend = false;
     const double words = layout.fit.words, pixels = words * layout.fit.scale;
     double width = options.room.empty()
-                       ? std::max(usualGridWidth, 1.5 * columns.leastWidth())
+                       ? std::max(usualGridWidth, columns.roomyWidth())
                        : std::max(0.8 * columns.leastWidth(), options.room.w / pixels);
     if (onPage) width = options.pageWidth / words + 2 * gridMargin;
 

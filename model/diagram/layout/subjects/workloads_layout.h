@@ -63,8 +63,8 @@ struct WorkloadsLayout {
     std::vector<GridHandle> handles;
     std::vector<api::ObjectId> folded; // The objects that share the last row.
     Box foldedBox;
-    Box deadline;              // For the time that a stuck rollout has left.
-    Box loadName;              // For the name of the resource in the workers' bars.
+    Box remark;   // For the time that a stuck rollout has left, or else for the visitors.
+    Box loadName; // For the name of the resource in the workers' bars.
     bool showsNetwork = false; // Only while it has a fault.
 };
 

@@ -141,7 +141,8 @@ void drawListedShape(Drawing& d, const diagram::DrawnShape& shape, const QColor&
                           .weight = text.style.bold ? semiBold : regular,
                           .ink = inkOfText(d, text, shape.look),
                           .align = text.centred ? Qt::AlignHCenter : Qt::AlignLeft,
-                          .widest = text.box.w};
+                          .widest = text.box.w,
+                          .above = shape.aboveLines && shape.form == ShapeForm::Pill};
         if (d.look().px(style.px) <= text.box.h)
             d.label({text.centred ? text.box.centre().x : text.box.x, text.box.centre().y},
                     toQString(text.text), style);

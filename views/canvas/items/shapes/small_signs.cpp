@@ -16,7 +16,9 @@ void drawHandle(Drawing& d, QPointF at, double side, bool open) {
 }
 
 void drawVolume(Drawing& d, const QRectF& box, QColor lid) {
-    const QRectF top(box.topLeft(), QSizeF(box.width(), 0.28 * box.height()));
+    const QRectF top(
+        box.topLeft(),
+        QSizeF(box.width(), 0.3 * box.height() * std::min(1.0, box.height() / box.width())));
     QPainterPath body({box.left(), top.center().y()}), rim;
     body.arcTo(top.translated(0, box.height() - top.height()), 180, 180);
     body.arcTo(top, 0, 180);

@@ -20,6 +20,8 @@ void LessonLabelsItem::draw(Drawing& d) {
         if (part.kind != Part::Kind::Machine && !canvas().layout().grid() &&
             its.width() > 2 * pill.width())
             pill.moveBottomRight(its.bottomRight() - QPointF(8, 5));
+        if (part.kind == Part::Kind::Machine && canvas().layout().grid())
+            pill.moveBottom(its.bottom() - 2.4 * d.look().px(12));
         if (part.object.is(api::Kind::Pod)) {
             // Its name stands below it, so the label goes there only when a neighbour is in the
             // way.

@@ -57,8 +57,9 @@ void ColumnItem::drawName(Drawing& d, const QRectF& line) {
 void ColumnItem::drawState(Drawing& d, const QRectF& line) {
     if (canvas().spotlight().actor ==
         Part{.kind = Part::Kind::Process, .machine = part().machine}) {
-        d.box(line, 5, d(Tone::Ink));
-        d.label(line.center(), QStringLiteral("kubelet"),
+        const QRectF across(box().x() + 3, line.y(), box().width() - 6, line.height());
+        d.box(across, 5, d(Tone::Ink));
+        d.label(across.center(), QStringLiteral("kubelet"),
                 {.px = 12, .weight = semiBold, .ink = d(Tone::Panel), .align = Qt::AlignHCenter});
         return;
     }

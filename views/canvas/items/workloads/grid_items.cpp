@@ -3,12 +3,39 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/fleet/fleet_words.h"
 #include "views/canvas/fleet/tile_painter.h"
+#include "views/canvas/items/shapes/small_signs.h"
 #include "views/canvas/items/workloads/column_item.h"
 #include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"
 
 namespace maqueta::views {
+
+namespace {
+
+void drawDeadlineOrVisitors(Drawing& d, const CanvasScene& scene, const QRectF& line) {
+    const cluster::VisitsPicture visits = scene.picture().visits();
+    const bool loses = visits.perSecond > 0 && visits.answeredOfThousand < 1000;
+    Words words = boldWords(d);
+    QStringList ways;
+
+    if (const auto& wait = scene.pose().progress; wait && !loses) {
+        ways = {"Rollout: " + ringText(*wait), ringText(*wait)};
+    } else if (visits.perSecond > 0) {
+        const QString answered =
+            CanvasText::tr("%1 answered").arg(shareText(visits.answeredOfThousand));
+        ways = {QStringLiteral("%1 %2/s · %3")
+                    .arg(CanvasText::tr("Visitors"))
+                    .arg(visits.perSecond)
+                    .arg(answered),
+                answered};
+        words.ink = d(loses ? Tone::Failed : Tone::InkSoft);
+    }
+    if (const QString text = d.firstThatFits(ways, words, line.width()); !text.isEmpty())
+        d.label({line.x(), line.center().y()}, text, words);
+}
+
+} // namespace
 
 void ZoneColumnsItem::drawHead(Drawing& d, std::size_t zone) {
     const diagram::WorkloadsLayout& grid = *canvas().layout().grid();
@@ -68,11 +95,7 @@ void ZoneColumnsItem::draw(Drawing& d) {
 void GridRemarksItem::draw(Drawing& d) {
     const diagram::WorkloadsLayout& grid = *canvas().layout().grid();
     const double em = d.look().px(12);
-    if (const auto& wait = canvas().pose().progress; wait && em <= grid.deadline.h)
-        d.label({grid.deadline.x, grid.deadline.centre().y},
-                d.firstThatFits({"Rollout: " + ringText(*wait), ringText(*wait)}, boldWords(d),
-                                grid.deadline.w),
-                boldWords(d));
+    if (em <= grid.remark.h) drawDeadlineOrVisitors(d, canvas(), toQt(grid.remark));
 
     const QRectF room = toQt(grid.loadName);
     if (2.3 * em > room.height()) return;

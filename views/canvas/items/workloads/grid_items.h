@@ -33,7 +33,8 @@ protected:
     double corner() const override { return 2; }
 };
 
-// Words that change while the layout stays: what the bars show, and a rollout's deadline.
+// Words that change while the layout stays: what the bars show, a rollout's deadline, and the
+// visitors.
 class GridRemarksItem final : public DecorationItem {
 public:
     explicit GridRemarksItem(const CanvasScene& scene) : DecorationItem(scene, Level::Bridge) {}
