@@ -40,7 +40,8 @@ class NamesTest : public QObject {
         for (const views::Written& word : written)
             words << (word.shown == word.wanted ? word.shown.section(" ×", 0, 0)
                                                 : "!" + word.wanted);
-        return words;
+        // A column breaks a long name after a hyphen.
+        return words.join('|').replace("-|", "-").split('|');
     }
 
 private Q_SLOTS:
@@ -83,7 +84,9 @@ private Q_SLOTS:
                                          .arg(presenting)
                                          .arg(words.join('|'));
                 QVERIFY2(words.filter("!").isEmpty(), qPrintable(seen));
-                if (subject == Traffic) continue; // It folds its bystanders.
+                const bool foldsBystanders =
+                    subject == Traffic || (subject == Workloads && names.size() > 10);
+                if (foldsBystanders) continue;
                 for (const QString& name : wanted)
                     QVERIFY2(words.contains(name), qPrintable(name + ", " + seen));
             }

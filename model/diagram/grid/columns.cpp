@@ -1,6 +1,7 @@
 // The columns of the grid. With more workers they narrow, and beyond eight they are zones.
 #include "diagram/grid/grid_draft.h"
 
+#include "diagram/grid/column_name.h"
 #include "diagram/layout/word_width.h"
 #include "diagram/layout/workers/card_content.h"
 #include "picture/machine_state.h"
@@ -84,6 +85,16 @@ std::vector<std::uint32_t> pickedWorkers(const cluster::Picture& picture, const 
     return {picked.begin(), picked.end()};
 }
 
+void measureNames(const cluster::Picture& picture, GridColumns& columns) {
+    constexpr double bold = 1.06;
+    for (const std::uint32_t worker : columns.workers) {
+        const auto [above, last] = columnNameOf(picture.machines[worker].spec.name);
+        columns.namesTakeTwoLines |= !above.empty();
+        columns.longestName =
+            std::max({columns.longestName, wordWidth(above, 1, bold), wordWidth(last, 1, bold)});
+    }
+}
+
 bool needsStateLine(const GridDraft& draft) {
     const auto hasNews = [&](std::uint32_t worker) {
         return cluster::stateOf(draft.picture.machines[worker]) != cluster::MachineState::Well;
@@ -98,7 +109,9 @@ struct ColumnHead {
 };
 
 ColumnHead headOfColumn(const GridDraft& draft, const Box& column, bool hasSwitch) {
-    const Box inside = inset(column, draft.em(0.4), draft.em(0.1));
+    Box inside = inset(column, draft.em(0.4), draft.em(0.1));
+    if (draft.columns.namesTakeTwoLines) inside.y += draft.em(upperNameLine);
+
     ColumnHead head{{inside.x, inside.y, inside.w, draft.em(nameLine)},
                     {},
                     {inside.x, inside.y + draft.em(nameLine - 0.15), inside.w, draft.em(headLine)}};
@@ -241,9 +254,7 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
             1 + columns.workers.size() + grid.zones.zoneOf[i];
     for (std::size_t i = 0; i < columns.workers.size(); ++i)
         columns.ofMachine[columns.workers[i]] = 1 + i;
-    for (const std::uint32_t worker : columns.workers)
-        columns.longestName = std::max(
-            columns.longestName, wordWidth(hostOf(picture.machines[worker].spec.name), 1, 1.06));
+    measureNames(picture, columns);
     return columns;
 }
 

@@ -12,6 +12,7 @@ namespace maqueta::diagram {
 struct GridColumns {
     std::vector<std::uint32_t> workers; // Indices into Picture::machines.
     std::size_t zones = 0;
+    bool namesTakeTwoLines = false;
     double longestName = 0;             // Of those workers, in small words.
     std::vector<std::size_t> ofMachine; // The column of each machine's pods.
     std::vector<Box> boxes;

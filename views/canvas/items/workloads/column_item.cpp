@@ -1,6 +1,6 @@
 #include "views/canvas/items/workloads/column_item.h"
 
-#include "diagram/layout/word_width.h"
+#include "diagram/grid/column_name.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/fleet/fleet_words.h"
 #include "views/canvas/items/motion.h"
@@ -45,12 +45,17 @@ bool ColumnItem::inFocus() const {
 
 // A name becomes smaller before it is shortened.
 void ColumnItem::drawName(Drawing& d, const QRectF& line) {
-    const QString name = toQString(diagram::hostOf(machine().spec.name));
-    Words words{.px = 15, .weight = semiBold, .ink = d(Tone::Ink)};
-    while (words.px > 12 && !d.fits(withWideDigits(name), words, line.width())) words.px -= 1;
+    const diagram::ColumnName name = diagram::columnNameOf(machine().spec.name);
+    const QString last = toQString(name.last);
+    Words words{.px = name.above.empty() ? 15.0 : 12.0, .weight = semiBold, .ink = d(Tone::Ink)};
+    while (words.px > 12 && !d.fits(withWideDigits(last), words, line.width())) words.px -= 1;
 
     words.widest = line.width();
-    d.label({line.x(), line.center().y()}, name, words);
+    const QPointF start(line.x(), line.center().y());
+    if (!name.above.empty())
+        d.label(start - QPointF(0, diagram::upperNameLine * d.look().px(12)), toQString(name.above),
+                words);
+    d.label(start, last, words);
 }
 
 // What matters most: that its kubelet acts, what the API says, or else its zone.

@@ -1,0 +1,19 @@
+// Clouds give nodes names that are wider than a column.
+#pragma once
+
+#include <string_view>
+
+namespace maqueta::diagram {
+
+struct ColumnName {
+    std::string_view above; // Empty when one line is enough.
+    std::string_view last;
+};
+
+// A long name breaks after the hyphen that is nearest to its middle.
+ColumnName columnNameOf(std::string_view machine);
+
+// The height of the line above, in small words.
+inline constexpr double upperNameLine = 1.2;
+
+} // namespace maqueta::diagram
