@@ -80,6 +80,13 @@ bool mayJoinAt(Milestone milestone, Goal goal) {
     }
 }
 
+// Not every beat of the Scheduler or a kubelet names the workload.
+WorkloadId likelyWorkloadOf(const Beat& beat, const Story& story) {
+    const bool isOfScaled =
+        tellsOfScaling(story) && namedIn(beat.object).name.starts_with(story.workload.name + '-');
+    return isOfScaled && beat.get(field::workload).empty() ? story.workload : workloadOfPod(beat);
+}
+
 // Keeps a story to one pod and its replacement. Returns false for a beat about another.
 bool takeUp(Story& story, Milestone milestone, const Beat& beat) {
     const bool isOfAnyPod = base::isAmong(
@@ -91,17 +98,15 @@ bool takeUp(Story& story, Milestone milestone, const Beat& beat) {
     Named& role = goes ? story.lost : story.followed;
     const Named pod = namedIn(beat.object);
     if (!role.empty()) return role == pod && milestone != Milestone::Created;
-    // Not every beat of the Scheduler or a kubelet names the workload.
-    const bool isOfScaled =
-        tellsOfScaling(story) && pod.name.starts_with(story.workload.name + '-');
-    const WorkloadId workload =
-        isOfScaled && beat.get(field::workload).empty() ? story.workload : workloadOfPod(beat);
+
+    const WorkloadId workload = likelyWorkloadOf(beat, story);
     // After a restore one workload returns and another goes.
     const bool related =
         story.goal == Goal::Restore
             ? goes || story.workloads.empty() || isSame(story.workloads.front(), workload)
             : story.workload.name.empty() || isSame(story.workload, workload);
     if (!related || !(tellsOfScaling(story) || mayJoinAt(milestone, story.goal))) return false;
+
     role = pod;
     if (story.workload.name.empty() || (!goes && !isSame(story.workload, workload)))
         story.workload = workload;
@@ -140,16 +145,30 @@ bool isRoutineOfScaling(const Story& story, Milestone milestone) {
     return isOnItsWay && !wasStuck && (tellsOfScaling(story) || story.goal == Goal::Update);
 }
 
-bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
+bool hasPlaceFor(const Story& story, Milestone milestone) {
     using enum Milestone;
-    if (isOfRequest(beat)) return hasRoomFor(story, milestone);
     // The two steps of the network take their room.
     if ((milestone == Created || milestone == Started) && stepAt(story, Dropped)) return false;
-    if (isRoutineOfScaling(story, milestone)) return false;
     if (milestone == Measured && !stepAt(story, Autoscaled)) return false;
 
     const bool mayRepeat = milestone == Autoscaled && story.steps.size() + 2 < mostSteps;
-    if ((stepAt(story, milestone) && !mayRepeat) || story.steps.size() == mostSteps) return false;
+    return (mayRepeat || !stepAt(story, milestone)) && story.steps.size() != mostSteps;
+}
+
+void addStepTo(Story& story, const Plot& plot, Step step) {
+    if (plot.milestone == Milestone::Swapped) step.pod = story.tally.lastReady;
+    if (plot.milestone == Milestone::Autoscaled && story.workload.empty())
+        story.workload = workloadIn(step.beat->object);
+    if (!step.pod.empty() && !story.workload.name.empty() && plot.move != Move::Hears)
+        step.subjects.push_back({.kind = Place::Kind::Record, .workload = story.workload});
+
+    story.steps.push_back(std::make_shared<const Step>(std::move(step)));
+}
+
+bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
+    using enum Milestone;
+    if (isOfRequest(beat)) return hasRoomFor(story, milestone);
+    if (isRoutineOfScaling(story, milestone) || !hasPlaceFor(story, milestone)) return false;
     if (milestone == Action) return story.steps.empty();
     // The drain of a node that is cordoned already begins with an eviction.
     if (!stepAt(story, Action) && story.goal != Goal::Drain) return false;
@@ -357,14 +376,8 @@ bool Teller::tell(Story& story, const Beat& beat) {
         return false;
 
     if (beat.kind == BeatKind::RestoreStarted) recall(story);
-    Step step = stepOf(*plot, withEarlierFacts(shown, beat), story.action);
-    if (plot->milestone == Milestone::Swapped) step.pod = story.tally.lastReady;
-    if (plot->milestone == Milestone::Autoscaled && story.workload.empty())
-        story.workload = workloadIn(beat.object);
-    if (!step.pod.empty() && !story.workload.name.empty() && plot->move != Move::Hears)
-        step.subjects.push_back({.kind = Place::Kind::Record, .workload = story.workload});
     MAQUETA_CHECK(story.steps.empty() || story.steps.back()->beat->at <= beat.at);
-    story.steps.push_back(std::make_shared<const Step>(std::move(step)));
+    addStepTo(story, *plot, stepOf(*plot, withEarlierFacts(shown, beat), story.action));
 
     if (beat.kind == BeatKind::SnapshotSaved)
         keepLast(snapshots_, story.steps.back(), mostSnapshots);

@@ -97,6 +97,10 @@ void takeSelection(GridFocus& focus, const Part& part, const cluster::Picture& p
     if (std::ranges::count(before.machines, node) > 0) focus.machines.push_back(node);
 }
 
+bool isAboutOneRow(const story::Story& story) {
+    return !story.workload.empty() && story.machines.empty() && story.goal != story::Goal::Drain;
+}
+
 } // namespace
 
 GridFocus gridFocusOf(const Frame& frame, const QVector<Part>& selected, const GridFocus& before) {
@@ -107,13 +111,10 @@ GridFocus gridFocusOf(const Frame& frame, const QVector<Part>& selected, const G
 
     if (frame.compared) return comparedFocus(std::move(focus), frame);
 
-    const story::Story* story = frame.story && !frame.story->isSetUp && !frame.story->steps.empty()
-                                    ? frame.story.get()
-                                    : nullptr;
-    if (story) takeStory(focus, *story);
-    if (story && frame.step && !story->workload.empty() && story->machines.empty() &&
-        story->goal != story::Goal::Drain)
-        focus.lit = {story->workload};
+    if (frame.story && !frame.story->isSetUp && !frame.story->steps.empty()) {
+        takeStory(focus, *frame.story);
+        if (frame.step && isAboutOneRow(*frame.story)) focus.lit = {frame.story->workload};
+    }
     if (frame.step && !frame.teaches) takeActor(focus, *frame.step);
     if (frame.beats) takeSizesBefore(focus, *frame.beats, picture.now);
 

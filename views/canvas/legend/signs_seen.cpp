@@ -96,42 +96,53 @@ void seeProcesses(SeenKeys& seen, const cluster::Picture& picture) {
     }
 }
 
+void seeGrid(SeenKeys& seen, const diagram::WorkloadsLayout& grid,
+             const cluster::Picture& picture) {
+    if (!grid.handles.empty()) seen.insert("Handle");
+    if (!picture.claims.empty()) seen.insert("GridVolume");
+    for (const cluster::QuotaPicture& quota : picture.quotas)
+        seen.insert(quota.share >= 1 ? "FullQuota" : "Quota");
+}
+
+void seeWhatMoves(SeenKeys& seen, const CanvasScene& scene) {
+    const diagram::Pose& pose = scene.pose();
+    if (!pose.timers.empty()) seen.insert({"PreVote", "Vote", "Timer"});
+    if (!pose.hourglasses.empty()) seen.insert("Hourglass");
+    for (const diagram::Ring& ring : pose.rings)
+        seen.insert(ring.kind == diagram::Wait::Kind::LeaderLease ? "Timer" : "Countdown");
+    if (scene.layout().grid()) return;
+
+    const cluster::Picture& picture = scene.picture();
+    if (scene.layout().as<diagram::ControlPlaneLayout>())
+        seen.insert({"Request", "Reply", "Heartbeat", "Replication", "Watch"});
+    if (!picture.visitors.empty()) seen.insert("Visit");
+    if (picture.visits().answeredOfThousand < 1000) seen.insert("LostVisit");
+    // The sign comes and goes with each heartbeat, and the legend would flicker with it.
+    for (const cluster::ProcessPicture& process : picture.processes)
+        if (diagram::mayBeMissed(picture, process)) seen.insert("Missed");
+}
+
 void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
-    // Nobody can click a picture that has left the window.
-    if (scene.look().stock && scene.frame().switches && !scene.layout().workers.empty())
-        seen.insert("Switch");
     const cluster::Picture& picture = scene.picture();
     const diagram::Layout& layout = scene.layout();
-    const diagram::Pose& pose = scene.pose();
-    const bool paper = scene.look().paper; // Nothing moves or opens there.
-    if (layout.as<diagram::ControlPlaneLayout>()) {
-        seeProcesses(seen, picture);
-        if (!paper) seen.insert({"Request", "Reply", "Heartbeat", "Replication", "Watch"});
-    }
+    const bool paper = scene.look().paper;
+    // Nobody can click a picture that has left the window.
+    if (scene.look().stock && scene.frame().switches && !layout.workers.empty())
+        seen.insert("Switch");
+
+    if (layout.as<diagram::ControlPlaneLayout>()) seeProcesses(seen, picture);
     for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
         for (const std::string& taint : diagram::ownTaintsOf(picture.machines[card.machine]))
             if (taint != controlPlaneTaint) seen.insert("Taint");
-    if (layout.grid()) {
-        if (!layout.grid()->handles.empty()) seen.insert("Handle");
-        if (!picture.claims.empty()) seen.insert("GridVolume");
-        for (const cluster::QuotaPicture& quota : picture.quotas)
-            seen.insert(quota.share >= 1 ? "FullQuota" : "Quota");
-    }
+    if (const auto* grid = layout.grid()) seeGrid(seen, *grid, picture);
+
     const bool hasServices =
         layout.grid() ? scene.frame().options().onPaper && !paper : !layout.shapes.shapes.empty();
     if (hasServices && !picture.services.empty()) seen.insert("Endpoint");
     for (const diagram::DrawnLine& line : layout.shapes.lines)
         if (line.kind == diagram::DrawnLine::Kind::Packet) seen.insert("Packet");
-    if (paper) return;
-    if (!picture.visitors.empty() && !layout.grid()) seen.insert("Visit");
-    if (picture.visits().answeredOfThousand < 1000 && !layout.grid()) seen.insert("LostVisit");
-    if (!pose.timers.empty()) seen.insert({"PreVote", "Vote", "Timer"});
-    if (!pose.hourglasses.empty()) seen.insert("Hourglass");
-    for (const diagram::Ring& ring : pose.rings)
-        seen.insert(ring.kind == diagram::Wait::Kind::LeaderLease ? "Timer" : "Countdown");
-    // The sign comes and goes with each heartbeat, and the legend would flicker with it.
-    for (const cluster::ProcessPicture& process : picture.processes)
-        if (!layout.grid() && diagram::mayBeMissed(picture, process)) seen.insert("Missed");
+
+    if (!paper) seeWhatMoves(seen, scene);
 }
 
 std::vector<std::string> keysSeen(const CanvasScene& scene) {
