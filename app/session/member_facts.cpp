@@ -45,7 +45,7 @@ public:
         else if (its.is(api::Kind::Service))
             endpoints();
         else if (its.is(api::Kind::PersistentVolumeClaim))
-            users();
+            claim();
         else if (!its.is(api::Kind::Pod))
             workload(its.kind.toStdString());
         warnings();
@@ -54,7 +54,13 @@ public:
     static QString podsHeading(std::size_t count) { return tr("Pods (%1)").arg(count); }
 
 private:
-    void users() {
+    void claim() {
+        for (const cluster::ClaimPicture& each : picture_.claims)
+            if (each.ns == ns_ && each.name == name_ && !each.volume.empty())
+                facts_.lists.push_back({QStringLiteral("PersistentVolume"),
+                                        {{toQString(each.volume),
+                                          dotted({toQString(each.size), toQString(each.phase)})}}});
+
         std::vector<std::uint32_t> its;
         const auto table = cluster::podTableOf(picture_);
         for (const cluster::PodRun& run : table->runs())
