@@ -230,7 +230,8 @@ Sentence shortTitleOf(const Story& story) {
         return {MAQUETA_TEXT("Story", "Fault: {text}"), {}, {{"text", sentenceIn(cause)}}};
 
     const std::string name = namedIn(cluster::valueOf("object", cause)).name;
-    if (story.goal == Goal::Update && cause.get(cluster::field::changed) == "image")
+    const bool rollsBack = cause.get(cluster::field::how) == "undo";
+    if (story.goal == Goal::Update && !rollsBack && cause.get(cluster::field::changed) == "image")
         return {MAQUETA_TEXT("Story", "{name}: new image"), {{"name", name}}};
 
     const auto wanted =

@@ -22,6 +22,10 @@ bool hasLimitedSum(const Beat& beat) {
     return hasScaleSum(beat) && beat.get(field::why) == "limited";
 }
 
+bool hasRaisedSum(const Beat& beat) {
+    return hasScaleSum(beat) && beat.get(field::why) == "raised";
+}
+
 constexpr Plot autoscalerAsks(cluster::When when, const char* why) {
     return {BeatKind::ReplicasChanged,
             when,
@@ -53,6 +57,10 @@ constexpr Plot ofAutoscaler[] = {
                    MAQUETA_TEXT("Story",
                                 "{count} {count|pod|pods} × {use} ÷ {aim} target = {product}; it "
                                 "shrinks only after a wait, and within its limits.")),
+    autoscalerAsks(
+        hasRaisedSum,
+        MAQUETA_TEXT("Story", "{count} measured {count|pod|pods} × {use} ÷ {aim} = {product}, but "
+                              "a higher sum of the last minutes still counts.")),
     autoscalerAsks(hasLimitedSum,
                    MAQUETA_TEXT("Story",
                                 "{count} {count|pod|pods} × {use} measured ÷ {aim} target = "
@@ -105,7 +113,7 @@ constexpr Plot newSetIsMade = rolloutPlot(
                  "The [Deployment controller] makes a new ReplicaSet, for {to} {to|pod|pods}."),
     surgeRule);
 constexpr Plot newSetGrows =
-    rolloutPlot(Milestone::NewSet, MAQUETA_TEXT("Story", "Its ReplicaSet grows"), growsNewSet,
+    rolloutPlot(Milestone::NewSet, MAQUETA_TEXT("Story", "The desired version grows"), growsNewSet,
                 MAQUETA_TEXT("Story", "It scales that version's ReplicaSet. All versions together "
                                       "may have {most} {most|pod|pods} (maxSurge)."));
 constexpr Plot newSetFollows = rolloutPlot(
@@ -125,7 +133,8 @@ constexpr Plot controllerSwaps = rolloutPlot(
     MAQUETA_TEXT("Story", "It changes only the ReplicaSets' numbers, within its limits. "
                           "Terminating pods no longer count."));
 constexpr Plot oldSetEnds = rolloutPlot(
-    Milestone::OldSetEmpty, MAQUETA_TEXT("Story", "The last old pod goes"), emptiesOldSet,
+    Milestone::OldSetEmpty, MAQUETA_TEXT("Story", "The last old {from|pod goes|pods go}"),
+    emptiesOldSet,
     MAQUETA_TEXT("Story", "Its limit of at least {least} available allows that now. An empty "
                           "ReplicaSet is the way back."));
 constexpr Plot oldSetEndsFirst = rolloutPlot(

@@ -6977,6 +6977,10 @@
         <source>{n} more, {unwell} waiting or stuck</source>
         <translation>{n} más, {unwell} en espera o con fallos</translation>
     </message>
+    <message>
+        <source>{n} × {use} ÷ {aim} = {product}, raised to {to}</source>
+        <translation>{n} × {use} ÷ {aim} = {product}, elevado a {to}</translation>
+    </message>
 </context>
 <context>
     <name>Import</name>
@@ -18376,10 +18380,6 @@
         <translation>El [controlador de Deployments] crea otro ReplicaSet, para {to} {to|pod|pods}.</translation>
     </message>
     <message>
-        <source>Its ReplicaSet grows</source>
-        <translation>Su ReplicaSet crece</translation>
-    </message>
-    <message>
         <source>It scales that version&apos;s ReplicaSet. All versions together may have {most} {most|pod|pods} (maxSurge).</source>
         <translation>Escala el ReplicaSet de esa versión. Entre todas pueden tener {most} {most|pod|pods} (maxSurge).</translation>
     </message>
@@ -18406,10 +18406,6 @@
     <message>
         <source>It changes only the ReplicaSets&apos; numbers, within its limits. Terminating pods no longer count.</source>
         <translation>Solo cambia los números de los ReplicaSets, dentro de sus límites. Los pods Terminating ya no cuentan.</translation>
-    </message>
-    <message>
-        <source>The last old pod goes</source>
-        <translation>Sale el último pod antiguo</translation>
     </message>
     <message>
         <source>Its limit of at least {least} available allows that now. An empty ReplicaSet is the way back.</source>
@@ -18494,6 +18490,22 @@
     <message>
         <source>The load stays above the autoscaler&apos;s target, but maxReplicas allows only {n} {n|pod|pods}.</source>
         <translation>La carga sigue sobre el objetivo del autoescalador, pero maxReplicas solo permite {n} {n|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>{count} measured {count|pod|pods} × {use} ÷ {aim} = {product}, but a higher sum of the last minutes still counts.</source>
+        <translation>{count} {count|pod medido|pods medidos} × {use} ÷ {aim} = {product}, pero aún cuenta un cálculo reciente más alto.</translation>
+    </message>
+    <message>
+        <source>The desired version grows</source>
+        <translation>Crece la versión deseada</translation>
+    </message>
+    <message>
+        <source>The last old {from|pod goes|pods go}</source>
+        <translation>Se {from|va el último pod viejo|van los últimos pods viejos}</translation>
+    </message>
+    <message>
+        <source>Its status, which lags behind the pods, never counted fewer than {least} available.</source>
+        <translation>Su estado, que va por detrás de los pods, nunca contó menos de {least} {least|disponible|disponibles}.</translation>
     </message>
 </context>
 <context>

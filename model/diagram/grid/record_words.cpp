@@ -11,6 +11,16 @@ namespace {
 
 using story::number;
 
+const char* patternOfSum(const cluster::AutoscalerPicture::Sum& sum) {
+    if (!sum.isLimited)
+        return MAQUETA_TEXT("Grid", "{n} {n|pod|pods} × {use} ÷ {aim} = {product}, so {to}");
+
+    const bool isRaised =
+        base::wholeNumber<std::int64_t>(base::cut(sum.product, '.').first) < sum.asked;
+    return isRaised ? MAQUETA_TEXT("Grid", "{n} × {use} ÷ {aim} = {product}, raised to {to}")
+                    : MAQUETA_TEXT("Grid", "{n} × {use} ÷ {aim} = {product}, limited to {to}");
+}
+
 class RecordWriter {
 public:
     RecordWriter(const GridDraft& draft, const GridRow& row)
@@ -204,15 +214,11 @@ private:
                          {{"use", use}, {"aim", its.aim}})}};
         if (sum.pods == 0) return;
 
-        const std::string text =
-            say(sum.isLimited
-                    ? MAQUETA_TEXT("Grid", "{n} × {use} ÷ {aim} = {product}, limited to {to}")
-                    : MAQUETA_TEXT("Grid", "{n} {n|pod|pods} × {use} ÷ {aim} = {product}, so {to}"),
-                {number("n", sum.pods),
-                 {"use", sum.use},
-                 {"aim", sum.aim},
-                 {"product", sum.product},
-                 number("to", sum.asked)});
+        const std::string text = say(patternOfSum(sum), {number("n", sum.pods),
+                                                         {"use", sum.use},
+                                                         {"aim", sum.aim},
+                                                         {"product", sum.product},
+                                                         number("to", sum.asked)});
         out_.inOneLine = {text};
         out_.lines.push_back({.text = say(MAQUETA_TEXT("Grid", "its last change:"))});
         out_.lines.push_back({text});

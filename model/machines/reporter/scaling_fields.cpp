@@ -45,11 +45,12 @@ void addScaleSum(Fields& fields, const controllers::ScaleMemories& memories,
         const controllers::ScaleSum& sum = memory.lastSum;
         if (key.ns != workload.meta.ns || memory.scaled != name || sum.pods == 0) continue;
 
+        const char* deviation = static_cast<double>(sum.asked) > sum.product ? "raised" : "limited";
         fields.insert(fields.end(), {{field::count, sum.pods},
                                      {field::use, sum.use},
                                      {field::aim, sum.aim},
                                      {field::product, sum.productText()},
-                                     {field::why, sum.isLimited() ? "limited" : ""}});
+                                     {field::why, sum.isLimited() ? deviation : ""}});
         return;
     }
 }

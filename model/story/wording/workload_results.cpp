@@ -88,7 +88,7 @@ const char* whatRuns(const Story& story, const cluster::WorkloadPicture& workloa
     return MAQUETA_TEXT("Story", "{name} is updated: {n} {n|pod runs|pods run} {image}.");
 }
 
-Sentence howItWasRolledOut(const Tally& tally) {
+Sentence howItWasRolledOut(const Tally& tally, const cluster::WorkloadPicture* workload) {
     if (tally.created == 0)
         return {MAQUETA_TEXT("Story",
                              "No pod was created. Only those of the other version were deleted.")};
@@ -96,6 +96,10 @@ Sentence howItWasRolledOut(const Tally& tally) {
         return {MAQUETA_TEXT("Story", "New pods have replaced the old ones.")};
     if (tally.leastAvailable == 0)
         return {MAQUETA_TEXT("Story", "For a while no pod was available.")};
+    if (workload && *tally.leastAvailable < workload->least)
+        return {MAQUETA_TEXT("Story", "Its status, which lags behind the pods, never counted fewer "
+                                      "than {least} available."),
+                {number("least", *tally.leastAvailable)}};
     return {MAQUETA_TEXT("Story", "At least {least} {least|was|were} available all the time."),
             {number("least", *tally.leastAvailable)}};
 }
@@ -144,7 +148,7 @@ Sentence howItCameAbout(const Story& story, const Picture& now, const Pods& pods
     const Tally& tally = story.tally;
     if (tally.restarted > 0) return whyItRestarted(story, now, pods);
     if (story.goal == Goal::Load) return whatTheAutoscalerDoes(now, *pods.workload);
-    if (wasRolledOut(story)) return howItWasRolledOut(tally);
+    if (wasRolledOut(story)) return howItWasRolledOut(tally, pods.workload);
     if (Sentence claim = whatBecameOfItsClaim(story, now); !claim.empty()) return claim;
 
     const BeatRef& change = story.effect ? story.effect : story.answer;

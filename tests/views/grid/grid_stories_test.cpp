@@ -32,6 +32,20 @@ class GridStoriesTest : public QObject {
         return stage.lastStory();
     }
 
+    static void loadAutoscaledPods(tests::GridStage& stage, int cpuMilli) {
+        stage.apply(tests::graphs::workload("web", "resources: {requests: {cpu: 200m}}", {},
+                                            "Deployment", "replicas: 2"));
+        stage.apply(
+            R"({apiVersion: autoscaling/v1, kind: HorizontalPodAutoscaler, metadata: {name: web},
+            spec: {minReplicas: 2, maxReplicas: 9, targetCPUUtilizationPercentage: 50,
+            scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}})");
+        cluster::SetUsage load;
+        load.ns = "default";
+        load.workload = "web";
+        load.cpuMilli = cpuMilli;
+        stage.actAndWait(load, 90);
+    }
+
 private Q_SLOTS:
     void anUpdateTellsWhatItsControllerDecides_data() {
         QTest::addColumn<QString>("spec");
@@ -86,17 +100,7 @@ private Q_SLOTS:
 
     void anAutoscalerShowsItsSum() {
         tests::GridStage stage(4);
-        stage.apply(tests::graphs::workload("web", "resources: {requests: {cpu: 200m}}", {},
-                                            "Deployment", "replicas: 2"));
-        stage.apply(
-            R"({apiVersion: autoscaling/v1, kind: HorizontalPodAutoscaler, metadata: {name: web},
-            spec: {minReplicas: 2, maxReplicas: 9, targetCPUUtilizationPercentage: 50,
-            scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}})");
-        cluster::SetUsage load;
-        load.ns = "default";
-        load.workload = "web";
-        load.cpuMilli = 360;
-        stage.actAndWait(load, 90);
+        loadAutoscaledPods(stage, 360);
 
         QCOMPARE(titlesOf(*stage.lastStory()), "The autoscaler asks for 4; It measures again");
         QVERIFY2(stage.conclusion().startsWith(
@@ -106,6 +110,17 @@ private Q_SLOTS:
         stage.show(scene, window, stage.lastStory()->steps.at(1));
         QVERIFY2(textsOf(scene, Shape::Look::Actor).contains("2 pods × 90 % ÷ 50 % = 3.6, so 4"),
                  qPrintable(textsOf(scene)));
+    }
+
+    void anEarlierSumExplainsMorePodsThanTheLastOne() {
+        tests::GridStage stage(4);
+        loadAutoscaledPods(stage, 1100);
+
+        const auto step = stage.lastStory()->steps.at(2);
+        QVERIFY2(step->why.text().ends_with("still counts."), step->why.text().c_str());
+        views::CanvasScene scene;
+        stage.show(scene, window, step);
+        QVERIFY2(textsOf(scene).contains("raised to 8"), qPrintable(textsOf(scene)));
     }
 
     void aVolumeOutlivesItsPod() {
