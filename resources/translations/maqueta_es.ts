@@ -18501,7 +18501,7 @@
     </message>
     <message>
         <source>The last old {from|pod goes|pods go}</source>
-        <translation>Se {from|va el último pod viejo|van los últimos pods viejos}</translation>
+        <translation>{from|Sale el último pod antiguo|Salen los últimos antiguos}</translation>
     </message>
     <message>
         <source>Its status, which lags behind the pods, never counted fewer than {least} available.</source>

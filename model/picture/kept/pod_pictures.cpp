@@ -186,6 +186,15 @@ std::vector<ContainerPicture> containersOf(const api::Pod& pod) {
     return all;
 }
 
+// The control plane's static pods have no containers in the runtime, so their status tells.
+bool mirrorsRunningProcess(const api::Pod& pod) {
+    const auto runs = [](const api::ContainerStatus& status) {
+        return status.state.type == api::ContainerState::Type::Running;
+    };
+    return pod.meta.annotations.contains(api::mirrorAnnotation) && api::isSystemObject(pod) &&
+           std::ranges::any_of(*pod.status.containerStatuses, runs);
+}
+
 PodPicture pictureOf(const api::Pod& pod, const api::ObjectId& workload, std::int32_t machine,
                      bool nodeReady, bool running) {
     PodPicture out;
@@ -305,7 +314,8 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
         const node::PodRecord* record =
             host && host->on ? host->runtime.findFor(read().meta) : nullptr;
         if (record && record->ofMachine) record = nullptr; // It is drawn as a process.
-        const bool running = record && record->anyRunning(world.localTime(host->id));
+        const bool running = record ? record->anyRunning(world.localTime(host->id))
+                                    : host && host->on && mirrorsRunningProcess(read());
         fresh = fresh || running != pod.running;
         pod.recorded = record != nullptr;
         pod.running = running;

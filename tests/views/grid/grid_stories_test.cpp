@@ -148,6 +148,20 @@ private Q_SLOTS:
                  qPrintable(stage.conclusion()));
     }
 
+    void theControlPlanesStaticPodsRunWhileTheirMachineIsOn() {
+        tests::GridStage stage(4);
+        const auto etcdRuns = [&] {
+            const cluster::Picture picture = cluster::pictureOf(stage.world(), {.system = true});
+            const auto* etcd = picture.pod("kube-system", "etcd-control-plane-1");
+            return etcd && etcd->running;
+        };
+        stage.run(sim::seconds(60));
+        QVERIFY(etcdRuns());
+
+        stage.actAndWait(cluster::PowerOff{"control-plane-1"}, 1);
+        QVERIFY(!etcdRuns());
+    }
+
     void comparedSidesHaveTheirRowsAtOneHeight() {
         tests::GridStage stage(4);
         stage.apply(tests::GridStage::pods("web", 2));
