@@ -6981,6 +6981,10 @@
         <source>{n} × {use} ÷ {aim} = {product}, raised to {to}</source>
         <translation>{n} × {use} ÷ {aim} = {product}, elevado a {to}</translation>
     </message>
+    <message>
+        <source>also used by {names}</source>
+        <translation>también de {names}</translation>
+    </message>
 </context>
 <context>
     <name>Import</name>

@@ -48,7 +48,7 @@ void takeStory(GridFocus& focus, const story::Story& story) {
     // Scaling opens nothing, so that − and + stay below the pointer.
     const bool onlyScales = story.cause().kind == cluster::BeatKind::ReplicasChanged;
     const bool changesOrdinals = cluster::hasOrdinals(asked.kind) && !onlyScales &&
-                                 story::Goals(Deploy, Replace).has(story.goal);
+                                 story::Goals(Deploy, Replace, Drain).has(story.goal);
     focus.kept.push_back(asked);
     if (focus.updates || changesOrdinals) focus.open.push_back(asked);
 }

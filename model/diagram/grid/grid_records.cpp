@@ -133,16 +133,25 @@ private:
         }
         addCount(line);
 
-        const DrawnText::Style name{
-            row_.kind == GridRow::Kind::Owner ? large_ : std::min(large_, 1.25), true};
         const bool isOneLine = box.h > box_.h / 2;
         const std::string& state =
             isTroubled() && isOneLine && !row_.quota ? words_.lines.front().lead : words_.state;
         if (withState)
             line.putRight(state, stateStyle(1),
                           std::min(sketch_.widthOf(words_.name, {1, true}), draft_.em(11)));
-        line.put(words_.name, name);
-        line.putWhole(words_.kind, softText);
+        addNameAndKind(line);
+    }
+
+    // A name gets smaller where that makes room for the kind.
+    void addNameAndKind(TextRow& line) {
+        const DrawnText::Style large{
+            row_.kind == GridRow::Kind::Owner ? large_ : std::min(large_, 1.25), true};
+        const double room = line.room() - sketch_.widthOf(words_.kind, softText) - draft_.em(0.6);
+        const bool smallerHelps = sketch_.widthOf(words_.name, large) > room &&
+                                  sketch_.widthOf(words_.name, boldText) <= room;
+
+        line.put(words_.name, smallerHelps ? boldText : large);
+        if (!line.putWhole(words_.kind, softText) && row_.budget) line.putWhole("PDB", softText);
     }
 
     DrawnText::Style stateStyle(double size) const {

@@ -109,12 +109,16 @@ private:
             ready += table_.rows()[pod].look == cluster::PodLook::Ready;
         }
 
-        const std::string text = words.size() == 1
+        const DrawnText::Style style = ready > 0 ? boldText : softText;
+        const auto fits = [&](const std::string& word) {
+            return draft_.sketch.widthOf(word, style) <= box_.w + draft_.em(0.5);
+        };
+        const std::string text = words.size() == 1 && fits(*words.begin())
                                      ? *words.begin()
                                      : draft_.sketch.say({MAQUETA_TEXT("Grid", "{n} Ready"),
                                                           {{"n", std::to_string(ready)}}});
-        const DrawnText::Style style = ready > 0 ? boldText : softText;
-        if (draft_.sketch.widthOf(text, style) > box_.w + draft_.em(0.5)) return;
+        if (!fits(text)) return;
+
         draft_.sketch.addLabel({DrawnShape::Form::Words,
                                 {box_.x - draft_.em(0.25), box_.bottom() - draft_.em(0.1),
                                  box_.w + draft_.em(0.5), draft_.em(podWordLine)},

@@ -194,9 +194,26 @@ private:
                    {{"name", rules.front().values.front()}});
     }
 
+    // A claim has one row, below the first of the workloads that use it.
+    std::vector<std::string> otherUsersOf(const cluster::ClaimPicture& its) const {
+        if (!row_.owner) return {};
+
+        std::set<std::string> users;
+        const auto table = cluster::podTableOf(picture_);
+        for (const cluster::PodRun& run : table->runs()) {
+            const cluster::PodPicture& pod = picture_.pods[run.first];
+            if (base::isAmong(its.name, pod.claims) && pod.ns == its.ns) users.insert(pod.workload);
+        }
+        users.erase(row_.owner->id.name);
+        return {users.begin(), users.end()};
+    }
+
     void claim(const cluster::ClaimPicture& its) {
         out_.kind = say(its.name.empty() ? MAQUETA_TEXT("Grid", "Volume, no claim")
                                          : MAQUETA_TEXT("Grid", "Volume claim"));
+        if (const auto others = otherUsersOf(its); !others.empty())
+            out_.kind = say(MAQUETA_TEXT("Grid", "also used by {names}"),
+                            {{"names", base::joined(others, ", ")}});
         out_.state = its.phase;
         out_.lines = {{.text = placeOf(its)}};
     }

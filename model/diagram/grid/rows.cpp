@@ -139,6 +139,11 @@ private:
             if (sets[i - 1].pods.empty() && sets[i - 1].set->wanted == 0)
                 sets.erase(sets.begin() + std::ptrdiff_t(i - 1));
 
+        // A rollback renumbers a ReplicaSet, and must not move its row.
+        std::ranges::stable_sort(sets, std::greater(), [](const GridRow& row) {
+            return row.set->formerly > 0 ? row.set->formerly : row.set->revision;
+        });
+
         rows_.front().least = twoLineRow;
         rows_.front().most = 7.6;
         if (awaitsSet) rows_.push_back(blank);
