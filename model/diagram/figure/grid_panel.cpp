@@ -62,6 +62,17 @@ void addPanelRows(PanelGrid& grid, const story::Storyboard& board, const story::
                       &PanelGrid::Row::version);
 }
 
+// Some panel has the row's pods, and so knows their image and their volumes.
+void describeFromPods(PanelGrid::Row& row, const story::Storyboard& board) {
+    for (const story::Panel& panel : board.panels)
+        for (const std::uint32_t index : story::podsOf(*panel.picture, row.workload).all) {
+            const cluster::PodPicture& pod = panel.picture->pods[index];
+            if (pod.revision == row.revision) row.image = shortImage(pod.image);
+            if (row.revision.empty() && !pod.volumeNode.empty())
+                row.volumeNodes.insert(pod.volumeNode);
+        }
+}
+
 // The drained worker, then those with the rows' pods, in the picture's order.
 void addPanelWorkers(PanelGrid& grid, const story::Storyboard& board) {
     std::map<std::string, int> weights{
@@ -108,6 +119,7 @@ public:
         double y = top + panelHead;
         for (const PanelGrid::Row& row : grid_.rows) {
             addRow(row, y);
+            addVolumes(row, y);
             y += rowHeight_;
         }
 
@@ -148,6 +160,7 @@ private:
             sketch_.box(Element::Form::Card, box, name,
                         state.empty() ? Element::Mark::None : Element::Mark::Off);
         sketch_[card].hollow = column == 0;
+        columnCards_.push_back(card);
         sketch_.write(card, {box.centre().x, box.y + 11}, shortened(name, figureBold, box.w - 4),
                       isWorker ? figureBold : figureSoft, Label::Align::Middle);
         if (!state.empty())
@@ -206,12 +219,15 @@ private:
         const std::size_t card = sketch_.box(Element::Form::Card, box, name);
         sketch_[card].hollow = !workload || (workload->isDeployment() && row.version > 0 && !set);
         sketch_.write(card, box.corner() + Point{7, 10}, name, figureBold);
-        if (!workload || (row.version > 0 && !set)) return;
+        if (!workload || sketch_[card].hollow) return;
 
-        sketch_.write(card, {box.right() - 7, box.y + 10},
-                      "×" + std::to_string(set ? set->wanted : workload->wanted), figureBold,
-                      Label::Align::Right);
-        const std::string kind = set ? "ReplicaSet, " + shortImage(set->image) : row.workload.kind;
+        if (set || row.version == 0)
+            sketch_.write(card, {box.right() - 7, box.y + 10},
+                          "×" + std::to_string(set ? set->wanted : workload->wanted), figureBold,
+                          Label::Align::Right);
+
+        std::string kind = set ? "ReplicaSet" : row.workload.kind;
+        if (row.version > 0) kind += ", " + (set ? shortImage(set->image) : row.image);
         if (hasTwoLines())
             sketch_.write(card, box.corner() + Point{7, 27},
                           shortened(kind, figureSoft, box.w - 12), figureSoft);
@@ -244,7 +260,19 @@ private:
                                         : MAQUETA_TEXT("Grid", "pod that is not ready"));
             at.x += apart;
         }
+        if (pods.size() == 1 && cluster::hasOrdinals(pods.front()->workloadKind))
+            sketch_.remark(at - Point{5, 0}, std::to_string(ordinalIn(pods.front()->name)),
+                           figureBold);
         if (hasTwoLines()) write(28, word);
+    }
+
+    void addVolumes(const PanelGrid::Row& row, double y) {
+        for (std::size_t i = 0; i < grid_.workers.size(); ++i) {
+            if (!row.volumeNodes.contains(grid_.workers[i])) continue;
+            sketch_.icon(columnCards_[i + 1], cell(i + 1, y, 0).corner() + Point{11, 10},
+                         "PersistentVolumeClaim");
+            sketch_.explain("PersistentVolumeClaim", MAQUETA_TEXT("Board", "volume"));
+        }
     }
 
     void addRow(const PanelGrid::Row& row, double y) {
@@ -264,6 +292,7 @@ private:
     const cluster::Picture& now_;
     const std::size_t columns_; // "No node" comes first.
     const double pitch_, rowHeight_;
+    std::vector<std::size_t> columnCards_; // Elements of the sketch.
 };
 
 } // namespace
@@ -280,6 +309,7 @@ PanelGrid panelGridOf(const story::Storyboard& board, const HueOf& hueOf) {
 
     grid.rowsLeftOut = grid.rows.size() - std::min(grid.rows.size(), mostPanelRows);
     grid.rows.resize(grid.rows.size() - grid.rowsLeftOut);
+    for (PanelGrid::Row& row : grid.rows) describeFromPods(row, board);
     addPanelWorkers(grid, board);
     return grid;
 }

@@ -6,6 +6,8 @@
 #include "diagram/layout/workload_order.h"
 #include "story/storyboard.h"
 
+#include <set>
+
 namespace maqueta::diagram {
 
 // The rows and columns, which all panels share.
@@ -14,6 +16,8 @@ struct PanelGrid {
         story::WorkloadId workload;
         std::string revision = {}; // Empty for all its pods.
         std::int64_t version = 0;
+        std::string image = {};
+        std::set<std::string> volumeNodes = {}; // A volume stays when its pod goes.
     };
 
     std::vector<Row> rows; // None for a story that needs the control plane.
