@@ -28,7 +28,10 @@ double endOfStory(const Moment& moment) {
          {story.tally.lastPodReady, story.tally.lastPodEnded, story.tally.lastPodDeleted})
         last = std::max(last, time.value_or(last));
 
-    const bool goesOn = moment.conclusion.outcome != story::Outcome::Met || moment.comparison;
+    const story::Outcome outcome = moment.conclusion.outcome.value_or(story::Outcome::Open);
+    const bool isDrained =
+        story.goal == story::Goal::Drain && story.answer && outcome != story::Outcome::Open;
+    const bool goesOn = (outcome != story::Outcome::Met && !isDrained) || moment.comparison;
     if (goesOn) last = std::max(last, moment.frame.picture->now);
     return last.seconds() + (story.goal == story::Goal::Load ? toMeasureAgain : 0);
 }

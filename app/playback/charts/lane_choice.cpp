@@ -34,17 +34,23 @@ struct LaneChooser {
         const bool isAboutLoad =
             story.goal == story::Goal::Load || story::stepAt(story, story::Milestone::Autoscaled);
         if (const auto* scaler = isAboutLoad ? autoscalerBehind(id) : nullptr)
-            return belowVisits({loadLane(measured, *scaler),
-                                readyPods({scaler->kind, scaler->ns, scaler->target})});
+            return ofLoad(story, {loadLane(measured, *scaler),
+                                  readyPods({scaler->kind, scaler->ns, scaler->target})});
         if (!workload) return ofWholeRun();
 
         switch (story.goal) {
         case story::Goal::Update: return ofUpdate(*workload);
         case story::Goal::Resize: return ofSelection(id);
-        case story::Goal::Load: return belowVisits({cpuLane(measured, id), readyPods(id)});
+        case story::Goal::Load: return ofLoad(story, {cpuLane(measured, id), readyPods(id)});
         case story::Goal::Drain: return aboveVisits({podStatesLane(measured), readyPods(id)});
         default: return aboveVisits({readyPods(id)});
         }
+    }
+
+    // The top lane reads as the cause. Visits are none of a load that was set by hand.
+    Lanes ofLoad(const story::Story& story, const Lanes& lanes) const {
+        const bool isSetByHand = effectOf(*story.action) == cluster::ActEffect::LoadChanges;
+        return isSetByHand ? lanes : belowVisits(lanes);
     }
 
     Lanes ofUpdate(const cluster::WorkloadPicture& workload) const {
