@@ -88,6 +88,9 @@ QRectF GoalMarks::placeOfRow(const QRectF& card, QSizeF size) const {
     if (const auto* plane = scene().layout().as<diagram::ControlPlaneLayout>();
         plane && !plane->photo.empty())
         taken << toView.mapRect(toQt(plane->photo)).adjusted(0, -radius, 0, radius);
+    // Legend and Fit stand along the lower edge.
+    const QSizeF viewport = view().viewport()->size();
+    taken << QRectF(0, viewport.height() - size.height(), viewport.width(), 2 * size.height());
 
     QVector<QPointF> corners;
     const auto along = [&](double y) {

@@ -231,7 +231,11 @@ void CutTool::drawView(Drawing& d) const {
         {state + ' ' + DropText::tr("Click a machine to change its side (Tab, S)."), state}, words,
         view().viewport()->width() - w - 8);
     w += d.width(says, words);
-    const QRectF bar((view().viewport()->width() - w) / 2, 10, w, barHeight);
+
+    // The grid has the workers' names at its top.
+    const double top =
+        scene().layout().grid() ? view().viewport()->height() - 2 * barHeight - 10 : 10;
+    const QRectF bar((view().viewport()->width() - w) / 2, top, w, barHeight);
     d.box(bar, 10, d(Tone::Ink));
     double x = bar.x() + 14;
     x += d.text({x, bar.center().y() + 13 * 0.36}, says, words) + 8;
