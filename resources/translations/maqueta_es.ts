@@ -3315,6 +3315,10 @@
         <source>The Scheduler decides. %1 · %2 %3</source>
         <translation>Decide el Scheduler. %1 · %2 %3</translation>
     </message>
+    <message>
+        <source>Both sides keep the control plane.</source>
+        <translation>Ambos lados conservan el control plane.</translation>
+    </message>
 </context>
 <context>
     <name>ExerciseText</name>

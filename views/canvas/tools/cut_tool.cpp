@@ -225,16 +225,18 @@ void CutTool::drawView(Drawing& d) const {
     QRectF* const boxes[] = {&turn_, &apply_, &cancel_};
     double w = 28;
     for (const QString& label : labels) w += d.width(label, strong) + 32;
-    const QString state =
-        complete() ? DropText::tr("Nothing is cut yet.") : DropText::tr("One side is empty.");
+
+    const diagram::WorkloadsLayout* grid = scene().layout().grid();
+    QString state = grid && !grid->controlPlane ? DropText::tr("Both sides keep the control plane.")
+                                                : DropText::tr("Nothing is cut yet.");
+    if (!complete()) state = DropText::tr("One side is empty.");
     const QString says = d.firstThatFits(
         {state + ' ' + DropText::tr("Click a machine to change its side (Tab, S)."), state}, words,
         view().viewport()->width() - w - 8);
     w += d.width(says, words);
 
     // The grid has the workers' names at its top.
-    const double top =
-        scene().layout().grid() ? view().viewport()->height() - 2 * barHeight - 10 : 10;
+    const double top = grid ? view().viewport()->height() - 2 * barHeight - 10 : 10;
     const QRectF bar((view().viewport()->width() - w) / 2, top, w, barHeight);
     d.box(bar, 10, d(Tone::Ink));
     double x = bar.x() + 14;
