@@ -36,7 +36,9 @@ QVector<CutTool::Stop> CutTool::stops() const {
     const diagram::Layout& layout = scene().layout();
     for (const auto& card : layout.controlPlanes())
         add(card.machine, card.ramp, card.box.centre().x);
-    for (const auto& card : layout.workers) add(card.machine, card.ramp, card.box.centre().x);
+    // In the grid, the line runs between two columns.
+    for (const auto& card : layout.workers)
+        add(card.machine, layout.grid() ? diagram::Road() : card.ramp, card.box.centre().x);
     if (const diagram::WorkloadsLayout* grid = layout.grid())
         for (std::size_t i = 0; i < grid->tiles.size(); ++i)
             if (!layout.worker(grid->tiles[i].machine))
