@@ -1,7 +1,10 @@
 // The columns of the grid. With more workers they narrow, and beyond eight they are zones.
 #include "diagram/grid/grid_draft.h"
 
+#include "api/names.h"
 #include "diagram/grid/column_name.h"
+#include "diagram/layout/fleet/census.h"
+#include "diagram/layout/fleet/group_members.h"
 #include "diagram/layout/word_width.h"
 #include "diagram/layout/workers/card_content.h"
 #include "picture/machine_state.h"
@@ -64,9 +67,27 @@ void addTile(WorkloadsLayout& grid, std::uint32_t machine, std::size_t zone) {
     grid.zones.poolOf.push_back(0);
 }
 
+// This runs for each new picture. Most nodes have the usual label, which spares reading the others.
+FleetAxis zoneAxisOf(const cluster::Picture& picture, const std::vector<std::uint32_t>& workers,
+                     const FleetLabels& labels) {
+    const std::string_view key =
+        labels.columns.empty() ? api::names::labelZone : std::string_view(labels.columns);
+    std::set<std::string> otherNames; // The members point into it.
+    std::vector<GroupMember> members;
+    members.reserve(workers.size());
+
+    for (const std::uint32_t worker : workers) {
+        const cluster::MachinePicture& node = picture.machines[worker];
+        std::string_view zone = node.labels.valueOf(key);
+        if (zone.empty()) zone = *otherNames.insert(columnLabelOf(node, labels).second).first;
+        members.push_back({zone, {}, isSilent(node)});
+    }
+    return axisOf(members, false);
+}
+
 void groupByZone(const cluster::Picture& picture, const std::vector<std::uint32_t>& workers,
                  const FleetLabels& labels, WorkloadsLayout& grid) {
-    const FleetAxis zones = groupsOf(picture, workers, labels).zones.atMost(mostZoneColumns);
+    const FleetAxis zones = zoneAxisOf(picture, workers, labels).atMost(mostZoneColumns);
     grid.zones.labels = labels;
     for (const FleetGroup& group : zones.groups) grid.zones.zones.emplace_back().group = group;
 

@@ -86,7 +86,8 @@ bool sameInGrid(const Picture& before, const Picture& now) {
         return !each.next ||
                (*each.next - before.now).wholeSeconds() == (*each.next - now.now).wholeSeconds();
     };
-    return before.autoscalers == now.autoscalers && before.claims == now.claims &&
+    return podsStand(before, now) && sameWorkloads(before, now) &&
+           before.autoscalers == now.autoscalers && before.claims == now.claims &&
            before.budgets == now.budgets && std::ranges::all_of(now.workloads, sameCountdown);
 }
 

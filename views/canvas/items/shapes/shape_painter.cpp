@@ -61,10 +61,8 @@ void drawNotch(Drawing& d, const QRectF& box, double words) {
 void drawScaleButton(Drawing& d, QPointF at, double radius, bool adds) {
     const double arm = radius / 2;
     d.dot(at, radius, d(Tone::Panel), d(Tone::Border));
-    d.stroke(polyline({at - QPointF(arm, 0), at + QPointF(arm, 0)}), d(Tone::Ink), 0.16 * radius);
-    if (adds)
-        d.stroke(polyline({at - QPointF(0, arm), at + QPointF(0, arm)}), d(Tone::Ink),
-                 0.16 * radius);
+    d.strokeAt(at, polyline({{-arm, 0}, {arm, 0}}), d(Tone::Ink), 0.16 * radius);
+    if (adds) d.strokeAt(at, polyline({{0, -arm}, {0, arm}}), d(Tone::Ink), 0.16 * radius);
 }
 
 void drawShapeGround(Drawing& d, const diagram::DrawnShape& shape, const QColor& hue,

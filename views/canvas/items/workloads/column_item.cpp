@@ -17,7 +17,11 @@ namespace maqueta::views {
 diagram::NodeResource scarcerResourceOf(const cluster::Picture& picture) {
     using enum diagram::NodeResource;
     double cpu = 0, memory = 0;
-    for (const cluster::MachinePicture& node : picture.machines) {
+    // Each frame asks, so a sample decides in a large cluster.
+    constexpr std::size_t mostSampled = 250;
+    const std::size_t stride = 1 + picture.machines.size() / mostSampled;
+    for (std::size_t i = 0; i < picture.machines.size(); i += stride) {
+        const cluster::MachinePicture& node = picture.machines[i];
         if (!node.spec.servesPods()) continue;
         cpu += requestedOf(node, Cpu);
         memory += requestedOf(node, Memory);

@@ -69,7 +69,7 @@ void ZoneColumnsItem::drawHead(Drawing& d, std::size_t zone) {
 void ZoneColumnsItem::draw(Drawing& d) {
     const diagram::WorkloadsLayout& grid = *canvas().layout().grid();
     const cluster::Picture& picture = canvas().picture();
-    if (counted_ != canvas().frame().picture || labels_ != grid.zones.labels) {
+    if (counted_.lock() != canvas().frame().picture || labels_ != grid.zones.labels) {
         census_ = diagram::censusOf(picture, grid.zones, grid.tiles);
         counted_ = canvas().frame().picture;
         labels_ = grid.zones.labels;

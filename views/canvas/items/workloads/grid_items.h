@@ -19,7 +19,7 @@ private:
 
     diagram::FleetCensus census_;
     // The census was taken of this picture, grouped by these labels.
-    std::shared_ptr<const cluster::Picture> counted_;
+    std::weak_ptr<const cluster::Picture> counted_; // Its last owner pays for freeing it.
     diagram::FleetLabels labels_;
 };
 

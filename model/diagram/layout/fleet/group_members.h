@@ -1,0 +1,17 @@
+// Sorts nodes into the groups of one axis.
+#pragma once
+
+#include "diagram/layout/fleet/groups.h"
+
+namespace maqueta::diagram {
+
+struct GroupMember {
+    std::string_view group;
+    std::string_view size;
+    bool urgent = false;
+    bool added = false;
+};
+
+FleetAxis axisOf(const std::vector<GroupMember>& members, bool largestFirst);
+
+} // namespace maqueta::diagram
