@@ -168,11 +168,18 @@ std::shared_ptr<Moment> ClusterThread::moment() {
     return moment;
 }
 
+// Freeing a picture of thousands of nodes takes milliseconds, which the window cannot spare.
+void ClusterThread::keepUntilUnused(const std::shared_ptr<const cluster::Picture>& picture) {
+    std::erase_if(published_, [](const auto& kept) { return kept.use_count() <= 1; });
+    if (std::ranges::count(published_, picture) == 0) published_.push_back(picture);
+}
+
 void ClusterThread::publish() {
     dirty_ = false;
     for (SessionService* service : services_) service->beforeMoment(*player_);
     if (std::ranges::none_of(services_, &SessionService::needsClock)) player_->setHurried(false);
     auto next = moment();
+    keepUntilUnused(next->frame.picture);
     {
         const std::lock_guard lock(mutex_);
         latest_ = std::move(next);

@@ -54,6 +54,7 @@ public:
     void languageChanged();
 
 private:
+    void keepUntilUnused(const std::shared_ptr<const cluster::Picture>& picture);
     void run();
     Activity activity() const;
     // After an exception the film pauses and the person is told. The cluster stays.
@@ -81,6 +82,7 @@ private:
     std::vector<SessionService*> services_;
     WallClock::time_point refreshed_;
     bool dirty_ = false;
+    std::vector<std::shared_ptr<const cluster::Picture>> published_;
     // How many of History::refusedActs() were reported to the user.
     std::size_t toldRefused_ = 0;
     std::size_t toldReplaced_ = 0; // how many replaced pods the person was told of
