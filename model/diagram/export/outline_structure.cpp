@@ -31,6 +31,8 @@ public:
                      {.says = edge.port ? std::to_string(edge.port) : "", .kind = LineKind::Arrow});
             if (edge.type == application::EdgeType::Uses) claim(plateOf(edge.from), edge.to);
         }
+        // The grid also has rows for the claims that nobody uses.
+        for (const application::Node& node : graph_.nodes) claim({}, node.id);
         for (const application::Problem& each : graph_.problems) problem(each);
     }
 
@@ -84,7 +86,7 @@ private:
 
     void claim(std::optional<std::size_t> user, const application::ObjectId& id) {
         const auto* facts = graph_.find(id)->as<application::Claim>();
-        if (!user || !facts) return;
+        if (!facts || (!user && !plateOf(id))) return;
         std::optional<std::size_t> shape = draft_.find("claim/" + id.ns + '/' + id.name);
         if (!shape)
             shape = addBelow({.id = "claim/" + id.ns + '/' + id.name,
