@@ -63,6 +63,7 @@ void ClusterThread::scrub(double movie) {
 
 // A round goes to the thread and back, behind all that is queued either way. The session is idle
 // when nothing but this round was posted since the last one.
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): Qt owns the queued call.
 void ClusterThread::whenIdle(std::function<void()> then, std::optional<std::uint64_t> lastRound) {
     const auto back = [this, then = std::move(then), lastRound] {
         if (lastRound == posted_ - 1) return then();
@@ -77,6 +78,7 @@ void ClusterThread::whenIdle(std::function<void()> then, std::optional<std::uint
         QMetaObject::invokeMethod(&session_, back, Qt::QueuedConnection);
     });
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 void ClusterThread::run() {
     auto last = WallClock::now();

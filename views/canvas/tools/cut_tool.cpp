@@ -175,9 +175,9 @@ QStringList CutTool::side(bool a) const {
 void CutTool::drawLine(Drawing& d, double x) const {
     const QRectF road = toQt(scene().layout().highway);
     QPainterPath line(QPointF(x, road.top() - 16));
-    bool right = true;
-    for (double y = road.top() - 4; y < road.bottom() + 16; y += 12, right = !right)
-        line.lineTo(x + (right ? 6 : -6), y);
+    constexpr double pitch = 12;
+    for (int bend = 0; pitch * bend < road.height() + 20; ++bend)
+        line.lineTo(x + (bend % 2 == 0 ? 6 : -6), road.top() - 4 + pitch * bend);
     line.lineTo(x, road.bottom() + 20);
     d.stroke(line, d(Tone::Canvas), 8);
     d.stroke(line, d(Tone::Partitioned), d.look().stroke(3.4));
