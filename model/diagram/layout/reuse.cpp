@@ -44,6 +44,12 @@ bool allStand(const std::vector<T>& a, const std::vector<T>& b) {
                       [](const T& x, const T& y) { return stands(x, y); });
 }
 
+bool machinesStand(const Picture& before, const Picture& now) {
+    return before.etcdRole == now.etcdRole && allStand(before.machines, now.machines) &&
+           allStand(before.processes, now.processes) && allStand(before.snapshots, now.snapshots) &&
+           allStand(before.faults, now.faults);
+}
+
 bool podsStand(const Picture& before, const Picture& now) {
     if (before.pods.size() != now.pods.size()) return false;
     bool same = true;
@@ -107,16 +113,17 @@ LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& 
     if (layout.as<ApplicationLayout>())
         return sameOnBoard(before, now) ? LayoutReuse::All : LayoutReuse::None;
     if (layout.as<TrafficLayout>() && !sameTraffic(before, now)) return LayoutReuse::None;
-    if (layout.grid() && !sameInGrid(before, now)) return LayoutReuse::None;
-    if (before.etcdRole != now.etcdRole || !allStand(before.machines, now.machines) ||
-        !allStand(before.processes, now.processes) || !allStand(before.snapshots, now.snapshots) ||
-        !allStand(before.faults, now.faults))
-        return LayoutReuse::None;
+    if (layout.grid())
+        return sameInGrid(before, now) && machinesStand(before, now) ? LayoutReuse::All
+                                                                     : LayoutReuse::None;
+    if (!machinesStand(before, now)) return LayoutReuse::None;
+
     if (layout.fleetAlone()) {
         if (before.workloads.size() != now.workloads.size()) return LayoutReuse::None;
         return before.pods.shares(now.pods) ? LayoutReuse::All : LayoutReuse::AllButPods;
     }
     if (podsStand(before, now) && sameWorkloads(before, now)) return LayoutReuse::All;
+
     // Tiles keep their places whatever their pods do, and a record is read from the picture.
     return layout.fleet && layout.as<ControlPlaneLayout>() &&
                    before.workloads.size() == now.workloads.size() &&
