@@ -42,53 +42,75 @@ void faultOfWay(SceneSync& sync, std::size_t index, std::vector<diagram::Box>& b
     faultItem(sync, index, box);
 }
 
+// A cut has its badge on the network, and another fault on its machine. Empty for no badge.
+diagram::Box homeOfBadge(const CanvasScene& scene, std::size_t index) {
+    const cluster::FaultPicture& fault = scene.picture().faults[index];
+    const diagram::Layout& layout = scene.layout();
+    if (fault.isCut()) {
+        // A page lists its faults, so a cut that is seen nowhere needs no badge.
+        const auto* gap = base::findBy(layout.gaps, &diagram::Gap::fault, std::uint32_t(index));
+        const bool isSeen = gap && gap->x;
+        return isSeen || !scene.look().paper ? layout.highway : diagram::Box{};
+    }
+
+    // A tile has a sign instead.
+    const std::uint32_t machine = fault.machines[0];
+    const bool isTile = layout.fleet && !layout.controlPlane(machine) && layout.worker(machine);
+    return isTile ? diagram::Box{} : layout.boxOf(machine);
+}
+
+struct BadgeRows {
+    double taken = 0; // The width that is used in the last row.
+    int full = 0;
+};
+
+// Badges stand side by side, and begin a new row above when one is full.
+diagram::Box nextBadge(const CanvasScene& scene, std::size_t index, const diagram::Box& home,
+                       BadgeRows& rows) {
+    constexpr double apart = 6;
+    const cluster::FaultPicture& fault = scene.picture().faults[index];
+    const bool cut = fault.isCut();
+    const double inset = scene.layout().grid() ? -2 : FaultItem::inset(toQt(home));
+    const double edge = cut ? 46 : inset;
+    const double height = FaultItem::height(scene.look());
+    const double width =
+        std::min(FaultItem::width(scene.look(), FaultItem::words(fault, scene.picture())),
+                 home.w - 2 * edge);
+
+    if (rows.taken > 0 && edge + rows.taken + width > home.w - edge)
+        rows = {.taken = 0, .full = rows.full + 1};
+    const double along = edge + rows.taken;
+    rows.taken += width + apart;
+
+    double x = cut ? home.right() - along - width : home.x + along;
+    double y = cut ? home.y : FaultItem::top(toQt(home), scene.look()) + height / 2;
+    // Where the road is broken, the badge stands below the gap.
+    for (const diagram::Gap& gap : scene.layout().gaps)
+        if (gap.fault == index && gap.x) {
+            x = *gap.x - width / 2;
+            y = home.bottom() + apart;
+        }
+    return {x, y - height / 2 - (height + 2) * rows.full, width, height};
+}
+
 } // namespace
 
-// Above the name on the card that it sits on, one beside the other; of a cut on the highway.
 void syncFaults(SceneSync& sync) {
-    std::vector<diagram::Box> badges;
-    constexpr double apart = 6;
-    struct Row {
-        double from = 0; // the home's end that is taken so far
-        int above = 0;   // rows that are full
-    };
-    std::map<std::int64_t, Row> rows;
-    const double height = FaultItem::height(sync.scene.look());
+    constexpr std::int64_t ofNetwork = -1;
     const auto& all = sync.scene.picture().faults;
+    std::map<std::int64_t, BadgeRows> rows; // By machine.
+    std::vector<diagram::Box> badges;
+
     for (std::size_t i = 0; i < all.size(); ++i) {
         if (all[i].isWay()) continue;
-        const bool cut = all[i].isCut();
-        const diagram::Box home =
-            cut ? sync.scene.layout().highway : sync.scene.layout().boxOf(all[i].machines[0]);
-        // A tile has a sign instead.
-        const diagram::Layout& layout = sync.scene.layout();
-        if (home.empty() || (!cut && layout.fleet && !layout.controlPlane(all[i].machines[0]) &&
-                             layout.worker(all[i].machines[0])))
-            continue;
-        // A page lists its faults, so a cut that is seen nowhere needs no badge.
-        const auto* own = base::findBy(layout.gaps, &diagram::Gap::fault, std::uint32_t(i));
-        if (cut && sync.scene.look().paper && !(own && own->x)) continue;
-        const double inset = layout.grid() ? -2 : FaultItem::inset(toQt(home));
-        const double edge = cut ? 46 : inset;
-        const double width = std::min(
-            FaultItem::width(sync.scene.look(), FaultItem::words(all[i], sync.scene.picture())),
-            home.w - 2 * edge);
-        Row& row = rows[cut ? -1 : std::int64_t{all[i].machines[0]}];
-        if (row.from > 0 && edge + row.from + width > home.w - edge)
-            row = {.from = 0, .above = row.above + 1};
-        const double along = edge + row.from;
-        row.from += width + apart;
-        double x = cut ? home.right() - along - width : home.x + along;
-        double y = cut ? home.y : FaultItem::top(toQt(home), sync.scene.look()) + height / 2;
-        for (const diagram::Gap& gap :
-             sync.scene.layout().gaps) // where the road is broken, at its foot
-            if (gap.fault == i && gap.x) {
-                x = *gap.x - width / 2;
-                y = home.bottom() + 6;
-            }
-        badges.push_back({x, y - height / 2 - (height + 2) * row.above, width, height});
+        const diagram::Box home = homeOfBadge(sync.scene, i);
+        if (home.empty()) continue;
+
+        BadgeRows& its = rows[all[i].isCut() ? ofNetwork : std::int64_t{all[i].machines[0]}];
+        badges.push_back(nextBadge(sync.scene, i, home, its));
         faultItem(sync, i, badges.back());
     }
+
     for (std::size_t i = 0; i < all.size(); ++i)
         if (all[i].isWay()) faultOfWay(sync, i, badges);
 }

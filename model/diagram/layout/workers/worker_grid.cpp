@@ -56,26 +56,52 @@ CardGrid gridWithoutRoom(const CardContents& contents, WorkerRows rows, const Ba
     return grid;
 }
 
+// In small font sizes.
+double widestCardOf(const CardContents& contents) {
+    constexpr double usualWidest = 34, edges = 3;
+    double widest = std::max(usualWidest, longestRowOf(contents) + edges);
+    for (const CardContent& card : contents.cards) {
+        widest = std::max(widest, card.name + usualWidest / 3);
+        for (const WantedNote& note : card.notes) widest = std::max(widest, note.width / 2 + edges);
+    }
+    return widest;
+}
+
+CardGrid withHeightOfBand(CardGrid grid, const CardContents& contents, WorkerRows extra,
+                          const Band& band) {
+    const auto rows = static_cast<double>(grid.rows(contents.cards.size()));
+    const double share = (band.height + cardGap) / rows - cardGap;
+    const double useful = planFor(contents, extra, grid.cellW, band).usefulHeight();
+    // The lowest card still has its name and one line.
+    const double least = band.fold == Fold::Least ? 3.2 * band.words : grid.cellH;
+    grid.cellH = std::max(least, std::min(share, useful));
+
+    const CardPlan plan = planFor(contents, extra, grid.cellW, band);
+    if (grid.cellH < plan.wholeHeight() || cutsNames(contents, grid.cellW, band.words))
+        grid.fitting = Fitting::CutsNames;
+    else if (!plan.holdsLargePods(grid.cellH))
+        grid.fitting = Fitting::SmallPods;
+    return grid;
+}
+
 } // namespace
 
 CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band& band) {
     const std::size_t n = contents.cards.size();
     if (n == 0) return {};
     if (band.height <= 0) return gridWithoutRoom(contents, extra, band);
-    constexpr double usualWidest = 34, comfortable = 16, edges = 3; // In small font sizes.
-    double widest = std::max(usualWidest, longestRowOf(contents) + edges);
-    for (const CardContent& card : contents.cards) {
-        widest = std::max(widest, card.name + usualWidest / 3);
-        for (const WantedNote& note : card.notes) widest = std::max(widest, note.width / 2 + edges);
-    }
-    widest *= band.words;
+
+    constexpr double comfortable = 16; // In small font sizes.
+    const double widest = widestCardOf(contents) * band.words;
     const double narrowest = band.words * narrowestCard[static_cast<std::size_t>(band.fold)];
+
     // Cards take another row while that fits and they are narrow, or while that saves height.
     std::optional<CardGrid> best;
     for (std::size_t rows = 1; rows <= n; ++rows) {
         CardGrid grid{.columns = (n + rows - 1) / rows};
         const double share = (band.width + cardGap) / static_cast<double>(grid.columns) - cardGap;
         if (grid.rows(n) != rows || (share < narrowest && grid.columns > 1)) continue;
+
         grid.cellW = std::floor(share);
         // A card is wider than looks good only where it would have to shorten names.
         if (share > widest) {
@@ -84,24 +110,14 @@ CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band
         }
         grid.cellH = planFor(contents, extra, grid.cellW, band).leastHeight();
         if (!best || grid.height(n) <= std::max(band.height, best->height(n))) best = grid;
+
         const bool fits = best->height(n) <= band.height;
         // A single row rather narrows, so that a panel at the side moves no card to another row.
         const bool keepsOneRow = rows == 1 && !cutsNames(contents, share, band.words);
         const bool wideEnough = keepsOneRow || share >= comfortable * band.words;
         if (share >= widest || (fits && wideEnough)) break;
     }
-    const auto rows = static_cast<double>(best->rows(n));
-    const double share = (band.height + cardGap) / rows - cardGap;
-    const double useful = planFor(contents, extra, best->cellW, band).usefulHeight();
-    // The lowest card still has its name and one line.
-    const double least = band.fold == Fold::Least ? 3.2 * band.words : best->cellH;
-    best->cellH = std::max(least, std::min(share, useful));
-    const CardPlan plan = planFor(contents, extra, best->cellW, band);
-    if (best->cellH < plan.wholeHeight() || cutsNames(contents, best->cellW, band.words))
-        best->fitting = Fitting::CutsNames;
-    else if (!plan.holdsLargePods(best->cellH))
-        best->fitting = Fitting::SmallPods;
-    return *best;
+    return withHeightOfBand(*best, contents, extra, band);
 }
 
 CardGrid workerGridOnPage(const cluster::Picture& picture,
