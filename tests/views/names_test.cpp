@@ -84,11 +84,14 @@ private Q_SLOTS:
                                          .arg(presenting)
                                          .arg(words.join('|'));
                 QVERIFY2(words.filter("!").isEmpty(), qPrintable(seen));
-                const bool foldsBystanders =
-                    subject == Traffic || (subject == Workloads && names.size() > 10);
-                if (foldsBystanders) continue;
-                for (const QString& name : wanted)
-                    QVERIFY2(words.contains(name), qPrintable(name + ", " + seen));
+                if (subject == Traffic) continue; // It folds its bystanders.
+
+                // The grid's last row counts the workloads that have no room.
+                const int folded = words.filter(" more, ").value(0).section(' ', 0, 0).toInt();
+                const auto missing = std::ranges::count_if(
+                    wanted, [&](const QString& name) { return !words.contains(name); });
+                const bool mayFold = subject == Workloads && names.size() > 10;
+                QVERIFY2(missing == (mayFold ? folded : 0), qPrintable(seen));
             }
     }
 };
