@@ -2523,8 +2523,8 @@
         <translation>en marcha</translation>
     </message>
     <message>
-        <source>Kubernetes still counts %1 Ready</source>
-        <translation>Kubernetes aún cuenta %1 Ready</translation>
+        <source>in this gap, Kubernetes counts %1 Ready</source>
+        <translation>en este tramo, Kubernetes cuenta %1 Ready</translation>
     </message>
     <message>
         <source>desired</source>

@@ -118,7 +118,7 @@ ChartLane runningPodsLane(const Measurements& measured) {
                     {ChartText::tr("Ready"), ready, Tone::Pending, Qt::DashLine}},
                    areasBetween(ready, running)};
     for (ChartArea& area : lane.areas)
-        area.figure = ChartText::tr("Kubernetes still counts %1 Ready")
+        area.figure = ChartText::tr("in this gap, Kubernetes counts %1 Ready")
                           .arg(chartNumber(views::highestOf(area.upper)));
     return lane;
 }
