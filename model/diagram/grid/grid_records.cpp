@@ -139,18 +139,9 @@ private:
         if (withState)
             line.putRight(state, stateStyle(1),
                           std::min(sketch_.widthOf(words_.name, {1, true}), draft_.em(11)));
-        addNameAndKind(line);
-    }
 
-    // A name gets smaller where that makes room for the kind.
-    void addNameAndKind(TextRow& line) {
-        const DrawnText::Style large{
-            row_.kind == GridRow::Kind::Owner ? large_ : std::min(large_, 1.25), true};
-        const double room = line.room() - sketch_.widthOf(words_.kind, softText) - draft_.em(0.6);
-        const bool smallerHelps = sketch_.widthOf(words_.name, large) > room &&
-                                  sketch_.widthOf(words_.name, boldText) <= room;
-
-        line.put(words_.name, smallerHelps ? boldText : large);
+        const double size = row_.kind == GridRow::Kind::Owner ? large_ : std::min(large_, 1.25);
+        line.put(words_.name, {size, true});
         if (!line.putWhole(words_.kind, softText) && row_.budget) line.putWhole("PDB", softText);
     }
 
