@@ -107,6 +107,27 @@ private Q_SLOTS:
         has(shown(run), {"3 of 3", "etcd is external and has lost no member"});
     }
 
+    void aControlPlaneThatRunsPodsShowsThem() {
+        cluster::Topology laptop = cluster::makeTopology(1, 0);
+        for (cluster::MachineSpec& machine : laptop.machines)
+            machine.untainted = machine.role == cluster::Role::ControlPlane;
+        tests::Story run(laptop);
+        run.boot();
+        deploy(run, "web");
+
+        cluster::Picture picture = run.picture();
+        picture.store = cluster::StorePictureMaker().make(run.world(), picture, {}, {});
+        diagram::LayoutOptions options;
+        options.subject = cluster::Subject::Store;
+        const diagram::Layout layout = diagram::layoutOf(picture, options);
+
+        const auto isWeb = [&](const diagram::PodSlot& slot) {
+            return picture.pods[slot.pod].workload == "web";
+        };
+        QCOMPARE(layout.workers.size(), 1U);
+        QCOMPARE(std::ranges::count_if(layout.workers.front().pods, isWeb), 2);
+    }
+
     void anOldLeadersEntriesAreOverwritten() {
         tests::Administrator run(3);
         deploy(run, "web");

@@ -1,5 +1,5 @@
-// The machines without a member of etcd, folded to one row. Those that are in trouble get a card
-// first.
+// The machines that run pods or have no member of etcd, folded to one row. Those that are in
+// trouble get a card first.
 #include "base/strings.h"
 #include "diagram/layout/word_width.h"
 #include "diagram/store/store_draft.h"
@@ -31,7 +31,9 @@ Mismatch mismatchOf(const cluster::PodRow& pod) {
 bool standsInStrip(const StoreDraft& draft, const MachinePicture& machine) {
     const bool isOfCluster = machine.spec.role == cluster::Role::Worker ||
                              machine.spec.role == cluster::Role::ControlPlane;
-    return machine.exists && isOfCluster && !machine.spec.hostsMember(draft.picture.etcdRole);
+    const bool hasOnlyLog =
+        machine.spec.hostsMember(draft.picture.etcdRole) && !machine.spec.servesPods();
+    return machine.exists && isOfCluster && !hasOnlyLog;
 }
 
 double stripWidthOf(const StoreDraft& draft, std::uint32_t machine, bool unfolds) {
@@ -115,11 +117,22 @@ void addMismatch(StoreDraft& draft, WorkerCard& card, const std::vector<std::uin
              boldText);
 }
 
+// A member's machine has its switch and badge beside its log, so here it gets only a named box.
+WorkerCard& addStripFrame(StoreDraft& draft, std::uint32_t machine, const Box& box,
+                          const Box& nameLine) {
+    const cluster::MachineSpec& spec = draft.picture.machines[machine].spec;
+    if (!spec.hostsMember(draft.picture.etcdRole)) return draft.addMachine(machine, box, nameLine);
+
+    const std::size_t frame = draft.sketch.add(DrawnShape{Form::Box, box});
+    TextRow(draft.sketch, frame, nameLine).put(std::string(hostOf(spec.name)), boldText);
+    return draft.cardOf(machine);
+}
+
 void addStripCard(StoreDraft& draft, const cluster::PodTable& table, std::uint32_t index,
                   const Box& box) {
     const MachinePicture& machine = draft.picture.machines[index];
     const Box head = inset({box.x, box.y, box.w, stripCardHeight}, 0.55, 0.15);
-    WorkerCard& card = draft.addMachine(index, box, lineOf(head, 0, 2));
+    WorkerCard& card = addStripFrame(draft, index, box, lineOf(head, 0, 2));
 
     TextRow line = draft.wordsIn(lineOf(head, 1, 2));
     if (!card.why.empty())

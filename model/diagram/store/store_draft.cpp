@@ -10,10 +10,17 @@ TextRow StoreDraft::wordsIn(const Box& line) {
     return {sketch, sketch.add(DrawnShape{.box = line}), line};
 }
 
+WorkerCard& StoreDraft::cardOf(std::uint32_t machine) {
+    const auto known = std::ranges::find(layout.workers, machine, &WorkerCard::machine);
+    if (known != layout.workers.end()) return *known;
+
+    layout.workers.emplace_back().machine = machine;
+    return layout.workers.back();
+}
+
 WorkerCard& StoreDraft::addMachine(std::uint32_t machine, const Box& box, const Box& head) {
     constexpr double switchWidth = 40; // scene units
-    WorkerCard& card = layout.workers.emplace_back();
-    card.machine = machine;
+    WorkerCard& card = cardOf(machine);
     card.box = box;
 
     const auto hasBadgeHere = [&](const cluster::FaultPicture& fault) {

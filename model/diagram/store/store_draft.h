@@ -35,6 +35,8 @@ struct StoreDraft {
 
     // Adds a shape without a background, and returns its line for adding texts.
     TextRow wordsIn(const Box& line);
+    // A machine has one card, even if it has both a log and pods. The first call adds it.
+    WorkerCard& cardOf(std::uint32_t machine);
     // Adds a card with the machine's name and power switch in `head`. If the machine has a fault
     // with a badge, WorkerCard::why is the line below.
     WorkerCard& addMachine(std::uint32_t machine, const Box& box, const Box& head);
