@@ -79,6 +79,17 @@ private Q_SLOTS:
             stage.json(std::string(deployments) + "/web")["status"]["readyReplicas"].get<int>(), 2);
     }
 
+    void aWrongDryRunIsPrintedAsTheVersionPrintsIt() {
+        const auto refusal = [](int minor, const char* method) {
+            HandlerStage stage(1, {minor});
+            const auto response = stage.ask(method, std::string(maps) + "/a?dryRun=yes");
+            return QString::fromStdString(base::Json::parse(response.body).value("message", ""));
+        };
+        QVERIFY(refusal(33, "DELETE").contains(R"(value: []string{"yes"})"));
+        QVERIFY(refusal(34, "DELETE").contains(R"(value: ["yes"])"));
+        QVERIFY(refusal(34, "PUT").contains(R"(value: ["yes"])"));
+    }
+
     void readsAndDryRunsLeaveNoMark() {
         HandlerStage stage;
         const std::uint64_t before = stage.history().world().fingerprint().digest();

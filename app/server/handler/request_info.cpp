@@ -274,14 +274,16 @@ RequestInfo forKubelet(RequestInfo asked, const store::Table& objects) {
 }
 
 // Reads the body and sets `asked.request`.
-std::optional<api::Failure> takeApiRequest(const HttpRequest& http, RequestInfo& asked) {
+std::optional<api::Failure> takeApiRequest(const HttpRequest& http, api::Version version,
+                                           RequestInfo& asked) {
     if (!http.body.empty())
         if (auto failure = takeBody(http, asked)) return failure;
 
     const api::http::Call call{.method = http.method,
                                .contentType = headerText(http, "Content-Type"),
                                .userAgent = headerText(http, "User-Agent"),
-                               .body = asked.body};
+                               .body = asked.body,
+                               .version = version};
     auto made = api::http::requestOf(call, asked.url, asked.route, asked.resource);
     if (const auto* failure = std::get_if<api::Failure>(&made)) {
         const bool hasNoHandler = failure->code == 404 || failure->code == 405;
@@ -305,7 +307,8 @@ RequestInfo::What resourceOperation(const HttpRequest& http, const RequestInfo& 
 
 // Completes a request that reads, watches or writes API objects.
 RequestInfo forResource(RequestInfo asked, const HttpRequest& http,
-                        const api::authorization::UserInfo& user, const store::Table& objects) {
+                        const api::authorization::UserInfo& user, const store::Table& objects,
+                        api::Version version) {
     const api::http::Route& route = asked.route;
     const auto resource = api::http::findResource(objects, route);
     if (!resource) {
@@ -317,7 +320,7 @@ RequestInfo forResource(RequestInfo asked, const HttpRequest& http,
     }
 
     asked.resource = *resource;
-    if (auto failure = takeApiRequest(http, asked)) return page(failureResponse(*failure));
+    if (auto failure = takeApiRequest(http, version, asked)) return page(failureResponse(*failure));
     if (user != api::authorization::administrator())
         asked.request->user = std::make_shared<const api::authorization::UserInfo>(user);
 
@@ -386,7 +389,7 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects, a
     if (leadsIntoContainers(*route)) return forKubelet(std::move(asked), objects);
     asked.style.accepted = form;
     asked.style.includeObject = asked.url.value("includeObject");
-    return forResource(std::move(asked), http, user, objects);
+    return forResource(std::move(asked), http, user, objects, version);
 }
 
 HttpResponse answerTo(const RequestInfo& asked, const api::Response& response,

@@ -19,12 +19,13 @@ using Type = FieldError::Type;
 
 constexpr std::string_view continueVersion = "meta.k8s.io/v1";
 
-std::optional<Failure> invalidOptions(std::string_view options, const FieldErrors& errors) {
+std::optional<Failure> invalidOptions(std::string_view options, const FieldErrors& errors,
+                                      Version version = {}) {
     if (errors.empty()) return std::nullopt;
     KindInfo kind;
     kind.group = "meta.k8s.io";
     kind.name = options;
-    return invalidObject(kind, "", errors);
+    return invalidObject(kind, "", errors, version);
 }
 
 bool parseNumber(std::string_view text, std::int64_t& number) {
@@ -59,15 +60,15 @@ Json dryRunsIn(const Url& url) {
 }
 
 void checkDryRun(const Json& values, FieldErrors& errors) {
-    std::string shown;
+    std::vector<BadValue> shown;
     bool known = true;
     for (const Json& value : values) {
-        shown += (shown.empty() ? "" : ", ") + value.dump();
+        shown.emplace_back(value.dump());
         known = known && value == "All";
     }
     if (!known)
-        errors.push_back(
-            {Type::NotSupported, "dryRun", "[]string{" + shown + "}", "supported values: \"All\""});
+        errors.push_back({Type::NotSupported, "dryRun", BadValue::ofList("string", shown),
+                          "supported values: \"All\""});
 }
 
 // What the registry is told by a write's URL.
@@ -98,7 +99,7 @@ std::optional<Failure> readWriteOptions(const Call& call, const Url& url, Reques
     else if (!validation.empty() && validation != "Warn")
         errors.push_back({Type::NotSupported, "fieldValidation", quotedText(validation),
                           R"(supported values: "", "Ignore", "Strict", "Warn")"});
-    return invalidOptions(optionsOf(call.method), errors);
+    return invalidOptions(optionsOf(call.method), errors, call.version);
 }
 
 std::optional<Failure> readPatch(const Call& call, const Url& url, Request& request) {
@@ -178,7 +179,8 @@ void readDeletePreconditions(const Json& preconditions, DeleteOptions& remove) {
 }
 
 // DeleteOptions come in the body. Without one they are parameters of the URL.
-std::optional<Failure> readDeletion(const Url& url, Json options, Request& request) {
+std::optional<Failure> readDeletion(const Call& call, const Url& url, Json options,
+                                    Request& request) {
     if (!options.is_object())
         if (auto why = readDeleteParameters(url, options)) return why;
 
@@ -210,7 +212,7 @@ std::optional<Failure> readDeletion(const Url& url, Json options, Request& reque
     const Json dryRuns = inBody.is_array() && !inBody.empty() ? inBody : dryRunsIn(url);
     request.dryRun = !dryRuns.empty();
     checkDryRun(dryRuns, errors);
-    return invalidOptions("DeleteOptions", errors);
+    return invalidOptions("DeleteOptions", errors, call.version);
 }
 
 // The group events.k8s.io has other names for some fields of an Event.
@@ -366,7 +368,7 @@ std::optional<Failure> readOptions(const Call& call, const Url& url, Request& re
     if (call.method == "DELETE") {
         if (request.verb == Verb::DeleteCollection)
             if (auto why = readSelectors(url, request.list)) return why;
-        return readDeletion(url, body, request);
+        return readDeletion(call, url, body, request);
     }
     if (auto why = readWriteOptions(call, url, request)) return why;
     request.json = call.body;
@@ -375,7 +377,7 @@ std::optional<Failure> readOptions(const Call& call, const Url& url, Request& re
         return badRequest("the name of the object (" + named +
                           ") does not match the name on the URL (" + request.name + ")");
     if (request.sub == Subresource::Eviction)
-        return readDeletion(url, codec::at(body, "deleteOptions"), request);
+        return readDeletion(call, url, codec::at(body, "deleteOptions"), request);
     return call.method == "PATCH" ? readPatch(call, url, request) : std::nullopt;
 }
 

@@ -5,6 +5,7 @@
 
 #include "api/http/route.h"
 #include "api/protocol.h"
+#include "api/version.h"
 
 #include <string>
 #include <variant>
@@ -16,7 +17,8 @@ struct Call {
     std::string method; // "GET"
     std::string contentType;
     std::string userAgent;
-    base::JsonRef body; // empty = none
+    base::JsonRef body;   // empty = none
+    Version version = {}; // of the server, which decides how a refusal prints values
 };
 
 std::variant<base::Ref<Request>, Failure> requestOf(const Call& call, const Url& url,

@@ -74,7 +74,8 @@ public:
     std::variant<base::Ref<api::Request>, api::Failure> request() const {
         const auto resource = api::http::findResource(objects_, *route_);
         if (!resource) return api::noSuchResource();
-        api::http::Call call{http_.method, header("Content-Type"), header("User-Agent"), {}};
+        api::http::Call call{
+            http_.method, header("Content-Type"), header("User-Agent"), {}, version_};
         if (!http_.body.empty()) {
             // curl calls its data a form unless it is told otherwise.
             if (http_.method != "PATCH" && base::contains(call.contentType, "form"))
