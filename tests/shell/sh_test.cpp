@@ -50,6 +50,8 @@ class ShTest : public QObject {
             {"dash", "set -o pipefail", "dash: 1: set: Illegal option -o pipefail\n", 2},
             {"dash", "a=(1)", "dash: 1: Syntax error: \"(\" unexpected\n", 2},
             {"bash", "\nnothing", "bash: line 2: nothing: command not found\n", 127},
+            {"bash", "a=1 b=2; declare -p b c a",
+             "declare -- b=\"2\"\ndeclare -- a=\"1\"\nbash: line 1: declare: c: not found\n", 1},
             {"bash", "fi", "bash: -c: line 1: syntax error near unexpected token `fi'\n", 2},
             {"bash", "echo {1..3} a{b,c{d,e}} {09..10} {c..a} {x}",
              "1 2 3 ab acd ace 09 10 c b a {x}\n"},

@@ -134,7 +134,7 @@ private Q_SLOTS:
     }
 
     void whatToolsLackIsSaidAndNotGuessed() {
-        for (const char* script : {"ls --sort=size", "grep '\\(a\\)\\1'", "sed 'w f'",
+        for (const char* script : {"ls --sort=size", "grep '\\(a\\)\\1'", "sed 'w f'", "dd if",
                                    "find -newer /", "awk '{print > \"f\"}'", "echo | sed ':a;ba'"})
             QVERIFY2(!tests::LonePod().sh(script).unknown.empty(), script);
     }

@@ -102,8 +102,11 @@ private:
     bool readOperand(const std::string& word) {
         constexpr std::string_view ignored[] = {"conv=fsync", "oflag=direct", "oflag=dsync",
                                                 "iflag=fullblock"};
-        const std::string key = word.substr(0, word.find('='));
-        const std::string value = word.substr(word.find('=') + 1);
+        const std::size_t equals = word.find('=');
+        if (equals == std::string::npos) return false;
+
+        const std::string key = word.substr(0, equals);
+        const std::string value = word.substr(equals + 1);
         const std::optional<std::int64_t> size = sizeInBytes(value);
 
         if (key == "if")

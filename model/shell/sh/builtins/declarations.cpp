@@ -112,9 +112,24 @@ struct DeclaredAs {
     bool local = false;
 };
 
-int listDeclarations(Invocation& call, std::span<const std::string> names, DeclaredAs as) {
+int printDeclarations(Invocation& call, std::span<const std::string> names) {
+    const std::vector<Variable> variables = call.shell->context.variables.all();
+    const auto nameOf = [](const Variable& variable) { return variable.name.view(); };
+
+    int status = 0;
+    for (const std::string& name : names) {
+        call.shell->meter.spend(variables.size());
+        const auto found = std::ranges::find(variables, name, nameOf);
+        if (found == variables.end())
+            status = call.warn(name + ": not found");
+        else if (call.print(declarationOf(call, *found)) != 0)
+            return 1;
+    }
+    return status;
+}
+
+int listDeclarations(Invocation& call, DeclaredAs as) {
     const auto isWanted = [&](const Variable& variable) {
-        if (!names.empty()) return base::isAmong(variable.name.view(), names);
         if (call.args[0] == "local") return false;
         return (!as.exported || variable.exported) && (!as.readOnly || variable.readOnly);
     };
@@ -122,8 +137,6 @@ int listDeclarations(Invocation& call, std::span<const std::string> names, Decla
     std::string all;
     for (const Variable& variable : call.shell->context.variables.all())
         if (isWanted(variable)) all += declarationOf(call, variable);
-
-    if (all.empty() && !names.empty()) return call.warn(names[0] + ": not found");
     return call.print(all);
 }
 
@@ -251,8 +264,8 @@ int runDeclare(Invocation& call) {
     const DeclaredAs as{.exported = builtin == "export" || flags.has('x'),
                         .readOnly = builtin == "readonly" || flags.has('r'),
                         .local = inFunction && !global};
-    const bool lists = flags.operands.empty() || (flags.has('p') && call.bash());
-    if (lists) return listDeclarations(call, flags.operands, as);
+    if (flags.operands.empty()) return listDeclarations(call, as);
+    if (flags.has('p') && call.bash()) return printDeclarations(call, flags.operands);
 
     for (const std::string& word : flags.operands) declareVariable(call, flags, as, word);
     return 0;
