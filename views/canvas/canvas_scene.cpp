@@ -330,6 +330,10 @@ bool CanvasScene::lights(const cluster::PodPicture& pod, bool ofWorkloads) const
            marks_.selected.contains(objectPart("Pod", pod.ns, pod.name));
 }
 
+bool CanvasScene::lightsWorkloadOf(const cluster::PodPicture& pod) const {
+    return !marks_.selected.isEmpty() && lit_.contains({pod.workloadKind, pod.ns, pod.workload});
+}
+
 QRectF CanvasScene::extent() const {
     QRectF all = toQt(layout_.bounds);
     if (!frame_.options().notes.empty())

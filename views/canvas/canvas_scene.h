@@ -65,6 +65,8 @@ public:
     // Returns whether a selected Service, policy or budget selects the pod. With `ofWorkloads` it
     // also counts when it or its workload is selected.
     bool lights(const cluster::PodPicture& pod, bool ofWorkloads) const;
+    // Returns whether the pod's workload is selected, or something that selects its pods.
+    bool lightsWorkloadOf(const cluster::PodPicture& pod) const;
     // Returns null unless the button of a problem is there.
     const application::Remedy* remedyAt(QPointF at) const;
     // Returns all that is drawn: the bounds of the layout, and the notes.

@@ -30,13 +30,8 @@ std::vector<bool> machinesWithLitPods(const CanvasScene& scene, const cluster::P
             lit[static_cast<std::size_t>(table.rows()[pod].machine)] = true;
     };
 
-    // Testing a workload's first pod is enough, unless that pod is itself selected.
     for (const cluster::PodRun& run : table.runs()) {
-        const cluster::PodPicture& first = now.pods[run.first];
-        const bool workloadLit =
-            scene.lights(first, true) &&
-            !scene.marks().selected.contains(objectPart("Pod", first.ns, first.name));
-        if (!workloadLit) continue;
+        if (!scene.lightsWorkloadOf(now.pods[run.first])) continue;
         for (std::uint32_t pod = run.first; pod < run.end; ++pod) light(pod);
     }
 
