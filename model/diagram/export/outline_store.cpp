@@ -34,6 +34,13 @@ std::optional<std::size_t> shapeAtEnd(const Outline& outline, Point end) {
     return {};
 }
 
+// The second frame of a machine that has both a log and pods.
+void outlinePodBox(OutlineDraft& draft, const DrawnShape& drawn) {
+    const std::string name = base::joined(drawn.texts, " ", &DrawnText::text);
+    draft.add(
+        Shape{.id = "pods/" + name, .kind = ShapeKind::Machine, .name = name, .box = drawn.box});
+}
+
 void outlineStoreMachine(OutlineDraft& draft, const cluster::Picture& picture,
                          const WorkerCard& card) {
     const cluster::MachinePicture& machine = picture.machines[card.machine];
@@ -46,12 +53,13 @@ void outlineStoreMachine(OutlineDraft& draft, const cluster::Picture& picture,
 
     for (const PodSlot& slot : card.pods) {
         const cluster::PodPicture& pod = picture.pods[slot.pod];
+        const Box box = squareAround(slot.at, slot.radius);
         draft.add(Shape{.id = "pod/" + pod.ns + '/' + pod.name,
                         .kind = ShapeKind::Pod,
                         .state = pod.running ? ShapeState::Good : ShapeState::Waiting,
                         .name = pod.name,
-                        .box = squareAround(slot.at, slot.radius),
-                        .parent = parent,
+                        .box = box,
+                        .parent = containerOf(draft.outline, box).value_or(parent),
                         .workload = pod.workload});
     }
 }
@@ -82,8 +90,11 @@ void outlineStoreShape(OutlineDraft& draft, const DrawnShape& drawn) {
 } // namespace
 
 void outlineStore(OutlineDraft& draft, const cluster::Picture& picture, const Layout& layout) {
+    for (const DrawnShape& drawn : layout.shapes.shapes)
+        if (drawn.form == DrawnShape::Form::PodBox) outlinePodBox(draft, drawn);
     for (const WorkerCard& card : layout.workers) outlineStoreMachine(draft, picture, card);
-    for (const DrawnShape& drawn : layout.shapes.shapes) outlineStoreShape(draft, drawn);
+    for (const DrawnShape& drawn : layout.shapes.shapes)
+        if (drawn.form != DrawnShape::Form::PodBox) outlineStoreShape(draft, drawn);
 
     for (const DrawnLine& line : layout.shapes.lines) {
         const auto from = shapeAtEnd(draft.outline, line.road.points.front()),

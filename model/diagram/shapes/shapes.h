@@ -39,6 +39,7 @@ struct DrawnShape {
         Band,
         Record,
         Box,
+        PodBox, // A Box that lies below the pods in it.
         Pill,
         Pod,
         Endpoint,

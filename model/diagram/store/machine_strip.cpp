@@ -123,7 +123,7 @@ WorkerCard& addStripFrame(StoreDraft& draft, std::uint32_t machine, const Box& b
     const cluster::MachineSpec& spec = draft.picture.machines[machine].spec;
     if (!spec.hostsMember(draft.picture.etcdRole)) return draft.addMachine(machine, box, nameLine);
 
-    const std::size_t frame = draft.sketch.add(DrawnShape{Form::Box, box});
+    const std::size_t frame = draft.sketch.add(DrawnShape{Form::PodBox, box});
     TextRow(draft.sketch, frame, nameLine).put(std::string(hostOf(spec.name)), boldText);
     return draft.cardOf(machine);
 }

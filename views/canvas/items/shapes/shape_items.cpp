@@ -28,7 +28,8 @@ void ShapeItem::setIndex(std::size_t index) {
     const diagram::DrawnShape& shown = drawn();
     tail_ = toQt(diagram::squareAround(shown.tail.value_or(shown.box.centre()), 4));
     using enum diagram::DrawnShape::Form;
-    const Level level = shown.form == Stripe || shown.form == Column ? Level::Chip : Level::Token;
+    const bool holdsPods = shown.form == Stripe || shown.form == Column || shown.form == PodBox;
+    const Level level = holdsPods ? Level::Chip : Level::Token;
     setZValue(static_cast<double>(level) + (shown.aboveLines ? besideLines : -besideLines) +
               step * static_cast<double>(index));
 }

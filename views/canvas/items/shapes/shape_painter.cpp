@@ -90,6 +90,7 @@ void drawShapeGround(Drawing& d, const diagram::DrawnShape& shape, const QColor&
         if (shape.dashed) return drawDashedRecord(d, shape, words);
         return drawRecord(d, box, d(borderOfShape(shape)), borderWidthOf(shape, words));
     case ShapeForm::Box:
+    case ShapeForm::PodBox:
     case ShapeForm::Pill: return drawRoundShape(d, shape, words);
 
     case ShapeForm::Pod: d.fillAt(box.center(), hexagon({}, 0.62 * radius), hue); [[fallthrough]];
