@@ -102,6 +102,8 @@ private Q_SLOTS:
         QVERIFY(field->hasFocus());
         QTest::keyClicks(field, "without worker-1"); // the old name is selected
         QTest::keyClick(field, Qt::Key_Return);
+        // The focus returns to the window by an event, which would close a menu opened before it.
+        QTRY_VERIFY_WITH_TIMEOUT(!form(), tests::waitMs);
         QTRY_COMPARE_WITH_TIMEOUT(stage_.now().branch, "without worker-1", tests::waitMs);
         const sim::Time at = stage_.picture().now;
         choose("main", "Show it");
