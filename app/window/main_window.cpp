@@ -231,7 +231,10 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
     auto* pressed = static_cast<QKeyEvent*>(event);
     if (pressed->key() == Qt::Key_Escape) palette()->disarm();
     if (event->type() == QEvent::KeyPress && pressEnter(watched, *pressed)) return true;
-    if (watched != canvas() || pressed->isAutoRepeat() || pressed->key() != Qt::Key_Space)
+
+    // A text field on the canvas keeps the press of a key, but may pass its release on.
+    const bool isForCanvas = watched == canvas() && canvas()->hasFocus();
+    if (!isForCanvas || pressed->isAutoRepeat() || pressed->key() != Qt::Key_Space)
         return QMainWindow::eventFilter(watched, event);
     if (event->type() == QEvent::KeyPress) {
         spacePressed_ = static_cast<qint64>(pressed->timestamp());

@@ -56,6 +56,7 @@ private Q_SLOTS:
         QTest::keyClicks(stage_.window().focusWidget(), "VAULT secrets");
         stage_.settle();
         QCOMPARE(stage_.picture().store->keys.matching, 1U);
+        QVERIFY2(!stage_.now().playing, "The space belongs to the filter");
 
         click(layout().as<diagram::StoreLayout>()->handles.back().box);
         QVERIFY(value().contains("pin") && !value().contains("NDcxMQ"));
