@@ -1,5 +1,6 @@
 // What the open store and its stories say of a write, a lost majority and a restore.
 #include "base/strings.h"
+#include "diagram/export/outline.h"
 #include "diagram/layout/layout.h"
 #include "diagram/motion/arrow.h"
 #include "picture/store/store_picture_maker.h"
@@ -126,6 +127,13 @@ private Q_SLOTS:
         };
         QCOMPARE(layout.workers.size(), 1U);
         QCOMPARE(std::ranges::count_if(layout.workers.front().pods, isWeb), 2);
+
+        const diagram::Outline outline = diagram::outlineOf(picture, layout);
+        const auto isWebInItsFrame = [&](const diagram::Shape& shape) {
+            return shape.id.starts_with("pod/default/web") && shape.parent &&
+                   diagram::liesWhollyIn(shape.box, outline.shapes[*shape.parent].box);
+        };
+        QCOMPARE(std::ranges::count_if(outline.shapes, isWebInItsFrame), 2);
     }
 
     void anOldLeadersEntriesAreOverwritten() {
