@@ -119,12 +119,12 @@ void addMismatch(StoreDraft& draft, WorkerCard& card, const std::vector<std::uin
 
 // A member's machine has its switch and badge beside its log, so here it gets only a named box.
 WorkerCard& addStripFrame(StoreDraft& draft, std::uint32_t machine, const Box& box,
-                          const Box& nameLine) {
+                          const Box& head) {
     const cluster::MachineSpec& spec = draft.picture.machines[machine].spec;
-    if (!spec.hostsMember(draft.picture.etcdRole)) return draft.addMachine(machine, box, nameLine);
+    if (!spec.hostsMember(draft.picture.etcdRole)) return draft.addMachine(machine, box, head);
 
     const std::size_t frame = draft.sketch.add(DrawnShape{Form::PodBox, box});
-    TextRow(draft.sketch, frame, nameLine).put(std::string(hostOf(spec.name)), boldText);
+    TextRow(draft.sketch, frame, head).put(std::string(hostOf(spec.name)), boldText);
     return draft.cardOf(machine);
 }
 
