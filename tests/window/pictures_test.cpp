@@ -174,6 +174,7 @@ class PicturesTest : public QObject {
         stage_.key(Qt::Key_F11);
         session().openLesson(QStringLiteral("tour-network"));
         QTRY_VERIFY_WITH_TIMEOUT(now().lesson.id == "tour-network", waitMs);
+        stage_.settle(); // A slow opening shows a modal box, which blocks the keys until it closes.
         while (now().lesson.answers.isEmpty() && !QTest::currentTestFailed()) {
             const int step = now().frame.caption.beat;
             stage_.key(Qt::Key_PageDown);
