@@ -11,7 +11,22 @@ namespace {
 constexpr double trailMs = 3000;        // of messages behind the picture
 constexpr double shortCaptionsFrom = 2; // times speed
 
+bool hasStartedUp(const cluster::Picture& picture) {
+    const bool hasLeaders =
+        !picture.schedulerHolder.empty() && !picture.controllerManagerHolder.empty();
+    return hasLeaders && std::ranges::any_of(picture.machines, &cluster::MachinePicture::ready);
+}
+
 } // namespace
+
+views::Caption MomentMaker::welcomeCaption(const cluster::Picture& picture) {
+    if (!hasStartedUp(picture))
+        return {.bold = tr("This cluster is starting."),
+                .rest = tr("It can run pods once the control plane works and a node is Ready.")};
+    return {.bold = tr("This cluster is running."),
+            .rest = tr("Add a worker, drag in a Deployment, or switch a machine off."),
+            .welcomes = true};
+}
 
 Narrator::Says MomentMaker::says() const {
     if (!run_.spoilerFilter_) return Narrator::Says::All;
@@ -26,9 +41,7 @@ void MomentMaker::tell(Moment& moment) {
         frame.caption = {.bold = tr("This is a copy of your cluster."),
                          .rest = tr("Ask what happens if a part is lost.")};
     else if (!editor_.touched() && !playhead_.explored_)
-        frame.caption = {.bold = tr("This cluster is running."),
-                         .rest = tr("Add a worker, drag in a Deployment, or switch a machine off."),
-                         .welcomes = true};
+        frame.caption = welcomeCaption(*frame.picture);
     else if (lesson_ && (!lesson_->isLeft() || !director.storyAt(movie_)))
         frame.caption = lesson_->questionCaption(told).value_or(captionOf(told));
     else

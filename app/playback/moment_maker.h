@@ -46,6 +46,7 @@ private:
     void addComparison(Moment& moment, sim::Time trail);
     void addChoice(views::Frame& frame, const diagram::Director::Told& told);
     Narrator::Says says() const;
+    static views::Caption welcomeCaption(const cluster::Picture& picture);
     views::Caption captionOf(const diagram::Director::Told* told) const;
 
     Playhead& playhead_;

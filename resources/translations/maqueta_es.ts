@@ -10290,6 +10290,14 @@
         <translation>una copia lo prueba…</translation>
     </message>
     <message>
+        <source>This cluster is starting.</source>
+        <translation>Este clúster está arrancando.</translation>
+    </message>
+    <message>
+        <source>It can run pods once the control plane works and a node is Ready.</source>
+        <translation>Podrá ejecutar pods cuando el control plane funcione y un nodo esté Ready.</translation>
+    </message>
+    <message>
         <source>This cluster is running.</source>
         <translation>Este clúster está en marcha.</translation>
     </message>

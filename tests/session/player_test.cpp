@@ -25,6 +25,14 @@ private Q_SLOTS:
         QVERIFY(!told.welcomes);
     }
 
+    void aNewClusterSaysThatItStartsUntilItRuns() {
+        Player player(cluster(), *cluster().settings.configuration());
+        QCOMPARE(player.moment()->frame.caption.bold, "This cluster is starting.");
+
+        for (int second = 0; second < 300 && now(player) < at(20); ++second) play(player, 1000, 50);
+        QCOMPARE(player.moment()->frame.caption.bold, "This cluster is running.");
+    }
+
     void everyFrameRateShowsTheSameRun_data() {
         QTest::addColumn<double>("tickMs");
         QTest::addColumn<int>("ticksAFrame");
