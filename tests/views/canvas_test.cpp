@@ -3,6 +3,7 @@
 #include "test_program.h"
 #include "tests/views/canvas_stage.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/controls/minimap.h"
 #include "views/style/drawing.h"
 
 #include <QSignalSpy>
@@ -316,6 +317,19 @@ private Q_SLOTS:
         QVERIFY(seen.y() < canvas_->boxOf(machine("control-plane-1")).center().y());
         canvas_->fit();
         QVERIFY(!map->isVisible());
+    }
+
+    void theMapStaysAwayWhileOnlyAMarginIsOutOfSight() {
+        const auto& scene = *static_cast<views::CanvasScene*>(canvas_->scene());
+        auto* map = canvas_->findChild<views::Minimap*>();
+        QRectF parts;
+        for (const Part& part : scene.walk()) parts |= scene.boxOf(part);
+        QVERIFY(parts.height() < 0.96 * scene.extent().height());
+
+        map->setSeen(parts.adjusted(-1, -1, 1, 1));
+        QVERIFY(!map->isVisible());
+        map->setSeen(parts.adjusted(-1, -1, 1, -20));
+        QVERIFY(map->isVisible());
     }
 };
 

@@ -120,6 +120,8 @@ public:
     QVector<Part> zoneAt(QPointF at) const;
     // Parts that touch a rectangle; machines and pods only.
     QVector<Part> partsIn(const QRectF& box) const { return items_.partsIn(box); }
+    // Returns whether any part reaches outside the rectangle.
+    bool hasPartsBeyond(const QRectF& box) const { return items_.hasPartsBeyond(box); }
     // In the order of Tab: as one reads.
     QVector<Part> walk() const { return items_.walk(); }
     QRectF boxOf(const Part& part) const { return items_.boxOf(part); }

@@ -119,6 +119,12 @@ QVector<Part> SceneItems::partsIn(const QRectF& area) const {
     return parts;
 }
 
+bool SceneItems::hasPartsBeyond(const QRectF& area) const {
+    return std::ranges::any_of(byKey, [&](const PartItem* item) {
+        return item->part() && !item->target().isEmpty() && !area.contains(item->target());
+    });
+}
+
 QVector<Part> SceneItems::walk() const {
     if (scene_.board()) return walkBoard();
     struct Stop {

@@ -16,6 +16,7 @@ public:
     Part dropPartAt(QPointF at, double least) const;
     QString powerSwitchAt(QPointF at) const;
     QVector<Part> partsIn(const QRectF& area) const;
+    bool hasPartsBeyond(const QRectF& area) const;
     QVector<Part> walk() const;
     QRectF boxOf(const Part& part) const;
     QString spoken(const Part& part) const;

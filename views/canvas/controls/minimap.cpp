@@ -37,7 +37,9 @@ void Minimap::setSeen(const QRectF& seen) {
     const QRectF common = all & seen;
     const double share =
         all.isEmpty() ? 1 : common.width() * common.height() / (all.width() * all.height());
-    setVisible(share < allOfIt && scene_.hasControls());
+    // The map covers a corner, which is too high a price for showing an empty margin.
+    setVisible(share < allOfIt && scene_.hasControls() && scene_.hasPartsBeyond(seen));
+
     const QWidget* home = parentWidget();
     const int foot =
         (scene_.board() ? scaled(int(WorkerLine::height)) : 0) + (scene_.hasButtons() ? 34 : 12);
