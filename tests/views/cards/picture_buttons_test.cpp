@@ -128,6 +128,20 @@ private Q_SLOTS:
         }
     }
 
+    void anOutlineAtTheEdgeOfTheViewIsClosed() {
+        tests::Stage stage(cluster::makeTopology(3, 60));
+        stage.story().boot();
+        open(stage.here());
+        const QRect add = button("Add a worker")->geometry();
+        const int bottom = canvas_->viewport()->rect().bottom();
+        QVERIFY(bottom - add.bottom() <= 2);
+
+        const QRect below(add.center().x(), bottom - 1, 1, 1);
+        const QImage plain = canvas_->viewport()->grab(below).toImage();
+        buttons_->outline(views::PictureButtons::Control::AddWorker);
+        QVERIFY(canvas_->viewport()->grab(below).toImage() != plain);
+    }
+
     void aStateIsAWordOnItsPart() {
         const QStringList all = words();
         QCOMPARE(all.count("leader"), 1);

@@ -51,6 +51,15 @@ void drawCornerButton(Drawing& d, const QAbstractButton& button, const QPainterP
             {.px = 12, .ink = ink, .above = true});
 }
 
+// The ring stays whole around a control that touches the edge of the view.
+void drawRingAround(Drawing& d, const QRectF& control, const QRectF& view) {
+    constexpr double gap = 4;
+    constexpr double pen = 2.5;
+    QRectF ring = control.adjusted(-gap, -gap, gap, gap);
+    if (view.contains(control)) ring &= view.adjusted(pen / 2, pen / 2, -pen / 2, -pen / 2);
+    d.box(ring, std::min(14.0, ring.height() / 2), {}, d(Tone::Leader), pen);
+}
+
 } // namespace
 
 PictureButtons::PictureButtons(CanvasView& canvas) : CanvasTool(canvas), lastInTabOrder_(&canvas) {
@@ -281,7 +290,7 @@ void PictureButtons::drawView(Drawing& d) const {
     if (!add_->isHidden() && scene().layout().addWorker.empty())
         drawCornerButton(d, *add_, plusGlyph());
     if (const QRectF box = outlined(); !box.isEmpty())
-        d.box(box.adjusted(-4, -4, 4, 4), 14, {}, d(Tone::Leader), 2.5);
+        drawRingAround(d, box, view().viewport()->rect());
     if (legendShown()) drawLegend(d);
 }
 
