@@ -203,7 +203,8 @@ public:
         });
     }
     Status operator()(const ClientRequest& request) {
-        auto requests = requestsOf(request, number_, w_.storeRoot().table);
+        auto requests =
+            requestsOf(request, number_, w_.storeRoot().table, w_.configuration().version());
         if (!requests) return requests.error();
         return step_.supervisor().ask(*std::move(requests));
     }
@@ -289,7 +290,7 @@ private:
 // ask.
 bool canBeAsked(const World& w, const Intervention& act) {
     const auto* ofClient = std::get_if<ClientRequest>(&act);
-    if (ofClient ? !requestsOf(*ofClient, 0, w.storeRoot().table)
+    if (ofClient ? !requestsOf(*ofClient, 0, w.storeRoot().table, w.configuration().version())
                  : !isRequest(act) || !requestsOf(act, 0))
         return false;
     return std::ranges::any_of(w.processesOf(ProcessKind::Client),

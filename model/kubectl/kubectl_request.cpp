@@ -210,7 +210,8 @@ std::string titleOf(const api::Request& request, const api::http::Resource& reso
 } // namespace
 
 base::Result<std::vector<KubectlRequest>> requestsOf(const ClientRequest& act, std::uint64_t number,
-                                                     const store::Table& definitions) {
+                                                     const store::Table& definitions,
+                                                     api::Version version) {
     const api::http::Url url = api::http::parseUrl(act.path);
     const auto route = api::http::routeOf(url);
     const auto resource = route ? api::http::findResource(definitions, *route) : std::nullopt;
@@ -218,7 +219,8 @@ base::Result<std::vector<KubectlRequest>> requestsOf(const ClientRequest& act, s
     const api::http::Call call{.method = act.method,
                                .contentType = act.contentType,
                                .userAgent = act.client,
-                               .body = act.body ? base::shareJson(*act.body) : base::JsonRef()};
+                               .body = act.body ? base::shareJson(*act.body) : base::JsonRef(),
+                               .version = version};
     auto made = api::http::requestOf(call, url, *route, *resource);
     if (const auto* failure = std::get_if<api::Failure>(&made)) return refusedRequest(*failure);
     KubectlRequest e{.act = number, .type = KubectlRequest::Type::Client};

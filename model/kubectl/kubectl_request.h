@@ -63,6 +63,7 @@ bool comesFirst(const KubectlRequest& request);
 base::Result<std::vector<KubectlRequest>> requestsOf(const Intervention& act, std::uint64_t number);
 // Of a real client's request; `definitions` are those of custom resources.
 base::Result<std::vector<KubectlRequest>> requestsOf(const ClientRequest& act, std::uint64_t number,
-                                                     const store::Table& definitions);
+                                                     const store::Table& definitions,
+                                                     api::Version version);
 
 } // namespace maqueta::cluster

@@ -369,6 +369,18 @@ private Q_SLOTS:
                                      R"({"key":"app","operator":"Exists"}]})";
         QCOMPARE(api::BadValue::ofSelector(base::Json::parse(selector)).printedBy({34}), selector);
     }
+
+    void aRequestOfAScriptIsRefusedInTheWordsOfItsVersion() {
+        const auto refusal = [](int minor) {
+            cluster::ClientRequest request;
+            request.method = "DELETE";
+            request.path = "/api/v1/namespaces/default/pods/one?dryRun=Maybe";
+            tests::Street story(pod(""), {minor});
+            return QString::fromStdString(story.history().act(request).error().text());
+        };
+        QVERIFY(refusal(33).contains("value: []string{\"Maybe\"}"));
+        QVERIFY(refusal(34).contains("value: [\"Maybe\"]"));
+    }
 };
 
 MAQUETA_TEST(VersionsTest)
