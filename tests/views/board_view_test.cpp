@@ -169,6 +169,33 @@ private Q_SLOTS:
             QCOMPARE(scene.lights(pod, false), pod.workload == "cart");
     }
 
+    void aShortLineKeepsTheWorkersOfASelectedWorkload() {
+        const views::Frame frame = now();
+        const auto workersShownFor = [&](const QVector<views::Part>& selected) {
+            views::CanvasScene scene;
+            scene.setFrame(frame);
+            scene.leaveNoRoomForControls();
+            scene.editMarks().selected = selected;
+            scene.followSelection();
+            scene.setSeen({0, 0, 320, 400}); // Two of the four workers fit.
+
+            const views::WorkerLine line = views::workerLineOf(scene, 1);
+            QList<std::uint32_t> workers;
+            for (const auto& pill : line.pills) workers << pill.machine;
+            return workers;
+        };
+
+        bool aWorkloadMattered = false;
+        for (const cluster::PodPicture& pod : frame.picture->pods) {
+            const views::Part workload = views::partOf({pod.workloadKind, pod.ns, pod.workload});
+            const views::Part itsPod = views::objectPart("Pod", pod.ns, pod.name);
+            const QList<std::uint32_t> workers = workersShownFor({workload});
+            QCOMPARE(workersShownFor({workload, itsPod}), workers);
+            aWorkloadMattered |= workersShownFor({itsPod}) != workers;
+        }
+        QVERIFY(aWorkloadMattered);
+    }
+
     void theWorkersStayInSightAndTheirSwitchesWork() {
         views::CanvasScene scene;
         scene.setFrame(now());
