@@ -152,14 +152,7 @@ api::ObjectReference jobNamed(const std::string& name) {
     return {"Job", {}, name, name, {}, {}, {}};
 }
 
-std::string lookDifference(const Json& line) {
-    const Json& cronJob = line["cronjob"];
-    Json object{{"metadata", {{"name", cronJob["name"]}}}, {"spec", cronJob["spec"]}};
-    api::applyDefaults(Kind::CronJob, object);
-    const auto spec = api::Unparsed<api::CronJobSpec>{&object["spec"]}.parse();
-    api::CronJobStatus status;
-    status.lastScheduleTime = maybeTime(cronJob["status"], "lastScheduleTime");
-    for (const Json& name : cronJob["status"]["active"]) status.active.push_back(jobNamed(name));
+std::vector<controllers::CronChild> childrenIn(const Json& line) {
     std::vector<controllers::CronChild> jobs;
     for (const Json& job : line["jobs"]) {
         controllers::CronChild child = childNamed(job["name"]);
@@ -168,6 +161,46 @@ std::string lookDifference(const Json& line) {
         if (!job["finished"].is_null()) child.finished = Text(job["finished"].get<std::string>());
         jobs.push_back(std::move(child));
     }
+    return jobs;
+}
+
+struct CronEffects {
+    Json creates = Json::array();
+    Json events = Json::array();
+    std::set<std::string> deletes;
+};
+
+// Changes the status as if every step had succeeded.
+CronEffects performSteps(controllers::CronLook& look, const Text& cronJob) {
+    CronEffects done;
+    using Act = controllers::CronStep::Act;
+    for (const controllers::CronStep& step : look.steps) {
+        if (step.act != Act::Adopt) done.events.push_back(step.reason.str());
+        if (step.act == Act::Delete) {
+            done.deletes.insert(step.job.name.str());
+            look.status.deleteFromActiveList(step.job.uid);
+        } else if (step.act != Act::Event) {
+            const std::string name = controllers::cronJobName(cronJob, step.scheduled);
+            if (step.act == Act::Create)
+                done.creates.push_back(
+                    {sim::rfc3339(step.scheduled), name.substr(cronJob.size() + 1)});
+            look.status.active.push_back(jobNamed(name));
+            look.status.lastScheduleTime = step.scheduled;
+        }
+    }
+    return done;
+}
+
+std::string lookDifference(const Json& line) {
+    const Json& cronJob = line["cronjob"];
+    Json object{{"metadata", {{"name", cronJob["name"]}}}, {"spec", cronJob["spec"]}};
+    api::applyDefaults(Kind::CronJob, object);
+    const auto spec = api::Unparsed<api::CronJobSpec>{&object["spec"]}.parse();
+    api::CronJobStatus status;
+    status.lastScheduleTime = maybeTime(cronJob["status"], "lastScheduleTime");
+    for (const Json& name : cronJob["status"]["active"]) status.active.push_back(jobNamed(name));
+    const std::vector<controllers::CronChild> jobs = childrenIn(line);
+
     const controllers::CronInput input{Text(cronJob["name"].get<std::string>()),
                                        timeOf(cronJob["creationTimestamp"]),
                                        cronJob.contains("deletionTimestamp"),
@@ -176,23 +209,8 @@ std::string lookDifference(const Json& line) {
                                        jobs,
                                        timeOf(line["now"])};
     controllers::CronLook look = controllers::lookAtCronJob(input);
-    Json creates = Json::array(), events = Json::array();
-    std::set<std::string> deletes;
-    using Act = controllers::CronStep::Act;
-    for (const controllers::CronStep& step : look.steps) {
-        if (step.act != Act::Adopt) events.push_back(step.reason.str());
-        if (step.act == Act::Delete) {
-            deletes.insert(step.job.name.str());
-            look.status.deleteFromActiveList(step.job.uid);
-        } else if (step.act != Act::Event) {
-            const std::string name = controllers::cronJobName(input.name, step.scheduled);
-            if (step.act == Act::Create)
-                creates.push_back(
-                    {sim::rfc3339(step.scheduled), name.substr(input.name.size() + 1)});
-            look.status.active.push_back(jobNamed(name));
-            look.status.lastScheduleTime = step.scheduled;
-        }
-    }
+    const auto [creates, events, deletes] = performSteps(look, input.name);
+
     const Json& answer = line["answer"];
     Json active = Json::array();
     for (const auto& job : look.status.active) active.push_back(job.name.str());

@@ -186,6 +186,7 @@ void MachinesTest::nothingIsWrittenOfWhatTheDumpShows() {
             "conditions": [{"type": "Ready", "status": "True"},
                 {"type": "DiskPressure", "status": "True"},
                 {"type": "OutOfDisk", "status": "False"}]}})");
+
     made.pod("web-1", "web", "a");
     made.pod("web-2", "web", "pressed");
     made.pod("train-1", "train", "gpu", gpuPod);
@@ -205,6 +206,7 @@ void MachinesTest::nothingIsWrittenOfWhatTheDumpShows() {
     made.pod("stranded", "", "dead", R"({"status": {"conditions": null},
         "spec": {"tolerations": [{"operator": "Exists"}]},
         "metadata": {"deletionTimestamp": "2024-05-01T05:00:00Z"}})");
+
     OpenedDump opened(made);
     const auto nodesNow = [&] {
         Json out;
@@ -272,11 +274,13 @@ void MachinesTest::replacementsAreAsIllAsTheirTemplate() {
             "status": {"conditions": [{"type": "Ready", "status": "True"},
                 {"type": "example.com/balanced", "status": "True"}]}})",
          "Running ready"}};
+
     MadeDump made;
     made.node("a");
     for (const Row& row : rows) made.pod(row.name + std::string("-1"), row.name, "a", row.changes);
     made.pod("some-1", "some", "a", rows[0].changes);
     made.pod("some-2", "some", "a");
+
     OpenedDump opened(made);
     opened.run(sim::minutes(6));
     for (const Row& row : rows) {

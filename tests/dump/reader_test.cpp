@@ -195,6 +195,7 @@ void ReaderTest::everyFormGivesItsObjects() {
                            tarEntry("a/web/logs.txt", listOf(bare, "Service")) +
                            tarEntry("././@LongLink", deep, 'L') +
                            tarEntry(deep.substr(0, 99), "[" + bare + "]") + tarEnd;
+
     const Row rows[] = {
         {"a list", both},
         {"a bare array", "[" + nodeJson + "," + podJson + "]"},
@@ -213,6 +214,8 @@ void ReaderTest::everyFormGivesItsObjects() {
         {"gzip twice", gzipped(nodeJson) + gzipped(podJson)},
         {"a stream with logs", stream + "Cluster info dumped to standard output\n"},
         {"a stream that ends in a log", stream + log, "breaks off inside a log"},
+
+        // Archives and etcd's files
         {"tar", archive, "not read: logs.txt."},
         {"tar.gz", gzipped(archive), "not read: logs.txt."},
         {"any name", tarEntry("nodes", nodeYaml) + tarEntry("b.txt", gzipped(podJson)) + tarEnd},
@@ -226,6 +229,8 @@ void ReaderTest::everyFormGivesItsObjects() {
              tarEntry("groups.json", R"([{"name": "apps"}])") + tarEnd,
          "hold no objects: groups.json"},
         {"etcd", etcdFile(), "1 object is encrypted"},
+
+        // Inputs of which a part is left out
         {"Events", listOf(nodeJson + "," + podJson) + listOf(bare, "Event"), "left out: Event"},
         {"a cut list", both.substr(0, both.size() - 40), "breaks off here", "Node/a"},
         {"a cut YAML list", bothYaml, "breaks off here", "Node/a"},
@@ -236,6 +241,7 @@ void ReaderTest::everyFormGivesItsObjects() {
         {"pages in a circle", etcdFile(3), "damaged", "Node/a Pod/gone"},
         {"a page outside", etcdFile(1ULL << 60), "damaged", "Node/a Pod/gone"},
         {"nothing", "", "hold no objects", ""}};
+
     for (const Row& row : rows) {
         const dump::Reading reading = readingOf(row.bytes);
         const QString remarks = remarksIn(reading);

@@ -85,6 +85,8 @@ std::vector<AskedRow> rowsOfLosses() {
          {{losingB}},
          {"Without zone b, edge goes down.", "Its Service has no pod left", "2 are not replaced",
           "2 belong to DaemonSets and are not needed"}},
+
+        // Quotas
         {"a long outage names the quota that causes it",
          C().web({"b1"})
              .has("v1", "ResourceQuota", "q", R"({"hard": {"pods": "1"}})")
@@ -97,6 +99,8 @@ std::vector<AskedRow> rowsOfLosses() {
              .patch(Json::parse(R"({"status": {"hard": {"pods": "0"}, "used": {"pods": "0"}}})")),
          {{whatif::Scale{{"ReplicaSet", "default", "starved"}, 3}}},
          {"3 pods find no room"}},
+
+        // Pods that do not move
         {"a drain leaves the pods of DaemonSets where they are",
          C().runs("DaemonSet", "agent", {"a1", "b1"}).web({"b1"}),
          {{drainingB1}},
@@ -111,6 +115,8 @@ std::vector<AskedRow> rowsOfLosses() {
          C().web({"b1"}, "100m", R"({"tolerations": [{"operator": "Exists"}]})"),
          {{losingB1}},
          {"tolerates a dead node for ever"}},
+
+        // Room on the other nodes
         {"no room is left",
          C().web({"a1", "a2", "b1", "b2"}, "1500m"),
          {{losingB}},
@@ -138,6 +144,8 @@ std::vector<AskedRow> rowsOfLosses() {
          C().runs("StatefulSet", "db", {"b1"}).web({"b1"}),
          {{losingB1}},
          {"Of the 2, db stays down."}},
+
+        // Which machines are lost
         {"a letter names a zone of GKE",
          C("europe-west1-"),
          {{losingB}},

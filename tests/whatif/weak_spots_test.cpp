@@ -172,6 +172,7 @@ void WeakSpotsTest::eachWeaknessHasOneRowAndItsRemedyIsJudged() {
             "requiredDuringSchedulingIgnoredDuringExecution": [{"labelSelector": {
                 "matchLabels": {"app": "web"}}, "topologyKey": "kubernetes.io/hostname"}]}}})"),
          "One pod|down|Lose|Run 2", "The fix does not help"}};
+
     for (const FrailStory& story : stories) {
         qInfo("%s", story.row);
         const history::History history = story.cluster.opened();
@@ -179,6 +180,7 @@ void WeakSpotsTest::eachWeaknessHasOneRowAndItsRemedyIsJudged() {
         QVERIFY(!spots.ranked.empty());
         // A pod without a controller blocks a drain as well.
         QCOMPARE(spots.ranked.size(), spots.ranked.front().workload.kind == "Pod" ? 2U : 1U);
+
         const whatif::WeakSpot& spot = spots.ranked.front();
         QVERIFY(spot.remedy);
         const base::Sentence cells[] = {spot.weakness, spot.cost, spot.see, spot.remedy->title};
