@@ -148,6 +148,7 @@ maqueta_embed(maqueta_simulation_api_rare maqueta::api::schema fieldFiles
 maqueta_embed(maqueta_simulation_api_rare maqueta::api addOnFiles model/api/add_ons.json)
 maqueta_embed(maqueta_simulation_api_rare maqueta::api timeZoneFiles model/api/time_zones/zones.txt)
 maqueta_embed(maqueta_simulation_api_rare maqueta::api bootstrapPolicyFiles model/api/authorization/bootstrap_policy.txt)
+maqueta_embed(maqueta_model_story maqueta::story translationFiles resources/translations/maqueta_es.ts)
 # libarchive includes <windows.h>, whose macros must not reach other files.
 set_source_files_properties(model/base/bytes/archive.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # g++ takes an empty std::optional that a vector moves for one that was never set (GCC bug 80635).

@@ -164,9 +164,8 @@ if(MAQUETA_GUI)
     if(NOT WIN32)
         file(CREATE_LINK ../maqueta ${CMAKE_BINARY_DIR}/tests/maqueta SYMBOLIC)
     endif()
-    add_dependencies(session_tests maqueta)
     # The program's Spanish, which its own target compiles.
-    foreach(program window_tests course_tests)
+    foreach(program session_tests window_tests course_tests)
         qt_add_resources(${program} ${program}_i18n PREFIX /i18n BASE ${CMAKE_BINARY_DIR}/app
             FILES ${CMAKE_BINARY_DIR}/app/maqueta_es.qm)
         add_dependencies(${program} maqueta)

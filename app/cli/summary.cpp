@@ -162,6 +162,8 @@ Json summaryOf(const history::History& history, const RunFacts& run) {
     for (const cluster::WorkloadPicture& w : picture.workloads) (w.system ? system : people).add(w);
     Json visitors = Json::array();
     for (const cluster::VisitorsPicture& v : picture.visitors) visitors.push_back(jsonOf(v));
+    if (const sim::Time since = history.unknownPast().until; since > sim::Time{})
+        for (Json& group : visitors) group["counted_since"] = sim::clockText(since, 0);
     Json kept = Json::object();
     for (const auto& [kind, count] : picture.keptKinds) kept[kind] = count;
     Json refused = Json::array();
@@ -299,11 +301,15 @@ void printSummary(const Json& summary) {
     for (const Json& w : s["workloads"])
         print(stdout, "  %-12s %-*s %s\n", w["kind"].get<std::string>().c_str(), width,
               pathOf(w).c_str(), stateOf(w).c_str());
-    for (const Json& v : s["visitors"])
+    for (const Json& v : s["visitors"]) {
         print(stdout, "\nVisitors %s: %lld sent, %lld answered, %lld not in time, %lld refused\n",
               v["name"].get<std::string>().c_str(), v["sent"].get<long long>(),
               v["answered"].get<long long>(), v["timed_out"].get<long long>(),
               v["refused"].get<long long>());
+        if (v.contains("counted_since"))
+            print(stdout, "  Counted since the saved state at %s.\n",
+                  v["counted_since"].get<std::string>().c_str());
+    }
     std::string pods;
     for (const auto& [phase, count] : s["pods"].items())
         pods += (pods.empty() ? "" : ", ") + std::to_string(count.get<int>()) + " " + phase;

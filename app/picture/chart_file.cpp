@@ -1,5 +1,6 @@
 #include "app/picture/chart_file.h"
 
+#include "app/console/output.h"
 #include "app/platform/files.h"
 #include "views/charts/chart_export.h"
 
@@ -25,19 +26,24 @@ base::Result<ChartChoice> chartNamed(const std::string& name) {
 }
 
 base::Status writeChart(const Moment& moment, const ChartChoice& choice, const ExportWish& wish) {
+    views::ChartData chart = chartOf(moment, choice);
+    if (!chart.refusal.isEmpty()) return moment.unknownPast.refusal();
     if (!choice.selected.empty() && !isMeasured(moment, choice.selected))
         return base::Error{.message = "nothing was measured of " + choice.selected.text() +
                                       "; name it like Deployment/default/web or Node/worker-1"};
     if (choice.scope == views::ChartScope::Autoscaler && moment.frame.picture->autoscalers.empty())
         return base::Error{.message = "there is no autoscaler at that moment"};
 
-    views::ChartData chart = chartOf(moment, choice);
     if (!wish.chartTitle.isEmpty()) chart.title = wish.chartTitle;
 
     const QByteArray bytes =
         views::chartFile(chart, views::chartEndingOf(wish.path), wish.options.theme);
     const views::ExportOutcome outcome = views::writeFile(wish.path, bytes, platform::replaceFile);
     if (!outcome.why.isEmpty()) return base::Error{.message = outcome.why.toStdString()};
+
+    const bool beginsLate = moment.unknownPast.until > sim::Time{};
+    if (beginsLate && choice.scope != views::ChartScope::Story)
+        print(stderr, "The chart begins late: %s.\n", moment.unknownPast.refusal().message.c_str());
     return {};
 }
 

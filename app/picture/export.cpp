@@ -297,8 +297,10 @@ base::Status addFrame(document::Document document, const HeadlessPlan& plan,
     player.moments().setSubject(wish.options.subject);
     source.frame = player.moment()->frame;
     if (!wish.options.figure || wish.options.figure->kind != views::Figure::Storyboard) return {};
-    wish.options.figure->storyboard = storyboardOf(player.history(), source.frame);
-    if (wish.options.figure->storyboard) return {};
+    const auto storyboard = storyboardOf(player.history(), source.frame);
+    if (!storyboard) return storyboard.error();
+    wish.options.figure->storyboard = *storyboard;
+    if (*storyboard) return {};
     return base::Error{.message = "a storyboard needs an action before --at, such as one of "
                                   "--script, in a cluster of at most 100 machines"};
 }

@@ -29,8 +29,10 @@ double calmBegin(Player& player, bool fromLastAction) {
     const auto [cursor, at] = player.displayed();
     const auto moment = player.moment();
     const auto& story = moment->frame.story;
-    if (!story || (!fromLastAction && story->action->at != at)) return cursor;
-    return moment->frame.film->movieAt(std::max(story->action->at - beforeAction, sim::Time()));
+    const history::UnknownPast& unknown = moment->unknownPast;
+    if (!story || unknown.contains(*story->action)) return cursor;
+    if (!fromLastAction && story->action->at != at) return cursor;
+    return moment->frame.film->movieAt(std::max(story->action->at - beforeAction, unknown.until));
 }
 
 // Playback hurries through a calm second. Returns how long the first picture waits instead, in ms.
@@ -43,6 +45,13 @@ double holdBeforeAction(Player& player) {
     return std::max(0.0,
                     begin + calmMs -
                         moment->frame.film->movieOf(story->action->seq).value_or(begin + calmMs));
+}
+
+base::Status checkStory(const Moment& moment) {
+    const auto& story = moment.frame.story;
+    if (!story) return base::refusal({MAQUETA_TEXT("Refusals", "there is no action to tell")});
+    if (moment.unknownPast.contains(*story->action)) return moment.unknownPast.refusal();
+    return {};
 }
 
 bool isConcluded(const views::Frame& frame) {
@@ -71,19 +80,26 @@ double filmEnd(Player& player, const FilmOptions& film) {
     return end;
 }
 
-std::shared_ptr<const story::Storyboard> storyboardOf(const history::History& history,
-                                                      const views::Frame& frame) {
+base::Result<std::shared_ptr<const story::Storyboard>> storyboardOf(const history::History& history,
+                                                                    const views::Frame& frame) {
     constexpr std::size_t mostMachines = 100;
-    if (!frame.story || frame.story->steps.empty() || frame.picture->machines.size() > mostMachines)
-        return nullptr;
-    return std::make_shared<const story::Storyboard>(story::storyboardOf(
-        frame.story, frame.picture->now,
-        [&](sim::Time at) {
-            if (at >= frame.picture->now) return frame.picture;
-            return std::make_shared<const cluster::Picture>(
-                cluster::pictureOf(history.worldAt(std::max(at, history.begin()))));
-        },
-        frame.stories));
+    const std::shared_ptr<const story::Storyboard> none;
+    if (!frame.story) return none;
+
+    // A restore's first steps come before its action.
+    const story::Story& story = *frame.story;
+    const history::UnknownPast unknown = history.unknownPast();
+    const bool hasUnknownStep =
+        !story.steps.empty() && unknown.contains(*story.steps.front()->beat);
+    if (unknown.contains(*story.action) || hasUnknownStep) return unknown.refusal();
+    if (story.steps.empty() || frame.picture->machines.size() > mostMachines) return none;
+
+    const auto pictureAt = [&](sim::Time at) {
+        if (at >= frame.picture->now) return frame.picture;
+        return std::make_shared<const cluster::Picture>(cluster::pictureOf(history.worldAt(at)));
+    };
+    return std::make_shared<const story::Storyboard>(
+        story::storyboardOf(frame.story, frame.picture->now, pictureAt, frame.stories));
 }
 
 base::Result<std::unique_ptr<Player>>
@@ -94,8 +110,9 @@ filmPlayer(document::Document document, const FilmOptions& film, const std::atom
     auto player = openPlayer(std::move(document), *configuration, wanted);
     if (!player) return player;
     const sim::Time at = player->displayed().at;
-    if (film.wholeStory && !player->moment()->frame.story)
-        return base::refusal({MAQUETA_TEXT("Refusals", "there is no action to tell")});
+    if (const base::Status told = film.wholeStory ? checkStory(*player->moment()) : base::Status();
+        !told)
+        return told.error();
 
     const double begin = calmBegin(*player, film.fromLastAction || film.wholeStory);
     const double end = begin + film.seconds * 1000;

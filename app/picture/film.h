@@ -29,7 +29,8 @@ struct FilmOptions {
 };
 
 // A player that knows all of the stretch before its first picture is asked for. The long part of
-// the work, on whatever thread; null when `stop` ended it. Fails when the document cannot run.
+// the work, on whatever thread; null when `stop` ended it. Fails when the document cannot run, or
+// when the story that is asked for lies before the save point at which its run begins.
 base::Result<std::unique_ptr<Player>> filmPlayer(document::Document document,
                                                  const FilmOptions& film,
                                                  const std::atomic<bool>* stop = nullptr);
@@ -40,8 +41,9 @@ double filmEnd(Player& player, const FilmOptions& film);
 bool isWithinStory(const views::Frame& frame);
 
 // Of the story that the frame has. Null when there is none, or the cluster has over 100 machines.
-std::shared_ptr<const story::Storyboard> storyboardOf(const history::History& history,
-                                                      const views::Frame& frame);
+// Refused when a step lies before the save point at which the run begins.
+base::Result<std::shared_ptr<const story::Storyboard>> storyboardOf(const history::History& history,
+                                                                    const views::Frame& frame);
 
 // Draws and writes it, on the window's thread. Every frame has the size that the options say, or
 // that the first one has; one without anything of what was chosen shows what the last one did.

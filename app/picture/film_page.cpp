@@ -62,6 +62,9 @@ views::WebPage filmPage(Player& player, const FilmOptions& film, cluster::Subjec
     const auto [begin, beginsAt] = player.displayed();
     const double end = std::min(filmEnd(player, film), player.shown());
     const std::vector<double> stops = stepTimes(player, begin, end);
+    // No moment comes before an action at the very beginning of a run.
+    const auto last = player.moment()->frame.story;
+    const bool hasBefore = !last || last->action->at > beginsAt;
     views::WebPage page{.title = film.title.trimmed().isEmpty()
                                      ? ExportText::tr("A Kubernetes cluster")
                                      : film.title};
@@ -71,7 +74,8 @@ views::WebPage filmPage(Player& player, const FilmOptions& film, cluster::Subjec
         const QString clock = views::clockLabel(player.displayed().at);
         views::Caption said = frame.caption;
         const bool isBefore = !frame.story || frame.story->action->at <= beginsAt;
-        if (film.wholeStory && isBefore && page.steps.size() < 2 && i + 1 < stops.size())
+        if (film.wholeStory && hasBefore && isBefore && page.steps.size() < 2 &&
+            i + 1 < stops.size())
             said = {ExportText::tr("Before the action"), {}};
 
         const bool repeats = !page.steps.empty() && page.steps.back().bold == said.bold &&

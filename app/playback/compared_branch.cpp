@@ -16,12 +16,17 @@ constexpr std::ptrdiff_t mostBeatsBeside = 600;
 ComparedBranch::ComparedBranch(std::uint32_t branch, const history::History& shown)
     : branch_(branch), history_(shown) {
     history_.switchTo(branch, shown.now());
+    teller_ = firstTeller();
+}
+
+story::Teller ComparedBranch::firstTeller() const {
+    return story::Teller(history::pastOf(history_.journal().begin()));
 }
 
 // `beats` end at the displayed moment. A teller cannot go back, so it then begins again.
 void ComparedBranch::followStories(std::span<const cluster::Beat> beats) {
     if (beats.empty() || beats.back().seq < told_) {
-        teller_ = {};
+        teller_ = firstTeller();
         told_ = 0;
     }
 

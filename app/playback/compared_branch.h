@@ -26,6 +26,7 @@ public:
     Comparison beside(const Moment& mine, QString name, sim::Time trail);
 
 private:
+    story::Teller firstTeller() const;
     void followStories(std::span<const cluster::Beat> beats);
     views::Caption conclusionAt(const cluster::Picture& now) const;
 

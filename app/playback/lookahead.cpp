@@ -44,6 +44,7 @@ void applyActs(history::History& history, cluster::World& world, std::size_t& do
 Lookahead::Lookahead(const history::History& history)
     : director_(history.world().timeouts()), world_(history.world()) {
     if (const history::SavePoint* begin = history.journal().begin()) {
+        director_.setPast(history::pastOf(begin));
         for (const cluster::Beat& beat : begin->told) director_.watch(beat, 0);
         done_ = begin->acts;
     }

@@ -95,7 +95,7 @@ struct Moment {
     // moment can be read, not run.
     std::optional<sim::Time> runBegins;
     bool recorded = false; // the displayed moment lies before it
-    history::BeginReason beginReason{};
+    history::UnknownPast unknownPast;
     bool readsCommands = true;
     bool playing = false;
     bool rests = false; // it does not play, nor does a step of it run

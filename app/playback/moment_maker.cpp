@@ -188,7 +188,7 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     tell(*out);
     if (history_.journal().begin()) {
         out->runBegins = history_.begin();
-        out->beginReason = history_.journal().begin()->reason;
+        out->unknownPast = history_.unknownPast();
         out->recorded = movie_ < playhead_.movieOfBegin();
     }
     if (lesson_) out->lesson = lesson_->state(playhead_.told());

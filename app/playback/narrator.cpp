@@ -64,7 +64,8 @@ void markWorkloads(Moment& moment) {
         const story::Outcome outcome = action.conclusion.outcome.value_or(Ended);
         const bool isTold = frame.story && frame.story->action == story.action;
         const bool isOver = outcome == Met || (outcome != Open && story.steps.empty());
-        if (outcome == Ended || (isOver && !isTold)) continue;
+        const bool isOutdated = story.closed && story.closed->isOutdated;
+        if (outcome == Ended || isOutdated || (isOver && !isTold)) continue;
 
         if (story::WorkloadId asked = story::workloadAskedBy(story); !asked.name.empty())
             frame.verdicts.emplace_back(std::move(asked), outcome);

@@ -411,6 +411,8 @@ private:
     }
     void rowsOf(const cluster::VisitorsPicture& v) {
         row(tr("Visits"), tr("%1 per s to %2").arg(v.perSecond).arg(q(v.to)));
+        if (const sim::Time since = history_.unknownPast().until; since > sim::Time{})
+            row(tr("Counted since"), q(sim::clockText(since, 0)));
         row(tr("Answered"), v.answered);
         row(tr("Not in time"), v.timedOut);
         row(tr("Refused"), v.refused);

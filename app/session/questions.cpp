@@ -5,6 +5,7 @@
 #include "app/playback/told_write.h"
 #include "document/manifests.h"
 #include "manifest/image_remarks.h"
+#include "views/style/trace_words.h"
 
 #include <set>
 
@@ -72,7 +73,10 @@ std::shared_ptr<const views::ExportSource> exportSourceOf(ClusterThread& thread)
         source->frame.picture = opened;
     }
 
-    source->storyboard = storyboardOf(player.history(), source->frame);
+    if (const auto storyboard = storyboardOf(player.history(), source->frame))
+        source->storyboard = *storyboard;
+    else
+        source->whyNoStoryboard = views::errorText(storyboard.error());
     source->objects = document::manifestsOf(player.history()).text;
     putDocument(*source, player.documentToKeep());
     return source;

@@ -1,6 +1,26 @@
 #include "base/sentence.h"
 
+#include "base/translated_text.h"
+
 namespace maqueta::base {
+namespace {
+
+// The pattern of a sentence whose fields are its languages. Only its address marks it.
+constexpr char englishField[] = "{en}";
+
+std::string patternFor(const Sentence& sentence,
+                       const std::function<std::string(const char*)>& localOf) {
+    if (sentence.pattern != static_cast<const char*>(englishField))
+        return localOf(sentence.pattern);
+
+    //: The code of your language.
+    const std::string language = localOf(MAQUETA_TEXT("Story", "en"));
+    for (const auto& [code, text] : sentence.fields)
+        if (code == language) return '{' + code + '}';
+    return englishField;
+}
+
+} // namespace
 
 std::string fillSentence(std::string_view pattern,
                          const std::function<std::string(std::string_view)>& valueOf) {
@@ -29,7 +49,7 @@ std::string Sentence::text() const {
 }
 
 std::string Sentence::text(const std::function<std::string(const char*)>& localOf) const {
-    return fillSentence(localOf(pattern), [&](std::string_view name) {
+    return fillSentence(patternFor(*this, localOf), [&](std::string_view name) {
         for (const auto& [key, value] : fields)
             if (key == name) return value;
         for (const auto& [key, part] : parts)
@@ -40,6 +60,11 @@ std::string Sentence::text(const std::function<std::string(const char*)>& localO
 
 Sentence verbatim(std::string text) {
     return {"{text}", {{"text", std::move(text)}}};
+}
+
+Sentence inReadersLanguage(const TranslatedText& text) {
+    if (text.empty()) return {};
+    return {englishField, {text.begin(), text.end()}};
 }
 
 } // namespace maqueta::base

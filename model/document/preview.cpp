@@ -1,5 +1,6 @@
 #include "document/preview.h"
 
+#include "document/keeping.h"
 #include "document/saved_states.h"
 
 #include <algorithm>
@@ -68,7 +69,7 @@ history::Journal Preview::toKeep(const history::History& run) const {
                 !cluster::sessionOf(act->what).empty());
     };
     if (std::ranges::any_of(run.journal().path(), isOfNewClient)) {
-        const auto end = std::make_shared<history::SavePoint>(run.endSavePoint());
+        const auto end = std::make_shared<history::SavePoint>(run.endSavePoint(storiesToSave));
         end->reason = history::BeginReason::Preview;
         const std::uint32_t parent = run.journal().current();
         branches.push_back({.name = branches[parent].name + " (preview)",

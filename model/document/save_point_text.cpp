@@ -5,6 +5,7 @@
 #include "document/document.h"
 #include "document/packed.h"
 #include "document/save_point/saved_runtime.h"
+#include "document/save_point/saved_story_fields.h"
 #include "machines/etcd/snapshot_bytes.h"
 #include "node/imported.h"
 
@@ -188,6 +189,10 @@ void savePointFields(SavedIo io, history::SavePoint& savePoint) {
     if (io.has("openShells", !savePoint.openShells.empty()))
         io["openShells"].list(savePoint.openShells,
                               [](SavedIo item, std::uint64_t& act) { item.value(act); });
+    if (io.has("stories", savePoint.stories.has_value()))
+        savedStoriesFields(io["stories"],
+                           savePoint.stories ? *savePoint.stories : savePoint.stories.emplace(),
+                           state);
     constexpr auto usual = history::BeginReason::OtherModel;
     if (io.has("reason", savePoint.reason != usual))
         io["reason"].named(savePoint.reason, reasonNames, usual);
@@ -210,11 +215,8 @@ std::optional<T> readSavePoint(const std::string& text, const auto& fields) {
 
 std::string textOf(const history::SavePoint& savePoint) {
     const auto newest = std::span(savePoint.told).last(std::min(savePoint.told.size(), mostTold));
-    history::SavePoint copy{savePoint.acts,
-                            savePoint.state,
-                            {newest.begin(), newest.end()},
-                            savePoint.reason,
-                            savePoint.openShells};
+    history::SavePoint copy{savePoint.acts,   savePoint.state,      {newest.begin(), newest.end()},
+                            savePoint.reason, savePoint.openShells, savePoint.stories};
     Json json;
     std::string bytes;
     savePointFields({json, bytes}, copy);

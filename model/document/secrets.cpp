@@ -89,6 +89,8 @@ public:
         inStore(savePoint.state.store);
         for (cluster::ShelfSnapshot& snapshot : savePoint.state.shelf) inStore(snapshot.content);
         for (cluster::Beat& beat : savePoint.told) inBeat(beat);
+        if (savePoint.stories)
+            for (story::SavedStory& story : savePoint.stories->all) inStory(story);
         // The fingerprint depends on the secret values, so it could confirm a guess.
         savePoint.state.fingerprint.clear();
         savePoint.openShells.clear();
@@ -275,7 +277,7 @@ private:
     }
 
     // The API server quotes what it refuses, in ways that no search for a value would find.
-    void inBeat(cluster::Beat& beat) const {
+    void inBeat(cluster::Beat& beat) {
         if (beat.kind != cluster::BeatKind::RequestAnswered || beat.get(cluster::field::ok)) return;
         const std::string message(beat.get(cluster::field::message));
         const std::int64_t code = beat.get(cluster::field::code).value_or(0);
@@ -283,6 +285,7 @@ private:
         if (message.empty() ||
             !((quotesBody && beat.object.starts_with("secret")) || quotesValue(message)))
             return;
+        hiddenMessages_.insert(message);
         const auto hide = [&](std::string& text) {
             if (const std::size_t at = text.find(message); at != std::string::npos)
                 text.replace(at, message.size(), "the reason is left out: it may quote a value");
@@ -291,7 +294,20 @@ private:
         for (cluster::BeatField& field : beat.fields) hide(field.text);
     }
 
+    // A conclusion may repeat a refusal.
+    void inStory(story::SavedStory& story) const {
+        const auto quotes = [&](const auto& translation) {
+            const auto isIn = [&](const std::string& message) {
+                return base::contains(translation.second, message);
+            };
+            return std::ranges::any_of(hiddenMessages_, isIn);
+        };
+        for (std::optional<story::SavedConclusion>* conclusion : {&story.row, &story.caption})
+            if (*conclusion && std::ranges::any_of((*conclusion)->why, quotes)) conclusion->reset();
+    }
+
     std::size_t found_ = 0;
+    std::set<std::string> hiddenMessages_;
     std::set<std::string> known_; // as they were written, and in or out of base64
 };
 

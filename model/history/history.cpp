@@ -38,6 +38,20 @@ std::size_t runOn(cluster::World& world, const std::vector<const Act*>& path, st
     return done;
 }
 
+// `beats` may reach beyond the world's moment. `begin` is where its run began, or null.
+SavePoint savePointOf(const cluster::World& world, std::size_t acts,
+                      std::span<const cluster::Beat> beats, const SavePoint* begin,
+                      const History::StoriesOf& storiesOf) {
+    const auto end = std::ranges::lower_bound(beats, world.nextSeq(), {}, &cluster::Beat::seq);
+    story::Past past = pastOf(begin);
+    const auto own =
+        std::ranges::upper_bound(beats.begin(), end, past.lastBeat, {}, &cluster::Beat::seq);
+
+    SavePoint out{.acts = acts, .state = world.save(), .told = {own, end}};
+    if (storiesOf) out.stories = storiesOf(std::move(past), {beats.begin(), end}, world);
+    return out;
+}
+
 } // namespace
 
 // Keeps the trace of the current branch. A replay makes the same beats again, so only new ones are
@@ -362,34 +376,27 @@ void History::fit(const Act& act, const cluster::World& world) {
     journal_.doneAgain(number, podNames_.fitted(act.what, world));
 }
 
-SavePoint History::savePoint(std::uint32_t branch) const {
+UnknownPast History::unknownPast() const {
+    const SavePoint* begin = journal_.begin();
+    return begin ? UnknownPast{begin->state.at, begin->state.nextSeq, begin->reason}
+                 : UnknownPast();
+}
+
+SavePoint History::savePoint(std::uint32_t branch, const StoriesOf& storiesOf) const {
+    const SavePoint* begin = journal_.branches()[branch].begin.get();
+    if (branch == journal_.current()) return savePointOf(world_, done_, beats_, begin, storiesOf);
+
     const std::vector<const Act*> path = journal_.path(branch);
-    SavePoint out;
-    const auto tell = [&](const std::vector<cluster::Beat>& beats, sim::Time until) {
-        const SavePoint* begin = journal_.branches()[branch].begin.get();
-        const cluster::RecordSeq known =
-            begin && !begin->told.empty() ? begin->told.back().seq : cluster::RecordSeq{0};
-        for (const cluster::Beat& beat : beats)
-            if (beat.seq > known && beat.at <= until) out.told.push_back(beat);
-    };
-    if (branch == journal_.current()) {
-        out.acts = done_;
-        out.state = world_.save();
-        tell(beats_, world_.now());
-        return out;
-    }
     const auto trail = trails_.find(branch);
     if (trail == trails_.end()) {
         History other(*this);
         other.switchTo(branch, path.empty() ? sim::Time{} : path.back()->at);
-        return other.savePoint(branch);
+        return other.savePoint(branch, storiesOf);
     }
     const Checkpoint& newest = trail->second.checkpoints.back();
     cluster::World world = *newest.world;
-    out.acts = runOn(world, path, newest.acts, trail->second.end);
-    out.state = world.save();
-    tell(trail->second.beats, trail->second.end);
-    return out;
+    const std::size_t acts = runOn(world, path, newest.acts, trail->second.end);
+    return savePointOf(world, acts, trail->second.beats, begin, storiesOf);
 }
 
 sim::Time History::lastMoment() const {
@@ -397,10 +404,10 @@ sim::Time History::lastMoment() const {
     return acts == 0 ? end_ : std::max(end_, journal_.pathAct(acts - 1)->at);
 }
 
-SavePoint History::endSavePoint() const {
+SavePoint History::endSavePoint(const StoriesOf& storiesOf) const {
     History other(*this);
     other.seek(lastMoment());
-    return other.savePoint(journal_.current());
+    return other.savePoint(journal_.current(), storiesOf);
 }
 
 void History::adopt(Journal journal) {

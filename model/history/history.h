@@ -21,9 +21,11 @@
 #include "history/series.h"
 
 #include <atomic>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <vector>
 
 namespace maqueta::history {
@@ -62,6 +64,8 @@ public:
     sim::Time quickMoment(sim::Time at) const;
 
     // The world as it was at a moment of the current branch that was reached; the cursor stays.
+    // For a moment before begin() it is the world with which the run begins, before any action.
+    // So ask unknownPast() first.
     cluster::World worldAt(sim::Time at) const;
 
     // Does something at the cursor. Refused acts leave no mark.
@@ -89,14 +93,19 @@ public:
     // The earliest moment that the cursor can go to: power-on, or where the run of the branch
     // begins.
     sim::Time begin() const { return checkpoints_.front().at(); }
+    UnknownPast unknownPast() const;
+
+    // Makes the stories of a save point from the branch's past, its beats so far and its world.
+    using StoriesOf = std::function<story::SavedStories(story::Past, std::span<const cluster::Beat>,
+                                                        const cluster::World&)>;
     // A branch where it was left, or the current one at the cursor. A branch that nobody has looked
     // at since the document was opened is run first.
-    SavePoint savePoint(std::uint32_t branch) const;
+    SavePoint savePoint(std::uint32_t branch, const StoriesOf& storiesOf = {}) const;
     void keepSavePoint(std::uint32_t branch, std::shared_ptr<const std::string> packed) {
         journal_.keepSavePoint(branch, std::move(packed));
     }
     // The current branch at its last moment, wherever the cursor stands.
-    SavePoint endSavePoint() const;
+    SavePoint endSavePoint(const StoriesOf& storiesOf = {}) const;
     void keepEnd(sim::Time at, std::shared_ptr<const std::string> packed) {
         journal_.keepEnd(journal_.current(), at, std::move(packed));
     }

@@ -5,6 +5,7 @@
 #include "cluster/world.h"
 #include "history/begin_reason.h"
 #include "machines/saved_state.h"
+#include "story/saved_stories.h"
 #include "trace/trace.h"
 
 #include <vector>
@@ -19,6 +20,13 @@ struct SavePoint {
     // The numbers of the actions that opened the shells in which later actions type
     // (open_shells.h).
     std::vector<std::uint64_t> openShells = {};
+    std::optional<story::SavedStories> stories = {}; // Older files have none.
 };
+
+// For the Teller of a run that begins there. Null stands for power-on.
+inline story::Past pastOf(const SavePoint* begin) {
+    if (!begin || begin->told.empty()) return {};
+    return {begin->told.back().seq, begin->stories};
+}
 
 } // namespace maqueta::history

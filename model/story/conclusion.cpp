@@ -1,6 +1,7 @@
 #include "story/conclusion.h"
 
 #include "base/strings.h"
+#include "story/closed/closed_story.h"
 #include "story/goals.h"
 #include "story/judging/request_goals.h"
 #include "story/judging/visit_checks.h"
@@ -154,7 +155,7 @@ Result faultsOvercomeWith(const Story& told, const Stories& all, const Picture& 
     int count = 0;
     for (const auto& story : all) {
         const auto [first, last] = std::minmax(story->action->at, told.action->at);
-        if (story->goal != Goal::Fault || last - first > together) continue;
+        if (story->goal != Goal::Fault || story->closed || last - first > together) continue;
 
         const Conclusion end = conclusionOf(*story, now);
         if (end.outcome != Outcome::Met) continue;
@@ -175,6 +176,8 @@ std::vector<Conclusion> otherUnmetWishes(const Story& told, const Verdict& own, 
     std::vector<Verdict> seen{own};
     std::vector<Conclusion> unmet;
     for (auto story = all.rbegin(); story != all.rend(); ++story) {
+        if ((*story)->closed) continue;
+
         const Verdict verdict = verdictOf(**story, now);
         const auto repeats = [&](const Verdict& other) { return sayTheSame(verdict, other); };
         if (!isUnmetWish(**story, verdict, told) || std::ranges::any_of(seen, repeats)) continue;
@@ -189,14 +192,27 @@ std::vector<Conclusion> otherUnmetWishes(const Story& told, const Verdict& own, 
     return unmet;
 }
 
+// Without a saved conclusion, what is in the way now matters more than an old action.
+Conclusion closingOfClosed(const Story& story, const Closed& closed, const Picture& now) {
+    const SavedConclusion* saved = standingCaptionOf(closed, now);
+    if (saved) return story.isSetUp ? stateOf(now) : wordsOfClosed(story, saved, now.now);
+    if (!story.isSetUp && !isHindered(now)) return wordsOfClosed(story, nullptr, now.now);
+
+    const Conclusion state = stateOf(now);
+    return {Outcome::Ended, state.says, state.why};
+}
+
 } // namespace
 
 Conclusion conclusionOf(const Story& story, const Picture& now) {
+    if (story.closed) return wordsOfClosed(story, standingRowOf(*story.closed), now.now);
     return worded(story, verdictOf(story, now), now);
 }
 
 Conclusion closingOf(const Story& story, const Stories& all, const Picture& now) {
     constexpr std::size_t longestLine = 80;
+    if (story.closed) return closingOfClosed(story, *story.closed, now);
+
     const Verdict verdict = verdictOf(story, now);
     Conclusion out = worded(story, verdict, now);
     if (out.outcome == Outcome::Open) return out;
@@ -225,6 +241,9 @@ Conclusion closingOf(const Story& story, const Stories& all, const Picture& now)
 }
 
 Sentence shortTitleOf(const Story& story) {
+    if (story.closed && story.closed->saved)
+        return base::inReadersLanguage(story.closed->saved->title);
+
     const cluster::Beat& cause = story.cause();
     if (cause.kind == cluster::BeatKind::FaultInjected)
         return {MAQUETA_TEXT("Story", "Fault: {text}"), {}, {{"text", sentenceIn(cause)}}};

@@ -8,6 +8,7 @@
 namespace maqueta::story {
 
 // Returns the conclusion of one story. `story` must be the Teller's state at the time of `now`.
+// A closed story has the conclusion that was saved, or none.
 Conclusion conclusionOf(const Story& story, const cluster::Picture& now);
 // Like conclusionOf(), for the caption. Also mentions other stories in `all` whose goals are unmet;
 // the outcome is then never Met.

@@ -32,6 +32,8 @@ const Step* stepAt(const Story& story, Milestone milestone) {
 }
 
 base::Sentence titleOf(const Story& story) {
+    if (story.steps.empty() && story.closed && story.closed->saved)
+        return base::inReadersLanguage(story.closed->saved->title);
     if (const Step* eviction =
             story.goal == Goal::Drain ? stepAt(story, Milestone::Deleted) : nullptr)
         return {MAQUETA_TEXT("Story", "You drain {node}"),

@@ -7,6 +7,7 @@
 
 #include "api/view/object_id.h"
 #include "base/sentence.h"
+#include "story/saved_stories.h"
 #include "trace/trace.h"
 
 #include <memory>
@@ -176,6 +177,12 @@ struct Meanwhile {
     friend bool operator==(const Meanwhile&, const Meanwhile&) = default;
 };
 
+// A story from before the save point at which the run begins. It gets no further steps or verdicts.
+struct Closed {
+    std::shared_ptr<const SavedStory> saved = {}; // Null if the file has only its beats.
+    bool isOutdated = false;                      // Something has happened since the save point.
+};
+
 struct Story {
     Goal goal = Goal::Other;
     BeatRef action;
@@ -200,13 +207,11 @@ struct Story {
     bool superseded = false; // A later action asks for something else.
     bool isUndone = false;   // Superseded by the restore of an older snapshot.
     bool isSetUp = false;    // The action applies the cluster's initial objects.
+    std::optional<Closed> closed = {};
 
     const cluster::Beat& cause() const { return effect ? *effect : *action; }
 };
 using Stories = std::vector<std::shared_ptr<const Story>>; // The oldest comes first.
-
-// Open: not met yet. Partly and Failed: blocked. Ended: superseded by a later action.
-enum class Outcome : std::uint8_t { Open, Met, Partly, Failed, Ended };
 
 // A verdict in words. The sentences may point into the story, and must not outlive it.
 struct Conclusion {

@@ -3,6 +3,7 @@
 #include "acts/container_acts.h"
 #include "base/check.h"
 #include "base/strings.h"
+#include "story/closed/closed_story.h"
 #include "story/goals.h"
 #include "story/overlap.h"
 #include "story/plot_conditions.h"
@@ -238,6 +239,8 @@ Story& edited(std::shared_ptr<const Story>& story) {
 
 } // namespace
 
+Teller::Teller(Past past) : past_(std::make_shared<const Past>(std::move(past))) {}
+
 std::shared_ptr<const Story> Teller::story() const {
     for (const auto& story : stories_)
         if (story->action->seq == told_) return story;
@@ -277,6 +280,7 @@ void Teller::dropCommands() {
 bool Teller::begin(const Beat& beat) {
     const std::string_view session = beat.get(field::session);
     for (auto& story : stories_) {
+        if (!takesBeats(*story)) continue;
         const bool inSession =
             !session.empty() && story->action->get(field::session) == session && !story->superseded;
         if (!inSession && (story != stories_.back() || !switchesMore(*story, beat))) continue;
@@ -298,6 +302,7 @@ bool Teller::begin(const Beat& beat) {
     Story story = storyOf(beat);
     story.isSetUp = told_ == 0 && story.goal == Goal::Request && booted_ &&
                     beat.at - *booted_ < sim::seconds(1);
+    if (past_) story = closedStory(std::move(story), past_);
     keepLast(stories_, std::make_shared<const Story>(std::move(story)), mostStories);
     told_ = beat.seq;
     return true;
@@ -305,14 +310,15 @@ bool Teller::begin(const Beat& beat) {
 
 // A pod that a fault has only delayed belongs to the action that asked for it.
 Stories::iterator Teller::ownerOf(const Beat& beat) {
-    const auto cause = std::ranges::find_if(
-        stories_, [&](const auto& story) { return base::isAmong(beat.action, story->actions); });
+    const auto cause = std::ranges::find_if(stories_, [&](const auto& story) {
+        return takesBeats(*story) && base::isAmong(beat.action, story->actions);
+    });
     if (cause == stories_.end() || isRetryOfJob(**cause, beat)) return stories_.end();
     if (!isOnlyDelayedBy(**cause, beat)) return cause;
 
     const auto asksForIt = [&](const auto& story) {
         return ofWorkloads.has(story->goal) && !story->superseded && !story->isSetUp &&
-               hasWorkload(story->workloads, workloadOfPod(beat));
+               takesBeats(*story) && hasWorkload(story->workloads, workloadOfPod(beat));
     };
     const auto wish = std::find_if(stories_.rbegin(), stories_.rend(), asksForIt);
     return wish == stories_.rend() || beat.get(field::restarts) > 0 ? stories_.end()
@@ -436,7 +442,7 @@ bool Teller::add(Stories::iterator owner, const Beat& beat) {
     return told;
 }
 
-Teller::News Teller::see(const Beat& beat) {
+Teller::News Teller::hear(const Beat& beat) {
     const bool acts = beat.action == beat.seq;
     const bool begun = acts && begin(beat);
     bool changed = noteElection(beat) || acts;
@@ -465,6 +471,45 @@ Teller::News Teller::see(const Beat& beat) {
     if (told) return News::Step;
     if (begun) return News::Begun;
     return changed || isCounted ? News::Counted : News::None;
+}
+
+// A file keeps only its newest beats, so an old action may be known from its saved story alone.
+bool Teller::addSavedStories(cluster::RecordSeq before) {
+    const cluster::RecordSeq after = std::exchange(seenOfPast_, before);
+    if (!past_->stories) return false;
+
+    const std::size_t known = stories_.size();
+    for (const SavedStory& saved : past_->stories->all)
+        if (saved.action > after && saved.action < before)
+            stories_.push_back(std::make_shared<const Story>(storyWithoutBeats(saved, past_)));
+    return stories_.size() > known;
+}
+
+void Teller::leavePast() {
+    stories_ = storiesAsSaved(stories_, past_);
+    if (past_->stories) told_ = past_->stories->told;
+    past_ = nullptr;
+}
+
+bool Teller::outdateClosedStories() {
+    bool changed = false;
+    for (auto& story : stories_) {
+        if (!story->closed || story->closed->isOutdated) continue;
+        edited(story).closed->isOutdated = true;
+        changed = true;
+    }
+    return changed;
+}
+
+Teller::News Teller::see(const Beat& beat) {
+    if (past_ && beat.seq > past_->lastBeat) leavePast();
+    const bool changed = past_ ? addSavedStories(beat.seq) : outdateClosedStories();
+    const News news = hear(beat);
+    if (!past_ || beat.seq < past_->lastBeat) return changed ? std::max(news, News::Counted) : news;
+
+    const std::shared_ptr<const Story> told = story();
+    leavePast();
+    return story() == told ? std::max(news, News::Counted) : News::Counted;
 }
 
 } // namespace maqueta::story

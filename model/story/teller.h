@@ -13,6 +13,10 @@ struct Plot;
 
 class Teller {
 public:
+    Teller() = default;
+    // For a run that begins at a save point. The stories of the beats before it are closed.
+    explicit Teller(Past past);
+
     enum class News : std::uint8_t {
         None,
         Counted, // The teller's state has changed, but there is no new step.
@@ -28,6 +32,12 @@ public:
     const Stories& stories() const { return stories_; }
 
 private:
+    News hear(const cluster::Beat& beat);
+    bool takesBeats(const Story& story) const { return past_ || !story.closed; }
+    bool addSavedStories(cluster::RecordSeq before);
+    void leavePast();
+    bool outdateClosedStories();
+
     bool noteElection(const cluster::Beat& beat);
     bool noteMeanwhile(const cluster::Beat& beat);
     void dropCommands();
@@ -40,6 +50,8 @@ private:
     bool tell(Story& story, const cluster::Beat& beat);
 
     Stories stories_;
+    std::shared_ptr<const Past> past_; // Null once its last beat has been seen.
+    cluster::RecordSeq seenOfPast_ = 0;
     std::optional<sim::Time> booted_; // When the last node became Ready, before any action.
     cluster::RecordSeq told_ = 0;     // The action of story(); 0 before the first.
     std::string leader_;

@@ -2670,6 +2670,10 @@
         <source>nothing measured</source>
         <translation>sin mediciones</translation>
     </message>
+    <message>
+        <source>There is no chart: %1.</source>
+        <translation>No hay gráfica: %1.</translation>
+    </message>
 </context>
 <context>
     <name>Choice</name>
@@ -7903,6 +7907,10 @@
         <source>Memory granted</source>
         <translation>Memoria concedida</translation>
     </message>
+    <message>
+        <source>Counted since</source>
+        <translation>Contadas desde</translation>
+    </message>
 </context>
 <context>
     <name>Interventions</name>
@@ -13006,6 +13014,34 @@
     <message>
         <source>{written} has a placeholder, so it is read as {value}</source>
         <translation>{written} tiene un marcador, así que se lee como {value}</translation>
+    </message>
+    <message>
+        <source>its replay did not lead to what was saved</source>
+        <translation>al repetirla no se llegó a lo guardado</translation>
+    </message>
+    <message>
+        <source>it comes from a picture without typed text or Secrets</source>
+        <translation>procede de una imagen sin el texto escrito ni los Secrets</translation>
+    </message>
+    <message>
+        <source>a setting was changed then</source>
+        <translation>entonces se cambió un ajuste</translation>
+    </message>
+    <message>
+        <source>the cluster was imported then</source>
+        <translation>el clúster se importó entonces</translation>
+    </message>
+    <message>
+        <source>it has not been replayed</source>
+        <translation>no se ha repetido</translation>
+    </message>
+    <message>
+        <source>another version of Maqueta made it</source>
+        <translation>la hizo otra versión de Maqueta</translation>
+    </message>
+    <message>
+        <source>the run before {time} cannot be drawn, because {why}</source>
+        <translation>no se puede dibujar la ejecución anterior a {time}, porque {why}</translation>
     </message>
 </context>
 <context>
@@ -19341,6 +19377,23 @@
         <source>Check its manifest, and read its log with crictl logs on that machine.</source>
         <translation>Revisa su manifiesto y lee su log con crictl logs en esa máquina.</translation>
     </message>
+    <message>
+        <source>en</source>
+        <extracomment>The code of your language.</extracomment>
+        <translation>es</translation>
+    </message>
+    <message>
+        <source>That was before the saved state, so it has no verdict.</source>
+        <translation>Ocurrió antes del estado guardado, así que no tiene veredicto.</translation>
+    </message>
+    <message>
+        <source>No verdict</source>
+        <translation>Sin veredicto</translation>
+    </message>
+    <message>
+        <source>That was the result at {time}.</source>
+        <translation>Ese era el resultado en {time}.</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>
@@ -22988,6 +23041,14 @@
         <source>diagram.yaml</source>
         <translation>diagrama.yaml</translation>
     </message>
+    <message>
+        <source>There is no storyboard: %1.</source>
+        <translation>No hay viñetas: %1.</translation>
+    </message>
+    <message>
+        <source>The last action has no storyboard or slides: %1.</source>
+        <translation>La última acción no tiene viñetas ni diapositivas: %1.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::ExportPreview</name>
@@ -23944,6 +24005,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Written to %1, without typed lines, logs and your files. Files in pods stay</source>
         <translation>Escrito en %1, sin las líneas escritas, los logs ni tus archivos. Los archivos de los pods se quedan</translation>
+    </message>
+    <message>
+        <source>There is no storyboard: %1.</source>
+        <translation>No hay viñetas: %1.</translation>
     </message>
 </context>
 <context>

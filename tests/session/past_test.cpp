@@ -111,7 +111,7 @@ private Q_SLOTS:
         const auto player = opened(document);
         act(*player, powerCut("worker-2"));
         finish(*player);
-        QCOMPARE(player->moment()->beginReason, history::BeginReason::OtherFingerprint);
+        QCOMPARE(player->moment()->unknownPast.reason, history::BeginReason::OtherFingerprint);
         QVERIFY(!alive(*player, "worker-2"));
     }
 };

@@ -3,6 +3,7 @@
 #include "views/charts/chart_painter.h"
 #include "views/chrome/chrome.h"
 #include "views/style/as_is.h"
+#include "views/style/fonts.h"
 
 #include <QMouseEvent>
 #include <QToolTip>
@@ -27,7 +28,9 @@ void Chart::setContent(ChartData content, double now) {
     content_ = std::move(content);
     now_ = now;
     setAccessibleName(content_.title);
-    setAccessibleDescription(readChartAt(content_, std::floor(std::min(now, content_.to))));
+    setAccessibleDescription(content_.refusal.isEmpty()
+                                 ? readChartAt(content_, std::floor(std::min(now, content_.to)))
+                                 : content_.refusal);
     if (changed) arrange();
     update();
 }
@@ -69,11 +72,21 @@ void Chart::drawPicture() {
     pause_.start();
 }
 
+void Chart::drawRefusal(QPainter& painter) const {
+    const int margin = scaled(24);
+    painter.setFont(panelFont(14));
+    painter.setPen(panelColour(Tone::InkSoft));
+    painter.drawText(rect().adjusted(margin, 0, -margin, 0), Qt::AlignCenter | Qt::TextWordWrap,
+                     content_.refusal);
+}
+
 void Chart::paintEvent(QPaintEvent*) {
     const bool onOtherScreen = picture_.devicePixelRatio() != devicePixelRatioF();
     if (onOtherScreen || (outdated_ && !pause_.isActive())) drawPicture();
 
     SmoothPainter painter(this);
+    if (!content_.refusal.isEmpty()) return drawRefusal(painter);
+
     painter.drawPixmap(0, 0, picture_);
     if (now_ < content_.from || now_ > content_.to) return;
 
@@ -91,6 +104,8 @@ const ChartMark* Chart::markAt(QPointF place) const {
 }
 
 std::optional<double> Chart::secondsAt(QPointF place) const {
+    if (content_.lanes.empty()) return std::nullopt;
+
     const double seconds = layout_.all.secondsAt(place.x() / zoom_);
     if (seconds < content_.from || seconds > content_.to) return std::nullopt;
     return seconds;

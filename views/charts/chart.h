@@ -33,6 +33,7 @@ protected:
 private:
     void arrange();
     void drawPicture();
+    void drawRefusal(QPainter& painter) const;
     const ChartMark* markAt(QPointF place) const;
     std::optional<double> secondsAt(QPointF place) const;
 

@@ -71,6 +71,7 @@ struct ChartData {
     double earliestClick = 0; // An earlier moment has another story, and so another chart.
     std::vector<ChartMark> marks;
     std::vector<ChartLane> lanes;
+    QString refusal; // Why it has no lanes. Empty for a chart that can be drawn.
     friend bool operator==(const ChartData&, const ChartData&) = default;
 };
 

@@ -1,5 +1,6 @@
 #include "views/style/trace_words.h"
 
+#include "base/translated_text.h"
 #include "diagram/text/sentences.h"
 #include "trace/beat_object.h"
 #include "views/style/file_names.h"
@@ -24,12 +25,9 @@ QString aboutObject(const cluster::Beat& beat, const QString& pattern,
 
 // Sentences hold one another: a refusal may name a fault.
 std::string modelText(const char* pattern) {
-    for (const char* context :
-         {"Story", "Refusals", "Warnings", "Reasons", "Trouble", "Treatment", "Drains",
-          "Application", "Board", "Findings", "Recording", "Expectations", "Import", "WhatIf",
-          "Choice", "Traffic", "Grid", "Store"})
+    for (const char* context : base::sentenceContexts)
         if (std::string text = translatedPattern(context, pattern); text != pattern) return text;
-    return translatedPattern("Interventions", pattern);
+    return pattern;
 }
 
 QString sentenceText(const base::Sentence& sentence) {

@@ -3,6 +3,7 @@
 #include "app/playback/charts/lane_choice.h"
 #include "views/canvas/object_ids.h"
 #include "views/style/texts.h"
+#include "views/style/trace_words.h"
 
 #include <algorithm>
 #include <cmath>
@@ -13,6 +14,15 @@ namespace {
 using views::ChartData;
 using views::ChartScope;
 using views::ChartText;
+
+bool isStoryInUnknownPast(const Moment& moment) {
+    return moment.story && moment.unknownPast.contains(*moment.story->action);
+}
+
+bool liesInUnknownPast(const Moment& moment, ChartScope scope) {
+    if (scope == ChartScope::Story && isStoryInUnknownPast(moment)) return true;
+    return moment.unknownPast.until > sim::Time{} && moment.series->size() < 2;
+}
 
 double endOfMeasurements(const Moment& moment) {
     const double now = std::floor(moment.frame.picture->now.seconds());
@@ -44,7 +54,8 @@ void spanStory(ChartData& chart, const Moment& moment, double end) {
     const double margin = std::max({3.0, (end - begin) / 8, 3 * betweenSamples});
     const double interval = views::roundInterval(margin / 2);
 
-    chart.from = std::max(0.0, interval * std::floor((begin - margin) / interval));
+    chart.from = std::max(std::floor(moment.unknownPast.until.seconds()),
+                          interval * std::floor((begin - margin) / interval));
     chart.to = std::min(end + margin, std::max(chart.to, begin + margin));
     chart.earliestClick = (story.action->at + sim::microseconds(1)).seconds(); // Survives rounding.
 
@@ -69,12 +80,14 @@ void markActions(ChartData& chart, const Moment& moment) {
 ChartData timeAxisOf(const Moment& moment, ChartScope scope) {
     constexpr double startUp = 30; // Its messages would dwarf all later ones.
     ChartData chart;
-    chart.from = std::floor(moment.frame.film->begin().seconds());
+    chart.from =
+        std::floor(std::max(moment.frame.film->begin(), moment.unknownPast.until).seconds());
     chart.to = std::max(chart.from + 1, endOfMeasurements(moment));
 
+    const bool hasStory = moment.story && !moment.story->isSetUp && !isStoryInUnknownPast(moment);
     if (scope == ChartScope::Story) {
         spanStory(chart, moment, endOfStory(moment));
-    } else if (scope == ChartScope::ControlPlane && moment.story && !moment.story->isSetUp) {
+    } else if (scope == ChartScope::ControlPlane && hasStory) {
         spanStory(chart, moment, chart.to);
     } else {
         if (scope == ChartScope::ControlPlane && chart.to >= 2 * startUp)
@@ -133,6 +146,14 @@ bool isMeasured(const Moment& moment, const api::ObjectId& id) {
 ChartData chartOf(const Moment& moment, ChartChoice choice) {
     if (choice.scope == ChartScope::Story && !moment.story) choice.scope = ChartScope::WholeRun;
     if (!isMeasured(moment, choice.selected)) choice.selected = {};
+
+    if (liesInUnknownPast(moment, choice.scope)) {
+        ChartData refused;
+        refused.title = titleOfChart(moment, choice);
+        refused.refusal = ChartText::tr("There is no chart: %1.")
+                              .arg(views::errorText(moment.unknownPast.refusal()));
+        return refused;
+    }
 
     ChartData chart = timeAxisOf(moment, choice.scope);
     chart.title = titleOfChart(moment, choice);

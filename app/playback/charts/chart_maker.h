@@ -15,7 +15,8 @@ api::ObjectId chartedObject(const views::Part& part);
 bool isMeasured(const Moment& moment, const api::ObjectId& id);
 
 // The scope Story falls back to the whole run if the moment has no story. A selected object without
-// measurements falls back to the whole cluster.
+// measurements falls back to the whole cluster. A chart begins where the run does, and has only a
+// refusal if it would lie before that.
 views::ChartData chartOf(const Moment& moment, ChartChoice choice);
 
 } // namespace maqueta::app

@@ -98,6 +98,8 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     left->addStretch();
     if (const QString lacks = views::filmsLeftOutText(); !lacks.isEmpty())
         left->addWidget(views::wrappingLabel("soft", lacks, this));
+    if (const QString unknown = unknownStoryText(); !unknown.isEmpty())
+        left->addWidget(views::wrappingLabel("soft", unknown, this));
     columns->addLayout(left);
     preview_->setLocale(QLocale(preferences.language()));
     auto* right = new QVBoxLayout;
@@ -364,7 +366,14 @@ ExportDialog::What ExportDialog::what() const {
 
 bool ExportDialog::hasStory() const {
     const auto& story = scene_.source->frame.story;
-    return story && !story->isSetUp;
+    return story && !story->isSetUp && !story->closed;
+}
+
+QString ExportDialog::unknownStoryText() const {
+    const QString& why = scene_.source->whyNoStoryboard;
+    if (why.isEmpty() || scene_.source->frame.story->isSetUp) return {};
+    return hasStory() ? tr("There is no storyboard: %1.").arg(why)
+                      : tr("The last action has no storyboard or slides: %1.").arg(why);
 }
 
 bool ExportDialog::isFigure() const {

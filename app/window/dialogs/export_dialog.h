@@ -92,6 +92,7 @@ private:
     void recallForFormat();
     bool isWebPage() const { return format() == views::PictureFormat::Html; }
     bool hasStory() const;
+    QString unknownStoryText() const;
     What what() const;
     bool isFigure() const;
     cluster::Subject subject() const;

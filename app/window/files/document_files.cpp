@@ -192,7 +192,7 @@ void DocumentFiles::endOpening() {
 
 QString DocumentFiles::whyRunBeginsLater(const Moment& moment) {
     const QString at = views::clockLabel(moment.runBegins.value_or(sim::Time{}));
-    switch (moment.beginReason) {
+    switch (moment.unknownPast.reason) {
     case history::BeginReason::OtherFingerprint:
         return tr("The replay did not lead to what was saved: the run can be read up to %1, and "
                   "the cluster goes on from its saved state.")

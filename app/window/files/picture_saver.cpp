@@ -196,6 +196,9 @@ void PictureSaver::setName(const QString& name) {
 void PictureSaver::ask(bool storyboard, std::shared_ptr<const views::ExportSource> source) {
     if (std::ranges::any_of(workspace_.window->findChildren<ExportDialog*>(), &QWidget::isVisible))
         return; // asked twice
+    if (storyboard && !source->whyNoStoryboard.isEmpty())
+        return refuse(tr("There is no storyboard: %1.").arg(source->whyNoStoryboard));
+
     const auto lesson = findLesson ? findLesson() : std::nullopt;
     auto* dialog = new ExportDialog(preferences_,
                                     {.source = source,

@@ -26,6 +26,8 @@ ChartCommands::ChartCommands(Workspace& workspace) : Feature(workspace) {
 
 void ChartCommands::copy() {
     const views::ChartData& chart = workspace_.dock->charts()->chart()->content();
+    if (!chart.refusal.isEmpty()) return refuse(chart.refusal);
+
     auto* picture = new QMimeData;
     picture->setImageData(QImage::fromData(views::chartFile(chart, "png")));
     picture->setData("image/svg+xml", views::chartFile(chart, "svg"));
@@ -37,6 +39,8 @@ void ChartCommands::copy() {
 void ChartCommands::save(const QString& ending) {
     // A copy, because time runs on behind the dialog.
     const views::ChartData chart = workspace_.dock->charts()->chart()->content();
+    if (!chart.refusal.isEmpty()) return refuse(chart.refusal);
+
     QSettings& settings = workspace_.preferences->settings();
     const QString path =
         askSavePath(workspace_.window, {.title = tr("Save the chart"),

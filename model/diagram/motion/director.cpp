@@ -131,7 +131,7 @@ void Director::cutAfter(double movie) {
     }
     transits_.clear();
     while (!tellers_.empty() && tellers_.back().first > last) tellers_.pop_back();
-    teller_ = tellers_.empty() ? story::Teller() : *tellers_.back().second;
+    teller_ = tellers_.empty() ? firstTeller_ : *tellers_.back().second;
 }
 
 void Director::beginAt(sim::Time at, cluster::RecordSeq last) {
@@ -141,6 +141,7 @@ void Director::beginAt(sim::Time at, cluster::RecordSeq last) {
     beforeFilm_ = last;
     told_.clear();
     tellers_.clear();
+    firstTeller_ = {};
     script_.clear();
     scriptEnd_ = 0;
     cutAfter(0);

@@ -20,6 +20,9 @@ public:
     explicit Director(const cluster::Timeouts& timeouts, sim::Time begin = {})
         : film_(begin), waits_(timeouts) {}
 
+    // For a run that begins at a save point. Call it before the first record.
+    void setPast(story::Past past) { teller_ = firstTeller_ = story::Teller(std::move(past)); }
+
     // Records in the order of their seq, not earlier than what the film has; messages only for as
     // long as beats may follow from them. `shown` is the furthest movie time that was displayed.
     void watch(const cluster::Transit& transit, double shown);
@@ -77,6 +80,7 @@ private:
     std::shared_ptr<const Cast> cast_ = std::make_shared<Cast>();
     std::deque<cluster::Transit> transits_; // the last ones
     std::deque<Told> told_;
+    story::Teller firstTeller_; // Before any beat.
     story::Teller teller_;
     // The teller after each beat that changed it, for going back.
     std::deque<std::pair<cluster::RecordSeq, std::shared_ptr<const story::Teller>>> tellers_;

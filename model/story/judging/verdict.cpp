@@ -1,5 +1,6 @@
 #include "story/judging/verdict.h"
 
+#include "base/check.h"
 #include "story/judging/cluster_checks.h"
 #include "story/judging/machine_goals.h"
 #include "story/judging/request_goals.h"
@@ -90,6 +91,7 @@ Outcome Verdict::outcome() const {
 }
 
 Verdict verdictOf(const Story& story, const Picture& now) {
+    MAQUETA_CHECK(!story.closed);
     if (story.superseded) return {story.isUndone ? Finding::Undone : Finding::Superseded};
     if (story.action->get(field::isRequest)) {
         // A drain is answered only when all is over.

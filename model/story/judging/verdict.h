@@ -116,7 +116,7 @@ struct Verdict {
 // What keeps a goal from being met, if anything.
 using Obstacle = std::optional<Verdict>;
 
-// `story` must be the Teller's state at the time of `now`.
+// `story` must be the Teller's state at the time of `now`, and not be closed.
 Verdict verdictOf(const Story& story, const cluster::Picture& now);
 // Judges the whole cluster, whatever was asked of it.
 Verdict verdictOf(const cluster::Picture& now);

@@ -1,0 +1,23 @@
+// Texts that are already written out in each language, as a file keeps them.
+#pragma once
+
+#include "base/sentence.h"
+
+#include <array>
+#include <map>
+
+namespace maqueta::base {
+
+// The contexts of MAQUETA_TEXT in which a Sentence's pattern is looked up, in this order.
+inline constexpr std::array sentenceContexts{
+    "Story",       "Refusals", "Warnings", "Reasons",   "Trouble",      "Treatment", "Drains",
+    "Application", "Board",    "Findings", "Recording", "Expectations", "Import",    "WhatIf",
+    "Choice",      "Traffic",  "Grid",     "Store",     "Interventions"};
+
+// By the code of the language, such as "es".
+using TranslatedText = std::map<std::string, std::string>;
+
+// The sentence reads as the text in the reader's language, or else as the English one.
+Sentence inReadersLanguage(const TranslatedText& text);
+
+} // namespace maqueta::base

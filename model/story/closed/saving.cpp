@@ -1,0 +1,76 @@
+#include "story/closed/saving.h"
+
+#include "base/strings.h"
+#include "story/closed/closed_story.h"
+#include "story/closed/spanish.h"
+#include "story/conclusion.h"
+#include "story/judging/verdict.h"
+
+namespace maqueta::story {
+namespace {
+
+base::TranslatedText writtenOut(const base::Sentence& sentence) {
+    if (sentence.empty()) return {};
+    return {{"en", sentence.text()}, {"es", sentence.text(spanishPattern)}};
+}
+
+// The mark of the actor is not kept.
+base::TranslatedText writtenOutWithActor(const base::Sentence& says) {
+    if (says.empty()) return {};
+    const auto english = [](const char* pattern) { return std::string(pattern); };
+    return {{"en", saidOf(says, english).text()}, {"es", saidOf(says, spanishPattern).text()}};
+}
+
+bool isFinal(const Verdict& verdict) {
+    using enum Finding;
+    return !verdict.isBlocked() ||
+           base::isAmong(verdict.finding, std::array{Refused, PartlyRefused, RequestLost});
+}
+
+std::optional<SavedConclusion> savedFormOf(const Conclusion& conclusion, bool final, sim::Time at) {
+    if (conclusion.outcome == Outcome::Open) return std::nullopt;
+    return SavedConclusion{.outcome = conclusion.outcome,
+                           .at = at,
+                           .isFinal = final,
+                           .says = writtenOutWithActor(conclusion.says),
+                           .why = writtenOut(conclusion.why),
+                           .brief = writtenOut(conclusion.brief)};
+}
+
+void keepWhatStands(const Closed& story, const cluster::Picture& now, SavedStory& saved) {
+    if (const SavedConclusion* row = standingRowOf(story)) saved.row = *row;
+    if (const SavedConclusion* caption = standingCaptionOf(story, now)) saved.caption = *caption;
+}
+
+void concludeForSaving(const Story& story, const Teller& teller, const cluster::Picture& now,
+                       SavedStory& saved) {
+    const bool final = isFinal(verdictOf(story, now));
+    const Conclusion own = conclusionOf(story, now);
+    saved.row = saved.caption = savedFormOf(own, final, now.now);
+    if (teller.story().get() != &story) return;
+
+    const Conclusion closing = closingOf(story, teller.stories(), now);
+    saved.caption = savedFormOf(closing, final && closing.outcome == own.outcome, now.now);
+}
+
+} // namespace
+
+SavedStories savedStoriesOf(const Teller& teller, const cluster::Picture& now) {
+    SavedStories out;
+    if (const auto told = teller.story()) out.told = told->action->seq;
+
+    for (const auto& story : teller.stories()) {
+        SavedStory saved{.action = story->action->seq,
+                         .at = story->action->at,
+                         .isSetUp = story->isSetUp,
+                         .title = writtenOut(shortTitleOf(*story))};
+        if (story->closed)
+            keepWhatStands(*story->closed, now, saved);
+        else
+            concludeForSaving(*story, teller, now, saved);
+        out.all.push_back(std::move(saved));
+    }
+    return out;
+}
+
+} // namespace maqueta::story

@@ -1,0 +1,12 @@
+// Writes out the stories of a moment for its save point.
+#pragma once
+
+#include "picture/picture.h"
+#include "story/teller.h"
+
+namespace maqueta::story {
+
+// `teller` must have seen the beats up to the time of `now`.
+SavedStories savedStoriesOf(const Teller& teller, const cluster::Picture& now);
+
+} // namespace maqueta::story
