@@ -2,6 +2,7 @@
 
 #include "acts/aims.h"
 #include "app/console/arguments.h"
+#include "app/console/output.h"
 #include "app/platform/wall_clock.h"
 #include "base/strings.h"
 
@@ -29,6 +30,10 @@ std::size_t answersSince(const history::History& history, sim::Time since) {
 }
 
 } // namespace
+
+void ServedHistory::tell(const base::Sentence& notice) {
+    print(stderr, "%s\n", notice.text().c_str());
+}
 
 void ServedHistory::prepare(HeadlessPlan& plan) {
     tellReview(plan.review, history_.world());

@@ -16,6 +16,7 @@ public:
 
     const history::History& history() const override { return history_; }
     base::Status act(cluster::Intervention what) override { return history_.act(std::move(what)); }
+    void tell(const base::Sentence& notice) override; // On standard error.
 
     // Returns the exit status.
     int saveTo(ServedFile& file) { return file.save(history_); }

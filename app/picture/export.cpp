@@ -133,8 +133,8 @@ An .svg or .png of a run contains the simulation file, so Maqueta can open it ag
 
   --no-document    do not embed the simulation file
   --with-document  embed it in an .html too (--with-secrets implies this)
-  --with-secrets   include the values of Secrets, the lines typed in shells, and all files and logs.
-                   By default, a picture that leaves them out opens from its saved state
+  --with-secrets   include the values of Secrets, the lines typed in shells, requests to pods, and
+                   all files and logs. A picture that leaves them out opens from its saved state
 
 No display is needed. Exit status: 0 success, 1 failure, 2 wrong usage.
 )";
@@ -143,7 +143,9 @@ std::string secretsNotice(const views::ExportSource& source, bool included,
                           const history::Journal& journal) {
     std::vector<std::string> parts;
     if (source.hasSecrets) parts.emplace_back("the values of Secrets, the files of pods");
-    if (source.hasTyping) parts.emplace_back("the lines typed in the terminal and other shells");
+    if (source.hasTyping)
+        parts.emplace_back(
+            "the lines typed in the terminal and other shells, requests sent to pods");
     const std::string all = base::joined(parts, ", ") + ", logs and your own files on machines";
     const char* stays = source.hasSecrets ? "" : " Files in pods stay.";
     if (!included) return "The picture leaves out " + all + "; --with-secrets keeps them." + stays;

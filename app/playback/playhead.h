@@ -49,6 +49,7 @@ public:
     void runUntil(const Goal& goal);
     bool runsToGoal() const { return run_.has_value(); }
     void cancelRun();
+    void setNews(Reply news) { news_ = std::move(news); }
     // Returns and clears the pending message for the user, such as that a goal was not reached.
     std::optional<Reply> takeNews();
 

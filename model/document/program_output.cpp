@@ -52,25 +52,6 @@ void leaveOutWorkInShells(cluster::SavedState& state) {
     }
 }
 
-void leaveOutWhatWasTyped(cluster::Intervention& act) {
-    if (auto* exec = std::get_if<cluster::ExecInContainer>(&act); exec && !exec->command.empty())
-        exec->command = {
-            exec->command.front().substr(0, exec->command.front().find_first_of(" =\n"))};
-    if (auto* write = std::get_if<cluster::WriteToContainer>(&act)) write->bytes.clear();
-    if (auto* output = std::get_if<cluster::CommandOutput>(&act))
-        *output = {.pod = output->pod, .session = output->session, .command = output->command};
-    if (auto* connect = std::get_if<cluster::ConnectToPod>(&act)) connect->bytes.clear();
-}
-
-bool holdsTypedText(const cluster::Intervention& act) {
-    if (const auto* exec = std::get_if<cluster::ExecInContainer>(&act))
-        return exec->command.size() > 1;
-    if (const auto* write = std::get_if<cluster::WriteToContainer>(&act))
-        return !write->bytes.empty();
-    const auto* output = std::get_if<cluster::CommandOutput>(&act);
-    return output && !(output->out.empty() && output->err.empty() && output->files.empty());
-}
-
 base::Ref<api::Object> withoutProgramOutput(const api::Object& object) {
     if (object.kind == api::Kind::Event) {
         constexpr std::string_view failed = " probe failed:";

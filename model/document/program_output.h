@@ -11,8 +11,6 @@ namespace maqueta::document {
 void leaveOutWhatProgramsWrote(cluster::SavedState& state);
 // Drops logs, and the files of machines that the cluster does not need. Pods keep their files.
 void leaveOutWorkInShells(cluster::SavedState& state);
-bool holdsTypedText(const cluster::Intervention& act);
-void leaveOutWhatWasTyped(cluster::Intervention& act);
 // Returns null when the object repeats nothing that a probe, a hook or a container printed.
 base::Ref<api::Object> withoutProgramOutput(const api::Object& object);
 

@@ -1,5 +1,7 @@
 #include "document/secrets.h"
 
+#include "acts/personal_text.h"
+#include "acts/request_headers.h"
 #include "api/codec/parts.h"
 #include "api/http/route.h"
 #include "api/patching/patch.h"
@@ -75,14 +77,15 @@ public:
     std::size_t found() const { return found_; }
 
     void inAct(cluster::Intervention& act) {
-        if (auto* apply = std::get_if<cluster::ApplyObjects>(&act)) {
-            for (Json& object : apply->objects) inTree(object);
-            if (std::ranges::any_of(apply->texts, commentsOutSecret)) ++found_;
-        }
-        if (auto* edits = std::get_if<cluster::EditObjects>(&act))
-            for (cluster::ObjectEdit& edit : edits->edits) inTree(edit.before), inTree(edit.after);
-        if (auto* request = std::get_if<cluster::ClientRequest>(&act)) inRequest(*request);
-        if (auto* load = std::get_if<cluster::LoadSnapshot>(&act)) inSnapshotFile(*load);
+        const auto remove = [this]<class Act>(Act& each) {
+            if constexpr (cluster::HoldsObjects<Act>) inObjectsOf(each);
+        };
+        std::visit(remove, static_cast<cluster::InterventionVariant&>(act));
+
+        // An older file may have a browser's login, and a pod may have written that to its files.
+        if (const auto* connect = std::get_if<cluster::ConnectToPod>(&act))
+            found_ +=
+                cluster::withoutHeaders(connect->bytes, cluster::isCredentialHeader).dropped.size();
     }
 
     void inSavePoint(history::SavePoint& savePoint) {
@@ -97,6 +100,18 @@ public:
     }
 
 private:
+    void inObjectsOf(cluster::ApplyObjects& apply) {
+        for (Json& object : apply.objects) inTree(object);
+        if (std::ranges::any_of(apply.texts, commentsOutSecret)) ++found_;
+    }
+
+    void inObjectsOf(cluster::EditObjects& edits) {
+        for (cluster::ObjectEdit& edit : edits.edits) {
+            inTree(edit.before);
+            inTree(edit.after);
+        }
+    }
+
     // Null and the directives of a strategic merge patch stay: they remove keys.
     void values(Json& json, bool base64) {
         if (json.is_structured()) {
@@ -211,7 +226,7 @@ private:
 
     // The path says what a body is about: a patch names no kind. The server has turned protobuf and
     // YAML into JSON before.
-    void inRequest(cluster::ClientRequest& request) {
+    void inObjectsOf(cluster::ClientRequest& request) {
         if (!request.body || request.method == "DELETE") return;
         Json body = *request.body;
         const auto route = api::http::routeOf(api::http::parseUrl(request.path));
@@ -230,7 +245,7 @@ private:
         if (found_ > before) request.body = std::make_shared<const Json>(std::move(body));
     }
 
-    void inSnapshotFile(cluster::LoadSnapshot& load) {
+    void inObjectsOf(cluster::LoadSnapshot& load) {
         auto snapshot = cluster::unpackSnapshot(*load.content, {});
         const std::size_t before = found_;
         if (snapshot)
@@ -344,8 +359,7 @@ SharedDocument forSharing(const Document& document) {
     std::vector<history::Branch> branches = document.journal.branches();
     forEachAct(branches, [&](cluster::Intervention& act) {
         remover.inAct(act);
-        shared.lacksTyping = shared.lacksTyping || holdsTypedText(act);
-        leaveOutWhatWasTyped(act);
+        if (cluster::leaveOutTypedText(act)) shared.lacksTyping = true;
     });
 
     if (const auto saved = fromSavedStates(journalOf(branches), reason))

@@ -8,11 +8,11 @@
 // (in Secrets or ConfigMaps), and the message of a refusal that may quote a value.
 //
 // The texts of all applied files are dropped, even if the only Secret is commented out.
-// program_output.h drops files, logs, termination messages and probe output in events, and the
-// arguments and input of commands and what was sent to a port.
+// program_output.h drops files, logs, termination messages and probe output in events. A cookie or
+// a login that was sent to a pod counts as a Secret.
 //
-// Without any Secret, the arguments and input of commands still go, with logs and most files of
-// machines. shared_files.h says which of those stay.
+// Without any Secret, what was typed or sent to a port still goes (acts/personal_text.h), with logs
+// and most files of machines. shared_files.h says which of those stay.
 #pragma once
 
 #include "document/document.h"
@@ -22,7 +22,7 @@ namespace maqueta::document {
 struct SharedDocument {
     Document document;
     bool lacksSecrets = false;
-    bool lacksTyping = false; // in the terminal or another shell
+    bool lacksTyping = false; // in a shell, or sent to a pod
 };
 
 // `document` is one that kept() made. A journal that lacks something would lead to another run, so

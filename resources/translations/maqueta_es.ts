@@ -20415,6 +20415,10 @@
         <source>{voters} members are no safer than {fewer}: either way, etcd can lose only {losses}</source>
         <translation>{voters} miembros no son más seguros que {fewer}: en ambos casos etcd solo puede perder {losses}</translation>
     </message>
+    <message>
+        <source>A request reached the pod without {headers}, to keep your logins out of the simulation file.</source>
+        <translation>Una petición llegó al pod sin {headers}, para que tus credenciales no queden en el archivo de simulación.</translation>
+    </message>
 </context>
 <context>
     <name>WhatIf</name>
@@ -24003,12 +24007,12 @@ GPL-3.0-or-later</translation>
         <translation>Organizando el diagrama…</translation>
     </message>
     <message>
-        <source>Written to %1, without typed lines, logs and your files. Files in pods stay</source>
-        <translation>Escrito en %1, sin las líneas escritas, los logs ni tus archivos. Los archivos de los pods se quedan</translation>
-    </message>
-    <message>
         <source>There is no storyboard: %1.</source>
         <translation>No hay viñetas: %1.</translation>
+    </message>
+    <message>
+        <source>Written to %1, without typed lines, requests, logs and your files. Files in pods stay</source>
+        <translation>Escrito en %1, sin las líneas escritas, las peticiones, los logs ni tus archivos. Los archivos de los pods se quedan</translation>
     </message>
 </context>
 <context>

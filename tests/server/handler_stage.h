@@ -12,6 +12,11 @@ namespace maqueta::tests {
 
 class HandlerStage : public app::ServedCluster, public app::ResponseWriter {
 public:
+    void tell(const base::Sentence& notice) override { notices.push_back(notice.text()); }
+    std::string relayMark() const override { return mark; }
+    std::vector<std::string> notices;
+    std::string mark;
+
     HandlerStage() : HandlerStage(1) {}
     explicit HandlerStage(int controlPlanes, api::Version version = {})
         : history_(cluster::makeTopology(controlPlanes, 2), *cluster::configured({}, version), 7)

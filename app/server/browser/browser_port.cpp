@@ -1,5 +1,6 @@
 #include "app/server/browser/browser_port.h"
 
+#include "base/strings.h"
 #include "cluster/world.h"
 #include "traffic/known.h"
 #include "visits/exchanges/exchange.h"
@@ -11,14 +12,12 @@ namespace {
 constexpr std::size_t mostBrowserBytes = 8 << 20; // All that is sent stays in the document.
 constexpr std::chrono::seconds patienceOfPort{20};
 
-// Cookies and referrers belong to all ports of 127.0.0.1, so they stay out of the document. Without
-// the conditions of a cache no server answers 304.
+// The listener has read the whole body, so the headers that announced it no longer hold.
 std::string bytesForPod(const HttpRequest& request) {
-    shell::http::Request out{request.method, request.target, {}, request.body};
-    for (const char* name :
-         {"Host", "User-Agent", "Accept", "Accept-Language", "Content-Type", "Sec-Fetch-Dest"})
-        if (const std::string* value = headerOf(request.headers, name))
-            out.headers.emplace_back(name, *value);
+    shell::http::Request out{request.method, request.target, request.headers, request.body};
+    std::erase_if(out.headers, [](const auto& header) {
+        return base::isListed(base::lowerCase(header.first), "content-length transfer-encoding");
+    });
     return shell::http::spell(out);
 }
 
@@ -121,7 +120,7 @@ void BrowserPort::ask(ServedCluster& cluster, RequestNumber number, const HttpRe
         return refuse(429, {MAQUETA_TEXT("Refusals", "this port has carried as much as it may: "
                                                      "close it, and open it again")});
     const std::uint16_t before = cluster.world().traffic()->followed;
-    if (const base::Status done = cluster.act(std::move(act)); !done)
+    if (const base::Status done = gate_.connect(cluster, std::move(act)); !done)
         return refuse(503, done.error().sentence.empty() ? base::verbatim(done.error().message)
                                                          : done.error().sentence);
     const std::uint16_t followed = cluster.world().traffic()->followed;

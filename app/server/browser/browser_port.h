@@ -12,7 +12,7 @@
 
 #include "app/platform/wall_clock.h"
 #include "app/server/browser/browser_pages.h"
-#include "app/server/handler/api_handler.h"
+#include "app/server/forward/outside_gate.h"
 #include "app/server/handler/jump_detector.h"
 #include "app/server/transport/listener.h"
 #include "app/server/transport/request_queue.h"
@@ -50,6 +50,7 @@ private:
 
     cluster::ConnectToPod way_;
     BrowserPages pages_;
+    OutsideGate gate_;
     std::map<RequestNumber, Waiting> waiting_;
     std::optional<JumpDetector> seen_;
     std::size_t sentBytes_ = 0;

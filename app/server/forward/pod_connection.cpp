@@ -6,11 +6,11 @@
 namespace maqueta::app {
 
 // A program may never answer, and playback must not wait for it for ever.
-PodConnection::PodConnection(ServedCluster& cluster, cluster::ConnectToPod act)
+PodConnection::PodConnection(ServedCluster& cluster, OutsideGate& gate, cluster::ConnectToPod act)
     : ticket_("client-" + std::to_string(cluster.history().journal().nextNumber()))
     , givesUpAt_(cluster.world().now() + sim::minutes(3)) {
     act.ticket = ticket_;
-    refused_ = !cluster.act(std::move(act));
+    refused_ = !gate.connect(cluster, std::move(act));
 }
 
 std::optional<shell::DialResult> PodConnection::result(const cluster::World& world) const {

@@ -1,14 +1,14 @@
 // A client's connection to a pod is one act, whose result comes when the cluster has run on.
 #pragma once
 
-#include "app/server/handler/api_handler.h"
+#include "app/server/forward/outside_gate.h"
 
 namespace maqueta::app {
 
 class PodConnection {
 public:
     // Gives the action its ticket. A refused action has its result at once.
-    PodConnection(ServedCluster& cluster, cluster::ConnectToPod act);
+    PodConnection(ServedCluster& cluster, OutsideGate& gate, cluster::ConnectToPod act);
 
     // Returns nothing while it is under way.
     std::optional<shell::DialResult> result(const cluster::World& world) const;

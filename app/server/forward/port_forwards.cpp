@@ -124,12 +124,13 @@ void PortForwards::takeData(Tunnel& tunnel, std::uint32_t stream, std::string_vi
         return answer(tunnel, one, {}, "the kubelet of " + pod.nodeName + " does not answer");
     if (!world.runtime(world.findMachine(pod.nodeName)).findFor(pod.meta))
         return answer(tunnel, one, {}, "failed to find sandbox in store: not found");
-    one.sent.emplace(cluster_, cluster::ConnectToPod{.ns = pod.meta.ns.str(),
-                                                     .pod = pod.meta.name.str(),
-                                                     .port = one.port,
-                                                     .bytes = std::exchange(one.request, {}),
-                                                     .session = tunnel.session,
-                                                     .further = std::exchange(tunnel.acted, true)});
+    one.sent.emplace(cluster_, gate_,
+                     cluster::ConnectToPod{.ns = pod.meta.ns.str(),
+                                           .pod = pod.meta.name.str(),
+                                           .port = one.port,
+                                           .bytes = std::exchange(one.request, {}),
+                                           .session = tunnel.session,
+                                           .further = std::exchange(tunnel.acted, true)});
 }
 
 void PortForwards::send(const Tunnel& tunnel, std::uint32_t stream, std::string_view bytes) {

@@ -49,6 +49,7 @@ private:
     void deliverAnswers();
 
     std::map<RequestNumber, Tunnel> tunnels_;
+    OutsideGate gate_;
 };
 
 } // namespace maqueta::app

@@ -100,8 +100,7 @@ void Proxies::begin(RequestNumber number, const HttpRequest& http, const Request
 
     shell::http::Request request{http.method, rest, {}, http.body};
     for (const auto& [name, value] : http.headers)
-        // A browser sends its cookies for localhost, which must not enter the document.
-        if (!isAnyHeader(name, {"cookie", "content-length", "transfer-encoding", "expect"}))
+        if (!isAnyHeader(name, {"content-length", "transfer-encoding", "expect"}))
             request.headers.emplace_back(name, value);
     act.bytes = shell::http::spell(request);
     const history::Journal& journal = cluster_.history().journal();
@@ -109,7 +108,7 @@ void Proxies::begin(RequestNumber number, const HttpRequest& http, const Request
     if (!act.further) session_ = cluster::sessionOfAct(journal.nextNumber());
     act.session = session_;
     const int port = act.port;
-    open_.emplace(number, Proxied{PodConnection(cluster_, std::move(act)), prefix, port});
+    open_.emplace(number, Proxied{PodConnection(cluster_, gate_, std::move(act)), prefix, port});
     lastPrefix_ = std::move(prefix);
     nextAct_ = cluster_.history().journal().nextNumber();
     tell(shown);

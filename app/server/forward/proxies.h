@@ -28,6 +28,7 @@ private:
     };
 
     std::map<RequestNumber, Proxied> open_;
+    OutsideGate gate_;
     // Consecutive requests for one destination are one undo step.
     std::string lastPrefix_, session_;
     std::uint64_t nextAct_ = 0;

@@ -25,6 +25,8 @@ public:
     const cluster::World& world() const { return history().world(); }
     // Does it at the shown moment, as if a person had.
     virtual base::Status act(cluster::Intervention what) = 0;
+    // Gives the user a notice.
+    virtual void tell(const base::Sentence& notice) = 0;
     // An exercise forbids some acts, and a client gets a 403 for them.
     virtual base::Status permits(const cluster::Intervention&) const { return {}; }
     // The clients' clock in seconds since 1970, which corresponds to the shown moment. This is the
@@ -41,6 +43,8 @@ public:
     virtual Time time() const { return Time::Runs; }
     // The Terminal's kubectl has sessions of its own; see cluster::followsTypedLine().
     virtual bool servesTerminal() const { return false; }
+    // A secret by which the Terminal's own requests to pods are known. Empty for other servers.
+    virtual std::string relayMark() const { return {}; }
     // It has no real terminal, so it cannot ask for one. While this holds, the input of a command
     // in a pod is typed lines; see shell::ExternalCommand::wantsTty.
     virtual bool clientTypesLines() const { return false; }

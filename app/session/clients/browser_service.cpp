@@ -15,6 +15,9 @@ public:
     base::Status act(cluster::Intervention what) override {
         return player_.actions().actForClient(std::move(what));
     }
+    void tell(const base::Sentence& notice) override {
+        player_.setNews({.text = views::sentenceText(notice)});
+    }
 
 private:
     Player& player_;

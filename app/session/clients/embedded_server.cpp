@@ -1,6 +1,9 @@
 #include "app/session/clients/embedded_server.h"
 
 #include "app/platform/process.h"
+#include "views/style/trace_words.h"
+
+#include <QUuid>
 
 #include <algorithm>
 #include <utility>
@@ -29,7 +32,11 @@ EmbeddedServer::open(Player& player, std::function<void()> wake, For clients) {
     server->handler_ = std::make_unique<ApiHandler>(*server, *server->listener_);
     server->clients_ = clients;
     server->credentials_ = *credentials;
-    if (clients == For::Terminal) return server;
+    if (clients == For::Terminal) {
+        server->relayMark_ = QUuid::createUuid().toString(QUuid::Id128).toStdString();
+        return server;
+    }
+
     const std::uint16_t port = server->listener_->port();
     // The same each time this program opens it, so that shells find the next one, too.
     const auto path = ownKubeconfigPath("window-" + std::to_string(platform::processId()));
@@ -68,6 +75,10 @@ void EmbeddedServer::pace(Player& player) {
 ServedCluster::Time EmbeddedServer::time() const {
     if (player_->hasFuture()) return Time::Known;
     return player_->timePasses() ? Time::Runs : Time::Stands;
+}
+
+void EmbeddedServer::tell(const base::Sentence& notice) {
+    player_->setNews({.text = views::sentenceText(notice)});
 }
 
 base::Status EmbeddedServer::act(cluster::Intervention what) {

@@ -43,11 +43,13 @@ public:
 
     const history::History& history() const override { return player_->history(); }
     base::Status act(cluster::Intervention what) override;
+    void tell(const base::Sentence& notice) override;
     base::Status permits(const cluster::Intervention& what) const override {
         return player_->lesson().permits(what);
     }
     Time time() const override;
     bool servesTerminal() const override { return clients_ == For::Terminal; }
+    std::string relayMark() const override { return relayMark_; }
     bool clientTypesLines() const override { return typesLines_; }
 
 private:
@@ -57,6 +59,7 @@ private:
     Player* player_;
     For clients_ = For::Anybody;
     Credentials credentials_;
+    std::string relayMark_;
     bool typesLines_ = false;
     bool awaited_ = false; // As last passed to Player::setAwaited().
     bool watched_ = false; // As last passed to Player::setWatched().

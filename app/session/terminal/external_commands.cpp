@@ -124,7 +124,8 @@ ExternalCommands::startKubectl(Player& player, const cluster::World& world,
                             *look.files(),
                             {server_.server->port(), &server_.server->credentials()},
                             typed_,
-                            server_.wake},
+                            server_.wake,
+                            server_.server->relayMark()},
         completes);
 }
 

@@ -85,7 +85,7 @@ base::Status KubectlRun::start(const shell::ExternalCommand& command, const Sett
     if (line->command == "edit")
         line->args.insert(line->args.begin() + 1, "--windows-line-endings=false");
     if (base::isListed(line->command, "port-forward proxy") && !completes) {
-        relay_.emplace(line->command == "proxy", setting.wake);
+        relay_.emplace(line->command == "proxy", setting.relayMark, setting.wake);
         notes_ =
             "[model] " +
             tr("This port also opens on localhost of your real computer. + opens another terminal.")

@@ -26,6 +26,7 @@ public:
         ServerAccess server;
         std::string_view typed; // See confinedLine().
         std::function<void()> wake;
+        std::string relayMark = {};
     };
 
     // Starts kubectl. If that fails, the error is the only output. With `completes`, kubectl does

@@ -1,5 +1,6 @@
 #include "app/session/terminal/port_relay.h"
 
+#include "app/server/forward/outside_gate.h"
 #include "base/strings.h"
 
 #include <algorithm>
@@ -36,8 +37,8 @@ void PortRelay::feed(const shell::ExternalCommand& command) {
         if (number <= lastRequest_ || calls_.size() >= mostAtOnce || !ports_.contains(request.port))
             continue;
         lastRequest_ = number;
-        calls_.try_emplace(number, request.port, isProxy_ ? asHttp10(request.bytes) : request.bytes,
-                           wake_);
+        const std::string marked = withRelayMark(request.bytes, mark_);
+        calls_.try_emplace(number, request.port, isProxy_ ? asHttp10(marked) : marked, wake_);
     }
 }
 

@@ -12,8 +12,9 @@ namespace maqueta::app {
 
 class PortRelay {
 public:
-    PortRelay(bool isProxy, std::function<void()> wake)
-        : isProxy_(isProxy), wake_(std::move(wake)) {}
+    // `mark` tells the server that a request was typed in the simulation (outside_gate.h).
+    PortRelay(bool isProxy, std::string mark, std::function<void()> wake)
+        : isProxy_(isProxy), mark_(std::move(mark)), wake_(std::move(wake)) {}
 
     // Scans kubectl's output for the ports it listens on. The relay connects to no other port.
     void hear(const std::string& printed);
@@ -23,6 +24,7 @@ public:
 
 private:
     bool isProxy_;
+    std::string mark_;
     std::function<void()> wake_;
     std::set<std::uint16_t> ports_;
     std::set<std::uint16_t> unreportedPorts_;

@@ -171,8 +171,8 @@ QString writtenWithout(const views::ExportSource& source) {
         return PictureSaver::tr("Written to %1, without the values of Secrets, typed lines, logs, "
                                 "your files and those of pods");
     if (source.hasTyping)
-        return PictureSaver::tr(
-            "Written to %1, without typed lines, logs and your files. Files in pods stay");
+        return PictureSaver::tr("Written to %1, without typed lines, requests, logs and your "
+                                "files. Files in pods stay");
     return PictureSaver::tr("Written to %1");
 }
 
