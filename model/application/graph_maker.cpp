@@ -294,7 +294,8 @@ struct GraphMaker::Memory {
 GraphMaker::GraphMaker(const std::vector<base::Json>& further)
     : memory_(std::make_unique<Memory>()) {
     memory_->further = graphObjectsOf(further);
-    memory_->objects = memory_->further;
+    // libc++ assigns the values of a map, and these cannot be assigned.
+    memory_->objects = GraphObjects(memory_->further);
 }
 GraphMaker::GraphMaker(GraphMaker&&) noexcept = default;
 GraphMaker& GraphMaker::operator=(GraphMaker&&) noexcept = default;
