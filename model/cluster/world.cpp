@@ -2,6 +2,7 @@
 #include "base/hash.h"
 #include "base/recover.h"
 #include "machines/saved_state.h"
+#include "visits/saved_rules.h"
 #include "visits/traffic_step.h"
 
 namespace maqueta::cluster {
@@ -82,14 +83,16 @@ World::World(const SavedState& state, Configuration configuration, std::uint64_t
     BlindObserver blind;
     TrafficStep first = beginStep(blind);
     load(state, first);
+    first.visits().load(state);
     resume(state, first, [&] { runUntil(now(), blind); });
-    first.visits().resume(state.visitors);
+    first.visits().resume(state);
 }
 
 SavedState World::save() const {
     SavedState out = saveMachines();
     for (const VisitorGroup& group : traffic()->groups)
         if (group.wish.perSecond > 0) out.visitors.push_back(group.wish);
+    saveRules(*this, visits_, out);
     return out;
 }
 

@@ -28,6 +28,10 @@ constexpr int fastestClock = 10'000; // percent
 constexpr std::array<std::string_view, 6> reasonNames{"model",   "fingerprint", "secrets",
                                                       "setting", "import",      "preview"};
 
+void processKindField(SavedIo io, cluster::ProcessKind& kind) {
+    io.named(kind, choicesOf(kind).names, cluster::ProcessKind::Client);
+}
+
 void savedMachineFields(SavedIo io, SavedMachine& m) {
     io["spec"].converted(m.spec, machineToJson,
                          [](const Json& json) { return machineFromJson(json, {}); });
@@ -43,9 +47,9 @@ void savedMachineFields(SavedIo io, SavedMachine& m) {
     clock.field(2, course.percent, 1, fastestClock);
     clock.field(3, course.slewing);
     m.clock = cluster::Clock(course);
-    io["stopped"].list(m.stopped, [](SavedIo item, cluster::ProcessKind& kind) {
-        item.named(kind, choicesOf(kind).names, cluster::ProcessKind::Client);
-    });
+    io["stopped"].list(m.stopped, processKindField);
+    if (io.has("standby", !m.standby.empty())) io["standby"].list(m.standby, processKindField);
+    if (io.has("hasRules", !m.hasRules)) io.field("hasRules", m.hasRules);
     runtimeFields(io["runtime"], m.runtime);
 }
 
@@ -127,20 +131,33 @@ constexpr auto savedActFields = []<class A>(SavedIo io, A& act) {
     act = std::get<A>(std::move(any));
 };
 
+void snapshotField(SavedIo io, cluster::ShelfSnapshot& snapshot) {
+    std::string bytes = io.reads() ? "" : cluster::packSnapshot(snapshot);
+    io.content(bytes);
+    if (!io.reads()) return;
+
+    auto read = cluster::unpackSnapshot(bytes, {});
+    io.expect(read.ok());
+    snapshot = *std::move(read);
+}
+
+void savedRulesFields(SavedIo io, cluster::SavedRules& rules) {
+    io["machines"].list(rules.machines, [](SavedIo item, std::uint32_t& id) { item.value(id); });
+    io["unheard"].plain(rules.unheard);
+
+    cluster::ShelfSnapshot older{.machine = {}, .taken = {}, .content = rules.older};
+    snapshotField(io["older"], older);
+    rules.older = std::move(older.content);
+}
+
 // etcd's data comes first, then the shelf.
 void storesFields(SavedIo io, SavedState& state) {
     std::vector<cluster::ShelfSnapshot>& all = state.shelf;
     if (!io.reads())
         all.insert(all.begin(), {.machine = {}, .taken = state.at, .content = state.store});
     io.list(all, [&](SavedIo item, cluster::ShelfSnapshot& snapshot) {
-        std::string bytes = item.reads() ? "" : cluster::packSnapshot(snapshot);
-        item["bytes"].content(bytes);
-        if (item.reads()) {
-            auto read = cluster::unpackSnapshot(bytes, {});
-            item.expect(read.ok());
-            snapshot = *std::move(read);
-            snapshot.number = static_cast<std::uint32_t>(all.size() - 1);
-        }
+        snapshotField(item["bytes"], snapshot);
+        if (item.reads()) snapshot.number = static_cast<std::uint32_t>(all.size() - 1);
         item.field("file", snapshot.file);
     });
     io.expect(!all.empty());
@@ -184,6 +201,7 @@ void savePointFields(SavedIo io, history::SavePoint& savePoint) {
     if (io.has("publishedImages")) io["publishedImages"].plain(state.publishedImages);
     if (io.has("imported", state.imported != nullptr))
         importedFields(io["imported"], detached(state.imported));
+    if (io.has("rules", !state.rules.empty())) io["rules"].list(state.rules, savedRulesFields);
     toldFields(io["told"], savePoint.told, state);
     leaderField(io, savePoint);
     if (io.has("openShells", !savePoint.openShells.empty()))

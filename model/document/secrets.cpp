@@ -91,6 +91,7 @@ public:
     void inSavePoint(history::SavePoint& savePoint) {
         inStore(savePoint.state.store);
         for (cluster::ShelfSnapshot& snapshot : savePoint.state.shelf) inStore(snapshot.content);
+        for (cluster::SavedRules& rules : savePoint.state.rules) inStore(rules.older);
         for (cluster::Beat& beat : savePoint.told) inBeat(beat);
         if (savePoint.stories)
             for (story::SavedStory& story : savePoint.stories->all) inStory(story);

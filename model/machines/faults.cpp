@@ -121,10 +121,9 @@ Status Faults::healCut(const CutNetwork& wanted) {
 Status Faults::healEverything() {
     bool healed = networkBroken();
     if (healed) healNetwork();
-    if (w_.hasAlarm()) {
-        etcdOperator().disarm();
-        healed = true;
-    }
+    healed = healed || w_.hasAlarm();
+    // Without a leader nobody knows of an alarm, so the next leader is asked.
+    if (w_.hasAlarm() || !w_.etcdLeader().valid()) etcdOperator().disarm();
     Status left = base::refusal({MAQUETA_TEXT("Refusals", "nothing is broken")});
     const std::vector<Fault> present = *own_.faults;
     // What cannot be healed, because nobody holds the data, stays and says so in the picture.

@@ -1,5 +1,6 @@
 #include "machines/saved_state.h"
 
+#include "base/strings.h"
 #include "machines/etcd/data_folders.h"
 #include "machines/parts.h"
 #include "node/imported.h"
@@ -23,6 +24,10 @@ void useImported(const std::shared_ptr<const node::Imported>& imported,
     }
     controllers.clusterCidr = imported->rangeOfAddedPods();
     controllers.clusterCidrGrows = false;
+}
+
+bool takesLease(ProcessKind kind) {
+    return kind == ProcessKind::Scheduler || kind == ProcessKind::ControllerManager;
 }
 
 // If there was a leader, the election in resume() raises the term to the saved value again.
@@ -92,6 +97,10 @@ SavedState Machines::saveMachines() const {
         for (const network::ProcessId id : m.processes)
             if (keepsStopped && !isFurtherTerminal(id) && !process(id).wanted)
                 saved.stopped.push_back(process(id).kind);
+        for (const network::ProcessId id : m.processes) {
+            const Process& p = process(id);
+            if (takesLease(p.kind) && !(p.running && leading(p))) saved.standby.push_back(p.kind);
+        }
         out.machines.push_back(std::move(saved));
     }
     return out;
@@ -143,9 +152,11 @@ void Machines::load(const SavedState& state, Step& step) {
 // Each process starts when all that it asks is there, so none has to wait for a timer.
 void Machines::resume(const SavedState& state, Step& step, const std::function<void()>& settle) {
     run_.resuming = true;
-    const auto start = [&](ProcessKind kind) {
+    const auto start = [&](ProcessKind kind, bool standby = false) {
         for (const network::ProcessId id : std::vector(processesOf(kind))) {
+            const SavedMachine& saved = state.machines[process(id).machine.value];
             if (!hostOf(id).on || !process(id).wanted) continue;
+            if (base::isAmong(kind, saved.standby) != standby) continue;
             step.supervisor().restart(id);
             settle();
         }
@@ -171,6 +182,10 @@ void Machines::resume(const SavedState& state, Step& step, const std::function<v
     start(ProcessKind::ControllerManager);
     start(ProcessKind::Scheduler);
     run_.resuming = false;
+
+    // These start as after a crash, so none takes over the identity in a Lease.
+    start(ProcessKind::ControllerManager, true);
+    start(ProcessKind::Scheduler, true);
     if (std::ranges::any_of(state.machines, &SavedMachine::leaving))
         step.etcdOperator().watchMembership();
 }

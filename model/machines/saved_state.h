@@ -2,9 +2,9 @@
 // behaves otherwise can go on from here.
 //
 // It has etcd's data and what each machine keeps: power, cable, clock, containers, images. Also
-// faults, cuts, etcd's leader and the list of snapshots. What processes knew is not in it: they
-// start again, and learn it from etcd before the clock goes on (Machines::resume()). Containers go
-// on with their files and logs, and their commands begin again.
+// faults, cuts, leaders, nodes' rules and the list of snapshots. What processes knew is not in it:
+// they start again, and learn it from etcd before the clock goes on (Machines::resume()).
+// Containers go on with their files and logs, and their commands begin again.
 #pragma once
 
 #include "machines/machines.h"
@@ -24,6 +24,16 @@ struct SavedMachine {
     Clock clock;
     std::vector<ProcessKind> stopped; // they stay down until a person starts them
     node::Runtime runtime;
+    // Its Scheduler and Controller Manager, unless they lead. A Lease may name their predecessors.
+    std::vector<ProcessKind> standby = {};
+    bool hasRules = true; // False for a node whose kube-proxy has not run since it was switched on.
+};
+
+// What kube-proxy last heard of Services and EndpointSlices, as a difference to etcd's data.
+struct SavedRules {
+    std::vector<std::uint32_t> machines = {}; // Empty for all nodes whose rules are not frozen.
+    store::Snapshot older = {};               // The objects that have changed or gone since.
+    std::vector<std::string> unheard = {};    // The keys of those that are newer.
 };
 
 struct SavedState {
@@ -43,6 +53,7 @@ struct SavedState {
     std::shared_ptr<const node::Imported> imported = {}; // Null unless the run began with a dump.
     bool alarm = false;                                  // etcd's NOSPACE
     network::MachineId etcdLeader = {};                  // Invalid if none is known.
+    std::vector<SavedRules> rules = {};                  // Only those that are out of date.
 };
 
 } // namespace maqueta::cluster

@@ -86,6 +86,12 @@ void Scheduler::onPod(const api::Versioned& before, const api::Versioned& now, O
     const auto* was = api::objectCast<api::Pod>(before.object);
     const auto* is = api::objectCast<api::Pod>(now.object);
     if (!was && !is) return;
+    // After a broken watch, a list shows a pod and its successor of the same name as one change.
+    if (was && is && was->meta.uid != is->meta.uid) {
+        onPod(before, {}, out);
+        return onPod({}, now, out);
+    }
+
     if (holdsResources(is)) return onPlacedPod(before, now, out);
     if (holdsResources(was)) {
         const PodKey key = keyOf(*was);

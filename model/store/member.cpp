@@ -19,6 +19,11 @@ RaftOptions raftOptions(const MemberOptions& options) {
     return r;
 }
 
+bool raisesAlarmOf(const Entry& entry, MemberId member) {
+    const auto* alarm = entry.request ? std::get_if<AlarmRequest>(&entry.request->body) : nullptr;
+    return alarm && alarm->raised && alarm->member == member;
+}
+
 // Joins two messages to the same member that go out together: appends that follow one another, and
 // acknowledgements, where the last one says everything.
 bool merge(PeerMessage& first, const PeerMessage& second) {
@@ -228,6 +233,12 @@ void Member::noticeLeader(Outbox& out) {
 
 void Member::proposeHeld(Outbox& out) {
     if (proposals_.empty() || raft_.leader() == 0 || raft_.leadTransferee() != 0) return;
+    // etcd asks for an alarm as for any request, so one that finds no leader in time is given up.
+    if (out.now() - alarmAskedAt_ > options_.requestTimeout())
+        std::erase_if(proposals_,
+                      [&](const EntryRef& entry) { return raisesAlarmOf(*entry, id()); });
+    if (proposals_.empty()) return;
+
     base::Ref<EntryBatch> batch(new EntryBatch);
     batch->entries = std::exchange(proposals_, {});
     for (const EntryRef& e : batch->entries) batch->bytes += e->payload;

@@ -34,9 +34,13 @@ base::Status Visits::set(const SetVisitors& wish) {
     return {};
 }
 
-void Visits::resume(const std::vector<SetVisitors>& saved) {
-    resumeNodes();
-    for (const SetVisitors& wish : saved) static_cast<void>(set(wish));
+void Visits::load(const SavedState& saved) {
+    own_.lastServed = saved.store.root.table;
+}
+
+void Visits::resume(const SavedState& saved) {
+    resumeNodes(saved);
+    for (const SetVisitors& wish : saved.visitors) static_cast<void>(set(wish));
 }
 
 // Rules are read only while somebody asks for something.
@@ -195,7 +199,7 @@ void Visits::readRules() {
     if (const store::Table* served = servedObjects())
         now.objects = *served;
     else if (!now.looks) // nodes made their rules before the first visit came
-        now.objects = w_.storeRoot().table;
+        now.objects = own_.lastServed;
     setKnown(now.objects);
     auto older = std::exchange(now.pods, {});
     now.known->rules.forEachService([&](const traffic::Service& service) {

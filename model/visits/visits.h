@@ -17,12 +17,16 @@ sim::Duration latenessOf(const node::PodRecord& record, sim::Time now);
 class Exchanges;
 class TrafficStep;
 
+struct SavedRules;
+
 class Visits final : public OwnerOf<VisitsState> {
 public:
     Visits(TrafficStep& step, VisitsState& own);
 
     base::Status set(const SetVisitors& wish);
-    void resume(const std::vector<SetVisitors>& saved);
+    // Containers need rules as soon as they go on, so load() comes before Machines::resume().
+    void load(const SavedState& saved);
+    void resume(const SavedState& saved);
     base::Status follow(const SendRequest& wish);
     // Event handlers, called by the world.
     void arrive(std::uint32_t group, std::uint16_t life);
@@ -95,7 +99,8 @@ private:
     const store::Table* servedObjects() const;
     void lookAtNodes();
     void freezeRules(network::MachineId id, bool reached);
-    void resumeNodes();
+    void resumeNodes(const SavedState& saved);
+    void resumeRules(const SavedRules& rules, const store::Table& heard);
     void tellDroppedEndpoints(const traffic::Rules& before);
 
     void setKnown(const store::Table& objects);

@@ -4,6 +4,7 @@
 #include "base/strings.h"
 #include "machines/containers/kube_proxy.h"
 #include "trace/beat_text.h"
+#include "visits/saved_rules.h"
 #include "visits/traffic_step.h"
 
 #include <algorithm>
@@ -94,18 +95,32 @@ void Visits::freezeRules(network::MachineId id, bool reached) {
         state().stale[id.value].silentSince = reached ? sim::Time::never() : now();
 }
 
-// A saved state has no rules, so each node goes on with those of that moment. The balancer has
-// found out long ago which nodes are silent.
-void Visits::resumeNodes() {
-    own_.lastServed = w_.storeRoot().table;
+// The balancer has found out long ago which nodes are silent.
+void Visits::resumeNodes(const SavedState& saved) {
     state().stale.clear();
     state().syncedLife.clear();
     for (std::uint32_t i = 0; i < w_.machineCount(); ++i)
-        state().syncedLife.push_back(w_.machine({i}).life);
+        state().syncedLife.push_back(saved.machines[i].hasRules ? w_.machine({i}).life : 0);
 
     lookAtNodes();
     for (auto& [machine, node] : state().stale)
         if (node.silentSince != sim::Time::never()) node.silentSince = now() - sim::longestRun;
+
+    for (const SavedRules& rules : saved.rules) resumeRules(rules, heardObjects(rules, saved));
+}
+
+void Visits::resumeRules(const SavedRules& rules, const store::Table& heard) {
+    if (rules.machines.empty()) {
+        own_.lastServed = state().objects = heard;
+        if (seen().looks) readRules();
+        return;
+    }
+
+    const auto known = traffic::known(heard, nullptr);
+    for (const std::uint32_t machine : rules.machines)
+        if (const auto node = state().stale.find(machine);
+            node != state().stale.end() && node->second.hasRules)
+            node->second.known = known;
 }
 
 void Visits::tellDroppedEndpoints(const traffic::Rules& before) {

@@ -142,6 +142,25 @@ private Q_SLOTS:
         QVERIFY(story.runUntil([&] { return whole(story); }, sim::minutes(2)));
     }
 
+    // The member asks for the alarm while it reaches no leader.
+    void aFullStoreThatWasRepairedOutOfReachRaisesNoAlarm() {
+        Story story;
+        story.boot();
+        const Fault full = onMachine(FaultKind::FullStore, story.etcdLeaderMachine());
+        story.act(cluster::InjectFault{full});
+        story.act(cluster::PullCable{full.machine});
+        story.run(sim::seconds(5));
+        story.act(cluster::ExecInContainer{.pod = "node/" + full.machine,
+                                           .command = {"etcdctl", "put", "a", "b"}});
+        story.run(sim::seconds(30));
+
+        story.act(cluster::HealFault{full});
+        story.run(sim::seconds(30));
+        story.act(cluster::PlugCable{full.machine});
+        story.run(sim::seconds(30));
+        QVERIFY(!story.world().hasAlarm());
+    }
+
     void aFullStoreRefusesWritesAndKeepsServingReads() {
         Story story;
         story.boot();

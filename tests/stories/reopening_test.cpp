@@ -1,10 +1,12 @@
 // A cluster that goes on from a saved state is as it was: nothing starts, and no timer begins anew.
+#include "document/document.h"
 #include "document/save_point_text.h"
 #include "document/saved_states.h"
 #include "history/save_point.h"
 #include "store/member.h"
 #include "stories/story.h"
 #include "test_program.h"
+#include "traffic/known.h"
 
 using namespace maqueta;
 using cluster::BeatKind;
@@ -86,6 +88,86 @@ private Q_SLOTS:
         reopened.run(sim::seconds(30));
         QVERIFY(reopened.visits().answered > 1000);
         QCOMPARE(reopened.visits().refused + reopened.visits().timedOut, 0);
+    }
+
+    // The Lease still names the process that has crashed, on the same machine.
+    void aRestartedControllerManagerWaitsForItsLease() {
+        story_->act(cluster::CrashProcess{story_->picture().controllerManagerHolder,
+                                          cluster::ProcessKind::ControllerManager});
+        story_->run(sim::seconds(3));
+        const auto anyLeads = [](const cluster::World& world) {
+            return std::ranges::any_of(cluster::pictureOf(world).processes, [](const auto& each) {
+                return each.kind == cluster::ProcessKind::ControllerManager && each.believes;
+            });
+        };
+        QVERIFY(!anyLeads(story_->world()));
+
+        Reopened reopened(story_->world());
+        QVERIFY(!anyLeads(reopened.world));
+        reopened.run(sim::seconds(25));
+        QVERIFY(anyLeads(reopened.world));
+    }
+
+    void aNodeThatBootedWithoutRulesGetsNone() {
+        for (const char* machine : {"control-plane-1", "control-plane-2", "control-plane-3"})
+            story_->act(cluster::PowerOff{machine});
+        story_->act(cluster::PowerOff{"worker-1"});
+        story_->act(cluster::PowerOn{"worker-1"});
+        story_->run(sim::seconds(30));
+        constexpr auto none = cluster::MachinePicture::Rules::None;
+        QCOMPARE(story_->picture().machine("worker-1")->rules, none);
+
+        QCOMPARE(cluster::pictureOf(Reopened(story_->world()).world).machine("worker-1")->rules,
+                 none);
+    }
+
+    // The control plane takes every pod out of the endpoints, but no kube-proxy hears of it.
+    void nodesKeepTheRulesThatTheyLastHeardOf() {
+        story_->act(cluster::CutNetwork{
+            {"control-plane-1", "control-plane-2", "control-plane-3"},
+            {"kubectl", "load-balancer", "worker-1", "worker-2", "worker-3", "worker-4"}});
+        story_->run(sim::minutes(2));
+        QCOMPARE(story_->picture().service("default", "web")->ready, 0);
+
+        Reopened reopened(story_->world());
+        reopened.run(sim::seconds(30));
+        QVERIFY(reopened.visits().answered > 1000);
+        QCOMPARE(reopened.visits().refused + reopened.visits().timedOut, 0);
+    }
+
+    void aNodeThatIsCutOffKeepsItsOwnRules() {
+        story_->act(cluster::PullCable{"worker-1"});
+        story_->run(sim::seconds(5));
+        story_->act(cluster::DeleteObject{"Service", "default", "web", {}});
+        story_->run(sim::seconds(5));
+
+        const Reopened reopened(story_->world());
+        const cluster::TrafficState& traffic = *reopened.world.traffic();
+        const std::uint32_t node = reopened.world.findMachine("worker-1").value;
+        QVERIFY(traffic.stale.at(node).known->rules.find("default", "web"));
+        QVERIFY(!traffic.known->rules.find("default", "web"));
+    }
+
+    // The cable of worker-1 was pulled, and then the Service was deleted. worker-2 is off.
+    void aSampleKeepsItsLeadersAndRules() {
+        QFile file(tests::sourcePath("tests/data/documents/rules.maqueta"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const auto sample = document::fromText(file.readAll().toStdString(), {});
+        QVERIFY(sample);
+        const auto journal =
+            document::fromSavedStates(sample->journal, history::BeginReason::OtherModel);
+        QVERIFY(journal);
+
+        const cluster::SavedState& state = journal->branches().front().begin->state;
+        std::size_t standby = 0;
+        for (const cluster::SavedMachine& machine : state.machines)
+            standby += machine.standby.size();
+        QCOMPARE(standby, 4U);
+
+        const cluster::World world(state, *sample->settings.configuration(), sample->seed);
+        const auto& stale = world.traffic()->stale;
+        QVERIFY(stale.at(world.findMachine("worker-1").value).known->rules.find("default", "site"));
+        QVERIFY(!stale.at(world.findMachine("worker-2").value).hasRules);
     }
 
     void theTimersOfALostWorkerGoOn_data() {

@@ -82,6 +82,34 @@ private Q_SLOTS:
             QCOMPARE(picture.machines[static_cast<std::size_t>(pod.machine)].spec.name,
                      std::string("worker-4"));
     }
+
+    // After the restore the Scheduler lists its pods anew, and finds another one under a known
+    // name.
+    void aPodThatTakesTheNameOfAPlacedOneIsScheduled() {
+        Story story(cluster::makeTopology(1, 1));
+        story.boot();
+        const auto create = [&](const char* cpu) {
+            base::Json pod = Story::deployment("solo", 1, cpu, "64Mi")["spec"]["template"];
+            pod.update({{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", {{"name", "solo"}}}});
+            story.act(cluster::ApplyObjects{.objects = {pod}, .title = "solo"});
+            story.run(sim::seconds(10));
+        };
+        create("100");
+        story.act(cluster::SaveSnapshot{});
+        story.act(cluster::DeleteObject{"Pod", "default", "solo", 0});
+        story.run(sim::seconds(10));
+        create("100m");
+
+        const sim::Time restored = story.world().now();
+        story.act(cluster::RestoreSnapshot{1, cluster::usualRevisionBump, false});
+        story.run(sim::minutes(1));
+        story.act(cluster::AddMachine{{.name = "large", .cpuMilli = 128'000}});
+        story.run(sim::minutes(1));
+
+        QCOMPARE(story.beatAt(cluster::BeatKind::LeaseLost, {}, restored), -1);
+        const cluster::Picture picture = story.picture();
+        QCOMPARE(picture.pod("default", "solo")->machine, picture.machineIndex("large"));
+    }
 };
 
 MAQUETA_TEST(SchedulingStory)

@@ -178,6 +178,20 @@ private Q_SLOTS:
         story.type(plane(1), "sleep 9; etcdctl alarm list", "^0$");
     }
 
+    void healingEverythingDisarmsAnAlarmThatNoLeaderShows() {
+        tests::Administrator story(1);
+        story.act(
+            cluster::InjectFault{{.kind = cluster::FaultKind::FullStore, .machine = plane(1)}});
+        story.type(plane(1), "sleep 9; etcdctl compact $(etcdctl get a -w fields | grep Revision | "
+                             "cut -d: -f2) && etcdctl defrag");
+        QVERIFY(story.world().faults().empty() && story.world().hasAlarm());
+
+        story.act(cluster::PowerOff{plane(1)});
+        story.act(cluster::HealEverything{});
+        story.run(sim::seconds(30));
+        QVERIFY(story.world().etcdLeader().valid() && !story.world().hasAlarm());
+    }
+
     void theToolsOfEtcd36DifferFromTheOlderOnes() {
         tests::Administrator story(1, *cluster::configured({}, api::newestVersion()));
         story.type(plane(1), "ETCDCTL_API=3 etcdctl snapshot save a.db",
