@@ -65,7 +65,8 @@ Appearance (--subject and --only also apply to the text formats, except .yaml):
   --subject S     a view: control-plane (the default), workloads, traffic, application or store
                   (inside etcd). Or a figure: architecture (who talks to whom) or storyboard (the
                   last action, in three or four panels)
-  --only NAME     draw only this machine or pod (NAMESPACE/NAME); can be repeated
+  --only NAME     draw only this machine or pod (NAMESPACE/NAME); can be repeated. If --subject
+                  lacks a named machine, the control-plane view is used
   --view X,Y,W,H  draw only this rectangle, measured in pixels at 100 %
   --size WxH      the size in pixels (default: 1600x1000, or 960x600 for an animation; with --only
                   or --view, the size of that part at 100 %)
@@ -120,6 +121,8 @@ For the application view only:
                       hide: [load-test]
                       labels: {db: Catalogue}
                       roles: {events: queue}
+  --strict          if a correction names something that does not exist, write nothing and exit
+                    with status 1. Otherwise it is only reported
 
 An application that is too large for its page loses its details, and then its groups are folded.
 With --split, it gets an overview and one page for each group. In an .svg or .png, these are
@@ -201,6 +204,7 @@ void tellOfPicture(const views::Frame& frame, const ExportWish& wish) {
     tellLines(views::leftOutText(frame, wish.options, wish.format));
     const views::Nature nature = views::infoOf(wish.format).nature;
     if (!wish.options.figure || nature != views::Nature::Drawn) return;
+    tellLines(views::lostArrangementText(frame, wish.options));
     const views::Sheets sheets(frame, wish.options);
     tellLines(sheets.remark());
     if (sheets.wantsOverview()) tellLines("It does not fit one page. Try --detail overview.");
@@ -235,6 +239,9 @@ int writeExport(const views::ExportSource& source, ExportWish& wish,
     wish.options.only = *std::move(only);
     if (base::Status known = checkNamespaces(source.frame, wish.options); !known)
         return complain(known.error(), workFailed);
+    if (const QString unused = views::unmatchedText(source.frame, wish.options);
+        wish.strict && !unused.isEmpty())
+        return complain(base::Error{.message = unused.toStdString()}, workFailed);
     if (wish.options.figure) wish.options.figure->boards = std::make_shared<diagram::BoardCache>();
 
     views::ExportOutcome outcome;

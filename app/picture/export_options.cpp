@@ -60,14 +60,14 @@ const char* uselessFor(const views::FormatInfo& info, const Arguments& arguments
     if (info.format == views::PictureFormat::Html)
         return given({"--fps", "--page", "--namespace", "--group-by", "--no-state", "--detail",
                       "--no-problems", "--side-file", "--transparent", "--no-caption", "--no-title",
-                      "--no-footer", "--split"});
+                      "--no-footer", "--split", "--strict"});
     if (const char* name = given({"--with-document"})) return name;
     if (!film)
         if (const char* name = given({"--film", "--fps"})) return name;
     if (film || info.nature == views::Nature::Objects)
-        if (const char* name =
-                given({"--title", "--page", "--namespace", "--group-by", "--no-state", "--detail",
-                       "--no-problems", "--side-file", "--no-title", "--no-footer", "--split"}))
+        if (const char* name = given({"--title", "--page", "--namespace", "--group-by",
+                                      "--no-state", "--detail", "--no-problems", "--side-file",
+                                      "--no-title", "--no-footer", "--split", "--strict"}))
             return name;
     if (film && arguments.has("--transparent")) return "--transparent";
     if (!info.opens)
@@ -106,7 +106,7 @@ std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& inf
             return "a .json file describes the application, so it needs --subject application";
         if (const char* name =
                 firstGiven(arguments, {"--namespace", "--group-by", "--no-state", "--detail",
-                                       "--no-problems", "--side-file", "--split"}))
+                                       "--no-problems", "--side-file", "--split", "--strict"}))
             return std::string(name) + " needs --subject application";
     }
     const char* cause =
@@ -180,7 +180,7 @@ base::Result<ExportWish> chartWish(const Arguments& arguments, ExportWish wish) 
                                "--detail",    "--no-problems", "--side-file",     "--size",
                                "--scale",     "--only",        "--view",          "--transparent",
                                "--no-legend", "--no-caption",  "--with-document", "--with-secrets",
-                               "--film",      "--fps"});
+                               "--film",      "--fps",         "--strict"});
     if (useless) return Error{.message = std::string(useless) + " cannot be used with --chart"};
 
     const auto choice = chartNamed(arguments.value("--chart").value_or(""));
@@ -215,6 +215,7 @@ base::Result<Arguments> exportArguments(const std::vector<std::string>& words) {
                              {"--detail"},
                              {"--no-problems", false},
                              {"--side-file"},
+                             {"--strict", false},
                              {"--size"},
                              {"--scale"},
                              {"--only"},
@@ -292,6 +293,7 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
                        (!web || firstGiven(arguments, {"--with-document", "--with-secrets"}));
     options.secrets = arguments.has("--with-secrets");
     wish.sideFile = arguments.value("--side-file");
+    wish.strict = arguments.has("--strict");
     wish.only = arguments.values("--only");
     if (const auto text = arguments.value("--view")) {
         if (!wish.only.empty())

@@ -29,10 +29,11 @@ class SideFileReader {
 public:
     void read(const api::Located& root) {
         checkFields(root, "calls hide groups external labels roles title page detail state "
-                          "problems namespaces layout");
+                          "problems namespaces arrangement layout");
         readSettings(root);
         for (const api::Located& call : root.all("calls")) readCall(call);
         readBoxes(root);
+        file_.usesArrangement = flag(root.at("arrangement"), file_.usesArrangement);
         if (!root.at("layout").value.is_null()) readLayout(root.at("layout"));
     }
 
@@ -231,6 +232,7 @@ base::Json sideFileToJson(const SideFile& file) {
     for (const auto& [box, label] : file.labels) json["labels"][box] = label;
     for (const auto& [box, role] : file.roles) json["roles"][box] = nameIn(roleNames, role);
 
+    if (!file.usesArrangement) json["arrangement"] = false;
     if (!file.layout.empty()) json["layout"] = savedLayoutToJson(file.layout);
     return json;
 }

@@ -335,6 +335,10 @@
         <source>in a ServiceMonitor</source>
         <translation>en un ServiceMonitor</translation>
     </message>
+    <message>
+        <source>in the settings of Dapr</source>
+        <translation>en la configuración de Dapr</translation>
+    </message>
 </context>
 <context>
     <name>Beats</name>
@@ -4597,6 +4601,10 @@
     <message>
         <source>Before the action</source>
         <translation>Antes de la acción</translation>
+    </message>
+    <message>
+        <source>Your arrangement does not fit this page, so the diagram was arranged anew.</source>
+        <translation>Tu disposición no cabe en esta página, así que el diagrama se ha reorganizado.</translation>
     </message>
 </context>
 <context>
@@ -23067,10 +23075,6 @@
     <message>
         <source>Arranging the diagram…</source>
         <translation>Organizando el diagrama…</translation>
-    </message>
-    <message>
-        <source>Your arrangement does not fit this page, so the diagram was arranged anew.</source>
-        <translation>Tu disposición no cabe en esta página, así que el diagrama se ha reorganizado.</translation>
     </message>
     <message>
         <source>%1 lines</source>

@@ -317,6 +317,76 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
         QVERIFY(!read("one.svg").contains("worker-2"));
     }
 
+    // There are more workers and pods than any view draws one by one.
+    void whatIsNamedIsDrawnInEveryView() {
+        QByteArray script;
+        for (int i = 0; i < 6; ++i)
+            script += R"({"at": "1s", "act": "add-machine", "machine": {"role": "worker"}})"
+                      "\n";
+        write("grow.jsonl", script);
+        write("many.yaml",
+              "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: crowd}, spec: "
+              "{replicas: 200, podManagementPolicy: Parallel, selector: {matchLabels: "
+              "{a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: "
+              "[{name: c, image: nginx}]}}}}");
+        QCOMPARE(start({"run", "--apply", "many.yaml", "--script", "grow.jsonl", "--for", "30s",
+                        "--out", "many.maqueta"})
+                     .status,
+                 0);
+
+        const std::pair<const char*, const char*> parts[] = {{"worker-10", "worker-10"},
+                                                             {"load-balancer", "Load balancer"},
+                                                             {"default/crowd-199", "<path"}};
+        for (const char* subject : {"control-plane", "workloads", "traffic", "store"})
+            for (const auto& [name, label] : parts) {
+                const Ending ending = run({"many.maqueta", "--subject", subject, "--only", name,
+                                           "--no-document", "--no-caption", "--to", "one.svg"});
+                QVERIFY2(ending.status == 0 && read("one.svg").contains(label),
+                         qPrintable(QString("%1 in %2: %3").arg(name, subject, ending.errors)));
+            }
+    }
+
+    void aCorrectionThatMatchesNothingFailsOnlyWhenStrict() {
+        write("web.yaml", webFile());
+        const auto statusWith = [&](const QByteArray& side, const QStringList& more) {
+            write("side.yaml", side);
+            return run(QStringList{"--apply", "web.yaml", "--subject", "application", "--no-state",
+                                   "--side-file", "side.yaml", "--to", "strict.mmd"} +
+                       more)
+                .status;
+        };
+        QCOMPARE(statusWith("labels: {gone: Gone}", {}), 0);
+        QCOMPARE(statusWith("labels: {gone: Gone}", {"--strict"}), 1);
+        QCOMPARE(statusWith("labels: {web: Web}", {"--strict"}), 0);
+    }
+
+    void aFigureBeginsWithTheArrangementOfTheWindow() {
+        QCOMPARE(
+            start({"run", "--apply", "example:shop", "--for", "40s", "--out", "a.maqueta"}).status,
+            0);
+        maqueta::base::Json document = maqueta::base::Json::parse(read("a.maqueta").toStdString());
+        const auto webIsAboveApi = [&](double y, const QStringList& more = {}) {
+            document["layout"] = {{"Deployment/default/api", {0, 0}},
+                                  {"Deployment/default/web", {0, y}},
+                                  {"Moved/Deployment/default/web", {0, y}}};
+            write("a.maqueta", QByteArray::fromStdString(document.dump()));
+            run(QStringList{"a.maqueta", "--subject", "application", "--to", "a.json"} + more);
+
+            std::map<std::string, double> tops;
+            const maqueta::base::Json figure =
+                maqueta::base::Json::parse(read("a.json").toStdString());
+            for (const maqueta::base::Json& node : figure.at("nodes"))
+                if (node.contains("box")) tops[node.at("id")] = node.at("box").at(1);
+            return tops.at("Deployment/default/web") < tops.at("Deployment/default/api");
+        };
+        QVERIFY(webIsAboveApi(-2000));
+        QVERIFY(!webIsAboveApi(2000));
+
+        write("anew.yaml", "arrangement: false");
+        QCOMPARE(webIsAboveApi(2000, {"--side-file", "anew.yaml"}),
+                 webIsAboveApi(-2000, {"--side-file", "anew.yaml"}));
+    }
+
     void whatMakesNoSenseIsSaid_data() {
         QTest::addColumn<QStringList>("words");
         QTest::addColumn<int>("status");

@@ -216,6 +216,25 @@ private Q_SLOTS:
         QVERIFY(secret.problems.empty()); // It would repeat what the Secret holds.
     }
 
+    void aDaprComponentIsCalledByThoseInItsScope() {
+        const auto withSidecar = [](const QString& name) {
+            return unit(name).replace(
+                "template: {metadata: {",
+                "template: {metadata: {annotations: {dapr.io/enabled: 'true', dapr.io/app-id: " +
+                    name + "}, ");
+        };
+        const auto with = [&](const QString& host, const QString& scopes) {
+            return edges(figure(withSidecar("a") + withSidecar("b") + unit("c") + unit("mail") +
+                                object("dapr.io/v1alpha1", "Component", "post",
+                                       "spec: {metadata: [{name: host, value: '" + host +
+                                           "'}]}, scopes: " + scopes)));
+        };
+        QCOMPARE(with("mail", "[b]"), "b>mail");
+        QCOMPARE(with("mail", "[]"), "a>mail b>mail");
+        QCOMPARE(with("mail.default.svc.cluster.local:25", "[a]"), "a>mail");
+        QCOMPARE(with("mail.example.org:25", "[]"), "");
+    }
+
     void noGuessOpposesAKnownCallOrAPolicy() {
         QCOMPARE(edges(figure(unit("c") + database("c-db", calls("c")))), "c-db>c");
         QCOMPARE(edges(figure(unit("c") + database("c-db") + admits("c-db", "nobody"))), "");

@@ -62,12 +62,6 @@ std::string glyphPathData(const std::string& kind) {
 }
 
 // As an outline is asked for it: a process by its machine.
-std::string outlineName(const Part& part) {
-    if (part.kind == Part::Kind::Pod)
-        return (part.object.ns + '/' + part.object.name).toStdString();
-    return part.machine.toStdString();
-}
-
 // As document::fromFileContent() would open the picture: what is packed has limits, and so have
 // documents.
 base::Status opensAgain(const std::string& picture, const std::string& path) {
@@ -126,12 +120,11 @@ diagram::Outline renderOutline(const Frame& frame, const PictureOptions& asked) 
                                        ? diagram::layoutAround(ownFigure(shown, *options.figure),
                                                                *shown.picture, shown.options())
                                        : frameLayout(shown);
-    diagram::OutlineOptions wanted{.only = {},
+    diagram::OutlineOptions wanted{.only = shown.options().only,
                                    .local = outlinePattern,
                                    .layout = shown.options(),
                                    .graph = shown.application,
                                    .glyph = glyphPathData};
-    for (const Part& part : options.only) wanted.only.push_back(outlineName(part));
     return diagram::outlineOf(*shown.picture, layout, wanted);
 }
 

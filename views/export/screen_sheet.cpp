@@ -22,6 +22,25 @@ constexpr double marginAround = 12;       // around what is selected
 constexpr int leastSide = 16;
 constexpr int mostSide = 16'384; // of a picture without a size of its own
 
+std::string nameInLayout(const Part& part) {
+    if (part.kind == Part::Kind::Pod)
+        return (part.object.ns + '/' + part.object.name).toStdString();
+    return part.machine.toStdString();
+}
+
+// Only the Control plane view has every machine, so it stands in for a view that lacks a chosen
+// one.
+cluster::Subject subjectThatDraws(const Frame& frame, const PictureOptions& options) {
+    using enum cluster::Subject;
+    const auto isLacking = [&](const Part& part) {
+        const cluster::MachinePicture* machine = frame.picture->machine(part.machine.toStdString());
+        if (part.kind != Part::Kind::Machine || !machine) return false;
+        return options.subject == Store ? machine->spec.role != cluster::Role::ControlPlane
+                                        : !machine->spec.servesPods();
+    };
+    return std::ranges::any_of(options.only, isLacking) ? ControlPlane : options.subject;
+}
+
 class ScreenSheet final : public Sheet {
 public:
     ScreenSheet(const Frame& frame, const PictureOptions& options)
@@ -156,9 +175,10 @@ diagram::LayoutOptions screenLayout(const Frame& frame, const PictureOptions& op
     // People move cards on the other two subjects alone.
     if (options.subject == Workloads || options.subject == Traffic) layout.positions.clear();
     layout.legend = options.legend;
-    layout.subject = options.subject;
+    layout.subject = subjectThatDraws(frame, options);
     layout.store = frame.storeFocus();
     layout.local = modelText;
+    for (const Part& part : options.only) layout.only.push_back(nameInLayout(part));
     if (!options.view.isNull()) {
         layout.wider = options.wider;
         layout.room = options.room;

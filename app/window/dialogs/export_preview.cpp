@@ -1,7 +1,6 @@
 #include "app/window/dialogs/export_preview.h"
 
 #include "story/storyboard.h"
-#include "views/canvas/wiring/moved_places.h"
 #include "views/chrome/widgets.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/figure/figure_page.h"
@@ -97,14 +96,7 @@ void ExportPreview::attempt() {
     text_->setDisabled(awaitsBoard_);
     if (awaitsBoard_) return size_->setText(tr("Arranging the diagram…"));
 
-    const bool losesArrangement = options.isPaperBoard() &&
-                                  options.figure->detail == application::Detail::Full &&
-                                  views::hasMovedUnits(frame) &&
-                                  views::figureFrame(frame, options).options().positions.empty();
-    if (losesArrangement)
-        remark_.prepend(
-            tr("Your arrangement does not fit this page, so the diagram was arranged anew.") +
-            '\n');
+    remark_.prepend(views::lostArrangementText(frame, options) + '\n');
     showRemark(remark_.trimmed() + '\n' + views::unmatchedText(frame, options));
 }
 

@@ -5,6 +5,7 @@
 #include "application/figure/corrections.h"
 #include "application/figure/figure_graph.h"
 #include "document/side_file_text.h"
+#include "views/canvas/wiring/moved_places.h"
 #include "views/style/as_is.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -42,6 +43,7 @@ CorrectionsBar::CorrectionsBar(const views::Frame& frame, views::FigureCanvas& c
     : QWidget(parent)
     , graph_(frame.application ? frame.application : std::make_shared<const application::Graph>())
     , canvas_(canvas)
+    , hasArrangement_(views::hasMovedUnits(frame))
     , states_{frame.options().sideFile ? *frame.options().sideFile : SideFile()} {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins({});
@@ -58,8 +60,12 @@ CorrectionsBar::CorrectionsBar(const views::Frame& frame, views::FigureCanvas& c
     });
     add_ = addButton(tr("Add a box…"), [this] { canvas_.commands().addExternal(); });
     hidden_ = addMenu(tr("Hidden"), &CorrectionsBar::fillHidden);
-    arrange_ =
-        addButton(tr("Arrange anew"), [this] { change([](SideFile& side) { side.layout = {}; }); });
+    arrange_ = addButton(tr("Arrange anew"), [this] {
+        change([this](SideFile& side) {
+            side.layout = {};
+            side.usesArrangement = !hasArrangement_;
+        });
+    });
     row->addStretch();
     addMenu(tr("Side file"), &CorrectionsBar::fillSideFile);
 
@@ -169,7 +175,8 @@ void CorrectionsBar::goTo(std::size_t state) {
     undo_->setEnabled(now_ > 0);
     redo_->setEnabled(now_ + 1 < states_.size());
     hidden_->setEnabled(!sideFile().hidden.empty());
-    arrange_->setEnabled(!sideFile().layout.empty());
+    arrange_->setEnabled(!sideFile().layout.empty() ||
+                         (hasArrangement_ && sideFile().usesArrangement));
 
     canvas_.edits().expect(sideFile());
     Q_EMIT changed();

@@ -38,6 +38,7 @@ private:
 
     std::shared_ptr<const application::Graph> graph_;
     views::FigureCanvas& canvas_;
+    bool hasArrangement_;                       // The user has moved boxes in the window.
     std::vector<application::SideFile> states_; // Never empty. Undo and redo walk through them.
     std::size_t now_ = 0;
     QToolButton *undo_ = nullptr, *redo_ = nullptr, *add_ = nullptr, *hidden_ = nullptr,

@@ -4,6 +4,7 @@
 #include "api/view/manifests.h"
 #include "application/figure/other_kinds.h"
 #include "application/figure/tiers.h"
+#include "application/finding/addresses.h"
 #include "base/strings.h"
 
 namespace maqueta::application {
@@ -21,6 +22,27 @@ bool selectorMatches(const api::Located& written, const Labels& labels) {
 std::string programOf(const Node& node) {
     const auto* workload = node.as<Workload>();
     return workload ? workload->mainImage.substr(0, workload->mainImage.find_last_of(":@")) : "";
+}
+
+bool usesDaprObject(const Node& workload, const Node& settings) {
+    const Labels notes = labelsAt(api::templateOf(*workload.manifest).at("metadata.annotations"));
+    const auto has = [&](const char* key, const std::string& value) {
+        return notes.contains(key) && notes.at(key) == value;
+    };
+    if (settings.id.kind == "Configuration") return has("dapr.io/config", settings.id.name);
+
+    const auto scopes = api::Located{*settings.manifest}.all("scopes");
+    const auto namesIt = [&](const api::Located& id) { return has("dapr.io/app-id", id.text()); };
+    return has("dapr.io/enabled", "true") &&
+           (scopes.empty() || std::ranges::any_of(scopes, namesIt));
+}
+
+// A Component may state its port beside the host. Returns 0 if it does not.
+std::int32_t portOfDaprComponent(const api::Located& manifest) {
+    for (const api::Located& setting : manifest.all("spec.metadata"))
+        if (const api::Located port = setting.at("value"); setting.text("name") == "port")
+            return finding::portNumberOf(port.value.is_string() ? port.text() : port.value.dump());
+    return 0;
 }
 
 class CallGuesser {
@@ -67,6 +89,27 @@ public:
         }
     }
 
+    // Dapr's sidecar calls for a pod what its Configuration names, and the Components in its scope.
+    void followDapr(const Node& settings) {
+        const api::Located manifest{*settings.manifest};
+        std::vector<api::Located> texts = manifest.all("spec.metadata.value");
+        texts.push_back(manifest.at("spec.tracing.zipkin.endpointAddress"));
+        texts.push_back(manifest.at("spec.tracing.otel.endpointAddress"));
+
+        for (const api::Located& text : texts)
+            for (const finding::Address& address :
+                 finding::addressesIn(text.text(), "HOST", finding::TextSort::Value)) {
+                const Node* target = workloadAt(address.host, settings.id.ns);
+                const std::int32_t port =
+                    address.port ? address.port : portOfDaprComponent(manifest);
+                for (const Node* user : byNamespace_[settings.id.ns])
+                    if (target && usesDaprObject(*user, settings))
+                        add(*user, *target,
+                            {.port = port,
+                             .found = {MAQUETA_TEXT("Application", "in the settings of Dapr")}});
+            }
+    }
+
     // "orders-db" belongs to "orders" or "orders-service".
     void followName(const Node& database) {
         if (!callersOf(database).empty()) return;
@@ -92,6 +135,18 @@ public:
     }
 
 private:
+    // `host` is NAME, or begins with NAME.NAMESPACE, as a pod in `ownNamespace` would write it.
+    const Node* workloadAt(std::string_view host, const std::string& ownNamespace) {
+        const std::vector<std::string_view> labels = base::wordsOf(host, ".");
+        if (labels.empty() || (labels.size() > 2 && labels[2] != "svc")) return nullptr;
+
+        const ObjectId service{"Service", labels.size() > 1 ? std::string(labels[1]) : ownNamespace,
+                               std::string(labels[0])};
+        for (const Node* node : byNamespace_[service.ns])
+            if (base::isAmong(service, services_[node->id])) return node;
+        return nullptr;
+    }
+
     static std::int32_t scrapedPort(const api::Located& monitor, const Node& service) {
         for (const api::Located& endpoint : monitor.all("spec.endpoints"))
             if (const ServicePort* port = base::findBy(service.as<Service>()->ports,
@@ -230,6 +285,9 @@ void addGuessedCalls(Graph& graph) {
         if (node.as<Policy>()) guesser.followPolicy(node);
     for (const Node& node : graph.nodes)
         if (node.id.kind == "Prometheus") guesser.followMonitors(node);
+    for (const Node& node : graph.others)
+        if (api::Located{*node.manifest}.text("apiVersion").starts_with("dapr.io/"))
+            guesser.followDapr(node);
     for (const Node& node : graph.nodes)
         if (tierOf(node) == Tier::Storage) guesser.followName(node);
     for (const Node& node : graph.nodes)

@@ -73,6 +73,8 @@ struct SideFile {
     std::map<std::string, std::string> labels = {};
     std::map<std::string, Role> roles = {};
     SavedLayout layout = {};
+    bool usesArrangement =
+        true; // Without a layout, the boxes stand as the user put them in the window.
 
     void setCall(Call call);
     bool empty() const { return *this == SideFile{.settings = settings}; }

@@ -150,6 +150,7 @@ struct Board {
     std::vector<Sign> signs = {};
     // The layout to save in the side file, so that the figure keeps its positions. May be null.
     std::shared_ptr<const application::SavedLayout> saved = {};
+    bool losesArrangement = false; // LayoutOptions::arrangement does not fit the figure's page.
 };
 
 // Lays the graph out. Without a picture the board shows no state, and without a graph it is empty.

@@ -64,6 +64,7 @@ private:
             std::ranges::any_of(picture_.pods, [](const auto& pod) { return pod.machine < 0; }))
             tray(*shown);
         for (const WorkerCard& card : layout_.workers) worker(card);
+        for (const PodSlot& slot : layout_.podsApart) pod(picture_.pods[slot.pod], slot, {});
         if (only_.empty()) outlineTrafficWords(draft_, layout_);
         if (only_.empty()) outlineStructure(draft_, picture_, options_);
     }

@@ -1,6 +1,7 @@
 #include "diagram/figure/application_figure.h"
 
 #include "diagram/figure/corrected/saved_layout.h"
+#include "diagram/figure/corrected/window_arrangement.h"
 #include "diagram/figure/figure_drawer.h"
 
 namespace maqueta::diagram {
@@ -102,14 +103,24 @@ void movePathsIntoBoxes(const std::vector<std::size_t>& calls, FigureParts& figu
     }
 }
 
+// It is empty when the user has neither corrected the figure nor arranged the window.
+application::SavedLayout layoutOfUser(const FigureParts& whole, const Survey& survey) {
+    const LayoutOptions& options = survey.options();
+    if (!options.arrangement.empty()) return layoutOfArrangement(whole, survey);
+    return options.sideFile ? options.sideFile->layout : application::SavedLayout();
+}
+
 } // namespace
 
 void drawFigure(const Survey& survey, Board& board) {
     const FigureParts whole = partsOf(survey);
     if (whole.parts.empty()) return;
 
-    const std::optional<FigureParts> saved = partsAsSaved(whole, survey);
-    ArrangedFigure all = saved ? ArrangedFigure{*saved, arrangeAsSaved(*saved, survey)}
+    const application::SavedLayout layout = layoutOfUser(whole, survey);
+    const std::optional<FigureParts> saved = partsAsSaved(whole, layout, survey);
+    board.losesArrangement = !saved && !survey.options().arrangement.empty();
+
+    ArrangedFigure all = saved ? ArrangedFigure{*saved, arrangeAsSaved(*saved, layout, survey)}
                                : arrangedOnPage(whole, survey);
     if (needsGroupsFolded(all, survey.options())) {
         // Folded groups have few lines, so all are drawn.
@@ -122,7 +133,7 @@ void drawFigure(const Survey& survey, Board& board) {
     const Board empty = board;
     if (const auto unsaid = drawParts(survey, all.figure, all.arranged, board); !unsaid.empty()) {
         movePathsIntoBoxes(unsaid, all.figure);
-        all = saved ? ArrangedFigure{all.figure, arrangeAsSaved(all.figure, survey)}
+        all = saved ? ArrangedFigure{all.figure, arrangeAsSaved(all.figure, layout, survey)}
                     : arrangedAnew(all.figure, survey);
         board = empty;
         drawParts(survey, all.figure, all.arranged, board);

@@ -5,6 +5,7 @@
 #include "diagram/grid/column_name.h"
 #include "diagram/layout/fleet/census.h"
 #include "diagram/layout/fleet/group_members.h"
+#include "diagram/layout/named_parts.h"
 #include "diagram/layout/word_width.h"
 #include "diagram/layout/workers/card_content.h"
 #include "picture/machine_state.h"
@@ -95,9 +96,13 @@ void groupByZone(const cluster::Picture& picture, const std::vector<std::uint32_
     for (std::size_t i = 0; i < workers.size(); ++i) addTile(grid, workers[i], zones.groupOf[i]);
 }
 
-std::vector<std::uint32_t> pickedWorkers(const cluster::Picture& picture, const GridFocus& focus) {
+std::vector<std::uint32_t> pickedWorkers(const cluster::Picture& picture,
+                                         const LayoutOptions& options) {
     std::set<std::uint32_t> picked;
-    for (const std::string& name : focus.machines) {
+    for (const std::uint32_t machine : namedMachinesOf(picture, options))
+        if (takesWorkloads(picture.machines[machine])) picked.insert(machine);
+
+    for (const std::string& name : options.grid.machines) {
         const std::int32_t index = picture.machineIndex(name);
         if (index >= 0 && takesWorkloads(*picture.machineAt(index)) &&
             picked.size() < mostPickedWorkers)
@@ -259,7 +264,7 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
 
     if (columns.workers.size() > (options.pageWidth > 0 ? mostColumnsOnPage : mostWorkerColumns)) {
         groupByZone(picture, columns.workers, options.fleet, grid);
-        columns.workers = pickedWorkers(picture, options.grid);
+        columns.workers = pickedWorkers(picture, options);
     }
     if (!others.empty()) {
         const std::size_t zone = grid.zones.zones.size();

@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "diagram/board/board.h"
 #include "diagram/layout/frame_builder.h"
+#include "diagram/layout/named_parts.h"
 #include "diagram/notes/placed_note.h"
 
 #include <algorithm>
@@ -48,6 +49,7 @@ Layout layoutOf(const Picture& picture, const LayoutOptions& options,
         return layoutAround(boardOf(&picture, options, graph), picture, options);
     if (std::optional<Layout> layout = layoutOfShapes(picture, options, graph.get())) {
         layout->graph = graph;
+        placeNamedPods(picture, options, *layout);
         makeRoomForNotes(picture, options, *layout);
         return *std::move(layout);
     }
@@ -78,6 +80,7 @@ Layout layoutOf(const Picture& picture, const LayoutOptions& options,
     layOut(frame);
     Layout layout = std::move(frame.layout);
     layout.graph = graph;
+    placeNamedPods(picture, options, layout);
     makeRoomForNotes(picture, options, layout);
     return layout;
 }

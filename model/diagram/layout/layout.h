@@ -64,6 +64,9 @@ struct LayoutOptions {
     GridFocus grid;       // The same.
     StoreFocus store;     // A scene takes it from its frame.
     std::shared_ptr<const cluster::Picture> compared; // The other side of a comparison, or null.
+    // Machines by name, and pods as NAMESPACE/NAME, of a picture that shows nothing else. They get
+    // a place of their own, where the view would only count them.
+    std::vector<std::string> only;
     Room room;
     bool legend = true;
     cluster::Subject subject = cluster::Subject::ControlPlane;
@@ -82,6 +85,9 @@ struct LayoutOptions {
     application::Detail detail = application::Detail::Normal; // Of a page.
     bool troubles = true; // Cards say why their pods do not run.
     std::function<int(const std::string& ns, const std::string& workload)> hueOf;
+    // The boxes of the window's units by key, if the user has moved some. A figure begins with
+    // them.
+    std::map<std::string, Box> arrangement;
     std::shared_ptr<const application::SideFile> sideFile; // Of a figure. It may be null.
     std::shared_ptr<BoardCache> boards;                    // If set, boardOf() asks it.
     const std::atomic<bool>* stop = nullptr; // Once set, a figure is finished without any search.
@@ -124,8 +130,9 @@ struct Layout {
     double podLane = 0;     // The y of the overlay's lane.
     std::vector<Gap> gaps;
     std::vector<WorkerCard> workers;
-    std::optional<Fleet> fleet;  // Set when the workers are tiles.
-    std::vector<ZoneArea> zones; // Two at least, or none.
+    std::vector<PodSlot> podsApart; // Those of LayoutOptions::only that have no other slot.
+    std::optional<Fleet> fleet;     // Set when the workers are tiles.
+    std::vector<ZoneArea> zones;    // Two at least, or none.
     // Those of Traffic and Workloads. Any view may have the Services, below its workers.
     ShapeList shapes;
     Box addWorker; // Empty unless the room asks for it and the cards leave a place.

@@ -1,5 +1,6 @@
 // The machines of the Traffic view. At most five stand below the network: those on the way, and
 // then the most telling. A control plane that runs CoreDNS stands above it.
+#include "diagram/layout/named_parts.h"
 #include "diagram/traffic/traffic_draft.h"
 #include "picture/machine_state.h"
 
@@ -160,6 +161,29 @@ void addFoldedWorkers(TrafficDraft& draft, const Box& box) {
     draft.traffic.foldedBox = box;
 }
 
+void addCardsInRow(TrafficDraft& draft, const std::vector<std::uint32_t>& machines,
+                   const Box& row) {
+    const double words = draft.sketch.words(), gap = nodeGap * words;
+    const auto count = static_cast<double>(machines.size());
+    const double pitch = std::min((row.w + gap) / count, widestNode * words);
+
+    Box box{row.centre().x - (count * pitch - gap) / 2, row.y, pitch - gap, row.h};
+    for (const CardContent& content : contentsOf(draft.picture, machines).cards) {
+        addWorkerCard(draft, content, box);
+        box.x += pitch;
+    }
+}
+
+// Nothing else is drawn, so the row may be wider than the view.
+void addNamedCards(TrafficDraft& draft, Box row) {
+    std::vector<std::uint32_t> nodes = namedMachinesOf(draft.picture, draft.options);
+    std::erase_if(nodes, [&](std::uint32_t i) { return !draft.picture.machines[i].spec.isNode(); });
+    if (nodes.empty()) return;
+
+    row.w = static_cast<double>(nodes.size()) * widestNode * draft.sketch.words();
+    addCardsInRow(draft, nodes, row);
+}
+
 void addWorkerRow(TrafficDraft& draft, std::vector<std::uint32_t> workers,
                   const std::vector<int>& claims, Box row) {
     const double words = draft.sketch.words(), gap = nodeGap * words;
@@ -181,20 +205,14 @@ void addWorkerRow(TrafficDraft& draft, std::vector<std::uint32_t> workers,
             keepHighest(workers, claims, std::min(fitting(row.w), mostNodeCards - 1));
         addFoldedWorkers(draft, folded);
     }
-    if (workers.empty()) return;
-
-    const auto count = static_cast<double>(workers.size());
-    const double pitch = std::min((row.w + gap) / count, widestNode * words);
-    Box box{row.centre().x - (count * pitch - gap) / 2, row.y, pitch - gap, row.h};
-    for (const CardContent& content : contentsOf(draft.picture, workers).cards) {
-        addWorkerCard(draft, content, box);
-        box.x += pitch;
-    }
+    if (!workers.empty()) addCardsInRow(draft, workers, row);
 }
 
 } // namespace
 
 void addNodeCards(TrafficDraft& draft, Box row) {
+    if (!draft.options.only.empty()) return addNamedCards(draft, row);
+
     std::vector<std::uint32_t> below, above;
     for (std::uint32_t i = 0; i < draft.picture.machines.size(); ++i) {
         if (standsBelow(draft, draft.picture.machines[i]))

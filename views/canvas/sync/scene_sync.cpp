@@ -57,6 +57,7 @@ void syncScene(SceneSync& sync, const diagram::LayoutOptions& options) {
     syncShapes(sync);
     if (!layout.grid() && !layout.as<diagram::StoreLayout>()) syncWorkers(sync);
     if (layout.fleet) syncFleet(sync, *layout.fleet);
+    for (const diagram::PodSlot& slot : layout.podsApart) sync.pod(slot, false);
     if (scene.frame().whatIf && !layout.fleet && !scene.board())
         sync.single<RanksItem>("ranks", layout.bounds);
     if (layout.as<diagram::ControlPlaneLayout>() || scene.board()) syncVisitors(sync);

@@ -19,13 +19,18 @@ bool hasMovedUnits(const Frame& frame) {
                [&](const auto& place) { return saved.contains(place.first) && isMoved(place); });
 }
 
+std::map<std::string, diagram::Box> arrangementOf(const Frame& window) {
+    std::map<std::string, diagram::Box> boxes;
+    for (const diagram::Unit& unit :
+         diagram::boardOf(window.picture.get(), window.options(), window.application).units)
+        boxes[unit.key] = unit.box;
+    return boxes;
+}
+
 std::map<std::string, diagram::Point> placesOnPage(const Frame& window, const Frame& print,
                                                    double pageHeight) {
     constexpr double forLines = 24;
     diagram::LayoutOptions options = print.options();
-    if (options.subject != cluster::Subject::Application ||
-        options.groupBy != window.options().groupBy || !hasMovedUnits(window))
-        return {};
     const auto layOut = [&] {
         return diagram::boardOf(print.picture.get(), options, print.application);
     };

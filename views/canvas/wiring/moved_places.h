@@ -13,8 +13,10 @@ inline std::string movedKeyOf(const std::string& unit) {
 }
 
 bool hasMovedUnits(const Frame& frame);
+// Returns the box of each unit in the window, by its key.
+std::map<std::string, diagram::Box> arrangementOf(const Frame& window);
 // Returns the units' positions in the window, compressed to the width of a print layout. The map is
-// empty if no unit was moved, or if they do not fit the page.
+// empty if they do not fit the page.
 std::map<std::string, diagram::Point> placesOnPage(const Frame& window, const Frame& print,
                                                    double pageHeight);
 

@@ -110,6 +110,15 @@ std::shared_ptr<diagram::LayoutOptions> figureLayoutOptions(const Frame& frame,
     return layout;
 }
 
+// Whether the user has arranged the window, and has given the figure no other layout or frames.
+bool wantsArrangement(const Frame& window, const Frame& still, const PictureOptions& options) {
+    const application::SideFile side = options.figure->corrections();
+    const bool hasOwnLayout =
+        !side.layout.empty() && options.figure->detail != application::Detail::Full;
+    return options.isPaperBoard() && side.usesArrangement && !hasOwnLayout &&
+           still.options().groupBy == window.options().groupBy && hasMovedUnits(window);
+}
+
 } // namespace
 
 PictureOptions fittedToSlide(const Frame& frame, PictureOptions options) {
@@ -165,9 +174,13 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
         keepStoryOfStore(frame, still, *layout);
     else if (infoOf(figure.page).filled && !isBoardFigure(options))
         layout->pageWidth = widthThatFills(room, still);
+    if (!wantsArrangement(frame, still, options)) return still;
+
     // Only the full detail has the cards of the window.
     if (figure.detail == application::Detail::Full)
         layout->positions = placesOnPage(frame, still, room.y);
+    else if (!figure.splits())
+        layout->arrangement = arrangementOf(frame);
     return still;
 }
 
@@ -189,6 +202,21 @@ std::vector<std::string> namespacesIn(const application::Graph& graph) {
     for (const application::Node& node : graph.nodes)
         if (!node.id.ns.empty()) names.insert(node.id.ns);
     return {names.begin(), names.end()};
+}
+
+QString lostArrangementText(const Frame& frame, const PictureOptions& options) {
+    if (!options.isPaperBoard() || !hasMovedUnits(frame)) return {};
+    const Frame still = figureFrame(frame, options);
+    if (!wantsArrangement(frame, still, options)) return {};
+
+    const diagram::LayoutOptions& layout = still.options();
+    const bool isLost =
+        layout.arrangement.empty()
+            ? layout.positions.empty()
+            : diagram::boardOf(still.picture.get(), layout, still.application).losesArrangement;
+    if (!isLost) return {};
+    return ExportText::tr(
+        "Your arrangement does not fit this page, so the diagram was arranged anew.");
 }
 
 QString unmatchedText(const Frame& frame, const PictureOptions& options) {

@@ -21,6 +21,9 @@ diagram::Layout frameLayout(const Frame& frame);
 // Returns the namespaces in which the graph has objects, sorted by name.
 std::vector<std::string> namespacesIn(const application::Graph& graph);
 
+// Says that the figure does not keep the window's arrangement. It is empty when it does, or need
+// not.
+QString lostArrangementText(const Frame& frame, const PictureOptions& options);
 // Names the corrections that match nothing. It is empty when there are none.
 QString unmatchedText(const Frame& frame, const PictureOptions& options);
 

@@ -1,6 +1,5 @@
 #include "diagram/figure/corrected/saved_layout.h"
 
-#include "base/check.h"
 #include "diagram/board/text_layout.h"
 #include "diagram/figure/corrected/saved_places.h"
 #include "diagram/figure/part_blocks.h"
@@ -94,9 +93,9 @@ bool sharesStretch(const Road& one, const Road& other) {
 
 class SavedArranger : PartBlocks {
 public:
-    SavedArranger(const FigureParts& figure, Says says, const Survey& survey)
-        : PartBlocks(figure, says, survey, false)
-        , saved_(survey.options().sideFile->layout)
+    SavedArranger(const FigureParts& figure, const SavedLayout& saved, const Survey& survey)
+        : PartBlocks(figure, wordsAsSaved(saved, survey), survey, false)
+        , saved_(saved)
         , input_(inputOf(cluster::allIndices(figure.parts.size()),
                          cluster::allIndices(figure.calls.size()))) {
         for (std::size_t p = 0; p < figure.parts.size(); ++p)
@@ -201,10 +200,8 @@ savedLayoutOf(const FigureParts& figure, const ArrangedParts& arranged, const Bo
     return std::make_shared<const SavedLayout>(std::move(saved));
 }
 
-std::optional<FigureParts> partsAsSaved(FigureParts whole, const Survey& survey) {
-    const LayoutOptions& options = survey.options();
-    if (!options.sideFile) return {};
-    const SavedLayout& saved = options.sideFile->layout;
+std::optional<FigureParts> partsAsSaved(FigureParts whole, const SavedLayout& saved,
+                                        const Survey& survey) {
     const auto isSaved = [&](const FigurePart& part) {
         return saved.boxes.contains(part.id.text());
     };
@@ -216,7 +213,7 @@ std::optional<FigureParts> partsAsSaved(FigureParts whole, const Survey& survey)
         simplified(std::move(whole), survey,
                    {.folds = saved.style.contains(SavedLayout::Style::Folded),
                     .omitsShared = saved.style.contains(SavedLayout::Style::NoShared)});
-    if (saved.style.contains(SavedLayout::Style::NoFrames) && options.groupBy.empty())
+    if (saved.style.contains(SavedLayout::Style::NoFrames) && survey.options().groupBy.empty())
         figure = withoutFrames(std::move(figure));
     for (FigurePart& part : figure.parts)
         for (const auto& [style, flag] : stylesOfBoxes) part.*flag = saved.style.contains(style);
@@ -225,13 +222,16 @@ std::optional<FigureParts> partsAsSaved(FigureParts whole, const Survey& survey)
     return figure;
 }
 
-ArrangedParts arrangeAsSaved(const FigureParts& figure, const Survey& survey) {
-    MAQUETA_CHECK(survey.options().sideFile);
+ArrangedParts arrangeAsSaved(const FigureParts& figure, const SavedLayout& saved,
+                             const Survey& survey) {
+    return SavedArranger(figure, saved, survey).run();
+}
+
+Says wordsAsSaved(const SavedLayout& saved, const Survey& survey) {
     Says says = Says::Exceptions;
     for (const auto& [style, its] : stylesOfWords)
-        if (survey.options().sideFile->layout.style.contains(style)) says = its;
-    if (survey.options().detail == application::Detail::Overview) says = Says::Names;
-    return SavedArranger(figure, says, survey).run();
+        if (saved.style.contains(style)) says = its;
+    return survey.options().detail == application::Detail::Overview ? Says::Names : says;
 }
 
 } // namespace maqueta::diagram

@@ -12,10 +12,13 @@ namespace maqueta::diagram {
 std::shared_ptr<const application::SavedLayout>
 savedLayoutOf(const FigureParts& figure, const ArrangedParts& arranged, const Board& board);
 
-// Simplifies the parts as they were when the layout was saved. Returns nothing if the side file has
-// no layout that suits them.
-std::optional<FigureParts> partsAsSaved(FigureParts whole, const Survey& survey);
+// Simplifies the parts as they were when the layout was saved. Returns nothing if the layout does
+// not suit them.
+std::optional<FigureParts> partsAsSaved(FigureParts whole, const application::SavedLayout& saved,
+                                        const Survey& survey);
 // `figure` must come from partsAsSaved().
-ArrangedParts arrangeAsSaved(const FigureParts& figure, const Survey& survey);
+ArrangedParts arrangeAsSaved(const FigureParts& figure, const application::SavedLayout& saved,
+                             const Survey& survey);
+Says wordsAsSaved(const application::SavedLayout& saved, const Survey& survey);
 
 } // namespace maqueta::diagram

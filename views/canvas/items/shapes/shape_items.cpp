@@ -42,6 +42,16 @@ bool ShapeItem::walkable() const {
     return part() && !drawn().spoken.empty();
 }
 
+// What is written on a machine's card, such as a count of its pods, is shown with the machine.
+bool ShapeItem::shown() const {
+    const auto isOnShownCard = [&](const diagram::WorkerCard& card) {
+        const std::string& name = canvas().picture().machines[card.machine].spec.name;
+        return liesWhollyIn(drawn().box, card.box) &&
+               canvas().shows({.kind = Part::Kind::Machine, .machine = toQString(name)});
+    };
+    return PartItem::shown() || std::ranges::any_of(canvas().layout().workers, isOnShownCard);
+}
+
 bool ShapeItem::inFocus() const {
     return drawn().look != diagram::DrawnShape::Look::Pale;
 }

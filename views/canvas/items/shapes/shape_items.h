@@ -14,6 +14,7 @@ public:
     QString spoken() const override;
     bool walkable() const override;
     bool inFocus() const override;
+    bool shown() const override;
     QRectF boundingRect() const override;
 
 protected:
