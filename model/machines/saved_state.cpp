@@ -1,5 +1,6 @@
 #include "machines/saved_state.h"
 
+#include "api/walk.h"
 #include "base/strings.h"
 #include "machines/etcd/data_folders.h"
 #include "machines/parts.h"
@@ -28,6 +29,16 @@ void useImported(const std::shared_ptr<const node::Imported>& imported,
 
 bool takesLease(ProcessKind kind) {
     return kind == ProcessKind::Scheduler || kind == ProcessKind::ControllerManager;
+}
+
+// After a restore, nodes that have not heard of it run pods that etcd lacks.
+store::Table withForgottenPods(store::Table objects, const SavedState& state) {
+    const base::Text pods = api::prefixOf(api::Kind::Pod), end = api::prefixEnd(pods);
+    for (const SavedRules& rules : state.rules)
+        for (auto pod = rules.older.root.table.lowerBound(pods); !pod.atEnd() && pod.key() < end;
+             ++pod)
+            if (!objects.find(pod.key())) objects.set(pod.key(), pod.value());
+    return objects;
 }
 
 // If there was a leader, the election in resume() raises the term to the saved value again.
@@ -175,8 +186,9 @@ void Machines::resume(const SavedState& state, Step& step, const std::function<v
     }
     start(ProcessKind::ApiServer);
     start(ProcessKind::LoadBalancer);
+    const store::Table objects = withForgottenPods(storeRoot().table, state);
     for (const network::MachineId id : existingMachines())
-        if (machine(id).on) step.sandboxes().resume(id);
+        if (machine(id).on) step.sandboxes().resume(id, objects);
     start(ProcessKind::Kubelet);
     start(ProcessKind::Client);
     start(ProcessKind::ControllerManager);

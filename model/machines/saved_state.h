@@ -29,7 +29,7 @@ struct SavedMachine {
     bool hasRules = true; // False for a node whose kube-proxy has not run since it was switched on.
 };
 
-// What kube-proxy last heard of Services and EndpointSlices, as a difference to etcd's data.
+// What the nodes' network last heard from the API, as a difference to etcd's data.
 struct SavedRules {
     std::vector<std::uint32_t> machines = {}; // Empty for all nodes whose rules are not frozen.
     store::Snapshot older = {};               // The objects that have changed or gone since.

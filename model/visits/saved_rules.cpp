@@ -4,11 +4,20 @@
 #include "store/difference.h"
 
 #include <algorithm>
+#include <span>
 
 namespace maqueta::cluster {
 namespace {
 
-SavedRules rulesHeardAs(const store::Table& heard, const store::Root& stored) {
+using enum api::Kind;
+
+constexpr std::array kindsOfRules{Service, EndpointSlice};
+// All that a request meets on its way. A frozen node has only its own kube-proxy rules.
+constexpr std::array kindsOfNetwork{Service,   EndpointSlice, Endpoints, Pod,
+                                    Namespace, NetworkPolicy, Ingress,   IngressClass};
+
+SavedRules rulesHeardAs(const store::Table& heard, const store::Root& stored,
+                        std::span<const api::Kind> kinds) {
     SavedRules rules;
     store::Root older{.table = {}, .revision = stored.revision};
     const auto note = [&](const store::Value* was, const store::Value* is) {
@@ -19,7 +28,7 @@ SavedRules rulesHeardAs(const store::Table& heard, const store::Root& stored) {
         older.table.set(key, entry);
         older.revision = std::max(older.revision, entry.modRevision);
     };
-    for (const api::Kind kind : {api::Kind::Service, api::Kind::EndpointSlice}) {
+    for (const api::Kind kind : kinds) {
         const base::Text prefix = api::prefixOf(kind);
         store::forEachDifference(heard, stored.table, prefix, api::prefixEnd(prefix), note);
     }
@@ -44,15 +53,15 @@ void saveRules(const Machines& machines, const VisitsState& visits, SavedState& 
     }
 
     // Nodes that were frozen at one moment share their rules.
-    state.rules = {
-        rulesHeardAs(traffic.looks ? traffic.objects : visits.lastServed, state.store.root)};
+    state.rules = {rulesHeardAs(traffic.looks ? traffic.objects : visits.lastServed,
+                                state.store.root, kindsOfNetwork)};
     std::vector<const traffic::Known*> sources{nullptr};
     for (const auto& [machine, node] : traffic.stale) {
         if (!node.hasRules) continue;
         const auto at = std::size_t(std::ranges::find(sources, node.known.get()) - sources.begin());
         if (at == sources.size()) {
             sources.push_back(node.known.get());
-            state.rules.push_back(rulesHeardAs(node.known->from, state.store.root));
+            state.rules.push_back(rulesHeardAs(node.known->from, state.store.root, kindsOfRules));
         }
         state.rules[at].machines.push_back(machine);
     }

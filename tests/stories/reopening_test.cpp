@@ -135,6 +135,29 @@ private Q_SLOTS:
         QCOMPARE(reopened.visits().refused + reopened.visits().timedOut, 0);
     }
 
+    // No node hears of the restore, so the pods that etcd has forgotten go on serving.
+    void podsThatOnlyTheNodesKnowStillServe() {
+        story_->act(cluster::SaveSnapshot{});
+        story_->run(sim::seconds(5));
+        story_->act(cluster::ScaleObject{.kind = "Deployment", .name = "web", .replicas = 6});
+        QVERIFY(story_->runUntilAvailable("web", 6));
+        story_->run(sim::seconds(5));
+        story_->act(cluster::CutNetwork{
+            {"control-plane-1", "control-plane-2", "control-plane-3"},
+            {"kubectl", "load-balancer", "worker-1", "worker-2", "worker-3", "worker-4"}});
+        story_->act(cluster::RestoreSnapshot{1, cluster::usualRevisionBump, false});
+        story_->run(sim::seconds(40));
+        const api::ClusterView stored(story_->world().storeRoot().table);
+        QCOMPARE(stored.get<api::Deployment>("default", "web")->replicas, 2);
+        QCOMPARE(story_->world().traffic()->known->rules.find("default", "web")->endpoints.size(),
+                 6U);
+
+        Reopened reopened(story_->world());
+        reopened.run(sim::seconds(10));
+        QVERIFY(reopened.visits().answered > 300);
+        QCOMPARE(reopened.visits().refused + reopened.visits().timedOut, 0);
+    }
+
     void aNodeThatIsCutOffKeepsItsOwnRules() {
         story_->act(cluster::PullCable{"worker-1"});
         story_->run(sim::seconds(5));

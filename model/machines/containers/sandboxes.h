@@ -31,7 +31,8 @@ public:
     base::Status publish(const PublishImage& act);
 
     // Begins the commands of a saved machine's containers again (sandboxes_resume.cpp).
-    void resume(network::MachineId machine);
+    // `objects` has the specs of their pods.
+    void resume(network::MachineId machine, const store::Table& objects);
 
     // sandboxes_acts.cpp
     base::Status exec(const ExecInContainer& act, std::uint64_t number);
@@ -62,7 +63,7 @@ private:
     bool changeContainer(
         const RunningPod& pod, const std::string& container,
         const std::function<void(node::Runtime&, const base::Text&, sim::Time)>& change);
-    void resumePod(network::ProcessId kubelet, const base::Text& uid);
+    void resumePod(network::ProcessId kubelet, const base::Text& uid, const store::Table& objects);
     void recountBudget();
     node::Inside& insideAt(SandboxPlace place);
     void plan(SandboxPlace place, node::Inside& inside, sim::Time at);

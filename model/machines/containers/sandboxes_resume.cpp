@@ -25,12 +25,14 @@ shell::Host earlierBy(shell::Host host, sim::Duration lead) {
 
 class EarlierOutbox final : public KubeletOutbox {
 public:
-    EarlierOutbox(Step& step, network::ProcessId kubelet, sim::Duration lead)
-        : KubeletOutbox(step, kubelet), lead_(lead) {}
+    EarlierOutbox(Step& step, network::ProcessId kubelet, sim::Duration lead, store::Table objects)
+        : KubeletOutbox(step, kubelet), lead_(lead), objects_(std::move(objects)) {}
+    store::Table objects() override { return objects_; }
     shell::Host host() override { return earlierBy(KubeletOutbox::host(), lead_); }
 
 private:
     sim::Duration lead_;
+    store::Table objects_;
 };
 
 // How long all of the pod's commands have been running. Nothing if none runs.
@@ -150,27 +152,27 @@ void dropChangedFiles(shell::Sandbox& sandbox) {
 
 } // namespace
 
-void Sandboxes::resume(network::MachineId machine) {
+void Sandboxes::resume(network::MachineId machine, const store::Table& objects) {
     const network::ProcessId kubelet = w_.findProcess(machine, ProcessKind::Kubelet);
     if (!kubelet.valid()) return;
     supervisor().buildPart(kubelet);
     for (const sim::Cow<node::PodRecord>& pod : std::vector(w_.runtime(machine).pods()))
-        resumePod(kubelet, pod->uid);
+        resumePod(kubelet, pod->uid, objects);
 }
 
-void Sandboxes::resumePod(network::ProcessId kubelet, const base::Text& uid) {
+void Sandboxes::resumePod(network::ProcessId kubelet, const base::Text& uid,
+                          const store::Table& objects) {
     const network::MachineId machine = w_.process(kubelet).machine;
     const auto age = ageOfCommands(*w_.runtime(machine).find(uid), w_.localTime(machine));
     if (!age) return;
     const auto launch = [&](sim::Duration lead) {
-        EarlierOutbox out(step_, kubelet, lead);
+        EarlierOutbox out(step_, kubelet, lead, objects);
         supervisor().kubelet(kubelet).resumePod(uid, runtime(machine), out);
         return SandboxPlace{machine, w_.runtime(machine).find(uid)->inside};
     };
     const sim::Duration lead = std::min(*age, now() - sim::Time{});
     node::Runtime before = w_.runtime(machine);
     const shell::Sandbox* files = before.sandboxOf(*before.find(uid));
-    const store::Table objects = step_.machines().storeRoot().table;
     const node::PodRecord& record = *before.find(uid);
     const api::Versioned stored =
         api::ClusterView(objects).find(api::Kind::Pod, record.ns, record.name);
