@@ -353,6 +353,33 @@ private Q_SLOTS:
         QVERIFY(!QFileInfo::exists(abandoned) && QFileInfo::exists(used.path()));
     }
 
+    void undoTakesBackTheLineWithItsMinikubeNode() {
+        tests::TerminalStage laptop(tests::TerminalStage::playerOf(cluster::minikubeTopology()));
+        laptop.run("true");
+        laptop.run("minikube node add");
+        QVERIFY(laptop.player().actions().undo().ok);
+
+        QVERIFY(!laptop.player().history().world().findMachine("minikube-m02").valid());
+        QVERIFY2(!laptop.printed().contains("node add"), qPrintable(laptop.printed()));
+    }
+
+    void aCookieThatIsTypedPassesThePortForward() {
+        deployWeb();
+        stage_->press("kubectl port-forward deploy/web :80 &\r");
+        stage_->untilPrinted("from 127.0.0.1:");
+        stage_->idle();
+        const QString port = stage_->printed().section("from 127.0.0.1:", -1).section(' ', 0, 0);
+        QVERIFY(
+            run("curl -s -H \"Cookie: typed=$((40 + 2))\" localhost:" + port).contains("nginx"));
+
+        const std::string saved = document::toText(stage_->player().documentToKeep());
+        QVERIFY(base::contains(saved, "Cookie: typed=42"));
+
+        TerminalStage reopened(playerOfFile(saved));
+        reopened.idle();
+        QVERIFY(reopened.shell().takeScreen(reopened.player())->bytes.contains("closed the ports"));
+    }
+
     void aBeginnerReachesAnApplicationInFourWays() {
         tests::TerminalStage laptop(tests::TerminalStage::playerOf(cluster::minikubeTopology()));
         QVERIFY(laptop.run("minikube start --driver docker").contains("no effect here: --driver"));

@@ -77,6 +77,19 @@ void EditList::joinAct(std::uint64_t number) {
     undone_.clear();
 }
 
+void EditList::joinToTypedLine(const history::Journal& journal) {
+    const std::uint64_t number = journal.path().back()->number;
+    if (done_.size() < 2 || done_.back().act != number) return;
+
+    const history::Act* line = journal.act(done_[done_.size() - 2].act);
+    if (!line || !cluster::continuesSession(line->what) ||
+        journal.branchOf(line->number) != journal.branchOf(number))
+        return;
+
+    done_.pop_back();
+    joinAct(number);
+}
+
 std::optional<Edit> EditList::nextRedo(const history::Journal& journal) const {
     if (!undone_.empty()) return undone_.back();
     if (const history::Act* act = journal.nextRedo()) return Edit{.act = act->number};

@@ -52,6 +52,7 @@ public:
     EditList(const history::Journal& journal, sim::Time begin);
 
     const std::vector<Edit>& done() const { return done_; }
+    const std::vector<Edit>& undone() const { return undone_; }
     // Returns the edit that was undone last. If the redo stack is empty, returns the current
     // branch's next undone action, if any.
     std::optional<Edit> nextRedo(const history::Journal& journal) const;
@@ -63,6 +64,8 @@ public:
     // Adds an action as a new undo step, or to the last step if both come from the same command.
     void addAct(std::uint64_t number, const history::Journal& journal);
     void joinAct(std::uint64_t number); // Adds the action to the last edit, to be undone with it.
+    // Moves the journal's last action into the step before it, if that is a typed line.
+    void joinToTypedLine(const history::Journal& journal);
     // Adds a change of the diagram to the last undo step, which must exist.
     void attach(Edit change);
     void undid(); // Moves the last edit, which must exist, to the redo stack.

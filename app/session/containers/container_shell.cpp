@@ -26,6 +26,32 @@ bool hasHappened(const history::History& history, std::uint64_t act) {
     return false;
 }
 
+// The simulated shell still has these commands, but the real kubectl behind them is gone. Returns
+// whether there was anything to say.
+bool addCutOffNotice(const ExternalCommands& externals,
+                     const std::vector<shell::ExternalCommand>& commands, bool hasPrompt,
+                     std::string& printed) {
+    const auto inGrey = [](const QString& text) {
+        return "\x1b[90m" + text.toStdString() + "\x1b[0m\n";
+    };
+    if (externals.isLive() || commands.empty()) return false;
+    if (externals.isCutOff()) {
+        printed += inGrey(
+            ContainerShell::tr("Rewinding or reopening has stopped this command. Press Ctrl+C."));
+        return true;
+    }
+
+    const std::size_t beforePrompt = printed.rfind('\n');
+    if (!hasPrompt || beforePrompt == printed.npos ||
+        std::ranges::none_of(commands, &shell::ExternalCommand::listens))
+        return false;
+    printed.insert(
+        beforePrompt + 1,
+        inGrey(ContainerShell::tr(
+            "Rewinding or reopening has closed the ports of the commands in the background.")));
+    return true;
+}
+
 } // namespace
 
 ContainerShell::ContainerShell(Player& player, ShellRequest request, TerminalServer& server)
@@ -352,13 +378,10 @@ void ContainerShell::showOutput(const Player& player, const shell::Session& sess
     for (const shell::Printed& each : session.output.since(std::exchange(read_, end)))
         if (withEcho || each.channel != shell::Channel::Echo) printed += each.bytes;
 
-    const bool commandIsCutOff = externals_ && externals_->isCutOff() &&
-                                 !placeIn(world).sandbox->externalCommands(session.id).empty();
-    if (commandIsCutOff && !player.hasFuture() && !std::exchange(toldCutOff_, true))
-        printed +=
-            "\x1b[90m" +
-            tr("Rewinding or reopening has stopped this command. Press Ctrl+C.").toStdString() +
-            "\x1b[0m\n";
+    if (externals_ && !player.hasFuture() && !toldCutOff_)
+        toldCutOff_ =
+            addCutOffNotice(*externals_, placeIn(world).sandbox->externalCommands(session.id),
+                            session.awaitsInput, printed);
     screen_.bytes += QByteArray::fromStdString(editor_.show(printed));
 }
 

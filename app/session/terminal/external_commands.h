@@ -35,7 +35,8 @@ public:
     void closeStalePorts(Player& player);
     bool waitsForCluster() const;
     bool isCutOff() const { return awaited_ && !live_; } // Only Ctrl+C or a line ends that.
-    bool typesLines() const { return typesLines_; }      // into a pod
+    bool isLive() const { return live_; }
+    bool typesLines() const { return typesLines_; } // into a pod
     const EditedFile& edited() const { return edited_; }
     // The open editor writes a file. Returns false if that action is refused.
     bool writeEdited(Player& player, const std::string& path, const std::string& content);

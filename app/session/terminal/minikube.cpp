@@ -121,7 +121,10 @@ private:
 
     bool act(cluster::Intervention what) {
         const base::Status done = player_.actions().actForClient(std::move(what));
-        if (!done) fail(views::errorText(done.error()));
+        if (done)
+            player_.editor().edits().joinToTypedLine(player_.history().journal());
+        else
+            fail(views::errorText(done.error()));
         return bool(done);
     }
 
