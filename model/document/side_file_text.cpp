@@ -2,6 +2,8 @@
 
 #include "api/view/manifests.h"
 #include "base/strings.h"
+#include "yaml/edit_yaml.h"
+#include "yaml/pasted_text.h"
 #include "yaml/write_yaml.h"
 #include "yaml/yaml.h"
 
@@ -204,15 +206,83 @@ base::Json sideSettingsToJson(const SideFile::Settings& settings) {
     return json;
 }
 
-} // namespace
-
-base::Result<SideFile> readSideFile(std::string_view yaml, const std::string& path) {
+base::Result<SideFile> sideFileIn(std::string_view yaml, const std::string& path) {
     const auto documents = manifest::parseYaml(yaml, path);
     if (!documents) return documents.error();
 
     SideFileReader reader;
     for (const auto& document : *documents) reader.read({document.json});
     return reader.result(path);
+}
+
+// The layout comes last, because it is long and nobody edits it.
+std::string newSideFileText(const SideFile& file) {
+    base::Json json = sideFileToJson(file);
+    if (json.size() == 1 || json.erase("layout") == 0) return manifest::writeYaml(json);
+    return manifest::writeYaml(json) +
+           manifest::writeYaml(base::Json{{"layout", savedLayoutToJson(file.layout)}});
+}
+
+base::Json inWrittenOrder(const base::Json& names, const base::Json& written) {
+    std::vector<base::Json> sorted(names.begin(), names.end());
+    std::ranges::stable_sort(sorted, {}, [&](const base::Json& name) {
+        return std::find(written.begin(), written.end(), name) - written.begin();
+    });
+    return sorted;
+}
+
+// `written` is a person's way to write `before`. Returns it with the changes that lead to `after`.
+base::Json changedAsWritten(base::Json written, const base::Json& before, const base::Json& after) {
+    if (before == after) return written;
+    if (written.is_array() && after.is_array() && after.front().is_string())
+        return inWrittenOrder(after, written);
+    if (!written.is_object() || !before.is_object() || !after.is_object()) return after;
+
+    for (const auto& member : before.items())
+        if (!after.contains(member.key())) written.erase(member.key());
+    for (const auto& member : after.items()) {
+        const std::string& key = member.key();
+        written[key] =
+            changedAsWritten(written[key], before.value(key, base::Json()), member.value());
+    }
+    return written;
+}
+
+// Returns nothing unless the text is one document, and reads as `wanted` after the edit.
+std::optional<std::string> editedSideFile(const std::string& text, const SideFile& old,
+                                          const SideFile& wanted) {
+    const auto documents = manifest::parseYaml(text, {});
+    if (!documents || documents->size() != 1) return {};
+
+    const base::Json after = sideFileToJson(wanted);
+    for (const base::Json& json :
+         {changedAsWritten(documents->front().json, sideFileToJson(old), after), after}) {
+        auto edited = manifest::editedYaml(text, json);
+        if (!edited) continue;
+        if (const auto read = sideFileIn(*edited, {}); read && *read == wanted) return edited;
+    }
+    return {};
+}
+
+std::string commentLinesOf(std::string_view text) {
+    std::string comments;
+    for (const std::string_view line : base::wordsOf(text, "\r\n"))
+        if (base::trimmed(line).starts_with('#'))
+            comments += std::string(base::trimmed(line)) + '\n';
+    return comments;
+}
+
+} // namespace
+
+base::Result<SideFile> readSideFile(std::string_view yaml, const std::string& path) {
+    const std::string text = base::toUtf8(std::string(yaml));
+    base::Result<SideFile> file = sideFileIn(text, path);
+    if (file) return file;
+
+    return manifest::causeInPastedText(text, file.error(), [&](const std::string& mended) {
+        const base::Result<SideFile> again = sideFileIn(mended, path);
+        return again ? base::Status() : again.error();
+    });
 }
 
 base::Result<SideFile> sideFileFromJson(const base::Json& json) {
@@ -237,12 +307,13 @@ base::Json sideFileToJson(const SideFile& file) {
     return json;
 }
 
-// The layout is long, and nobody edits it by hand, so it comes last.
-std::string sideFileText(const SideFile& file) {
-    base::Json json = sideFileToJson(file);
-    if (json.size() == 1 || json.erase("layout") == 0) return manifest::writeYaml(json);
-    return manifest::writeYaml(json) +
-           manifest::writeYaml(base::Json{{"layout", savedLayoutToJson(file.layout)}});
+std::string sideFileText(const SideFile& file, const std::string& before) {
+    const std::string text = base::toUtf8(before);
+    const base::Result<SideFile> old = sideFileIn(text, {});
+    if (!old) return newSideFileText(file);
+
+    const std::optional<std::string> edited = editedSideFile(text, *old, file);
+    return edited ? *edited : commentLinesOf(text) + newSideFileText(file);
 }
 
 } // namespace maqueta::document

@@ -2978,6 +2978,10 @@
         <source>Rewinding or reopening has stopped this command. Press Ctrl+C.</source>
         <translation>Rebobinar o reabrir ha detenido este comando. Pulsa Ctrl+C.</translation>
     </message>
+    <message>
+        <source>Rewinding or reopening has closed the ports of the commands in the background.</source>
+        <translation>Al rebobinar o reabrir se han cerrado los puertos de los comandos en segundo plano.</translation>
+    </message>
 </context>
 <context>
     <name>CourseShelf</name>
@@ -22764,6 +22768,10 @@
         <source>The picture held no typed lines or values of Secrets: the run can be read up to %1, and the cluster goes on from its saved state.</source>
         <translation>La imagen no contenía líneas escritas ni valores de Secrets: la ejecución se puede leer hasta %1, y el clúster sigue desde su estado guardado.</translation>
     </message>
+    <message>
+        <source>Save the simulation? The opened files keep neither its run nor your corrections of the print layout.</source>
+        <translation>¿Guardar la simulación? Los archivos abiertos no guardan ni su ejecución ni tus correcciones del diseño de impresión.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::EditorConnections</name>
@@ -23060,6 +23068,10 @@
     <message>
         <source>The last action has no storyboard or slides: %1.</source>
         <translation>La última acción no tiene viñetas ni diapositivas: %1.</translation>
+    </message>
+    <message>
+        <source>Saved to %1</source>
+        <translation>Guardado en %1</translation>
     </message>
 </context>
 <context>

@@ -147,6 +147,42 @@ private Q_SLOTS:
         }
     }
 
+    void aHandWrittenSideFileKeepsItsComments() {
+        const std::string written = "# For the handout\n"
+                                    "page: a4 # The printer has no other\n"
+                                    "hide:\n"
+                                    "  - zoo # Nobody asks\n"
+                                    "  - mail # Too much detail\n"
+                                    "calls:\n"
+                                    "  # Found in the sources\n"
+                                    "  - {from: web, to: db}\n";
+        SideFile side = document::readSideFile(written, "").value();
+        QCOMPARE(document::sideFileText(side, written), written);
+
+        side.hidden.insert("cache");
+        side.labels["db"] = "Catalogue";
+        side.setCall({"web", "mail"});
+        side.layout.boxes["Deployment/default/web"] = {0, 0, 100, 40};
+        const std::string saved = document::sideFileText(side, written);
+        QVERIFY(document::readSideFile(saved, "").value() == side);
+        for (const std::string_view line : base::wordsOf(written, "\n"))
+            QVERIFY2(base::contains(saved, line), saved.c_str());
+
+        const std::string joined =
+            document::sideFileText(side, "# One\nhide: a\n---\n# Two\nhide: b");
+        QVERIFY(joined.starts_with("# One\n# Two\n"));
+        QVERIFY(document::readSideFile(joined, "").value() == side);
+        QCOMPARE(document::sideFileText(side, "# Other\nkind: Pod"), document::sideFileText(side));
+    }
+
+    void aPastedSideFileIsRefusedWithItsCause() {
+        const auto why = [](const char* text) {
+            return document::readSideFile(text, "side.yaml").error().message;
+        };
+        QVERIFY(base::contains(why("```yaml\nhide: [a]\n```\n"), "Markdown"));
+        QVERIFY(base::contains(why("labels:\n\u00a0\u00a0db: Catalogue\n"), "no-break space"));
+    }
+
     void otherNamesGiveTheSameSolidCalls() {
         const auto solidCalls = [](quint32 seed, const QStringList& names) {
             const diagram::Board board = drawn(randomApplication(seed, names));

@@ -65,6 +65,29 @@ class ExportBoxTest : public QObject {
         QVERIFY(asked);
         QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(path), waitMs);
     }
+    // The dialog is modal too, so the box that `opens` brings is looked for by its type.
+    void saveWith(const std::function<void()>& opens, const QString& path) {
+        QTimer look;
+        connect(&look, &QTimer::timeout, &look, [&] {
+            auto* files = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+            if (!files) return;
+            look.stop();
+            files->findChild<QLineEdit*>()->setText(path);
+            QTest::keyClick(files->findChild<QLineEdit*>(), Qt::Key_Return);
+        });
+        look.start(20);
+        opens();
+        QTRY_VERIFY_WITH_TIMEOUT(!look.isActive(), waitMs);
+    }
+    void hideBox(const char* name) {
+        auto* canvas = box()->findChild<views::FigureCanvas*>();
+        const Part part = views::objectPart("Deployment", "default", name);
+        QTRY_VERIFY_WITH_TIMEOUT(!canvas->boxOf(part).isNull(), waitMs);
+        QTest::mouseClick(canvas->viewport(), Qt::LeftButton, {},
+                          canvas->mapFromScene(canvas->boxOf(part).center()));
+        QTest::keyClick(canvas, Qt::Key_Delete);
+        QTRY_VERIFY_WITH_TIMEOUT(canvas->boxOf(part).isNull(), waitMs);
+    }
     QByteArray read(const QString& path) const {
         QFile file(path);
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
@@ -333,6 +356,65 @@ private Q_SLOTS:
                     ->mimeData()
                     ->data("image/svg+xml")
                     .contains("Front &lt;door&gt;"));
+    }
+
+    void eachCorrectionBelongsToTheDocumentAtOnce() {
+        stage_.close();
+        stage_.open();
+        stage_.key(Qt::Key_4);
+        QVERIFY(openBox());
+        field("What")->setCurrentText("Print layout");
+        const auto inDocument = [&] { return *stage_.now().frame.options().sideFile; };
+        hideBox("web");
+        hideBox("cart");
+        QTRY_COMPARE_WITH_TIMEOUT(inDocument().hidden.size(), 2U, waitMs);
+
+        const QString copy = stage_.folder() + "/copy.maqueta",
+                      saved = stage_.folder() + "/s.maqueta";
+        stage_.session().keepCopyAt(copy);
+        stage_.session().autosave();
+        saveWith([&] { QTest::keyClick(box(), Qt::Key_S, Qt::ControlModifier); }, saved);
+        for (const QString& path : {copy, saved}) {
+            QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(path), waitMs);
+            QVERIFY(document::fromFileContent(read(path).toStdString(), "").value().figure ==
+                    box()->corrections());
+        }
+
+        // The letters of a title are one step.
+        auto* title = box()->findChild<QLineEdit*>({}, Qt::FindDirectChildrenOnly);
+        const std::string foundTitle = inDocument().title;
+        QTest::keyClicks(title, " for the class");
+        QTRY_VERIFY_WITH_TIMEOUT(inDocument().title.ends_with("class"), waitMs);
+        box()->reject();
+        QTRY_VERIFY_WITH_TIMEOUT(!box(), waitMs);
+        stage_.session().undo();
+        stage_.settle();
+        QCOMPARE(inDocument().title, foundTitle);
+        stage_.session().undo();
+        stage_.settle();
+        QCOMPARE(inDocument().hidden.size(), 1U);
+
+        // The dialog goes on in the same list, and leaves the cluster's actions alone.
+        const std::size_t steps = stage_.now().edits.size();
+        QVERIFY(openBox());
+        field("What")->setCurrentText("Print layout");
+        for (int i = 0; i < 4; ++i) QTest::keyClick(box(), Qt::Key_Z, Qt::ControlModifier);
+        QTRY_VERIFY_WITH_TIMEOUT(box()->corrections().empty(), waitMs);
+        stage_.settle();
+        QCOMPARE(std::ranges::count(stage_.now().edits, true, &app::EditInfo::undone), 3);
+        QCOMPARE(stage_.now().edits.size(), steps);
+    }
+
+    void aSideFileThatCannotBeWrittenLooksLikeAFailure() {
+        QVERIFY(box());
+        const QString link = stage_.folder() + "/nowhere.yaml";
+        QVERIFY(QFile::link(stage_.folder() + "/gone/side.yaml", link));
+        saveWith([&] { Q_EMIT box()->findChild<app::CorrectionsBar*>()->saveWanted(); }, link);
+
+        const auto* failure = box()->findChild<QLabel*>("wrong");
+        QVERIFY(failure->isVisible());
+        QVERIFY2(failure->text().contains(".yaml"), qPrintable(failure->text()));
+        box()->reject();
     }
 };
 

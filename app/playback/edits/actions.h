@@ -39,6 +39,9 @@ public:
     // There is a single undo list for all branches, and for both actions and diagram changes.
     Reply undo();
     Reply redo();
+    // These do nothing unless the step is a correction of the figure.
+    Reply undoFigure() { return editor_.figureSteps().canUndo ? undo() : Reply(); }
+    Reply redoFigure() { return editor_.figureSteps().canRedo ? redo() : Reply(); }
     // Undoes or redoes until that many entries of the list are done.
     Reply undoTo(std::size_t done);
 

@@ -6,6 +6,19 @@
 #include <utility>
 
 namespace maqueta::app {
+namespace {
+
+// The settings of a figure are saved only beside corrections.
+application::SideFile asSaved(application::SideFile figure) {
+    return figure.empty() ? application::SideFile() : std::move(figure);
+}
+
+bool differOnlyInTitle(application::SideFile one, application::SideFile other) {
+    one.title = other.title = {};
+    return asSaved(std::move(one)) == asSaved(std::move(other));
+}
+
+} // namespace
 
 DocumentEditor::DocumentEditor(document::Document document, EditList edits)
     : document_(std::move(document)), edits_(std::move(edits)) {
@@ -99,7 +112,28 @@ Reply DocumentEditor::setNotes(std::vector<diagram::Note> notes, const QString& 
 }
 
 void DocumentEditor::setFigure(application::SideFile figure) {
-    editCanvas({.figure = figure.empty() ? application::SideFile() : std::move(figure)});
+    figure = asSaved(std::move(figure));
+    if (figure == document_.figure) return;
+
+    if (continuesTitle(figure)) {
+        changeCanvas(edits_.done().back().before);
+        edits_.undid();
+        setChanged();
+    }
+    editCanvas({.figure = std::move(figure)});
+}
+
+bool DocumentEditor::continuesTitle(const application::SideFile& figure) const {
+    if (!figureSteps().canUndo) return false;
+    return differOnlyInTitle(*edits_.done().back().before.figure, document_.figure) &&
+           differOnlyInTitle(document_.figure, figure);
+}
+
+FigureSteps DocumentEditor::figureSteps() const {
+    const auto endsWithFigure = [](const std::vector<Edit>& stack) {
+        return !stack.empty() && stack.back().after.figure;
+    };
+    return {document_.figure, endsWithFigure(edits_.done()), endsWithFigure(edits_.undone())};
 }
 
 void DocumentEditor::setFleetLabels(diagram::FleetLabels labels) {

@@ -7,6 +7,12 @@
 
 namespace maqueta::app {
 
+// A figure's corrections, and whether the steps that undo and redo would take change them.
+struct FigureSteps {
+    application::SideFile figure;
+    bool canUndo = false, canRedo = false;
+};
+
 class DocumentEditor {
 public:
     DocumentEditor(document::Document document, EditList edits);
@@ -23,7 +29,9 @@ public:
     void keepPlaces(const std::map<std::string, diagram::Point>& places);
     Reply setNotes(std::vector<diagram::Note> notes, const QString& what);
     void setGroupBy(std::string label); // Also resets the units' positions.
+    // Each call is one undo step, but the letters of a title share one.
     void setFigure(application::SideFile figure);
+    FigureSteps figureSteps() const;
     void setFleetLabels(diagram::FleetLabels labels);
     Edit changeCanvas(const CanvasChange& change); // Returns what really changed.
 
@@ -45,6 +53,7 @@ public:
 
 private:
     void showCanvas();
+    bool continuesTitle(const application::SideFile& figure) const;
     void editCanvas(const CanvasChange& change, QString what = {});
 
     document::Document document_;

@@ -13,6 +13,7 @@
 #include <QLocale>
 #include <QPushButton>
 #include <QScreen>
+#include <QShortcut>
 #include <QSignalBlocker>
 
 #include <algorithm>
@@ -40,7 +41,8 @@ views::Page lastPage(const QSettings& kept) {
 
 } // namespace
 
-ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget* parent)
+ExportDialog::ExportDialog(Preferences& preferences, Session& session, ExportScene scene,
+                           QWidget* parent)
     : QDialog(parent)
     , preferences_(preferences)
     , scene_(std::move(scene))
@@ -68,7 +70,7 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     , document_(new QCheckBox(tr("Embed the simulation"), this))
     , secrets_(new QCheckBox(tr("With Secrets, typed lines and files"), this))
     , preview_(new ExportPreview(scene_.source, this))
-    , corrections_(new CorrectionsBar(scene_.source->frame, preview_->canvas(), this)) {
+    , corrections_(new CorrectionsBar(scene_.source->frame, session, preview_->canvas(), this)) {
     setObjectName("export");
     setWindowTitle(tr("Export the picture"));
     auto* all = views::newColumn(this, {20, 18, 20, 16}, 16);
@@ -115,6 +117,7 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     fill();
     recall();
     connectCorrections();
+    connectSaving(session);
     for (QComboBox* field : findChildren<QComboBox*>())
         connect(field, &QComboBox::currentIndexChanged, this, &ExportDialog::changed);
     for (QCheckBox* box : findChildren<QCheckBox*>())
@@ -129,9 +132,11 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     connect(namespaces_, &QListWidget::itemChanged, this, &ExportDialog::changed);
     connect(title_, &QLineEdit::textChanged, this, [this](const QString& title) {
         titles_[{subject(), kind()}] = title;
+        keepCorrections();
         later_.start(typingDelay);
     });
     changed();
+    showDocumentsFigure();
     setWindowFlag(Qt::WindowMaximizeButtonHint);
     resize(
         sizeHint().expandedTo(exportBoxSize.boundedTo(screen()->availableSize() - QSize(60, 60))));
@@ -160,18 +165,17 @@ QWidget* ExportDialog::makeButtons() {
 }
 
 void ExportDialog::connectCorrections() {
-    connect(corrections_, &CorrectionsBar::changed, this, [this] {
-        preview_->forgetBoards();
-        // A title that comes from a file's name would be another one on the command line.
-        const bool keepsFoundTitle = title_->text().isEmpty() &&
-                                     applicationPage_ != views::Page::Slide &&
-                                     !corrections_->sideFile().empty();
-        if (keepsFoundTitle) title_->setText(title_->placeholderText());
-        later_.start(0);
+    connect(corrections_, &CorrectionsBar::changed, this, &ExportDialog::takeCorrection);
+    connect(corrections_, &CorrectionsBar::restored, this, &ExportDialog::showDocumentsFigure);
+    connect(corrections_, &CorrectionsBar::opened, this, [this] {
+        // All that the file brings is one undo step.
+        const auto before = std::exchange(kept_, std::nullopt);
+        showSettingsOfSideFile();
+        kept_ = before;
+        takeCorrection();
     });
-    connect(corrections_, &CorrectionsBar::opened, this, &ExportDialog::showSettingsOfSideFile);
     connect(corrections_, &CorrectionsBar::saveWanted, this, &ExportDialog::saveSideFile);
-    connect(corrections_, &CorrectionsBar::refused, preview_, &ExportPreview::showRemark);
+    connect(corrections_, &CorrectionsBar::refused, preview_, &ExportPreview::showFailure);
 
     // A slide of another view must not take its layout from a corrected figure.
     applicationPage_ = otherPage_ = static_cast<views::Page>(page_->currentIndex());
@@ -180,8 +184,43 @@ void ExportDialog::connectCorrections() {
         if (subject() == cluster::Subject::Application || corrections().empty())
             applicationPage_ = otherPage_;
     });
+}
+
+// The dialog covers the window, which would otherwise take the key and tell the outcome.
+void ExportDialog::connectSaving(Session& session) {
+    connect(new QShortcut(QKeySequence::Save, this), &QShortcut::activated, this,
+            &ExportDialog::saveWanted);
+    connect(&session, &Session::saved, this, [this](const QString& path) {
+        preview_->showRemark(tr("Saved to %1").arg(views::shownPath(path)));
+        preview_->showFailure({});
+    });
+    connect(&session, &Session::saveFailed, this,
+            [this](const QString&, const QString& why) { preview_->showFailure(why); });
+}
+
+void ExportDialog::takeCorrection() {
+    preview_->forgetBoards();
+    // A title that comes from a file's name would be another one on the command line.
+    const bool keepsFoundTitle = title_->text().isEmpty() &&
+                                 applicationPage_ != views::Page::Slide &&
+                                 !corrections_->sideFile().empty();
+    if (keepsFoundTitle) title_->setText(title_->placeholderText());
+
+    keepCorrections();
+    later_.start(0);
+}
+
+void ExportDialog::keepCorrections() {
+    if (!kept_ || *kept_ == corrections()) return;
+    kept_ = corrections();
+    corrections_->keep(*kept_);
+}
+
+void ExportDialog::showDocumentsFigure() {
+    kept_.reset();
     titles_.remove(titleOfApplication);
-    if (!corrections_->sideFile().empty()) showSettingsOfSideFile();
+    corrections_->sideFile().empty() ? changed() : showSettingsOfSideFile();
+    kept_ = corrections();
 }
 
 void ExportDialog::showSettingsOfSideFile() {
@@ -207,10 +246,13 @@ void ExportDialog::saveSideFile() {
         this, {tr("Side file"), QStringLiteral("YAML (*.yaml)"), "yaml", tr("diagram.yaml")});
     if (path.isEmpty()) return;
 
-    const base::Status written =
-        platform::replaceFile(path.toStdString(), document::sideFileText(corrections()));
-    preview_->showRemark(written ? tr("Written to %1").arg(views::shownPath(path))
-                                 : views::errorText(written.error()));
+    const auto before = platform::readPlainFile(path.toStdString(), document::largestSideFile);
+    const base::Status written = platform::replaceFile(
+        path.toStdString(),
+        document::sideFileText(corrections(), before ? *before : std::string()));
+
+    preview_->showRemark(written ? tr("Written to %1").arg(views::shownPath(path)) : QString());
+    preview_->showFailure(written ? QString() : views::errorText(written.error()));
 }
 
 void ExportDialog::fill() {
@@ -274,6 +316,12 @@ void ExportDialog::recallForFormat() {
 }
 
 void ExportDialog::accept() {
+    if (corrections_->awaitsUndo()) {
+        connect(corrections_, &CorrectionsBar::restored, this, &ExportDialog::accept,
+                Qt::SingleShotConnection);
+        return;
+    }
+
     remember();
     QDialog::accept();
 }
@@ -477,6 +525,7 @@ void ExportDialog::changed() {
 
     showRows();
     secrets_->setEnabled(document_->isChecked());
+    keepCorrections();
     later_.start(previewDelay);
 }
 

@@ -48,7 +48,7 @@ class ExportDialog : public QDialog {
     Q_OBJECT
 
 public:
-    ExportDialog(Preferences& preferences, ExportScene scene, QWidget* parent);
+    ExportDialog(Preferences& preferences, Session& session, ExportScene scene, QWidget* parent);
 
     views::PictureFormat format() const;
     views::PictureOptions options() const;
@@ -65,6 +65,7 @@ public:
 
 Q_SIGNALS:
     void copyWanted();
+    void saveWanted(); // The simulation, with its corrections.
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -84,6 +85,10 @@ private:
     void addField(const QString& name, QWidget* field);
     QWidget* makeButtons();
     void connectCorrections();
+    void connectSaving(Session& session);
+    void takeCorrection();
+    void keepCorrections();
+    void showDocumentsFigure();
     void showSettingsOfSideFile();
     void saveSideFile();
     void remember();
@@ -134,6 +139,9 @@ private:
     QPushButton* copy_ = nullptr;
     FigureTitles titles_ = scene_.titles;
     views::Page applicationPage_ = views::Page::A4, otherPage_ = views::Page::A4;
+    // What corrections() was when it last agreed with the document. Empty while fields are filled
+    // in.
+    std::optional<application::SideFile> kept_;
     bool wasWebPage_ = false;
     QTimer later_; // a preview is drawn once nothing changes any more
 };

@@ -31,6 +31,7 @@ ExportPreview::ExportPreview(std::shared_ptr<const views::ExportSource> source, 
     , progress_(new QProgressBar(this))
     , size_(views::newNamed<QLabel>("soft", this))
     , leftOut_(views::plainLabel("soft", this, true))
+    , failure_(views::plainLabel("wrong", this, true))
     , overview_(new QPushButton(tr("It does not fit one page. Use the overview"), this)) {
     picture_->setMinimumSize(previewSize);
     picture_->setAlignment(Qt::AlignCenter);
@@ -43,19 +44,21 @@ ExportPreview::ExportPreview(std::shared_ptr<const views::ExportSource> source, 
         pages_->addWidget(page);
     }
     pages_->addWidget(canvas_);
-    connect(canvas_, &views::CanvasView::refused, this, &ExportPreview::showRemark);
+    connect(canvas_, &views::CanvasView::refused, this, &ExportPreview::showFailure);
 
     progress_->setAccessibleName(tr("Arranging the diagram…"));
     size_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     progress_->setRange(0, 0);
     progress_->setFixedSize(120, 6);
     progress_->hide();
+    failure_->hide();
     overview_->setAutoDefault(false);
     overview_->hide();
     connect(overview_, &QPushButton::clicked, this, &ExportPreview::overviewWanted);
 
-    views::newColumn(this, {}, 10,
-                     {{pages_, 1}, views::newRow({{size_, 1}, progress_}), leftOut_, overview_});
+    views::newColumn(
+        this, {}, 10,
+        {{pages_, 1}, views::newRow({{size_, 1}, progress_}), leftOut_, failure_, overview_});
 }
 
 void ExportPreview::showExport(Request request) {
@@ -69,6 +72,11 @@ void ExportPreview::showRemark(const QString& text) {
     leftOut_->setHidden(leftOut_->text().isEmpty());
 }
 
+void ExportPreview::showFailure(const QString& why) {
+    failure_->setText(why);
+    failure_->setHidden(why.isEmpty());
+}
+
 void ExportPreview::cancel() {
     jobs_.cancel();
     awaitsBoard_ = false;
@@ -76,6 +84,7 @@ void ExportPreview::cancel() {
 
 void ExportPreview::forgetBoards() {
     cancel();
+    showFailure({});
     boards_ = std::make_shared<diagram::BoardCache>();
 }
 
@@ -110,7 +119,7 @@ void ExportPreview::order(const diagram::BoardCache::Task& task) {
         [this, key = task.key](base::Result<diagram::Board> board) {
             awaitsBoard_ = false;
             progress_->hide();
-            if (!board) return showRemark(views::errorText(board.error()));
+            if (!board) return showFailure(views::errorText(board.error()));
             boards_->add(key, *std::move(board));
             attempt();
         });

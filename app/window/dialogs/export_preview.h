@@ -37,6 +37,7 @@ public:
 
     void showExport(Request request);
     void showRemark(const QString& text);
+    void showFailure(const QString& why); // It stays until the export changes.
     // What it has laid out so far, for the export itself.
     const std::shared_ptr<diagram::BoardCache>& boards() const { return boards_; }
     // The figure of an application is shown on this, where it can be corrected.
@@ -71,6 +72,7 @@ private:
     QProgressBar* progress_;
     QLabel* size_;
     QLabel* leftOut_;
+    QLabel* failure_;
     QPushButton* overview_;
     Jobs jobs_;
 };

@@ -38,22 +38,22 @@ QString askForSourceFolder(QWidget* parent, const QString& title) {
 
 } // namespace
 
-CorrectionsBar::CorrectionsBar(const views::Frame& frame, views::FigureCanvas& canvas,
-                               QWidget* parent)
+CorrectionsBar::CorrectionsBar(const views::Frame& frame, Session& session,
+                               views::FigureCanvas& canvas, QWidget* parent)
     : QWidget(parent)
     , graph_(frame.application ? frame.application : std::make_shared<const application::Graph>())
+    , session_(session)
     , canvas_(canvas)
-    , hasArrangement_(views::hasMovedUnits(frame))
-    , states_{frame.options().sideFile ? *frame.options().sideFile : SideFile()} {
+    , hasArrangement_(views::hasMovedUnits(frame)) {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins({});
     row->setSpacing(2);
-    undo_ = addButton(tr("Undo"), [this] { goTo(now_ - 1); });
-    redo_ = addButton(tr("Redo"), [this] { goTo(now_ + 1); });
-    connect(new QShortcut(QKeySequence::Undo, this), &QShortcut::activated, undo_,
-            &QToolButton::click);
-    connect(new QShortcut(QKeySequence::Redo, this), &QShortcut::activated, redo_,
-            &QToolButton::click);
+    const auto undo = [this] { step(&Actions::undoFigure); };
+    const auto redo = [this] { step(&Actions::redoFigure); };
+    undo_ = addButton(tr("Undo"), undo);
+    redo_ = addButton(tr("Redo"), redo);
+    connect(new QShortcut(QKeySequence::Undo, this), &QShortcut::activated, this, undo);
+    connect(new QShortcut(QKeySequence::Redo, this), &QShortcut::activated, this, redo);
 
     addButton(tr("Find calls…"), [this] {
         searchIn(askForSourceFolder(this, tr("Folder with settings or sources")));
@@ -72,7 +72,8 @@ CorrectionsBar::CorrectionsBar(const views::Frame& frame, views::FigureCanvas& c
     add_->setEnabled(false);
     canvas.installEventFilter(this);
     connect(&canvas.edits(), &views::FigureEdits::corrected, this, &CorrectionsBar::take);
-    goTo(0);
+    showFigure(frame.options().sideFile ? *frame.options().sideFile : SideFile());
+    askDocument();
 }
 
 bool CorrectionsBar::eventFilter(QObject*, QEvent* event) {
@@ -127,7 +128,7 @@ void CorrectionsBar::open(const QString& path) {
         return;
     }
 
-    take(*side);
+    showFigure(*side);
     Q_EMIT opened();
 }
 
@@ -165,21 +166,41 @@ void CorrectionsBar::take(const SideFile& side) {
         return;
     }
 
-    states_.resize(now_ + 1);
-    states_.push_back(side);
-    goTo(now_ + 1);
+    showFigure(side);
+    Q_EMIT changed();
 }
 
-void CorrectionsBar::goTo(std::size_t state) {
-    now_ = state;
-    undo_->setEnabled(now_ > 0);
-    redo_->setEnabled(now_ + 1 < states_.size());
+void CorrectionsBar::keep(const SideFile& figure) {
+    session_.change(&DocumentEditor::setFigure, figure);
+    awaitsUndo_ = false;
+    askDocument();
+}
+
+void CorrectionsBar::step(Reply (Actions::*undoOrRedo)()) {
+    session_.change(undoOrRedo);
+    awaitsUndo_ = true;
+    askDocument();
+}
+
+void CorrectionsBar::askDocument() {
+    const auto takeAnswer = [this, question = ++questions_](FigureSteps steps) {
+        if (question != questions_) return;
+        undo_->setEnabled(steps.canUndo);
+        redo_->setEnabled(steps.canRedo);
+        if (!std::exchange(awaitsUndo_, false)) return;
+
+        showFigure(std::move(steps.figure));
+        Q_EMIT restored();
+    };
+    session_.ask([](Player& player) { return player.editor().figureSteps(); }, this, takeAnswer);
+}
+
+void CorrectionsBar::showFigure(SideFile side) {
+    side_ = std::move(side);
     hidden_->setEnabled(!sideFile().hidden.empty());
     arrange_->setEnabled(!sideFile().layout.empty() ||
                          (hasArrangement_ && sideFile().usesArrangement));
-
     canvas_.edits().expect(sideFile());
-    Q_EMIT changed();
 }
 
 } // namespace maqueta::app

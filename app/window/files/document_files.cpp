@@ -278,9 +278,15 @@ bool DocumentFiles::takeInput() {
     return typed_.enter();
 }
 
+bool DocumentFiles::hasCorrections() const {
+    const auto moment = session_.latest();
+    const auto figure = moment ? moment->frame.options().sideFile : nullptr;
+    return figure && !figure->empty();
+}
+
 void DocumentFiles::save() {
-    path_.isEmpty() && manifests_.hasFiles() && loss_.isEmpty() ? saveToOpenedFiles()
-                                                                : saveSimulation();
+    const bool needsSimulation = !path_.isEmpty() || !loss_.isEmpty() || hasCorrections();
+    manifests_.hasFiles() && !needsSimulation ? saveToOpenedFiles() : saveSimulation();
 }
 
 void DocumentFiles::saveSimulation() {
@@ -368,7 +374,10 @@ bool DocumentFiles::mayLeave(std::function<void()> onceSaved) {
         box.setText(tr("Save what you tried during the lesson?"));
     const QPushButton* write = nullptr;
     if (manifests_.hasFiles()) {
-        box.setText(tr("Save the simulation? The opened files do not keep its run."));
+        box.setText(hasCorrections()
+                        ? tr("Save the simulation? The opened files keep neither its run nor your "
+                             "corrections of the print layout.")
+                        : tr("Save the simulation? The opened files do not keep its run."));
         write = box.addButton(tr("&Write to the opened files…"), QMessageBox::ActionRole);
     }
     const int answer = box.exec();

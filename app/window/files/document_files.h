@@ -42,7 +42,9 @@ public:
     // The cluster that is open was read from these files, so nothing may replace them.
     void setDumpFiles(std::vector<std::string> files) { dumpFiles_ = std::move(files); }
     void saveAs();
-    void save(); // the opened manifests, while the work has no simulation file
+    // Saves to the opened manifests, while the work has no simulation file and needs none.
+    void save();
+    void saveSimulation();
     void saveToOpenedFiles();
     void saveAsManifests();
     ManifestSaver& manifests() { return manifests_; }
@@ -66,7 +68,7 @@ private:
     void connectSaving();
     // Applies what is typed and not yet entered. Returns whether that has changed the document.
     bool takeInput();
-    void saveSimulation();
+    bool hasCorrections() const;
     void saveTo(const QString& path);
     QString folder() const;
     bool refusesToReplace(const QString& path);

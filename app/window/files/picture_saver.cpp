@@ -8,6 +8,7 @@
 #include "app/playback/player.h"
 #include "app/session/questions.h"
 #include "app/window/dialogs/common.h"
+#include "app/window/files/document_files.h"
 #include "base/recover.h"
 #include "views/export/report/lesson_sheet.h"
 #include "views/export/sheets.h"
@@ -200,7 +201,7 @@ void PictureSaver::ask(bool storyboard, std::shared_ptr<const views::ExportSourc
         return refuse(tr("There is no storyboard: %1.").arg(source->whyNoStoryboard));
 
     const auto lesson = findLesson ? findLesson() : std::nullopt;
-    auto* dialog = new ExportDialog(preferences_,
+    auto* dialog = new ExportDialog(preferences_, session(),
                                     {.source = source,
                                      .selected = canvas_->selection(),
                                      .view = canvas_->seen(),
@@ -217,7 +218,6 @@ void PictureSaver::ask(bool storyboard, std::shared_ptr<const views::ExportSourc
     // The dialog is deleted last, because the boxes that follow run their own event loops.
     connect(dialog, &QDialog::finished, this, [this, dialog, source, lesson](int result) {
         titles_ = dialog->titles();
-        session().change(&DocumentEditor::setFigure, dialog->corrections());
         if (result == QDialog::Accepted)
             lesson && dialog->wantsLesson()
                 ? exportLesson(*lesson)
@@ -226,6 +226,7 @@ void PictureSaver::ask(bool storyboard, std::shared_ptr<const views::ExportSourc
     });
     connect(dialog, &ExportDialog::copyWanted, this,
             [this, dialog, source] { putOnClipboard(source->frame, dialog->options()); });
+    connect(dialog, &ExportDialog::saveWanted, workspace_.files, &DocumentFiles::saveSimulation);
     dialog->open();
 }
 
