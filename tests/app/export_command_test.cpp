@@ -320,7 +320,7 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
     // There are more workers and pods than any view draws one by one.
     void whatIsNamedIsDrawnInEveryView() {
         QByteArray script;
-        for (int i = 0; i < 6; ++i)
+        for (int i = 0; i < 36; ++i)
             script += R"({"at": "1s", "act": "add-machine", "machine": {"role": "worker"}})"
                       "\n";
         write("grow.jsonl", script);
@@ -334,7 +334,7 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
                      .status,
                  0);
 
-        const std::pair<const char*, const char*> parts[] = {{"worker-10", "worker-10"},
+        const std::pair<const char*, const char*> parts[] = {{"worker-40", "worker-40"},
                                                              {"load-balancer", "Load balancer"},
                                                              {"default/crowd-199", "<path"}};
         for (const char* subject : {"control-plane", "workloads", "traffic", "store"})
@@ -344,6 +344,10 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
                 QVERIFY2(ending.status == 0 && read("one.svg").contains(label),
                          qPrintable(QString("%1 in %2: %3").arg(name, subject, ending.errors)));
             }
+
+        run({"many.maqueta", "--subject", "store", "--only", "control-plane-1", "--to", "one.mmd"});
+        QVERIFY(read("one.mmd").contains("control-plane-1"));
+        QVERIFY(!read("one.mmd").contains("control-plane-2"));
     }
 
     void aCorrectionThatMatchesNothingFailsOnlyWhenStrict() {

@@ -385,6 +385,10 @@ private Q_SLOTS:
         const std::string foundTitle = inDocument().title;
         QTest::keyClicks(title, " for the class");
         QTRY_VERIFY_WITH_TIMEOUT(inDocument().title.ends_with("class"), waitMs);
+        QTest::keyClick(title, Qt::Key_Z, Qt::ControlModifier);
+        QTRY_COMPARE_WITH_TIMEOUT(title->text().toStdString(), foundTitle, waitMs);
+        QTest::keyClick(title, Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
+        QTRY_VERIFY_WITH_TIMEOUT(title->text().endsWith("class"), waitMs);
         box()->reject();
         QTRY_VERIFY_WITH_TIMEOUT(!box(), waitMs);
         stage_.session().undo();

@@ -112,10 +112,15 @@ diagram::Outline renderOutline(const Frame& frame, const PictureOptions& asked) 
     if (!frame.picture) return {};
     const PictureOptions options = fittedToSlide(frame, asked);
     Frame shown = frame;
-    if (options.figure)
+    if (options.figure) {
         shown = figureFrame(frame, options);
-    else
-        shown.layout = std::make_shared<const diagram::LayoutOptions>(screenLayout(frame, options));
+    } else {
+        diagram::LayoutOptions screen = screenLayout(frame, options);
+        // The outline of etcd's contents has no shapes for single machines or pods.
+        if (screen.subject == cluster::Subject::Store && !screen.only.empty())
+            screen.subject = cluster::Subject::ControlPlane;
+        shown.layout = std::make_shared<const diagram::LayoutOptions>(std::move(screen));
+    }
     const diagram::Layout layout = options.isOwnFigure()
                                        ? diagram::layoutAround(ownFigure(shown, *options.figure),
                                                                *shown.picture, shown.options())

@@ -176,6 +176,7 @@ void ExportDialog::connectCorrections() {
     });
     connect(corrections_, &CorrectionsBar::saveWanted, this, &ExportDialog::saveSideFile);
     connect(corrections_, &CorrectionsBar::refused, preview_, &ExportPreview::showFailure);
+    corrections_->takeUndoKeysFrom(*title_);
 
     // A slide of another view must not take its layout from a corrected figure.
     applicationPage_ = otherPage_ = static_cast<views::Page>(page_->currentIndex());

@@ -12,6 +12,7 @@
 
 #include <QFileDialog>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QLineEdit>
 #include <QMenu>
 #include <QShortcut>
@@ -76,7 +77,13 @@ CorrectionsBar::CorrectionsBar(const views::Frame& frame, Session& session,
     askDocument();
 }
 
-bool CorrectionsBar::eventFilter(QObject*, QEvent* event) {
+bool CorrectionsBar::eventFilter(QObject* watched, QEvent* event) {
+    if (watched != &canvas_) {
+        if (event->type() != QEvent::ShortcutOverride || !isVisible()) return false;
+        const auto* key = static_cast<QKeyEvent*>(event);
+        return key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo);
+    }
+
     if (event->type() == QEvent::Show || event->type() == QEvent::Hide)
         add_->setEnabled(event->type() == QEvent::Show);
     return false;

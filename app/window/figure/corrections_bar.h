@@ -21,6 +21,8 @@ public:
     // Gives the document `figure`, which is sideFile() with the dialog's title and settings.
     void keep(const application::SideFile& figure);
     bool awaitsUndo() const { return awaitsUndo_; } // Or a redo. restored() ends it.
+    // The field's text is a correction too, so it must not use an undo list of its own.
+    void takeUndoKeysFrom(QWidget& field) { field.installEventFilter(this); }
     void open(const QString& path);
     void searchIn(const QString& folder);
 

@@ -3,6 +3,7 @@
 #include "diagram/layout/areas.h"
 #include "diagram/layout/fleet/what_if_marks.h"
 #include "diagram/layout/gaps.h"
+#include "diagram/layout/named_parts.h"
 #include "diagram/layout/word_width.h"
 #include "diagram/layout/workers/card_words.h"
 #include "diagram/layout/workers/tray.h"
@@ -135,6 +136,13 @@ void FrameBuilder::sizeWorkers(WorkerRows rows) {
     workers_ =
         counted.once<std::vector<std::uint32_t>>([&] { return machinesWithCards(picture, rows); });
     rows_ = rows;
+    // A tile says nothing without the others, so the workers that are named keep their cards.
+    if (!options.only.empty() && asTiles()) {
+        const std::vector<std::uint32_t> named = namedMachinesOf(picture, options);
+        std::erase_if(workers_,
+                      [&](std::uint32_t i) { return !std::ranges::binary_search(named, i); });
+    }
+
     if (workers_.empty() || asTiles() || onPage() || !options.room.empty()) return;
     const CardGrid usual = workerGridOf(contents(), rows, {left, 0, baseWidth, words});
     widenTo(usual.width(std::min(workers_.size(), usual.columns)));

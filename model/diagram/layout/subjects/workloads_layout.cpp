@@ -90,7 +90,7 @@ double placeGrid(GridDraft& draft, const GridOwners& owners, Box room) {
 bool showsFleetAlone(const cluster::Picture& picture, const LayoutOptions& options) {
     constexpr std::size_t mostWorkloads = 60;
     const auto workers = std::size_t(std::ranges::count_if(picture.machines, takesWorkloads));
-    if (options.pageWidth > 0 || workers == 0) return false;
+    if (options.pageWidth > 0 || workers == 0 || !options.only.empty()) return false;
     if (options.whatIf) return options.whatIf->alwaysTiles || workers > mostWorkerColumns;
     return workers > mostCards && picture.workloads.size() > mostWorkloads;
 }
