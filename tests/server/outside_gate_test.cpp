@@ -31,7 +31,7 @@ class OutsideGateTest : public QObject {
         return base::Json::parse(R"({"apiVersion": "v1", "kind": "Pod",
             "metadata": {"name": "site", "labels": {"app": "site"}},
             "spec": {"containers": [{"name": "c", "image": "busybox:1.36", "command": ["sh", "-c",
-              "while :; do printf 'HTTP/1.1 200 OK\\r\\n\\r\\nhi' | nc -l -p 80 | tee -a /heard; done"
+            "while :; do printf 'HTTP/1.1 200 OK\\r\\n\\r\\nhi' | nc -l -p 80 | tee -a /heard; done"
             ]}]}})");
     }
 
