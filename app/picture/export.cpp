@@ -121,8 +121,8 @@ For the application view only:
                       hide: [load-test]
                       labels: {db: Catalogue}
                       roles: {events: queue}
-  --strict          if a correction names something that does not exist, write nothing and exit
-                    with status 1. Otherwise it is only reported
+  --strict          if a correction names an object that does not exist, write nothing and exit
+                    with status 1. Otherwise it is only reported. Names under layout do not count
 
 An application that is too large for its page loses its details, and then its groups are folded.
 With --split, it gets an overview and one page for each group. In an .svg or .png, these are
@@ -248,6 +248,7 @@ int writeExport(const views::ExportSource& source, ExportWish& wish,
     if (wish.plays()) {
         const auto played = filmPlayer(document, wish.film);
         if (!played) return complain(played.error(), workFailed);
+        (*played)->moments().setScope(source.frame.picture->scope);
         outcome = views::infoOf(wish.format).pixels
                       ? exportFilm(**played, wish.options, wish.film, wish.format, wish.path)
                       : exportAsPage(**played, source, wish);
@@ -298,12 +299,18 @@ views::ExportSource sourceOf(const document::Document& document, history::Histor
     return source;
 }
 
+// Pictures leave out the cluster's own pods, unless --only needs them.
+cluster::PictureScope scopeFor(const ExportWish& wish, const cluster::World& world) {
+    return {.system = !wish.only.empty() && !partsCalled(wish.only, cluster::pictureOf(world))};
+}
+
 // A player runs the cluster a second time, for the film that the frame belongs to.
 base::Status addFrame(document::Document document, const HeadlessPlan& plan,
                       history::History history, views::ExportSource& source, ExportWish& wish) {
     ProgressLine line("preparing the picture");
     Player player(std::move(document), plan.configuration, std::move(history), std::ref(line));
     player.moments().setSubject(wish.options.subject);
+    player.moments().setScope(scopeFor(wish, player.history().world()));
     source.frame = player.moment()->frame;
     if (!wish.options.figure || wish.options.figure->kind != views::Figure::Storyboard) return {};
     const auto storyboard = storyboardOf(player.history(), source.frame);

@@ -336,7 +336,7 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
 
         const std::pair<const char*, const char*> parts[] = {{"worker-40", "worker-40"},
                                                              {"load-balancer", "Load balancer"},
-                                                             {"default/crowd-199", "<path"}};
+                                                             {"default/crowd-199", "crowd-199"}};
         for (const char* subject : {"control-plane", "workloads", "traffic", "store"})
             for (const auto& [name, label] : parts) {
                 const Ending ending = run({"many.maqueta", "--subject", subject, "--only", name,
@@ -344,6 +344,11 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
                 QVERIFY2(ending.status == 0 && read("one.svg").contains(label),
                          qPrintable(QString("%1 in %2: %3").arg(name, subject, ending.errors)));
             }
+
+        for (const char* file : {"own.svg", "own.mmd"}) {
+            run({"many.maqueta", "--only", "kube-system/etcd-control-plane-1", "--to", file});
+            QVERIFY2(read(file).contains("etcd"), file);
+        }
 
         run({"many.maqueta", "--subject", "store", "--only", "control-plane-1", "--to", "one.mmd"});
         QVERIFY(read("one.mmd").contains("control-plane-1"));

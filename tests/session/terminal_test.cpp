@@ -377,7 +377,11 @@ private Q_SLOTS:
 
         TerminalStage reopened(playerOfFile(saved));
         reopened.idle();
-        QVERIFY(reopened.shell().takeScreen(reopened.player())->bytes.contains("closed the ports"));
+        for (const int columns : {80, 120}) {
+            reopened.shell().setColumns(columns);
+            const auto screen = reopened.shell().takeScreen(reopened.player());
+            QVERIFY(screen->bytes.contains("closed the ports"));
+        }
     }
 
     void aBeginnerReachesAnApplicationInFourWays() {

@@ -370,6 +370,7 @@ void ContainerShell::showOutput(const Player& player, const shell::Session& sess
     if (redraw || end - read_ > mostScreenBytes) {
         screen_.clears = withEcho = true;
         screen_.bytes.clear();
+        toldCutOff_ = false;
         read_ = end - std::min(end, mostScreenBytes);
         printed = read_ == 0 ? heading(world) : "\r";
         if (!session.startError.empty()) printed += session.startError + '\n';

@@ -4,6 +4,7 @@
 #include "base/strings.h"
 #include "base/utf8.h"
 #include "diagram/export/outline_draft.h"
+#include "diagram/layout/named_parts.h"
 #include "diagram/layout/workers/pod_grid.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
@@ -266,7 +267,7 @@ private:
     }
 
     void pod(const PodPicture& pod, const PodSlot& slot, std::optional<std::size_t> parent) {
-        if (!parent && !wanted(called(pod))) return;
+        if (isReplaced(slot, layout_) || (!parent && !wanted(called(pod)))) return;
         // Other pods have a hash in their name, which says nothing to a reader.
         const bool numbered = cluster::hasOrdinals(pod.workloadKind) || pod.workloadKind == "Pod";
         add({.id = "pod/" + called(pod),

@@ -14,17 +14,23 @@ std::vector<std::uint32_t> namedPodsOf(const cluster::Picture& picture,
     return named;
 }
 
-std::map<std::uint32_t, Box> boxesOfSlots(const Layout& layout) {
-    std::map<std::uint32_t, Box> boxes;
+std::map<std::uint32_t, PodSlot> slotsByPod(const Layout& layout) {
+    std::map<std::uint32_t, PodSlot> byPod;
     const auto add = [&](const std::vector<PodSlot>& all) {
-        for (const PodSlot& slot : all)
-            boxes[slot.pod] = united(squareAround(slot.at, slot.radius), slot.nameBox);
+        for (const PodSlot& slot : all) byPod[slot.pod] = slot;
     };
     if (const Tray* tray = layout.tray()) add(tray->waiting);
     if (const WorkloadsLayout* grid = layout.grid()) add(grid->podsInZones);
     if (!layout.fleet)
         for (const WorkerCard& card : layout.workers) add(card.pods);
-    return boxes;
+    return byPod;
+}
+
+// Without its machine around it, a pod needs a name of its own.
+bool isEnough(const PodSlot& slot, const cluster::Picture& picture, const LayoutOptions& options) {
+    const cluster::MachinePicture* machine = picture.machineAt(picture.pods[slot.pod].machine);
+    const bool isOnShownCard = machine && base::isAmong(machine->spec.name, options.only);
+    return isOnShownCard || (slot.name == PodName::Below && slot.standsFor == 1);
 }
 
 PodSlot slotApart(std::uint32_t pod, std::size_t nth, Point corner) {
@@ -61,11 +67,13 @@ void placeNamedPods(const cluster::Picture& picture, const LayoutOptions& option
     for (const std::string& name : options.only)
         if (const std::int32_t machine = picture.machineIndex(name); machine >= 0)
             others = united(others, layout.boxOf(std::uint32_t(machine)));
-    const std::map<std::uint32_t, Box> placed = boxesOfSlots(layout);
+    const std::map<std::uint32_t, PodSlot> placed = slotsByPod(layout);
     std::vector<std::uint32_t> missing;
     for (const std::uint32_t pod : namedPodsOf(picture, options)) {
-        if (placed.contains(pod))
-            others = united(others, placed.at(pod));
+        const auto slot = placed.find(pod);
+        if (slot != placed.end() && isEnough(slot->second, picture, options))
+            others = united(others, united(squareAround(slot->second.at, slot->second.radius),
+                                           slot->second.nameBox));
         else
             missing.push_back(pod);
     }
@@ -76,6 +84,11 @@ void placeNamedPods(const cluster::Picture& picture, const LayoutOptions& option
             slotApart(pod, layout.podsApart.size(), {others.x, others.bottom() + apart}));
         layout.bounds = united(layout.bounds, layout.podsApart.back().nameBox);
     }
+}
+
+bool isReplaced(const PodSlot& slot, const Layout& layout) {
+    const PodSlot* apart = base::findBy(layout.podsApart, &PodSlot::pod, slot.pod);
+    return apart && apart != &slot;
 }
 
 } // namespace maqueta::diagram

@@ -10,5 +10,7 @@ std::vector<std::uint32_t> namedMachinesOf(const cluster::Picture& picture,
                                            const LayoutOptions& options);
 // Fills Layout::podsApart, in rows below the other named parts.
 void placeNamedPods(const cluster::Picture& picture, const LayoutOptions& options, Layout& layout);
+// Whether Layout::podsApart has another slot for this pod, which is drawn instead.
+bool isReplaced(const PodSlot& slot, const Layout& layout);
 
 } // namespace maqueta::diagram

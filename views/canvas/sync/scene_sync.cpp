@@ -1,6 +1,7 @@
 #include "views/canvas/sync/scene_sync.h"
 
 #include "diagram/board/board.h"
+#include "diagram/layout/named_parts.h"
 #include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/items/ground.h"
 #include "views/canvas/items/legend_item.h"
@@ -92,6 +93,8 @@ void SceneSync::stack(PartItem* item, Level level, std::uint32_t machine) const 
 }
 
 void SceneSync::pod(const diagram::PodSlot& slot, bool inTray) {
+    if (diagram::isReplaced(slot, scene.layout())) return;
+
     const cluster::PodPicture& p = scene.picture().pods[slot.pod];
     // Another cluster, or another branch, gives the same uids to other pods.
     const QString key = (inTray ? QStringLiteral("tray:") : QStringLiteral("pod:")) +
