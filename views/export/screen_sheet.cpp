@@ -136,6 +136,8 @@ private:
         if (options_.only.isEmpty()) return scene_.extent();
         QRectF box;
         for (const Part& part : options_.only) box = box.united(boxOf(part));
+        for (const diagram::PodSlot& slot : scene_.layout().podsApart)
+            box = box.united(toQt(slot.nameBox));
         return box.isEmpty()
                    ? box
                    : box.adjusted(-marginAround, -marginAround, marginAround, marginAround);
