@@ -1,6 +1,7 @@
 // maqueta export: its flags, and what it says when they make no sense. Runs the program that was
 // built.
 #include "app/program.h"
+#include "base/json.h"
 #include "test_program.h"
 
 #include <QJsonArray>

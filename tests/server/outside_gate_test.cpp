@@ -81,7 +81,9 @@ class OutsideGateTest : public QObject {
 
     document::Document kept() const {
         history::History run = stage_->history();
-        return document::kept({.topology = run.startTopology()}, run);
+        document::Document document;
+        document.topology = run.startTopology();
+        return document::kept(document, run);
     }
 
     // With its save points unpacked.

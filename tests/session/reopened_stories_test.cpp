@@ -97,7 +97,7 @@ class ReopenedStories : public tests::PlayerStage {
             cluster::ScaleObject{.name = "absent"},
             cluster::SetImage{.name = "web", .container = {}, .image = "web:v2"},
             cluster::SetImage{.name = "web", .container = {}, .image = "web:missing"},
-            cluster::AddMachine{{.name = {}, .role = cluster::Role::Worker}},
+            cluster::AddMachine{{.name = {}, .role = cluster::Role::Worker, .zone = {}}},
             cluster::SaveSnapshot{},
             cluster::RestoreSnapshot{.snapshot = 1},
             cluster::SendRequest{.pod = {}, .workload = {}, .to = "service/default/web"}};

@@ -103,7 +103,7 @@ private Q_SLOTS:
         const sim::Time restored = story.world().now();
         story.act(cluster::RestoreSnapshot{1, cluster::usualRevisionBump, false});
         story.run(sim::minutes(1));
-        story.act(cluster::AddMachine{{.name = "large", .cpuMilli = 128'000}});
+        story.act(cluster::AddMachine{{.name = "large", .zone = {}, .cpuMilli = 128'000}});
         story.run(sim::minutes(1));
 
         QCOMPARE(story.beatAt(cluster::BeatKind::LeaseLost, {}, restored), -1);
