@@ -141,6 +141,26 @@ std::string workingOn(const cluster::Picture& picture, cluster::ProcessKind kind
     return {};
 }
 
+// Counts begin again at a saved state. `since` is its time, or zero.
+Json visitorsOf(const cluster::Picture& picture, sim::Time since) {
+    Json all = Json::array();
+    for (const cluster::VisitorsPicture& group : picture.visitors) {
+        all.push_back(jsonOf(group));
+        if (since > sim::Time{}) all.back()["counted_since"] = sim::clockText(since, 0);
+    }
+    return all;
+}
+
+void printVisitors(const Json& group) {
+    print(stdout, "\nVisitors %s: %lld sent, %lld answered, %lld not in time, %lld refused\n",
+          group["name"].get<std::string>().c_str(), group["sent"].get<long long>(),
+          group["answered"].get<long long>(), group["timed_out"].get<long long>(),
+          group["refused"].get<long long>());
+    if (group.contains("counted_since"))
+        print(stdout, "  Counted since the saved state at %s.\n",
+              group["counted_since"].get<std::string>().c_str());
+}
+
 } // namespace
 
 Json summaryOf(const history::History& history, const RunFacts& run) {
@@ -160,10 +180,7 @@ Json summaryOf(const history::History& history, const RunFacts& run) {
     for (const cluster::PodPicture& p : picture.pods)
         if (!p.onlyRunning) (p.system ? system : people).add(p, picture);
     for (const cluster::WorkloadPicture& w : picture.workloads) (w.system ? system : people).add(w);
-    Json visitors = Json::array();
-    for (const cluster::VisitorsPicture& v : picture.visitors) visitors.push_back(jsonOf(v));
-    if (const sim::Time since = history.unknownPast().until; since > sim::Time{})
-        for (Json& group : visitors) group["counted_since"] = sim::clockText(since, 0);
+    const Json visitors = visitorsOf(picture, history.unknownPast().until);
     Json kept = Json::object();
     for (const auto& [kind, count] : picture.keptKinds) kept[kind] = count;
     Json refused = Json::array();
@@ -301,15 +318,7 @@ void printSummary(const Json& summary) {
     for (const Json& w : s["workloads"])
         print(stdout, "  %-12s %-*s %s\n", w["kind"].get<std::string>().c_str(), width,
               pathOf(w).c_str(), stateOf(w).c_str());
-    for (const Json& v : s["visitors"]) {
-        print(stdout, "\nVisitors %s: %lld sent, %lld answered, %lld not in time, %lld refused\n",
-              v["name"].get<std::string>().c_str(), v["sent"].get<long long>(),
-              v["answered"].get<long long>(), v["timed_out"].get<long long>(),
-              v["refused"].get<long long>());
-        if (v.contains("counted_since"))
-            print(stdout, "  Counted since the saved state at %s.\n",
-                  v["counted_since"].get<std::string>().c_str());
-    }
+    for (const Json& group : s["visitors"]) printVisitors(group);
     std::string pods;
     for (const auto& [phase, count] : s["pods"].items())
         pods += (pods.empty() ? "" : ", ") + std::to_string(count.get<int>()) + " " + phase;

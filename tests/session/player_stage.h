@@ -46,8 +46,10 @@ protected:
     static void play(Player& player, double wallMs, double tickMs, int ticksAFrame = 1) {
         player.play();
         int ticks = 0;
-        for (double left = wallMs; left > 1e-6; left -= tickMs) {
+        double left = wallMs;
+        while (left > 1e-6) {
             player.tick(std::min(left, tickMs));
+            left -= tickMs;
             if (++ticks % ticksAFrame == 0) player.moment();
         }
         player.pause();
