@@ -4610,6 +4610,10 @@
         <source>Your arrangement does not fit this page, so the diagram was arranged anew.</source>
         <translation>Tu disposición no cabe en esta página, así que el diagrama se ha reorganizado.</translation>
     </message>
+    <message>
+        <source>A layout for several pages does not keep your arrangement.</source>
+        <translation>Un diseño de varias páginas no conserva tu disposición.</translation>
+    </message>
 </context>
 <context>
     <name>ExternalCommands</name>

@@ -392,6 +392,10 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
         QVERIFY(webIsAboveApi(-2000));
         QVERIFY(!webIsAboveApi(2000));
 
+        const Ending split =
+            run({"a.maqueta", "--subject", "application", "--split", "--to", "a.svg"});
+        QVERIFY2(split.errors.contains("does not keep your arrangement"), qPrintable(split.errors));
+
         write("anew.yaml", "arrangement: false");
         QCOMPARE(webIsAboveApi(2000, {"--side-file", "anew.yaml"}),
                  webIsAboveApi(-2000, {"--side-file", "anew.yaml"}));

@@ -209,9 +209,13 @@ QString lostArrangementText(const Frame& frame, const PictureOptions& options) {
     const Frame still = figureFrame(frame, options);
     if (!wantsArrangement(frame, still, options)) return {};
 
+    const bool hasCards = options.figure->detail == application::Detail::Full;
+    if (!hasCards && options.figure->splits())
+        return ExportText::tr("A layout for several pages does not keep your arrangement.");
+
     const diagram::LayoutOptions& layout = still.options();
     const bool isLost =
-        layout.arrangement.empty()
+        hasCards
             ? layout.positions.empty()
             : diagram::boardOf(still.picture.get(), layout, still.application).losesArrangement;
     if (!isLost) return {};
