@@ -41,6 +41,16 @@ bool Machines::linked(network::MachineId a, network::MachineId b) const {
            carrier_.fabric.stillArrives(b, a) == network::Loss::None;
 }
 
+bool Machines::canConnect(network::MachineId a, network::MachineId b) const {
+    return linked(a, b) && !carrier_.fabric.losesAll(a, b) && !carrier_.fabric.losesAll(b, a);
+}
+
+network::ProcessId Machines::apiEndpointOf(network::MachineId client) const {
+    if (const network::ProcessId balancer = balancerProcess(); balancer.valid()) return balancer;
+    const network::ProcessId own = findProcess(client, ProcessKind::ApiServer);
+    return own.valid() ? own : anyApiServer();
+}
+
 network::MachineId Machines::findMachine(std::string_view name) const {
     const auto* id = supervisor_.byName.find(name);
     return id && supervisor_.machines[id->value].exists ? *id : network::MachineId{};

@@ -75,6 +75,8 @@ public:
     bool works(network::ProcessId id) const;
     // Whether both have power, and packets pass in both directions. False of an invalid id.
     bool linked(network::MachineId a, network::MachineId b) const;
+    // Whether they are linked, and no fault loses all packets of one direction.
+    bool canConnect(network::MachineId a, network::MachineId b) const;
     bool plugged(network::MachineId id) const { return carrier_.fabric.plugged(id); }
     const node::Runtime& runtime(network::MachineId id) const {
         return *sandboxes_.runtimes[id.value];
@@ -96,6 +98,8 @@ public:
     // member; invalid when there is none.
     network::ProcessId balancerProcess() const { return firstExisting(ProcessKind::LoadBalancer); }
     network::ProcessId anyApiServer() const { return firstExisting(ProcessKind::ApiServer); }
+    // What a client on that machine dials: the load balancer, else its own API server or the first.
+    network::ProcessId apiEndpointOf(network::MachineId client) const;
     network::ProcessId memberProcess(std::uint64_t raftId) const;
     std::uint64_t etcdClusterId() const { return etcd_.clusterIds->back(); }
     // 0 for a member without data.

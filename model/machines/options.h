@@ -22,7 +22,7 @@ struct MachineOptions {
     sim::Duration bootApiServer = sim::milliseconds(2500);
     sim::Duration bootOthers = sim::milliseconds(3500); // scheduler, controller manager, kubelet
     sim::Duration bootJitter = sim::milliseconds(500);
-    // A crashed process is started again after the first of these; the pause doubles up to the
+    // A crashed static pod is started again after the first of these; the pause doubles up to the
     // second while it keeps crashing within ten minutes (the kubelet's back-off for static pods,
     // pkg/kubelet/kubelet.go).
     sim::Duration restartFirst = sim::seconds(1);

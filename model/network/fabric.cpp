@@ -70,6 +70,10 @@ Trouble Fabric::troubleOf(MachineId from, MachineId to) const {
     return sum;
 }
 
+bool Fabric::losesAll(MachineId from, MachineId to) const {
+    return from != to && !troubles_.empty() && troubleOf(from, to).lossPerMillion == 1'000'000;
+}
+
 Loss Fabric::stillArrives(MachineId from, MachineId to) const {
     if (from == to) return Loss::None;
     if (!ports_[from.value].plugged || !ports_[to.value].plugged) return Loss::CableOut;

@@ -38,8 +38,9 @@ struct Trouble {
     void add(const Trouble& other);
 };
 
-// What carries a message.
-enum class Carriage : std::uint8_t { Stream, Datagram };
+// What carries a message. The streams of one way keep their order among each other. A message on a
+// connection of its own is sent again as theirs are, but waits for no other and holds none up.
+enum class Carriage : std::uint8_t { Stream, OwnConnection, Datagram };
 
 // Why a message did not arrive.
 enum class Loss : std::uint8_t { None, CableOut, Partition, Chance };
@@ -63,10 +64,13 @@ public:
     // Troubles the way of all messages from `from` to `to`; an invalid id stands for every machine.
     void trouble(MachineId from, MachineId to, const Trouble& trouble);
     void healTroubles() { troubles_.clear(); }
+    // Whether trouble on the way loses every packet.
+    bool losesAll(MachineId from, MachineId to) const;
 
     // The fate of a message that leaves at `now`. Messages inside one machine take 20 microseconds
     // and are never lost. A cable that is pulled while a message is on its way loses the message:
-    // ask stillArrives() at its arrival.
+    // ask stillArrives() at its arrival. The sender's cable is busy until the message has left, so
+    // a `now` far in the future would hold up all its messages.
     Delivery send(MachineId from, MachineId to, std::size_t bytes, Carriage carriage, sim::Time now,
                   sim::Rng& rng);
     Loss stillArrives(MachineId from, MachineId to) const;

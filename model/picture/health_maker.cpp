@@ -58,15 +58,7 @@ private:
     }
 
     void readLink(const MachinePicture& one, const MachinePicture& other) {
-        const auto losesAll = [&](const Fault& fault) {
-            const auto isEnd = [&](const std::string& name) {
-                return name == one.spec.name || name == other.spec.name;
-            };
-            return fault.kind == FaultKind::Loss && fault.amount == info(fault.kind).most &&
-                   isEnd(fault.machine) && (fault.other.empty() || isEnd(fault.other));
-        };
-        if (&one == &other) return;
-        if (!world_.linked(one.id, other.id) || std::ranges::any_of(world_.faults(), losesAll))
+        if (&one != &other && !world_.canConnect(one.id, other.id))
             health_.brokenLinks.emplace_back(std::minmax(one.id.value, other.id.value));
     }
 

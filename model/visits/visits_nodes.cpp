@@ -35,14 +35,24 @@ std::ptrdiff_t readyEndpointsOn(const traffic::Service* service, std::string_vie
     });
 }
 
+// Whether the kube-proxy of that node gets as far as the load balancer, or its API server.
+bool reachesApiEndpoint(const Machines& w, network::MachineId node) {
+    const network::ProcessId endpoint = w.apiEndpointOf(node);
+    return endpoint.valid() && w.canConnect(node, w.process(endpoint).machine);
+}
+
 } // namespace
 
 // kube-proxy asks through the load balancer. Null while no API server serves it.
 const store::Table* Visits::servedObjects() const {
+    const network::ProcessId balancer = w_.balancerProcess();
+    if (balancer.valid() && !w_.works(balancer)) return nullptr;
+
     const store::Root* newest = nullptr;
     for (const network::ProcessId id : w_.processesOf(ProcessKind::ApiServer)) {
         const Process& server = w_.process(id);
-        if (!server.running || !w_.linked(outsideOf(w_, server.machine), server.machine)) continue;
+        const bool isReached = w_.canConnect(outsideOf(w_, server.machine), server.machine);
+        if (!server.running || server.paused || !isReached) continue;
 
         const store::Root& root = w_.apiServer(server).picture();
         const bool hasReadStore = !root.table.empty();
@@ -67,7 +77,7 @@ void Visits::lookAtNodes() {
         if (!machine.spec.isNode()) continue;
 
         const bool reached = w_.linked(balancer.valid() ? balancer : id, id);
-        if (!reached || !kubeProxyRuns(w_, id)) {
+        if (!reachesApiEndpoint(w_, id) || !kubeProxyRuns(w_, id)) {
             freezeRules(id, reached);
         } else if (seen().syncedLife[id.value] != machine.life || seen().stale.contains(id.value)) {
             state().syncedLife[id.value] = machine.life;

@@ -34,9 +34,12 @@ sim::Duration latenessOf(const node::PodRecord& record, sim::Time now) {
 std::optional<sim::Time> Visits::carry(network::MachineId from, network::MachineId to,
                                        sim::Time at) {
     if (!w_.linked(from, to)) return std::nullopt;
-    const network::Delivery way =
-        carrier().fabric().send(from, to, messageBytes, network::Carriage::Stream, at, state().rng);
-    return way.loss == network::Loss::None ? std::optional(way.at) : std::nullopt;
+
+    // `at` may lie ahead. The way is measured now, so that a delay occupies no cable.
+    const network::Delivery way = carrier().fabric().send(
+        from, to, messageBytes, network::Carriage::OwnConnection, now(), state().rng);
+    if (way.loss != network::Loss::None) return std::nullopt;
+    return at + (way.at - now());
 }
 
 // kube-proxy draws one of the pods anew for each connection. Where the Service asks for it, a

@@ -77,6 +77,30 @@ class FaultStory : public QObject {
     }
 
 private Q_SLOTS:
+    // Each life is long enough for a heartbeat, so the node stays Ready and keeps its pods.
+    void systemdRestartsAKubeletEveryTenSeconds() {
+        Story story(cluster::makeTopology(1, 2));
+        story.boot();
+        const sim::Time begin = story.world().now();
+        story.act(cluster::InjectFault{{.kind = cluster::FaultKind::CrashLoop,
+                                        .machine = "worker-1",
+                                        .process = cluster::ProcessKind::Kubelet,
+                                        .amount = 2000}});
+        story.run(sim::minutes(5));
+
+        sim::Time crashed;
+        int restarts = 0;
+        for (const cluster::Beat& beat : story.beats()) {
+            if (beat.at <= begin || beat.part != "kubelet") continue;
+            if (beat.kind == cluster::BeatKind::ProcessCrashed) crashed = beat.at;
+            if (beat.kind != cluster::BeatKind::ProcessStarted) continue;
+            QCOMPARE((beat.at - crashed).ns, sim::seconds(10).ns);
+            ++restarts;
+        }
+        QVERIFY(restarts >= 24);
+        QCOMPARE(story.beatAt(cluster::BeatKind::NodeNotReady, {}, begin), -1.0);
+    }
+
     void aPausedLeaderIsReplacedAndComesBack() {
         Story story;
         story.boot();

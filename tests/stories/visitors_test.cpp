@@ -1,5 +1,6 @@
 // What people outside notice: a node that dies, a Service without pods, a program that is silent, a
 // policy, and load that the autoscaler answers.
+#include "base/strings.h"
 #include "picture/picture_maker.h"
 #include "stories/story.h"
 #include "test_program.h"
@@ -106,16 +107,63 @@ private Q_SLOTS:
     }
 
     // The control plane marks every pod as not ready, but no kube-proxy hears of it.
+    void aControlPlaneThatIsCutOffCostsNoVisit_data() {
+        using namespace cluster;
+        const Fault pause{.kind = FaultKind::Pause,
+                          .machine = "load-balancer",
+                          .process = ProcessKind::LoadBalancer};
+        const Fault loss{.kind = FaultKind::Loss, .machine = "control-plane-1", .amount = 100};
+        QTest::addColumn<bool>("hasBalancer");
+        QTest::addColumn<Intervention>("fault");
+
+        QTest::newRow("by its cable") << true << Intervention(PullCable{"control-plane-1"});
+        QTest::newRow("by lost packets") << true << Intervention(InjectFault{loss});
+        QTest::newRow("by a paused balancer") << true << Intervention(InjectFault{pause});
+        QTest::newRow("by a stopped balancer")
+            << true << Intervention(CrashProcess{pause.machine, pause.process, true});
+        QTest::newRow("without a balancer") << false << Intervention(PullCable{"control-plane-1"});
+    }
     void aControlPlaneThatIsCutOffCostsNoVisit() {
-        Story story(cluster::makeTopology(1, 2, 0));
+        QFETCH(bool, hasBalancer);
+        QFETCH(cluster::Intervention, fault);
+        cluster::Topology topology = cluster::makeTopology(1, 2, 0);
+        std::erase_if(topology.machines, [&](const cluster::MachineSpec& machine) {
+            return !hasBalancer && machine.role == cluster::Role::LoadBalancer;
+        });
+        Story story(topology);
         story.boot();
         open(story, webWithService(2));
         story.run(sim::seconds(5));
-        story.act(cluster::PullCable{"control-plane-1"});
+
+        story.act(fault);
         story.run(sim::minutes(3));
         QCOMPARE(story.picture().services.back().ready, 0);
         QVERIFY(visitors(story).answered > 6000);
         QCOMPARE(failed(visitors(story)), std::int64_t{0});
+    }
+
+    // Each visit looks names up and calls on, so it crosses the slow link several times.
+    void aSlowLinkDelaysVisitsAndLosesNone_data() {
+        QTest::addColumn<int>("perSecond");
+        QTest::newRow("few visitors") << 10;
+        QTest::newRow("many visitors") << 100;
+    }
+    void aSlowLinkDelaysVisitsAndLosesNone() {
+        QFETCH(int, perSecond);
+        Story story(cluster::makeTopology(1, 2, 0));
+        story.boot();
+        std::vector<Json> objects = webWithService(2, "api:80");
+        for (const Json& object : webWithService(2))
+            objects.push_back(Json::parse(base::replaced(object.dump(), "web", "api")));
+        open(story, objects, perSecond);
+
+        story.act(cluster::InjectFault{
+            {.kind = cluster::FaultKind::Latency, .machine = "worker-1", .amount = 100}});
+        story.run(sim::minutes(1));
+        const auto seen = visitors(story);
+        QVERIFY(seen.answered > perSecond * 50);
+        QCOMPARE(failed(seen), std::int64_t{0});
+        QVERIFY(seen.median > sim::milliseconds(100) && seen.median < sim::seconds(1));
     }
 
     void allAreAnswered() {

@@ -23,6 +23,8 @@ sim::Duration bootTime(const MachineOptions& options, ProcessKind kind) {
 
 // A process that ran this long before it ended is not in a crash loop (twice the longest back-off).
 constexpr sim::Duration calmTime = sim::minutes(10);
+// systemd restarts a kubelet, without a back-off: RestartSec=10 in kubeadm's kubelet.service.
+constexpr sim::Duration kubeletRestart = sim::seconds(10);
 
 } // namespace
 
@@ -179,6 +181,8 @@ void Supervisor::stopProcess(network::ProcessId id, Ending ending) {
 
 void Supervisor::restartLater(network::ProcessId id) {
     Process& p = own_.processes.write(id.value);
+    if (p.kind == ProcessKind::Kubelet) return startAfter(id, kubeletRestart);
+
     const MachineOptions& options = w_.configuration().machines;
     if (now() - p.startedAt > calmTime) p.crashes = 0;
     sim::Duration pause = options.restartFirst;

@@ -60,12 +60,9 @@ Names Reporter::unreachableNodes() const {
     const auto isHeard = [&](network::MachineId node) {
         const Process& kubelet = w_.process(w_.findProcess(node, ProcessKind::Kubelet));
         if (kubelet.paused || (!kubelet.running && !kubelet.wanted)) return false;
-        if (!balancer.valid()) {
-            const bool hasServer = w_.findProcess(node, ProcessKind::ApiServer).valid();
-            const auto called = hasServer ? node : w_.process(w_.anyApiServer()).machine;
-            return w_.linked(node, called) && base::isAmong(called, planes);
-        }
-        const network::MachineId via = w_.process(balancer).machine;
+
+        const network::MachineId via = w_.process(w_.apiEndpointOf(node)).machine;
+        if (!balancer.valid()) return w_.linked(node, via) && base::isAmong(via, planes);
         const auto serves = [&](network::MachineId plane) { return w_.linked(via, plane); };
         return w_.linked(node, via) && std::ranges::any_of(planes, serves);
     };
