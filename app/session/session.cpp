@@ -1,18 +1,16 @@
 #include "app/session/session.h"
 
 #include "app/course/lesson_file.h"
-#include "app/input/built_in_files.h"
 #include "app/platform/files.h"
 #include "app/playback/lessons/open_lesson.h"
 #include "app/playback/open_player.h"
-#include "app/session/terminal/minikube.h"
+#include "app/session/ready_made_clusters.h"
 #include "app/storage/document_file.h"
 #include "app/storage/recovery_copy.h"
 #include "document/manifests.h"
 #include "document/picture_file.h"
 #include "document/saved_states.h"
 #include "machines/options.h"
-#include "manifest/manifest.h"
 #include "views/canvas/words.h"
 #include "views/lessons/lesson_words.h"
 #include "views/style/trace_words.h"
@@ -28,15 +26,6 @@ namespace {
 
 constexpr std::chrono::milliseconds openingUntold{700}; // most documents are open by then
 constexpr std::chrono::milliseconds openingToldEvery{100};
-constexpr sim::Time calmMoment{sim::seconds(60).ns};
-
-std::vector<base::Json> objectsOfExample(const std::string& file) {
-    auto objects = manifest::readManifestText(exampleFiles().at(file), file);
-    std::vector<base::Json> out;
-    if (objects)
-        for (manifest::ManifestObject& object : *objects) out.push_back(std::move(object.json));
-    return out;
-}
 
 // Visitors who came after it belong to the building.
 bool endsWithEdit(const history::Journal& journal) {
@@ -76,42 +65,24 @@ void Session::show(std::unique_ptr<Player> player) {
 }
 
 void Session::openDefault() {
-    openExample("shop.yaml", tr("Online shop"));
-}
-
-void Session::openExample(const std::string& file, const QString& title,
-                          const cluster::Topology& topology) {
-    thread_.post([=, this] { openPrepared(objectsOfExample(file), title, topology); });
+    openReadyMade(readyMadeClusters().front());
 }
 
 void Session::openEmpty() {
-    thread_.post([this] { openPrepared({}, {}); });
+    openMachines(cluster::defaultTopology());
 }
 
 void Session::openMachines(const cluster::Topology& topology) {
-    thread_.post([this, topology] {
-        if (topology != cluster::minikubeTopology()) return openPrepared({}, {}, topology);
-        openPrepared(std::vector(1, storageClassOfMinikube()), "minikube", topology);
-    });
+    openReadyMade({.topology = topology});
 }
 
-void Session::openPrepared(std::vector<base::Json> objects, const QString& title,
-                           cluster::Topology topology) {
-    document::Document document;
-    document.topology = std::move(topology);
-    document.settings.version = newVersion_;
-    auto player =
-        std::make_unique<Player>(document, std::move(objects), title.toStdString(), calmMoment);
-    player->play();
-    show(std::move(player));
+void Session::openNew(const cluster::Topology& topology) {
+    openReadyMade({.topology = topology, .fromPowerOn = true});
 }
 
-void Session::openNew(cluster::Topology topology) {
-    thread_.post([this, topology = std::move(topology)]() mutable {
-        document::Document document;
-        document.topology = std::move(topology);
-        document.settings.version = newVersion_;
-        auto player = std::make_unique<Player>(document, *document.settings.configuration());
+void Session::openReadyMade(const ReadyMadeCluster& made) {
+    thread_.post([this, made] {
+        std::unique_ptr<Player> player = playerOf(made, newVersion_);
         player->play();
         show(std::move(player));
     });

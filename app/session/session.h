@@ -15,6 +15,8 @@
 
 namespace maqueta::app {
 
+struct ReadyMadeCluster;
+
 struct Opening;
 struct Resumed;
 
@@ -80,14 +82,12 @@ public:
 
     // The default cluster, with a small shop running on it, at a calm moment.
     void openDefault();
-    // The same cluster runs another file of resources/examples. The history calls it by the title.
-    void openExample(const std::string& file, const QString& title,
-                     const cluster::Topology& topology = cluster::defaultTopology());
     // It is the same cluster with nothing deployed.
     void openEmpty();
     void openMachines(const cluster::Topology& topology); // They run, and have no workload.
     // The cluster begins at power-on, and nothing is deployed.
-    void openNew(cluster::Topology topology);
+    void openNew(const cluster::Topology& topology);
+    void openReadyMade(const ReadyMadeCluster& made);
     // The clusters that the functions above make have this version of Kubernetes.
     api::Version newVersion() const { return newVersion_; }
     void setNewVersion(api::Version version) { newVersion_ = version; }
@@ -186,8 +186,6 @@ private:
         void dropCopy();
     };
 
-    void openPrepared(std::vector<base::Json> objects, const QString& title,
-                      cluster::Topology topology = cluster::defaultTopology());
     std::unique_ptr<Player> take(std::unique_ptr<Player> player); // It returns the one before.
     void show(std::unique_ptr<Player> player);                    // It has no file.
     void showLesson(const lessons::Lesson& lesson);

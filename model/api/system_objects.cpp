@@ -24,6 +24,18 @@ std::vector<Json> addOns(Version version) {
     return base::parseJson(text, "add_ons.json").value();
 }
 
+void keepOnWorkers(Json& coreDns) {
+    Json& pod = coreDns["spec"]["template"]["spec"];
+    std::erase_if(pod["tolerations"].get_ref<Json::array_t&>(), [](const Json& toleration) {
+        return toleration["key"] == names::taintControlPlane;
+    });
+
+    Json& apart = pod["affinity"]["podAntiAffinity"];
+    const Json term =
+        apart["preferredDuringSchedulingIgnoredDuringExecution"][0]["podAffinityTerm"];
+    apart = {{"requiredDuringSchedulingIgnoredDuringExecution", Json::array({term})}};
+}
+
 // kubernetes/autoscaler, cluster-autoscaler/cloudprovider: the Deployment of its examples. It may
 // run on control planes, because it is needed when all workers are full.
 Json clusterAutoscaler(int most, Version version) {

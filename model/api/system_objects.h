@@ -32,6 +32,10 @@ inline constexpr std::array<SystemPriority, 2> systemPriorities = {
 // In the order in which they are created. The last one says that all of them have been.
 std::vector<base::Json> addOns(Version version);
 inline constexpr std::string_view addOnsDone = "kubeadm-config";
+inline constexpr std::string_view coreDnsName = "coredns";
+// kubeadm's CoreDNS starts on the first node that is Ready, which is a control plane. This changes
+// its Deployment so that each pod needs a worker of its own.
+void keepOnWorkers(base::Json& coreDns);
 
 // The Deployment that lets a cluster order up to so many workers by itself: extra-1, extra-2, ...
 inline constexpr std::string_view clusterAutoscalerName = "cluster-autoscaler";

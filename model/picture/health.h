@@ -49,6 +49,10 @@ enum class Writes : std::uint8_t {
     Confirmed
 };
 
+// What lost machines do to the lookups of names. Some fail while the Service of CoreDNS still leads
+// to such a machine, and all while no other runs a pod of it.
+enum class Lookups : std::uint8_t { Work, SomeFail, AllFail };
+
 // The Scheduler and the Controller Manager each have one Lease.
 struct LeaseHealth {
     sim::Time renewed;
@@ -62,6 +66,8 @@ struct Health {
     std::size_t membersInTouch = 0; // The most voting members of etcd that reach each other.
     LeaseHealth scheduler, controllerManager;
     bool kubectlCutOff = false;
+    Lookups lookups = Lookups::Work;
+    std::int32_t lostDnsMachine = -1; // An index into Picture::machines, unless lookups work.
     // Pairs of machine ids, sorted, with the lower id first. Lists only links that the cluster
     // uses.
     std::vector<std::pair<std::uint32_t, std::uint32_t>> brokenLinks;

@@ -33,6 +33,7 @@ public:
         health_.controllerManager =
             readLease(ProcessKind::ControllerManager, api::names::controllerManagerLease);
         readHeldEvictions();
+        readLookups();
         health_.writes = writes();
     }
 
@@ -185,6 +186,37 @@ private:
                 zone->line.waiting() && zone->line.nextTurn(world_.now()) == sim::Time::never();
             machine.health.evictionsHeld = allZonesDown || getsNoTurn;
         }
+    }
+
+    // Whether pods reach that machine. Where no other machine has pods, only its own matter.
+    bool isReachedByPods(const MachinePicture& host) const {
+        if (!host.on) return false;
+
+        bool isAlone = true;
+        for (const MachinePicture& other : picture_.machines) {
+            if (&other == &host || !other.on || !other.spec.servesPods()) continue;
+            if (world_.canConnect(host.id, other.id)) return true;
+            isAlone = isAlone && !other.plugged;
+        }
+        return isAlone;
+    }
+
+    void readLookups() {
+        std::int32_t lost = -1, listed = -1;
+        bool anyAnswers = false;
+        for (std::int32_t i = 0; i < std::ssize(picture_.machines); ++i) {
+            const MachinePicture& host = *picture_.machineAt(i);
+            if (host.dnsPods == 0) continue;
+
+            const bool isReached = isReachedByPods(host);
+            anyAnswers = anyAnswers || isReached;
+            if (!isReached) lost = i;
+            if (!isReached && host.readyDnsPods > 0) listed = i;
+        }
+
+        health_.lostDnsMachine = anyAnswers ? listed : lost;
+        if (health_.lostDnsMachine >= 0)
+            health_.lookups = anyAnswers ? Lookups::SomeFail : Lookups::AllFail;
     }
 
     std::optional<Writes> brokenPart() const {

@@ -148,6 +148,8 @@ Step stepOf(const Plot& plot, const BeatRef& beat, const BeatRef& action) {
               .title = filled(plot.title),
               .says = filled(plot.says),
               .why = filled(plot.why)};
+    if (beat->get(field::ranDns))
+        step.why = step.why + base::Sentence{MAQUETA_TEXT("Story", "CoreDNS ran there.")};
     if (cluster::objectKind(*beat) == "Pod" && beat->kind != cluster::BeatKind::RequestAnswered)
         step.pod = namedIn(beat->object);
     addMove(plot.move, *beat, process, step);

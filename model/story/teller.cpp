@@ -64,6 +64,8 @@ void addSwitch(Story& story, const Beat& beat) {
             workers.emplace_back(each->get(field::machine));
     all->fields.emplace_back(field::count, first.subjects.size() + 1);
     all->fields.emplace_back(field::silent, workers);
+    if (story.effect->get(field::ranDns) && !beat.get(field::ranDns))
+        all->fields.emplace_back(field::ranDns, true);
     Step step = stepOf(*plotFor(*all, story.goal), all, story.action);
     step.subjects.insert(step.subjects.begin(), first.subjects.begin(), first.subjects.end());
     story.effect = all;

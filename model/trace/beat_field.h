@@ -119,6 +119,7 @@ using Ages = std::vector<std::optional<std::int64_t>>;
     X(silence, std::int64_t, "silence")                                                            \
     X(patience, std::int64_t, "patience")                                                          \
     X(ready, bool, "ready")                                                                        \
+    X(ranDns, bool, "dns")                                                                         \
     X(again, bool, "again")                                                                        \
     X(existed, bool, "existed")                                                                    \
     X(cordoned, bool, "cordoned")                                                                  \

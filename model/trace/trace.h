@@ -88,11 +88,12 @@ struct Transit {
     X(MachineAdded)      /* machine, role, member (whether it hosts etcd), writer                  \
                             (cluster-autoscaler; absent for the user) */                           \
     X(MachineLeaving)    /* machine, role */                                                       \
-    X(MachineRemoved)    /* machine, role, writer */                                               \
+    X(MachineRemoved)    /* machine, role, writer, dns */                                          \
     X(PowerLost)         /* machine, role, leases (that it holds), sinceRenewal (ms since its      \
-                            kubelet renewed its Lease), ready (its Node's status) */               \
+                            kubelet renewed its Lease), ready (its Node's status), dns (it ran a   \
+                            pod of CoreDNS) */                                                     \
     X(PowerBack)         /* machine, role */                                                       \
-    X(CablePulled)       /* machine, role, sinceRenewal */                                         \
+    X(CablePulled)       /* machine, role, sinceRenewal, dns */                                    \
     X(CablePlugged)      /* machine, role */                                                       \
     X(NetworkCut)        /* sideA, sideB, oneWay, silent (nodes whose heartbeats cannot arrive),   \
                             sinceRenewal (of each), leases (that they hold) */                     \

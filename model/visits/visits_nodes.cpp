@@ -2,7 +2,7 @@
 // freeze when that ends, and are lost with the power.
 #include "api/serving/server.h"
 #include "base/strings.h"
-#include "machines/containers/kube_proxy.h"
+#include "machines/containers/system_pods.h"
 #include "trace/beat_text.h"
 #include "visits/saved_rules.h"
 #include "visits/traffic_step.h"

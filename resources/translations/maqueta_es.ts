@@ -10479,6 +10479,69 @@
     </message>
 </context>
 <context>
+    <name>ReadyMade</name>
+    <message>
+        <source>Online shop</source>
+        <translation>Tienda en línea</translation>
+    </message>
+    <message>
+        <source>Running cluster with a shop</source>
+        <translation>Clúster en marcha con una tienda</translation>
+    </message>
+    <message>
+        <source>Running cluster with a blog</source>
+        <translation>Clúster con un blog</translation>
+    </message>
+    <message>
+        <source>Blog</source>
+        <translation>Blog</translation>
+    </message>
+    <message>
+        <source>Empty cluster</source>
+        <translation>Clúster vacío</translation>
+    </message>
+    <message>
+        <source>Course cluster</source>
+        <translation>Clúster para cursos</translation>
+    </message>
+    <message>
+        <source>One node: minikube</source>
+        <translation>Un solo nodo: minikube</translation>
+    </message>
+    <message>
+        <source>Two control planes, stacked etcd</source>
+        <translation>Dos control planes, etcd apilado</translation>
+    </message>
+    <message>
+        <source>Two control planes, external etcd</source>
+        <translation>Dos control planes, etcd externo</translation>
+    </message>
+    <message>
+        <source>One control plane, no workers</source>
+        <translation>Un control plane, sin workers</translation>
+    </message>
+    <message>
+        <source>3 control planes, 4 workers</source>
+        <translation>3 control planes, 4 workers</translation>
+    </message>
+    <message>
+        <source>1 control plane, 2 workers</source>
+        <translation>1 control plane, 2 workers</translation>
+    </message>
+    <message>
+        <source>5 control planes, 10 workers</source>
+        <translation>5 control planes, 10 workers</translation>
+    </message>
+    <message>
+        <source>3 control planes, 30 workers</source>
+        <translation>3 control planes, 30 workers</translation>
+    </message>
+    <message>
+        <source>etcd on its own machines</source>
+        <translation>etcd en máquinas propias</translation>
+    </message>
+</context>
+<context>
     <name>Reasons</name>
     <message>
         <source>no metrics</source>
@@ -19410,6 +19473,30 @@
         <source>That was the result at {time}.</source>
         <translation>Ese era el resultado en {time}.</translation>
     </message>
+    <message>
+        <source>CoreDNS ran there.</source>
+        <translation>Allí se ejecutaba CoreDNS.</translation>
+    </message>
+    <message>
+        <source>No name resolves: CoreDNS was on {machine}.</source>
+        <translation>No se resuelve ningún nombre: CoreDNS estaba en {machine}.</translation>
+    </message>
+    <message>
+        <source>Some lookups fail: a CoreDNS pod was on {machine}.</source>
+        <translation>Fallan algunas consultas DNS: un pod de CoreDNS estaba en {machine}.</translation>
+    </message>
+    <message>
+        <source>Lookups fail</source>
+        <translation>Fallan consultas DNS</translation>
+    </message>
+    <message>
+        <source>Pods keep running, but calls by name fail until the cluster has given that node up.</source>
+        <translation>Los pods siguen en marcha, pero las llamadas por nombre fallan hasta que el clúster dé ese nodo por perdido.</translation>
+    </message>
+    <message>
+        <source>No other node has taken its pods. Bring it back, or add a worker.</source>
+        <translation>Ningún otro nodo ha asumido sus pods. Recupéralo o añade un worker.</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>
@@ -23239,42 +23326,6 @@
         <translation>Guardar en los archivos abiertos</translation>
     </message>
     <message>
-        <source>Running cluster with a shop</source>
-        <translation>Clúster en marcha con una tienda</translation>
-    </message>
-    <message>
-        <source>Running cluster with a blog</source>
-        <translation>Clúster con un blog</translation>
-    </message>
-    <message>
-        <source>Blog</source>
-        <translation>Blog</translation>
-    </message>
-    <message>
-        <source>Empty cluster</source>
-        <translation>Clúster vacío</translation>
-    </message>
-    <message>
-        <source>3 control planes, 4 workers</source>
-        <translation>3 control planes, 4 workers</translation>
-    </message>
-    <message>
-        <source>1 control plane, 2 workers</source>
-        <translation>1 control plane, 2 workers</translation>
-    </message>
-    <message>
-        <source>5 control planes, 10 workers</source>
-        <translation>5 control planes, 10 workers</translation>
-    </message>
-    <message>
-        <source>3 control planes, 30 workers</source>
-        <translation>3 control planes, 30 workers</translation>
-    </message>
-    <message>
-        <source>etcd on its own machines</source>
-        <translation>etcd en máquinas propias</translation>
-    </message>
-    <message>
         <source>Open…</source>
         <translation>Abrir…</translation>
     </message>
@@ -23335,32 +23386,12 @@
         <translation>En esta simulación los contenedores no ejecutan sus comandos. Se activa en el menú Clúster.</translation>
     </message>
     <message>
-        <source>Course cluster</source>
-        <translation>Clúster para cursos</translation>
-    </message>
-    <message>
         <source>%1 (the open cluster)</source>
         <translation>%1 (el clúster abierto)</translation>
     </message>
     <message>
         <source>The next cluster from File &gt; New gets %1.</source>
         <translation>El próximo clúster de Archivo &gt; Nuevo tendrá %1.</translation>
-    </message>
-    <message>
-        <source>Two control planes, stacked etcd</source>
-        <translation>Dos control planes, etcd apilado</translation>
-    </message>
-    <message>
-        <source>Two control planes, external etcd</source>
-        <translation>Dos control planes, etcd externo</translation>
-    </message>
-    <message>
-        <source>One control plane, no workers</source>
-        <translation>Un control plane, sin workers</translation>
-    </message>
-    <message>
-        <source>One node: minikube</source>
-        <translation>Un solo nodo: minikube</translation>
     </message>
 </context>
 <context>
@@ -24779,10 +24810,6 @@ GPL-3.0-or-later</translation>
 </context>
 <context>
     <name>maqueta::app::Session</name>
-    <message>
-        <source>Online shop</source>
-        <translation>Tienda en línea</translation>
-    </message>
     <message>
         <source>Snapshot %1 is in %2.</source>
         <translation>El snapshot %1 está en %2.</translation>

@@ -62,6 +62,20 @@ class ConclusionsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    // kubeadm starts both pods of CoreDNS on one control plane.
+    void theLossOfCoreDnsIsToldUntilItRunsElsewhere() {
+        conclusions::Demonstration told(3, 2);
+        const cluster::Picture before = told.picture();
+        const auto host = std::ranges::find(before.machines, 2, &cluster::MachinePicture::dnsPods);
+        QVERIFY(host != before.machines.end());
+
+        const QString said = told.after(cluster::PowerOff{host->spec.name}, 120);
+        QVERIFY(said.startsWith("No name resolves: CoreDNS was on control-plane-"));
+        QVERIFY(told.firstStep().endsWith("CoreDNS ran there."));
+        QCOMPARE(told.outcomeAfter({}), story::Outcome::Open);
+        QCOMPARE(told.outcomeAfter(sim::minutes(5)), story::Outcome::Met);
+    }
+
     void noTimerIsNamedWhileEvictionsAreHeldBack() {
         conclusions::Demonstration told(1, 8);
         told.apply(tests::Story::deployment("web", 8, "500m", "64Mi"));

@@ -2,6 +2,7 @@
 
 #include "app/input/manifests.h"
 #include "app/session/questions.h"
+#include "app/session/ready_made_clusters.h"
 #include "app/window/dialogs/common.h"
 #include "cluster/defaults.h"
 #include "manifest/image_remarks.h"
@@ -44,15 +45,6 @@ QStringList addedNamespaces(const manifest::Review& review) {
             object.manifest.line == 0)
             names << nameIn(object.title);
     return names;
-}
-
-// As Session::openEmpty() will make it.
-std::unique_ptr<const Player> emptyCluster(api::Version version) {
-    document::Document document;
-    document.topology = cluster::defaultTopology();
-    document.settings.version = version;
-    return std::make_unique<Player>(document, std::vector<base::Json>(), "",
-                                    sim::Time{sim::minutes(1).ns});
 }
 
 } // namespace
@@ -145,7 +137,7 @@ void ImportReview::judge(ManifestInput input) {
         [read = std::move(input), isNew = form_->wantsNewCluster(),
          version = session_.newVersion()](const Player& player) {
             return std::make_shared<const manifest::Review>(
-                reviewOf(read.objects, read.warnings, isNew ? *emptyCluster(version) : player));
+                reviewOf(read.objects, read.warnings, isNew ? *playerOf({}, version) : player));
         },
         this,
         [this, edits = edits_](std::shared_ptr<const manifest::Review> review) {

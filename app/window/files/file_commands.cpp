@@ -1,6 +1,7 @@
 #include "app/window/files/file_commands.h"
 
 #include "app/desktop/menu_entry.h"
+#include "app/session/ready_made_clusters.h"
 #include "app/window/actions/acts.h"
 #include "app/window/actions/object_acts.h"
 #include "app/window/course/browser/path_sorter.h"
@@ -17,6 +18,7 @@
 #include "views/lessons/exercise/exercise_state.h"
 #include "views/style/as_is.h"
 #include "views/style/file_names.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 #include "views/timeline/timeline_bar.h"
 
@@ -65,50 +67,18 @@ FileCommands::FileCommands(Workspace& workspace, ObjectActs& objects)
 }
 
 std::vector<Action> FileCommands::newActions() {
-    const auto leaving = [this](const Action::Run& open) {
-        return [=, this] { workspace_.files->leave(open); };
-    };
-    const auto powerOn = [=, this](int controlPlanes, int workers, int etcd = 0) {
-        return leaving(
-            [=, this] { session().openNew(cluster::makeTopology(controlPlanes, workers, etcd)); });
-    };
-    const auto twoPlanes = [=, this](int etcd) {
-        return leaving([=, this] {
-            session().openExample("shop.yaml", Session::tr("Online shop"),
-                                  cluster::makeTopology(2, 4, etcd));
-        });
-    };
+    const std::map<std::string_view, QList<QKeySequence>> keys{
+        {"newShop", {QKeySequence::New}}, {"newEmpty", {Qt::CTRL | Qt::SHIFT | Qt::Key_N}}};
 
-    return {
-        {"newShop", tr("Running cluster with a shop"), {QKeySequence::New}, leaving([this] {
-             session().openDefault();
-         })},
-        {"newBlog", tr("Running cluster with a blog"), {}, leaving([this] {
-             session().openExample("blog.yaml", tr("Blog"));
-         })},
-        {"newEmpty", tr("Empty cluster"), {Qt::CTRL | Qt::SHIFT | Qt::Key_N}, leaving([this] {
-             openEmpty();
-         })},
-        {"newCourse", tr("Course cluster"), {}, leaving([this] {
-             session().openMachines(cluster::courseTopology());
-             workspace_.dock->showPage(DockPages::Page::Terminal);
-         })},
-        {"newMinikube", tr("One node: minikube"), {}, leaving([this] {
-             session().openMachines(cluster::minikubeTopology());
-             workspace_.dock->showPage(DockPages::Page::Terminal);
-         })},
-        {"newTwoStacked", tr("Two control planes, stacked etcd"), {}, twoPlanes(0)},
-        {"newTwoExternal", tr("Two control planes, external etcd"), {}, twoPlanes(3)},
-        {"newNoWorkers", tr("One control plane, no workers"), {}, leaving([this] {
-             session().openMachines(cluster::makeTopology(1, 0));
-         })},
-        {"newUsual", tr("3 control planes, 4 workers"), {}, powerOn(3, 4)},
-        {"newSmall", tr("1 control plane, 2 workers"), {}, powerOn(1, 2)},
-        {"newLarge", tr("5 control planes, 10 workers"), {}, powerOn(5, 10)},
-        {"newWide", tr("3 control planes, 30 workers"), {}, powerOn(3, 30)},
-        {"newExternalEtcd", tr("etcd on its own machines"), {}, powerOn(3, 4, 3)},
-        Action::provider("versions", [this](QMenu& menu) { fillVersions(menu); }),
-    };
+    std::vector<Action> rows;
+    for (const ReadyMadeCluster& made : readyMadeClusters()) {
+        const auto open = [=, this] { workspace_.files->leave([=, this] { openNew(made); }); };
+        const auto own = keys.find(made.id);
+        rows.push_back(
+            {made.id, made.text, own == keys.end() ? QList<QKeySequence>() : own->second, open});
+    }
+    rows.push_back(Action::provider("versions", [this](QMenu& menu) { fillVersions(menu); }));
+    return rows;
 }
 
 void FileCommands::fillVersions(QMenu& menu) {
@@ -196,9 +166,12 @@ bool FileCommands::use(const Drop& drop) {
     return true;
 }
 
-// The Edit panel is open from the start, so that the diagram keeps its size while one builds.
-void FileCommands::openEmpty() {
-    session().openEmpty();
+void FileCommands::openNew(const ReadyMadeCluster& made) {
+    session().openReadyMade(made);
+    if (made.opensTerminal) workspace_.dock->showPage(DockPages::Page::Terminal);
+    if (std::string_view(made.id) != "newEmpty") return;
+
+    // The Edit panel is open from the start, so that the diagram keeps its size while one builds.
     workspace_.view->show(cluster::Subject::Application);
     workspace_.dock->showPage(DockPages::Page::Edit);
     workspace_.canvas->setFocus();

@@ -32,7 +32,7 @@ private:
     void fillRecentFiles(QMenu& menu);
     void showOpened();
     void fillVersions(QMenu& menu);
-    void openEmpty();
+    void openNew(const ReadyMadeCluster& made);
     void openOthers(const QStringList& paths, bool ask);
     void openManifests(const QStringList& paths, bool ask);
     void showWhereRecorded(const Moment& moment);

@@ -35,6 +35,7 @@ struct ServerOptions {
     bool defaultStorageClass = true;
     // Installs CoreDNS and kube-proxy, as kubeadm does (system_objects.h).
     bool addOns = true;
+    bool dnsOnWorkers = false; // See keepOnWorkers().
     admission::Options admissionOptions = {};
     network::IpRange serviceRange = usualServiceRange;
     Version version = {};

@@ -249,6 +249,8 @@ void ApiServer::ensureSystemObjects(ServerOutbox& out) {
                 continue;
             if (name == addOnsDone && missing) continue;
             if (kind == Kind::ConfigMap) fillPlaceholders(object["data"], endpoint_);
+            if (kind == Kind::Deployment && name == coreDnsName && options_.dnsOnWorkers)
+                keepOnWorkers(object);
             createOne(creation(kind, std::move(object)));
         }
     ensureRoles(installs, out);

@@ -2,6 +2,7 @@
 #include "api/system_objects.h"
 #include "api/view/cluster_view.h"
 #include "base/strings.h"
+#include "machines/containers/system_pods.h"
 #include "machines/parts.h"
 
 #include <algorithm>
@@ -127,6 +128,11 @@ Beat Reporter::machineBeat(network::MachineId id, BeatKind kind, std::string wha
     b.text = std::move(what);
     b.fields = {{field::machine, w_.machine(id).spec.name},
                 {field::role, std::string(text(w_.machine(id).spec.role))}};
+
+    using enum BeatKind;
+    const bool losesIt = base::isAmong(kind, std::array{PowerLost, CablePulled, MachineRemoved});
+    if (losesIt && runsSystemPod(w_, id, api::coreDnsName))
+        b.fields.emplace_back(field::ranDns, true);
     return b;
 }
 

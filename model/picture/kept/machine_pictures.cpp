@@ -5,7 +5,7 @@
 #include "api/view/cluster_view.h"
 #include "api/walk.h"
 #include "cluster/world.h"
-#include "machines/containers/kube_proxy.h"
+#include "machines/containers/system_pods.h"
 
 namespace maqueta::cluster {
 namespace {

@@ -151,6 +151,17 @@ Obstacle workerObstacle(const Picture& now, const NodeFilter& counts) {
     return held;
 }
 
+Obstacle dnsObstacle(const Picture& now, sim::Time changed) {
+    const MachinePicture* lost = now.machineAt(now.health.lostDnsMachine);
+    if (!lost) return {};
+
+    // The pods tolerate the lost node for five minutes, and their replacements have to start.
+    const sim::Duration replacement = now.timeouts.nodeGrace + sim::minutes(6);
+    const bool isAwaited = !lost->health.evictionsHeld && now.now - changed < replacement;
+    return Verdict{.finding = isAwaited ? Finding::AwaitsDns : Finding::DnsLost,
+                   .machine = lost->spec.name};
+}
+
 Obstacle startingNode(const Picture& now) {
     // A machine whose Node was deleted does not register again, so nobody waits for it.
     const bool clusterStarts = std::ranges::none_of(now.machines, &MachinePicture::ready);
@@ -177,6 +188,7 @@ Verdict proofThatClusterWorks(const Story& story, const Picture& now) {
         std::min(health.scheduler.renewed, health.controllerManager.renewed) > since;
     if (!leasesRenewed || std::ranges::any_of(now.machines, isAwaited))
         return {Finding::AwaitsHeartbeat};
+    if (Obstacle dns = dnsObstacle(now, story.meanwhile.machinesChanged)) return *dns;
     if (health.kubectlCutOff) return {Finding::KubectlCutOff};
     if (hasFaultAtKubectl(now)) return {Finding::FaultLeft};
     return {failingVisits(now) ? Finding::VisitsFail : Finding::Done};

@@ -17,6 +17,8 @@ Obstacle controlPlaneObstacle(const Story& story, const cluster::Picture& now);
 // all workers.
 Obstacle workerObstacle(const cluster::Picture& now, const NodeFilter& counts = {});
 Obstacle evictionOf(const cluster::Picture& now, const cluster::PodPicture& pod);
+// Finds that lookups fail, because a machine with CoreDNS was lost at or before `changed`.
+Obstacle dnsObstacle(const cluster::Picture& now, sim::Time changed);
 // Finds a node that sends heartbeats but is not Ready yet.
 Obstacle startingNode(const cluster::Picture& now);
 

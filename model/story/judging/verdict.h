@@ -24,6 +24,7 @@ enum class Finding : std::uint8_t {
     NodeStarts,
     AwaitsEviction,
     PodsOfLostNode,
+    AwaitsDns,
     ProcessRestarts,
     Joining,
     Leaving,
@@ -40,6 +41,7 @@ enum class Finding : std::uint8_t {
     Done,
     // Blocked in part.
     KubectlCutOff,
+    DnsLost,
     VisitsFail,
     FaultLeft,
     MemberDown,

@@ -56,6 +56,15 @@ Sentence obstacleOfPods(const Picture& now, const Pods& pods, const cluster::Tro
     return obstacleIs(trouble);
 }
 
+Sentence lossOfDns(const Picture& now) {
+    const cluster::MachinePicture* lost = now.machineAt(now.health.lostDnsMachine);
+    if (!lost) return {};
+    return {now.health.lookups == cluster::Lookups::AllFail
+                ? MAQUETA_TEXT("Story", "No name resolves: CoreDNS was on {machine}.")
+                : MAQUETA_TEXT("Story", "Some lookups fail: a CoreDNS pod was on {machine}."),
+            {{"machine", lost->spec.name}}};
+}
+
 // Why the workload lacks pods, and what helps.
 Sentence whyHeldUp(const Picture& now, const Pods& pods) {
     if (!pods.workload) return obstacleIs(troubleAmong(now, pods.all, true));
@@ -84,8 +93,8 @@ Sentence whyHeldUp(const Picture& now, const Pods& pods) {
 }
 
 // {name}, {machine} or {node}, {process}, {n} and {span} are the verdict's members. {all} is the
-// number of pods that its workload wants, or else of etcd's members. {holdup}, {shortage} and
-// {fault} are whole sentences.
+// number of pods that its workload wants, or else of etcd's members. {holdup}, {shortage}, {dns}
+// and {fault} are whole sentences.
 struct FindingWords {
     Finding finding;
     const char* brief;
@@ -95,6 +104,7 @@ struct FindingWords {
 
 constexpr const char* underWay = MAQUETA_TEXT("Story", "Under way");
 constexpr const char* nothingChanges = MAQUETA_TEXT("Story", "Nothing can change");
+constexpr const char* lookupsFail = MAQUETA_TEXT("Story", "Lookups fail");
 constexpr const char* stillTerminating = MAQUETA_TEXT("Story", "Still terminating");
 constexpr const char* oldSize = MAQUETA_TEXT("Story", "It keeps its size");
 constexpr const char* untilMajority =
@@ -144,6 +154,9 @@ constexpr FindingWords findingWords[] = {
      MAQUETA_TEXT(
          "Story",
          "The Controller Manager deletes them after a wait. Only then are they replaced.")},
+    {Finding::AwaitsDns, lookupsFail, "{dns}",
+     MAQUETA_TEXT("Story", "Pods keep running, but calls by name fail until the cluster has "
+                           "given that node up.")},
     {Finding::ProcessRestarts, MAQUETA_TEXT("Story", "Waiting for its restart"),
      MAQUETA_TEXT("Story", "Not over yet: the {process} on {machine} waits for its restart.")},
     {Finding::Joining, MAQUETA_TEXT("Story", "Joining"),
@@ -179,6 +192,8 @@ constexpr FindingWords findingWords[] = {
     {Finding::KubectlCutOff, MAQUETA_TEXT("Story", "kubectl is cut off"), "",
      MAQUETA_TEXT("Story",
                   "But your kubectl is cut off from the API, so you can ask for nothing.")},
+    {Finding::DnsLost, lookupsFail, "{dns}",
+     MAQUETA_TEXT("Story", "No other node has taken its pods. Bring it back, or add a worker.")},
     {Finding::VisitsFail, MAQUETA_TEXT("Story", "Some visits fail")},
     {Finding::FaultLeft, MAQUETA_TEXT("Story", "A fault is left"), "", "{fault}"},
     {Finding::MemberDown, MAQUETA_TEXT("Story", "A member is down"),
@@ -329,6 +344,7 @@ Sentence partOf(std::string_view name, const Verdict& verdict, const Picture& no
                 const Pods& pods) {
     if (name == "span") return spanOf(verdict.span);
     if (name == "process") return nameOf(verdict.process);
+    if (name == "dns") return lossOfDns(now);
     if (name == "holdup") return whyHeldUp(now, pods);
     return name == "shortage" ? shortageOf(now, pods) : firstFault(now);
 }
@@ -346,7 +362,7 @@ Sentence filledWith(const char* pattern, const Verdict& verdict, const Picture& 
          number("n", verdict.count),
          number("all", pods.workload ? std::size_t(pods.workload->wanted) : now.etcdMembers)}};
 
-    for (const std::string name : {"span", "process", "holdup", "shortage", "fault"})
+    for (const std::string name : {"span", "process", "holdup", "shortage", "dns", "fault"})
         if (base::contains(pattern, '{' + name + '}'))
             out.parts.push_back({name, partOf(name, verdict, now, pods)});
     return out;
@@ -379,7 +395,8 @@ Conclusion wordsOf(const Verdict& verdict, const Picture& now) {
 
     const bool stopsControlPlane =
         verdict.finding >= Finding::Split && verdict.finding <= Finding::NoControllerManager;
-    if (stopsControlPlane) out.why = podsRunOn(now) + out.why;
+    if (stopsControlPlane) out.why = podsRunOn(now) + lossOfDns(now) + out.why;
+    if (verdict.finding == Finding::NodeSilent) out.why = lossOfDns(now) + out.why;
     if (verdict.finding == Finding::UpdateStuck && !pods.ending)
         out.why = out.why + Sentence{MAQUETA_TEXT("Story", "You can undo the rollout.")};
     return out;
