@@ -306,11 +306,16 @@ base::Sentence sentenceOf(const Intervention& act) {
                         ? MAQUETA_TEXT("Interventions", "restore snapshot {number}")
                         : MAQUETA_TEXT("Interventions",
                                        "restore snapshot {number}, revisions raised by {bump}");
-                if (a.restartOthers) return Sentence{pattern, fields};
+                Sentence what{pattern, fields};
+                if (!a.remove.empty())
+                    what = {MAQUETA_TEXT("Interventions", "{sentence}, without {machines}"),
+                            {{"machines", base::joined(a.remove, ", ")}},
+                            {{"sentence", what}}};
+                if (a.restartOthers) return what;
                 return Sentence{
                     MAQUETA_TEXT("Interventions", "{sentence}, and start nobody else anew"),
                     {},
-                    {{"sentence", Sentence{pattern, fields}}}};
+                    {{"sentence", what}}};
             },
             [](const ApplyObjects& a) {
                 if (!a.title.empty())

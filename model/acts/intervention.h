@@ -190,6 +190,9 @@ struct RestoreSnapshot {
     // The last step of the procedure; without it scheduler, controller manager and kubelets go on
     // with what they remember.
     bool restartOthers = true;
+    // Machines of etcd that are lost for good. They are taken away first, so that the members of
+    // the others are the whole new cluster.
+    std::vector<std::string> remove = {};
     friend bool operator==(const RestoreSnapshot&, const RestoreSnapshot&) = default;
 };
 

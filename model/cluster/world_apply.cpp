@@ -177,7 +177,7 @@ public:
         });
     }
     Status operator()(const RestoreSnapshot& act) {
-        if (w_.restoring())
+        if (w_.restoring() && !step_.etcdOperator().restoreWaits())
             return refusal({MAQUETA_TEXT("Refusals", "a restore is running already")});
         if (act.snapshot == 0 || act.snapshot > w_.shelf().size())
             return refusal({MAQUETA_TEXT("Refusals", "there is no snapshot {number}"),
@@ -191,6 +191,7 @@ public:
                  {{"revision", std::to_string(revision)},
                   {"bump", std::to_string(act.bumpRevision)},
                   {"most", std::to_string(room)}}});
+        if (Status removable = checkRemovalBeforeRestore(act.remove); !removable) return removable;
         step_.etcdOperator().beginRestore(act);
         return {};
     }
@@ -261,6 +262,23 @@ private:
             return other != id &&
                    w_.viewOf(electorate, w_.raftIdOf(other)).membership == Membership::Voter;
         });
+    }
+    Status checkRemovalBeforeRestore(const std::vector<std::string>& names) const {
+        for (const std::string& name : names) {
+            const network::MachineId id = w_.findMachine(name);
+            if (!id.valid()) return noSuchMachine(name);
+            if (!w_.findProcess(id, ProcessKind::Etcd).valid())
+                return about(name, MAQUETA_TEXT("Refusals", "{machine} has no {what}"), "etcd");
+        }
+
+        const auto stays = [&](network::ProcessId id) {
+            return w_.hostOf(id).exists && !base::isAmong(w_.hostOf(id).spec.name, names);
+        };
+        for (const ProcessKind kind : {ProcessKind::Etcd, ProcessKind::ApiServer})
+            if (std::ranges::none_of(w_.processesOf(kind), stays))
+                return about({}, MAQUETA_TEXT("Refusals", "the restore would leave no {what}"),
+                             text(kind));
+        return {};
     }
     // What is not given of a copy is as in the original. Returns false when there is no original.
     bool takeAfterImported(MachineSpec& spec) const {

@@ -307,6 +307,7 @@ constexpr auto tableOfActs = std::tuple(
             io.flag({"restartOthers",
                      "also restart the scheduler, the controller manager and the kubelets", true},
                     a.restartOthers, true);
+            io.texts({"remove", "lost machines of etcd, which are removed first", true}, a.remove);
         }),
     row<ApplyObjects>(
         "apply", "applies manifests, as kubectl apply does",

@@ -357,7 +357,7 @@ void History::beginAnew() {
     if (begin) {
         cluster::BlindObserver blind; // They were told when they began.
         for (const Act* act : unfinishedActs(journal_.path(), *begin))
-            static_cast<void>(world_.apply(act->what, act->number, blind));
+            static_cast<void>(world_.apply(restOf(act->what), act->number, blind));
         if (!begin->openShells.empty())
             reopenShells(journal_.path(), *begin, {topology_, configuration_, seed_}, world_);
     }

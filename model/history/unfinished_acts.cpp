@@ -64,4 +64,9 @@ std::vector<const Act*> unfinishedActs(const std::vector<const Act*>& path, cons
     return out;
 }
 
+cluster::Intervention restOf(cluster::Intervention act) {
+    if (auto* restore = std::get_if<cluster::RestoreSnapshot>(&act)) restore->remove.clear();
+    return act;
+}
+
 } // namespace maqueta::history

@@ -9,5 +9,7 @@ namespace maqueta::history {
 
 // Returns the actions to begin again, in their order. Each may be done twice without harm.
 std::vector<const Act*> unfinishedActs(const std::vector<const Act*>& path, const SavePoint& at);
+// An unfinished action without the part that it has done at once.
+cluster::Intervention restOf(cluster::Intervention act);
 
 } // namespace maqueta::history

@@ -39,6 +39,8 @@ public:
     // Refused when the snapshot is of an etcd cluster that this one never was; each restore gives
     // the cluster another id. `file` is for the error.
     base::Status accepts(const ShelfSnapshot& snapshot, const std::string& file) const;
+    // What a restore would replace. One that waits has not served its own records yet.
+    store::Root recordsBeforeRestore() const;
     // What restoring that snapshot would cost now.
     RestoreCost restoreCost(std::uint32_t snapshot) const;
     bool personBusy() const;

@@ -34,6 +34,20 @@ const ProcessPicture* memberOn(const Picture& now, const std::string& machine) {
     return nullptr;
 }
 
+using MachineList = std::vector<const MachinePicture*>;
+
+// `first`, and those of the others that reach it and each other.
+MachineList sideOf(const Picture& now, const MachinePicture* first, const MachineList& all) {
+    MachineList side{first};
+    for (const MachinePicture* next : all) {
+        const auto reaches = [&](const MachinePicture* each) {
+            return each != next && now.health.linked(each->id, next->id);
+        };
+        if (std::ranges::all_of(side, reaches)) side.push_back(next);
+    }
+    return side;
+}
+
 } // namespace
 
 Quorum quorumOf(const Picture& now) {
@@ -66,6 +80,34 @@ std::optional<Sentence> whyItStays(const Picture& now, const std::string& machin
     const ProcessPicture* p = memberOn(now, machine);
     if (!p) return {};
     return whyItStays(quorumOf(now), {.membership = p->membership, .answers = p->heard}, machine);
+}
+
+std::optional<Survivors> survivorsOf(const Picture& now) {
+    MachineList hosts, best;
+    for (const MachinePicture& machine : now.machines)
+        if (machine.exists && machine.spec.hostsMember(now.etcdRole)) hosts.push_back(&machine);
+
+    // Of two equal sides, the one that the load balancer reaches is worth more.
+    const auto balancer = std::ranges::find_if(now.machines, [](const MachinePicture& machine) {
+        return machine.spec.role == Role::LoadBalancer;
+    });
+    const auto isReached = [&](const MachinePicture* host) {
+        return balancer == now.machines.end() || now.health.linked(balancer->id, host->id);
+    };
+    const auto rank = [&](const MachineList& side) {
+        return std::pair(side.size(), std::ranges::count_if(side, isReached));
+    };
+    for (const MachinePicture* host : hosts) {
+        if (!host->on || !host->plugged) continue;
+        if (MachineList side = sideOf(now, host, hosts); rank(side) > rank(best))
+            best = std::move(side);
+    }
+    if (best.empty() || best.size() > hosts.size() / 2) return {};
+
+    Survivors out;
+    for (const MachinePicture* host : hosts)
+        (base::isAmong(host, best) ? out.left : out.lost).push_back(host->spec.name);
+    return out;
 }
 
 std::optional<Sentence> warningBefore(const Picture& now, const AddMachine& act) {

@@ -329,6 +329,11 @@ constexpr Plot ofActions[] = {
      MAQUETA_TEXT("Story", "[You] start etcd on {machine} from restored data."),
      MAQUETA_TEXT("Story", "etcd reads its data folder only when it starts. The containers on the "
                            "workers keep running.")},
+    {BeatKind::RestoreStarted, When(field::removed, "*"), all, Milestone::Action, Move::Hand,
+     MAQUETA_TEXT("Story", "You begin the restore"),
+     MAQUETA_TEXT("Story", "[You] remove the lost machines, and restore Snapshot {number}."),
+     MAQUETA_TEXT("Story", "The members that are left begin a new etcd cluster. The containers on "
+                           "the workers keep running.")},
     {BeatKind::RestoreStarted, nullptr, all, Milestone::Action, Move::Hand,
      MAQUETA_TEXT("Story", "You begin the restore"),
      MAQUETA_TEXT("Story", "[You] restore Snapshot {number}."),

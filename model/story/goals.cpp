@@ -100,6 +100,10 @@ void noteDirectAction(Story& story, const Beat& beat, Goal goal) {
         story.goal = Goal::Maintenance; // A machine is switched off and on for another size.
     }
 
+    if (goal == Goal::Restore)
+        for (const std::string_view lost : beat.get(field::removed))
+            story.machines.emplace_back(lost);
+
     const std::string_view machine = beat.get(field::machine);
     if (isAtOnce && conditions::machines.has(goal) && !machine.empty() &&
         !base::isAmong(machine, story.machines))

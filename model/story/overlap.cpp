@@ -34,6 +34,11 @@ bool deletesNodeOf(const Story& request, const Story& other) {
            cluster::objectName(cause) == other.cause().get(field::machine);
 }
 
+// What befell a machine is over when a restore has removed it.
+bool takesMachinesOf(const Story& newer, const Story& older) {
+    return newer.goal == Goal::Restore && !older.machines.empty() && coversMachinesOf(newer, older);
+}
+
 bool supersedesOnMachines(const Story& newer, const Story& older) {
     const Beat &now = newer.cause(), &before = older.cause();
     if (newer.goal != Goal::Fault || !coversMachinesOf(newer, older)) return false;
@@ -58,6 +63,7 @@ bool writesSameObject(const Story& newer, const Story& older) {
 bool supersedes(const Story& newer, const Story& older) {
     using enum Goal;
     if (older.goal == Follow) return newer.goal == Follow && !older.answer && !older.failure;
+    if (takesMachinesOf(newer, older)) return true;
     if (newer.goal == Restore) return older.goal == Restore || older.answer;
     if (deletesNodeOf(newer, older) || (newer.goal == Repair && deletesNodeOf(older, newer)))
         return true;

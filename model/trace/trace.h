@@ -122,8 +122,9 @@ struct Transit {
     X(SnapshotLoaded)    /* number, revision, keys, bytes, file */                                 \
     X(RestoreStarted)    /* number, revision, keys, and the expected cost: returning and lost      \
                             (objects), orphaned (pods without a record), leases (out of date),     \
-                            watches (that restart). If typed: how (by-hand), machine, silent       \
-                            (members with other data); number is 0 for data not on the shelf */    \
+                            watches (that restart), removed (lost machines). If typed: how         \
+                            (by-hand), machine, silent (members with other data); number is 0 for  \
+                            data not on the shelf */                                               \
     X(RestoreStep)       /* number, stage: stop-servers, stop-store, rebuild (with bump,           \
                             revision), start-store, start-servers (with revision, keys, equal;     \
                             compared before any write). rebuild, and the only step by hand, name   \

@@ -2437,6 +2437,21 @@
     </message>
 </context>
 <context>
+    <name>ChangeText</name>
+    <message>
+        <source>%1 and its pod</source>
+        <translation>%1 y su pod</translation>
+    </message>
+    <message>
+        <source>%1 and its %2 pods</source>
+        <translation>%1 y sus %2 pods</translation>
+    </message>
+    <message>
+        <source>%1, and %2 more</source>
+        <translation>%1 y %2 más</translation>
+    </message>
+</context>
+<context>
     <name>ChartText</name>
     <message>
         <source>Whole cluster</source>
@@ -3346,6 +3361,10 @@
     <message>
         <source>Drag from here to draw a call.</source>
         <translation>Arrastra desde aquí para dibujar una llamada.</translation>
+    </message>
+    <message>
+        <source>would stop</source>
+        <translation>se detendría</translation>
     </message>
 </context>
 <context>
@@ -8830,6 +8849,10 @@
         <source>no longer leads to {node}</source>
         <translation>ya no lleva a {node}</translation>
     </message>
+    <message>
+        <source>{sentence}, without {machines}</source>
+        <translation>{sentence}, sin {machines}</translation>
+    </message>
 </context>
 <context>
     <name>KubectlRun</name>
@@ -13122,6 +13145,10 @@
         <source>the run before {time} cannot be drawn, because {why}</source>
         <translation>no se puede dibujar la ejecución anterior a {time}, porque {why}</translation>
     </message>
+    <message>
+        <source>the restore would leave no {what}</source>
+        <translation>la restauración no dejaría ningún {what}</translation>
+    </message>
 </context>
 <context>
     <name>ReportWriter</name>
@@ -13319,34 +13346,146 @@
     </message>
 </context>
 <context>
-    <name>RestoreText</name>
+    <name>RestoreQuestion</name>
     <message>
-        <source>%1 and its pod</source>
-        <translation>%1 y su pod</translation>
+        <source>Returns</source>
+        <translation>Vuelve</translation>
     </message>
     <message>
-        <source>%1 and its %2 pods</source>
-        <translation>%1 y sus %2 pods</translation>
+        <source>Kubernetes&apos; own records also go back: %1.</source>
+        <translation>También retroceden registros propios de Kubernetes: %1.</translation>
     </message>
     <message>
-        <source>%1, and %2 more</source>
-        <translation>%1 y %2 más</translation>
+        <source>Restore snapshot %1?</source>
+        <translation>¿Restaurar el snapshot %1?</translation>
     </message>
     <message>
-        <source>Comes back: %1.</source>
-        <translation>Vuelve: %1.</translation>
+        <source>Restore</source>
+        <translation>Restaurar</translation>
     </message>
     <message>
-        <source>Is lost: %1.</source>
-        <translation>Se pierde: %1.</translation>
+        <source>No machine of etcd is within reach. The restore waits until you bring a majority back. To go on without them, add a machine first.</source>
+        <translation>No hay ninguna máquina de etcd al alcance. La restauración espera hasta que recuperes una mayoría. Para seguir sin ellas, añade antes una máquina.</translation>
+    </message>
+    <message>
+        <source>Restore snapshot %1 on %2 alone?</source>
+        <translation>¿Restaurar el snapshot %1 solo en %2?</translation>
+    </message>
+    <message>
+        <source>Restore on %1</source>
+        <translation>Restaurar en %1</translation>
+    </message>
+    <message>
+        <source>Restore on these %1 machines</source>
+        <translation>Restaurar en estas %1 máquinas</translation>
+    </message>
+    <message>
+        <source>Do this only if the other members are gone for good. If a majority can come back, repair that instead: then nothing is lost.</source>
+        <translation>Hazlo solo si los demás miembros se han perdido para siempre. Si una mayoría puede volver, mejor repárala: así no se pierde nada.</translation>
+    </message>
+    <message>
+        <source>etcd, with a single member. Changes work again.</source>
+        <translation>etcd, con un solo miembro. Los cambios vuelven a funcionar.</translation>
+    </message>
+    <message>
+        <source>etcd, with %1 members. Changes work again.</source>
+        <translation>etcd, con %1 miembros. Los cambios vuelven a funcionar.</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>Se restaura</translation>
+    </message>
+    <message>
+        <source>Add two machines for etcd to survive the next failure.</source>
+        <translation>Añade dos máquinas para etcd para resistir el próximo fallo.</translation>
+    </message>
+    <message>
+        <source>Add a machine for etcd to survive the next failure.</source>
+        <translation>Añade una máquina para etcd para resistir el próximo fallo.</translation>
+    </message>
+    <message>
+        <source>Add two control planes to survive the next failure.</source>
+        <translation>Añade dos control planes para resistir el próximo fallo.</translation>
+    </message>
+    <message>
+        <source>Add a control plane to survive the next failure.</source>
+        <translation>Añade un control plane para resistir el próximo fallo.</translation>
+    </message>
+    <message>
+        <source>Every pod keeps running.</source>
+        <translation>Todos los pods siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>None of the running pods is in the snapshot.</source>
+        <translation>Ninguno de los pods en marcha está en el snapshot.</translation>
+    </message>
+    <message>
+        <source>1 of the %1 pods keeps running.</source>
+        <translation>1 de los %1 pods sigue en marcha.</translation>
+    </message>
+    <message>
+        <source>%1 of the %2 pods keep running.</source>
+        <translation>%1 de los %2 pods siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>Kept</source>
+        <translation>Se conserva</translation>
+    </message>
+    <message>
+        <source>%1 goes from ×%2 back to ×%3.</source>
+        <translation>%1 vuelve de ×%2 a ×%3.</translation>
+    </message>
+    <message>
+        <source>%1 goes from ×%2 back to ×%3, and one of its pods stops.</source>
+        <translation>%1 vuelve de ×%2 a ×%3, y uno de sus pods se detiene.</translation>
+    </message>
+    <message>
+        <source>%1 goes from ×%2 back to ×%3, and %4 of its pods stop.</source>
+        <translation>%1 vuelve de ×%2 a ×%3, y %4 de sus pods se detienen.</translation>
+    </message>
+    <message>
+        <source>Gone: %1.</source>
+        <translation>Desaparece: %1.</translation>
     </message>
     <message>
         <source>Loses its later changes: %1.</source>
         <translation>Pierde sus cambios posteriores: %1.</translation>
     </message>
     <message>
-        <source>None of your objects was made, edited or deleted since this snapshot.</source>
-        <translation>Ninguno de tus objetos se creó, editó o borró desde este snapshot.</translation>
+        <source>None of your objects was made, edited or deleted since then.</source>
+        <translation>Desde entonces no se ha creado, editado ni borrado ninguno de tus objetos.</translation>
+    </message>
+    <message>
+        <source>Every change to the records since %1.</source>
+        <translation>Todo cambio en los registros desde %1.</translation>
+    </message>
+    <message>
+        <source>Every change to the records since the snapshot.</source>
+        <translation>Todo cambio en los registros desde el snapshot.</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>Se pierde</translation>
+    </message>
+    <message>
+        <source>%1, with its old data.</source>
+        <translation>%1, con sus datos antiguos.</translation>
+    </message>
+    <message>
+        <source>%1, with their old data.</source>
+        <translation>%1, con sus datos antiguos.</translation>
+    </message>
+    <message>
+        <source>Its Node remains, NotReady, until you delete it.</source>
+        <translation>Su Node se queda, NotReady, hasta que lo borres.</translation>
+    </message>
+    <message>
+        <source>Their Nodes remain, NotReady, until you delete them.</source>
+        <translation>Sus Nodes se quedan, NotReady, hasta que los borres.</translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation>Se quita</translation>
     </message>
 </context>
 <context>
@@ -19497,6 +19636,34 @@
         <source>No other node has taken its pods. Bring it back, or add a worker.</source>
         <translation>Ningún otro nodo ha asumido sus pods. Recupéralo o añade un worker.</translation>
     </message>
+    <message>
+        <source>[You] remove the lost machines, and restore Snapshot {number}.</source>
+        <translation>[Tú] quitas las máquinas perdidas y restauras el Snapshot {number}.</translation>
+    </message>
+    <message>
+        <source>The members that are left begin a new etcd cluster. The containers on the workers keep running.</source>
+        <translation>Los miembros que quedan forman un nuevo clúster de etcd. Los contenedores de los workers siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>Bring a member back, or restore again.</source>
+        <translation>Recupera un miembro o restaura de nuevo.</translation>
+    </message>
+    <message>
+        <source>Bring a member back, or restore a snapshot on {machine}.</source>
+        <translation>Recupera un miembro o restaura un snapshot en {machine}.</translation>
+    </message>
+    <message>
+        <source>Bring a member back, or restore a snapshot on those that are left.</source>
+        <translation>Recupera un miembro o restaura un snapshot en los que quedan.</translation>
+    </message>
+    <message>
+        <source>etcd has {all} {all|member|members}: add {n} to survive the next failure.</source>
+        <translation>etcd tiene {all} {all|miembro|miembros}: añade {n} para resistir el próximo fallo.</translation>
+    </message>
+    <message>
+        <source>The old Nodes stay until you delete them.</source>
+        <translation>Los Nodes antiguos se quedan hasta que los borres.</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>
@@ -24381,6 +24548,45 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::app::RestoreForm</name>
+    <message>
+        <source>Details</source>
+        <translation>Detalles</translation>
+    </message>
+    <message>
+        <source>Objects that come back</source>
+        <translation>Objetos que vuelven</translation>
+    </message>
+    <message>
+        <source>Objects that are lost</source>
+        <translation>Objetos que se pierden</translation>
+    </message>
+    <message>
+        <source>Pods without a record: their containers are ended</source>
+        <translation>Pods sin registro: sus contenedores se terminan</translation>
+    </message>
+    <message>
+        <source>Leases that are out of date</source>
+        <translation>Leases que quedan anticuados</translation>
+    </message>
+    <message>
+        <source>Watches that start again</source>
+        <translation>Watches que empiezan de nuevo</translation>
+    </message>
+    <message>
+        <source>Restart the Scheduler, the Controller Manager and the kubelets</source>
+        <translation>Reiniciar el Scheduler, el Controller Manager y los kubelets</translation>
+    </message>
+    <message>
+        <source>Raise the revisions by %1</source>
+        <translation>Subir las revisiones en %1</translation>
+    </message>
+    <message>
+        <source>A part that is not restarted waits for changes after the last revision number that it saw. The snapshot has lower numbers, so that part misses changes. Raising the revisions makes it read everything again.</source>
+        <translation>Una parte que no se reinicia espera cambios posteriores al último número de revisión que vio. El snapshot tiene números más bajos, así que esa parte se pierde cambios. Subir las revisiones la obliga a leerlo todo de nuevo.</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::ResultsConnections</name>
     <message>
         <source>OK</source>
@@ -24957,50 +25163,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>A snapshot of another cluster</source>
         <translation>Un snapshot de otro clúster</translation>
-    </message>
-    <message>
-        <source>Restore snapshot %1?</source>
-        <translation>¿Restaurar el snapshot %1?</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>Restaurar</translation>
-    </message>
-    <message>
-        <source>Objects that come back</source>
-        <translation>Objetos que vuelven</translation>
-    </message>
-    <message>
-        <source>Objects that are lost</source>
-        <translation>Objetos que se pierden</translation>
-    </message>
-    <message>
-        <source>Pods without a record: their containers are ended</source>
-        <translation>Pods sin registro: sus contenedores se terminan</translation>
-    </message>
-    <message>
-        <source>Leases that are out of date</source>
-        <translation>Leases que quedan anticuados</translation>
-    </message>
-    <message>
-        <source>Watches that start again</source>
-        <translation>Watches que empiezan de nuevo</translation>
-    </message>
-    <message>
-        <source>Raise the revisions by %1</source>
-        <translation>Subir las revisiones en %1</translation>
-    </message>
-    <message>
-        <source>Restart the Scheduler, the Controller Manager and the kubelets</source>
-        <translation>Reiniciar el Scheduler, el Controller Manager y los kubelets</translation>
-    </message>
-    <message>
-        <source>A part that is not restarted waits for changes after the last revision number that it saw. The snapshot has lower numbers, so that part misses changes. Raising the revisions makes it read everything again.</source>
-        <translation>Una parte que no se reinicia espera cambios posteriores al último número de revisión que vio. El snapshot tiene números más bajos, así que esa parte se pierde cambios. Subir las revisiones la obliga a leerlo todo de nuevo.</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>Detalles</translation>
     </message>
     <message>
         <source>Load anyway</source>

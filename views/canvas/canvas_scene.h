@@ -34,7 +34,8 @@ struct Marks {
     Part dropTarget;
     QPointF dragAt;
     DropContext context;
-    QVector<Part> victims; // pods that make room for the selected one
+    QVector<Part> victims;  // pods that make room for the selected one
+    QVector<Part> affected; // by the action that an open question asks about
 };
 
 class CanvasScene : public QGraphicsScene {

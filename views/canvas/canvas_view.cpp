@@ -228,6 +228,17 @@ void CanvasView::setOpinions(const NewPods& pods) {
     scene_->update();
 }
 
+void CanvasView::setAffected(const QVector<Part>& parts) {
+    scene_->editMarks().affected = parts;
+    viewport()->update();
+}
+
+QRect CanvasView::placeOnScreen(const Part& part) const {
+    const QRectF box = boxOf(part);
+    if (box.isNull()) return {};
+    return mapFromScene(box).boundingRect().translated(viewport()->mapToGlobal(QPoint()));
+}
+
 void CanvasView::setVictims(const QVector<Part>& pods) {
     if (pods == scene_->marks().victims) return;
     scene_->editMarks().victims = pods;
@@ -576,6 +587,7 @@ void CanvasView::drawForeground(QPainter* painter, const QRectF&) {
     {
         Drawing d(*painter, scene_->look());
         drawVictims(d, *scene_);
+        drawAffected(d, *scene_);
         for (const CanvasTool* tool : std::as_const(tools_)) tool->drawScene(d);
     }
     painter->resetTransform();

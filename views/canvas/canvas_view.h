@@ -96,7 +96,8 @@ public:
     void setFocusedPart(const Part& part);
     // Parts that are marked as others than in the picture beside this one.
     void setDifferences(const QVector<Part>& parts);
-    QRectF boxOf(const Part& part) const; // on the scene; null = there is no such part
+    QRectF boxOf(const Part& part) const;        // on the scene; null = there is no such part
+    QRect placeOnScreen(const Part& part) const; // null = there is no such part
     QString spoken(const Part& part) const;
     QString hintFor(const Part& part) const; // It says what keys do with the part.
     // Adds what the tools offer for a part.
@@ -114,6 +115,8 @@ public:
     void setOpinions(const NewPods& pods);
     // Pods that make room for the selected one, or could.
     void setVictims(const QVector<Part>& pods);
+    // What the action of an open question would change. The pods among them would stop.
+    void setAffected(const QVector<Part>& parts);
     // Draws the line of a cut, between ramps, to be moved, turned and applied or left.
     void beginCut(const QStringList& oneSide = {});
     bool cutting() const;

@@ -95,6 +95,24 @@ void drawHands(Drawing& d, const CanvasScene& scene) {
     }
 }
 
+// The words stand beside the pod only where its machine's box is empty.
+void drawPodThatWouldStop(Drawing& d, const CanvasScene& scene, const QRectF& box) {
+    constexpr double wordsWidth = 84;
+    const double radius = box.width() / 2 + 3;
+    const QPointF centre(box.center().x(), box.y() + box.width() / 2);
+    QPainterPath ring;
+    ring.addEllipse(centre, radius, radius);
+    d.stroke(ring, d(Tone::Leader), d.look().stroke(2.4));
+
+    const QPointF start = centre + QPointF(radius + 6, 0);
+    for (int part = 0; part <= 4; ++part) {
+        const QPointF at = start + QPointF(wordsWidth * part / 4, 0);
+        if (scene.partAt(at).kind != Part::Kind::Machine) return;
+    }
+    d.text(start, DropText::tr("would stop"),
+           {.px = 13, .weight = semiBold, .ink = d(Tone::Ink), .widest = wordsWidth});
+}
+
 } // namespace
 
 void drawGhost(Drawing& d, const CanvasScene& scene) {
@@ -103,6 +121,22 @@ void drawGhost(Drawing& d, const CanvasScene& scene) {
     if (!scene.newcomer().isEmpty()) return drawNewcomer(d, scene.newcomer(), item);
     if (isWorkload(item)) return drawNewPods(d, scene);
     drawHands(d, scene);
+}
+
+void drawAffected(Drawing& d, const CanvasScene& scene) {
+    for (const Part& part : scene.marks().affected) {
+        const QRectF box = scene.boxOf(part);
+        if (box.isEmpty()) continue;
+        if (part.kind == Part::Kind::Pod) {
+            drawPodThatWouldStop(d, scene, box);
+            continue;
+        }
+
+        const double corner = part.kind == Part::Kind::Machine ? 12 : 3;
+        QPainterPath outline;
+        outline.addRoundedRect(box, corner, corner);
+        d.stroke(outline, d(Tone::Leader), d.look().stroke(2.6));
+    }
 }
 
 void drawVictims(Drawing& d, const CanvasScene& scene) {

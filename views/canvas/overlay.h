@@ -9,5 +9,7 @@ namespace maqueta::views {
 void drawGhost(Drawing& d, const CanvasScene& scene);
 // The pods that make room for the selected one.
 void drawVictims(Drawing& d, const CanvasScene& scene);
+// What the action of an open question would change.
+void drawAffected(Drawing& d, const CanvasScene& scene);
 
 } // namespace maqueta::views

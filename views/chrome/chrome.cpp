@@ -164,7 +164,9 @@ QTreeView#files::item { padding: 2px 4px; border: 0; }
 QTreeView#files::item:selected { background: @line; color: @ink; }
 QPlainTextEdit#fileText { background: @canvas; border: 1px solid @line; border-radius: 7px; }
 QLabel#soft { color: @ink2; }
-QLabel#wrong { color: @fail; }
+QLabel#wrong, QLabel#loss { color: @fail; }
+QLabel#gain { color: @good; }
+QLabel#loss, QLabel#gain { font-weight: 600; }
 QWidget#side, QWidget#exercisePanel, QWidget#whatIfPanel {
     background: @panel; border-left: 1px solid @line; }
 QWidget#side QTextBrowser { border: 0; }

@@ -1,8 +1,11 @@
 #include "app/session/previews/restore_preview.h"
 
-#include "api/authentication/namespace_objects.h"
+#include "api/kinds/pod.h"
 #include "api/view/cluster_view.h"
+#include "app/session/previews/restore_changes.h"
 #include "cluster/world.h"
+#include "picture/quorum_picture.h"
+#include "views/style/texts.h"
 
 #include <QCoreApplication>
 
@@ -11,93 +14,188 @@
 namespace maqueta::app {
 namespace {
 
-constexpr qsizetype mostNamed = 5;
+using views::toQString;
 
-struct RestoreText {
-    Q_DECLARE_TR_FUNCTIONS(RestoreText)
-};
-
-using ObjectsByUid = std::map<std::string_view, const api::Object*>;
-
-ObjectsByUid objectsIn(const store::Root& root) {
-    ObjectsByUid objects;
-    for (auto at = root.table.begin(); !at.atEnd(); ++at) {
-        const auto& object = static_cast<const api::Object&>(*at.value().value);
-        objects[object.meta.uid.view()] = &object;
-    }
-    return objects;
-}
-
-// The cluster makes the others by itself, and a kubelet registers its Node again.
-bool isPeoples(const api::Object& object) {
-    using enum api::Kind;
-    return !object.meta.name.empty() && !object.meta.controller() &&
-           !api::authentication::isUntouched(object) && object.kind != Lease &&
-           object.kind != Event && object.kind != Node && object.kind != Endpoints;
-}
-
-// Kinds without a spec have no generation.
-bool wasEdited(const api::Object& then, const api::Object& now) {
-    return then.meta.generation != now.meta.generation ||
-           (then.meta.generation == 0 && then.kind != api::Kind::Pod &&
-            then.digest() != now.digest());
-}
-
-QString nameOfObject(const api::Object& object) {
-    const std::string_view kind = api::info(object.kind).name;
-    return QString::fromStdString(std::string(kind) + ' ' + object.meta.name.str()).trimmed();
-}
-
-// The objects of `root` that `others` lacks.
-QStringList onlyIn(const store::Root& root, const ObjectsByUid& others) {
-    const api::ClusterView view(root);
-    std::map<std::string, int> pods;
-    for (const api::Pod* pod : view.all<api::Pod>())
-        if (pod->meta.controller() && !others.contains(pod->meta.uid.view()))
-            ++pods[view.workloadOf(*pod).text()];
+QString listOf(const std::vector<std::string>& machines) {
     QStringList names;
-    for (const auto& [uid, object] : objectsIn(root)) {
-        if (others.contains(uid) || !isPeoples(*object)) continue;
-        const int own = pods[api::idOf(*object).text()];
-        names << (own == 0 ? nameOfObject(*object)
-                  : own == 1
-                      ? RestoreText::tr("%1 and its pod").arg(nameOfObject(*object))
-                      : RestoreText::tr("%1 and its %2 pods").arg(nameOfObject(*object)).arg(own));
-    }
-    return names;
+    for (const std::string& name : machines) names << toQString(name);
+    return shortList(names);
 }
 
-QString shortList(QStringList names) {
-    names.sort();
-    const QString some = names.mid(0, mostNamed).join(", ");
-    return names.size() <= mostNamed
-               ? some
-               : RestoreText::tr("%1, and %2 more").arg(some).arg(names.size() - mostNamed);
-}
+class RestoreQuestion {
+    Q_DECLARE_TR_FUNCTIONS(RestoreQuestion)
+
+public:
+    RestoreQuestion(const cluster::World& world, const cluster::ShelfSnapshot& snapshot)
+        : snapshot_(snapshot)
+        , now_(cluster::pictureOf(world))
+        , survivors_(cluster::survivorsOf(now_))
+        , changes_(changesBetween(snapshot.content.root, world.recordsBeforeRestore())) {
+        out_.cost = world.restoreCost(snapshot.number);
+    }
+
+    RestorePreview worded() && {
+        survivors_ ? askForSurvivors() : askForAll();
+        addKept();
+        if (!changes_.returning.isEmpty())
+            out_.rows.push_back({tr("Returns"), {shortList(changes_.returning) + '.'}});
+        addLost();
+        if (survivors_) addRemoved();
+
+        if (!changes_.upkeep.isEmpty())
+            out_.upkeep =
+                tr("Kubernetes' own records also go back: %1.").arg(shortList(changes_.upkeep));
+        return std::move(out_);
+    }
+
+private:
+    void askForAll() {
+        out_.title = tr("Restore snapshot %1?").arg(snapshot_.number);
+        out_.button = tr("Restore");
+
+        const bool anyIsThere = std::ranges::any_of(now_.machines, [&](const auto& machine) {
+            return machine.on && machine.plugged && machine.spec.hostsMember(now_.etcdRole);
+        });
+        if (!anyIsThere)
+            out_.warning = tr("No machine of etcd is within reach. The restore waits until you "
+                              "bring a majority back. To go on without them, add a machine first.");
+    }
+
+    void askForSurvivors() {
+        const std::size_t left = survivors_->left.size();
+        const QString names = listOf(survivors_->left);
+        out_.title = tr("Restore snapshot %1 on %2 alone?").arg(snapshot_.number).arg(names);
+        out_.button = left == 1 ? tr("Restore on %1").arg(names)
+                                : tr("Restore on these %1 machines").arg(left);
+        out_.warning = tr("Do this only if the other members are gone for good. If a majority "
+                          "can come back, repair that instead: then nothing is lost.");
+        out_.remove = survivors_->lost;
+
+        QStringList lines{left == 1 ? tr("etcd, with a single member. Changes work again.")
+                                    : tr("etcd, with %1 members. Changes work again.").arg(left)};
+        if (left < 3) lines << adviceToGrow(left == 1);
+        out_.rows.push_back({tr("Restored"), lines});
+        for (const std::string& name : survivors_->left)
+            out_.marked << views::Part{views::Part::Kind::Machine, toQString(name)};
+    }
+
+    QString adviceToGrow(bool needsTwo) const {
+        if (now_.etcdRole == cluster::Role::Etcd)
+            return needsTwo ? tr("Add two machines for etcd to survive the next failure.")
+                            : tr("Add a machine for etcd to survive the next failure.");
+        return needsTwo ? tr("Add two control planes to survive the next failure.")
+                        : tr("Add a control plane to survive the next failure.");
+    }
+
+    // A kubelet stops a container unless the snapshot gives that very pod to its node.
+    bool keepsRunning(const cluster::PodPicture& pod) const {
+        const std::string& node = now_.machineAt(pod.machine)->spec.name;
+        const auto* then = api::ClusterView(snapshot_.content.root).get<api::Pod>(pod.ns, pod.name);
+        return then && then->meta.uid == pod.uid && then->nodeName == node &&
+               !then->meta.deletionTime && !base::isAmong(node, out_.remove);
+    }
+
+    void addKept() {
+        int running = 0, kept = 0;
+        for (std::size_t i = 0; i < now_.pods.size(); ++i) {
+            const cluster::PodPicture& pod = now_.pods[i];
+            if (!pod.running || pod.machine < 0) continue;
+            ++running;
+            if (keepsRunning(pod)) {
+                ++kept;
+                continue;
+            }
+            ++stopping_[pod.workloadKey()];
+            out_.marked << views::objectPart("Pod", pod.ns, pod.name);
+        }
+
+        if (running == 0) return;
+        const QString line = kept == running ? tr("Every pod keeps running.")
+                             : kept == 0     ? tr("None of the running pods is in the snapshot.")
+                             : kept == 1
+                                 ? tr("1 of the %1 pods keeps running.").arg(running)
+                                 : tr("%1 of the %2 pods keep running.").arg(kept).arg(running);
+        out_.rows.push_back({tr("Kept"), {line}});
+    }
+
+    QString scaledBack(const cluster::WorkloadPicture& workload, int before) {
+        const int stops = stopping_[workload.key()];
+        const QString pattern = stops == 0 ? tr("%1 goes from ×%2 back to ×%3.")
+                                : stops == 1
+                                    ? tr("%1 goes from ×%2 back to ×%3, and one of its pods stops.")
+                                    : tr("%1 goes from ×%2 back to ×%3, and %4 of its pods stop.");
+        const QString line = pattern.arg(toQString(workload.name)).arg(workload.wanted).arg(before);
+        return stops > 1 ? line.arg(stops) : line;
+    }
+
+    // Names the first few, and leaves the others among the edited objects.
+    QStringList scaledWorkloads() {
+        constexpr qsizetype mostLines = 3;
+        const auto& saved = now_.snapshots.at(snapshot_.number - 1).workloads;
+        if (!saved) return {};
+
+        QStringList lines;
+        for (const cluster::WorkloadPicture& then : *saved) {
+            const cluster::WorkloadPicture* workload = now_.workload(then.key());
+            const bool hasReplicas = then.lasts() && !cluster::runsOnEachNode(then.kind);
+            if (!workload || !hasReplicas || workload->wanted == then.wanted) continue;
+
+            const views::Part record = views::objectPart(then.kindName(), then.ns, then.name);
+            out_.marked << record;
+            if (lines.size() < mostLines)
+                lines << scaledBack(*workload, then.wanted);
+            else if (!changes_.edited.contains(record))
+                changes_.edited << record;
+        }
+        return lines;
+    }
+
+    void addLost() {
+        QStringList lines = scaledWorkloads();
+        if (!changes_.lost.isEmpty()) lines << tr("Gone: %1.").arg(shortList(changes_.lost));
+
+        QStringList edited;
+        for (const views::Part& part : std::as_const(changes_.edited))
+            edited << part.object.kind + ' ' + part.object.name;
+        if (!edited.isEmpty()) lines << tr("Loses its later changes: %1.").arg(shortList(edited));
+        out_.marked << changes_.edited;
+
+        if (lines.isEmpty() && changes_.returning.isEmpty())
+            lines << tr("None of your objects was made, edited or deleted since then.");
+        lines.prepend(snapshot_.file.empty()
+                          ? tr("Every change to the records since %1.")
+                                .arg(views::clockLabel(snapshot_.taken))
+                          : tr("Every change to the records since the snapshot."));
+        out_.rows.push_back({tr("Lost"), lines, true});
+    }
+
+    void addRemoved() {
+        const bool isOne = survivors_->lost.size() == 1;
+        const QString names = listOf(survivors_->lost);
+        QStringList lines{isOne ? tr("%1, with its old data.").arg(names)
+                                : tr("%1, with their old data.").arg(names)};
+
+        const api::ClusterView then(snapshot_.content.root);
+        const auto isNode = [&](const std::string& name) { return then.node(name) != nullptr; };
+        if (std::ranges::any_of(survivors_->lost, isNode))
+            lines << (isOne ? tr("Its Node remains, NotReady, until you delete it.")
+                            : tr("Their Nodes remain, NotReady, until you delete them."));
+        out_.rows.push_back({tr("Removed"), lines, true});
+    }
+
+    const cluster::ShelfSnapshot& snapshot_;
+    const cluster::Picture now_;
+    const std::optional<cluster::Survivors> survivors_;
+    RestoreChanges changes_;
+    std::map<cluster::WorkloadKey, int> stopping_; // Running pods that the snapshot lacks.
+    RestorePreview out_;
+};
 
 } // namespace
 
 RestorePreview previewRestore(const cluster::World& world, std::uint32_t snapshot) {
-    RestorePreview out{world.restoreCost(snapshot), {}};
-    if (snapshot == 0 || snapshot > world.shelf().size()) return out;
-    const store::Root present = world.storeRoot();
-    const ObjectsByUid then = objectsIn(world.shelf()[snapshot - 1].content.root),
-                       now = objectsIn(present);
-    QStringList edited;
-    for (const auto& [uid, object] : then)
-        if (const auto twin = now.find(uid);
-            twin != now.end() && isPeoples(*object) && wasEdited(*object, *twin->second))
-            edited << nameOfObject(*object);
-    const std::pair<QString, QStringList> lists[] = {
-        {RestoreText::tr("Comes back: %1."), onlyIn(world.shelf()[snapshot - 1].content.root, now)},
-        {RestoreText::tr("Is lost: %1."), onlyIn(present, then)},
-        {RestoreText::tr("Loses its later changes: %1."), edited}};
-    for (const auto& [pattern, names] : lists)
-        if (!names.isEmpty()) out.sentences << pattern.arg(shortList(names));
-    if (out.sentences.isEmpty())
-        out.sentences << RestoreText::tr(
-            "None of your objects was made, edited or deleted since this snapshot.");
-    return out;
+    if (snapshot == 0 || snapshot > world.shelf().size()) return {};
+    return RestoreQuestion(world, world.shelf()[snapshot - 1]).worded();
 }
 
 } // namespace maqueta::app

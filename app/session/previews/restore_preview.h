@@ -1,7 +1,8 @@
-// Describes what restoring an etcd snapshot would change, in counts and in sentences for the user.
+// The question before a restore: what it would change, in counts and in sentences for the user.
 #pragma once
 
 #include "machines/etcd/restore_cost.h"
+#include "views/canvas/part.h"
 
 #include <QStringList>
 
@@ -12,8 +13,20 @@ class World;
 namespace maqueta::app {
 
 struct RestorePreview {
-    cluster::RestoreCost cost;
-    QStringList sentences; // "Comes back: Deployment hello and its 2 pods."
+    struct Row {
+        QString label;
+        QStringList lines; // "web goes from ×5 back to ×4."
+        bool isLoss = false;
+    };
+
+    QString title = {};
+    QString warning = {}; // May be empty.
+    QString button = {};
+    std::vector<Row> rows = {};
+    QString upkeep = {}; // Names the objects of Kubernetes itself that go back, if any.
+    cluster::RestoreCost cost = {};
+    std::vector<std::string> remove = {}; // For RestoreSnapshot::remove.
+    QVector<views::Part> marked = {};     // The survivors, and the records and pods that go back.
 };
 
 RestorePreview previewRestore(const cluster::World& world, std::uint32_t snapshot);

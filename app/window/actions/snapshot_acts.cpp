@@ -2,11 +2,11 @@
 
 #include "app/session/snapshot_files.h"
 #include "app/window/dialogs/common.h"
-#include "app/window/dialogs/popover.h"
+#include "app/window/dialogs/restore_form.h"
+#include "views/canvas/canvas_view.h"
 #include "views/canvas/controls/picture_buttons.h"
 #include "views/canvas/words.h"
 
-#include <QCheckBox>
 #include <QFileDialog>
 
 namespace maqueta::app {
@@ -15,26 +15,6 @@ namespace {
 
 QString snapshotFilter() {
     return SnapshotActs::tr("Snapshots of etcd (*.snapshot);;All files (*)");
-}
-
-// Adds a button that shows and hides further rows. Returns the layout for those rows.
-QFormLayout* addFoldedRows(Popover* form, const QString& title) {
-    auto* unfold = new QPushButton(title, form);
-    auto* details = new QWidget(form);
-    auto* rows = new QFormLayout(details);
-    rows->setContentsMargins(0, 0, 0, 0);
-    unfold->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    unfold->setFocusPolicy(Qt::TabFocus);
-
-    form->form()->addRow(unfold);
-    form->form()->addRow(details);
-    details->hide();
-    QObject::connect(unfold, &QPushButton::clicked, form, [=] {
-        details->setVisible(details->isHidden());
-        form->form()->activate();
-        form->fitForm();
-    });
-    return rows;
 }
 
 } // namespace
@@ -179,46 +159,17 @@ void SnapshotActs::askRestore(std::uint32_t snapshot, QPoint at) {
 }
 
 void SnapshotActs::showRestore(std::uint32_t snapshot, const RestorePreview& preview, QPoint at) {
-    auto* form =
-        new Popover(tr("Restore snapshot %1?").arg(snapshot), tr("Restore"), workspace_.window);
-    for (const QString& sentence : preview.sentences) form->addWords(sentence);
-    QFormLayout* details = addFoldedRows(form, tr("Details"));
+    if (preview.title.isEmpty()) return; // A rewind has taken the snapshot away.
+    auto* form = new RestoreForm(snapshot, preview, workspace_.window);
+    form->onAccept([=, this] { act(form->chosen()); });
 
-    const cluster::RestoreCost& cost = preview.cost;
-    const std::pair<QString, std::size_t> rows[] = {
-        {tr("Objects that come back"), cost.returning},
-        {tr("Objects that are lost"), cost.lost},
-        {tr("Pods without a record: their containers are ended"), cost.orphaned},
-        {tr("Leases that are out of date"), cost.leases},
-        {tr("Watches that start again"), cost.watches}};
-    for (const auto& [what, count] : rows) {
-        auto* number = new QLabel(views::groupedText(static_cast<std::int64_t>(count)), form);
-        number->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-        details->addRow(what, number);
-    }
+    views::CanvasView* canvas = workspace_.canvas;
+    canvas->setAffected(preview.marked);
+    connect(form, &QObject::destroyed, canvas, [canvas] { canvas->setAffected({}); });
 
-    auto* bump = new QCheckBox(
-        tr("Raise the revisions by %1").arg(views::groupedText(cluster::usualRevisionBump)), form);
-    auto* restart =
-        new QCheckBox(tr("Restart the Scheduler, the Controller Manager and the kubelets"), form);
-    restart->setChecked(true);
-    auto* why = views::wrappingLabel(
-        "soft",
-        tr("A part that is not restarted waits for changes after the last revision "
-           "number that it saw. The snapshot has lower numbers, so that part misses "
-           "changes. Raising the revisions makes it read everything again."),
-        form);
-    details->addRow(restart);
-    details->addRow(bump);
-    details->addRow(why);
-
-    form->onAccept([=, this] {
-        act(cluster::RestoreSnapshot{.snapshot = snapshot,
-                                     .bumpRevision =
-                                         bump->isChecked() ? cluster::usualRevisionBump : 0,
-                                     .restartOthers = restart->isChecked()});
-    });
-    form->openBeside(at);
+    QList<QRect> marked;
+    for (const Part& part : preview.marked) marked << canvas->placeOnScreen(part);
+    form->openClearOf(at, marked);
 }
 
 } // namespace maqueta::app

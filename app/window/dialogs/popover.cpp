@@ -47,6 +47,13 @@ QLabel* Popover::addWords(const QString& text, const char* style) {
     return words;
 }
 
+QPushButton* Popover::addSideButton(const QString& text) {
+    auto* button = new QPushButton(text, this);
+    button->setFocusPolicy(Qt::TabFocus);
+    buttons_->insertWidget(0, button);
+    return button;
+}
+
 void Popover::onAccept(const std::function<void()>& accept) {
     onDone([accept] {
         accept();
@@ -128,6 +135,26 @@ void Popover::showAt(QPoint global) {
     }
     for (QPushButton* button : findChildren<QPushButton*>())
         if (button->isDefault()) button->setFocus();
+}
+
+void Popover::openClearOf(QPoint global, const QList<QRect>& boxes) {
+    showAt(global + QPoint(-24, 24));
+    const auto covered = [&](QPoint corner) {
+        return std::ranges::count_if(
+            boxes, [&](const QRect& box) { return box.intersects(QRect(corner, size())); });
+    };
+
+    constexpr int step = 40;
+    const QRect room = room_ & parentWidget()->window()->geometry();
+    const QPoint wanted = pos();
+    const auto cost = [&](QPoint corner) {
+        return std::pair(covered(corner), (corner - wanted).manhattanLength());
+    };
+    QPoint best = wanted;
+    for (int x = room.right() - width(); x >= room.left(); x -= step)
+        for (int y = room.bottom() - height(); y >= room.top(); y -= step)
+            if (cost({x, y}) < cost(best)) best = {x, y};
+    move(best);
 }
 
 void Popover::openOver(const QWidget& window) {

@@ -27,6 +27,7 @@ public:
     QSpinBox* addNumber(const QString& label, int least, int most, int value,
                         const QString& suffix = {});
     QLabel* addWords(const QString& text, const char* style = ""); // A row that only tells.
+    QPushButton* addSideButton(const QString& text);               // It stands left of Cancel.
     // Called by the button and by Enter; an empty answer closes, any other is shown as what is
     // wrong.
     void onDone(std::function<QString()> done) { done_ = std::move(done); }
@@ -37,6 +38,8 @@ public:
     void openAt(QPoint global);
     // It opens next to the thing that was pointed at.
     void openBeside(QPoint global) { showAt(global + QPoint(32, 16)); }
+    // Below that point, or wherever in the window it covers less of these boxes on the screen.
+    void openClearOf(QPoint global, const QList<QRect>& boxes);
     void openOver(const QWidget& window);
     void finish();
 

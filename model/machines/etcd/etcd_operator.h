@@ -26,7 +26,9 @@ public:
     base::Status moveLeader(network::ProcessId to);
     base::Status saveSnapshot(const std::string& machine);
     base::Status loadSnapshot(const LoadSnapshot& act);
-    void beginRestore(const RestoreSnapshot& act);
+    void beginRestore(const RestoreSnapshot& act); // It replaces one that waits.
+    // Whether the restore under way goes on only when members have power, or elect a leader.
+    bool restoreWaits() const;
     void continueRestore();
     // Does nothing unless the member awaits a restore. Its machine must have power.
     void handOverSnapshot(network::ProcessId member);

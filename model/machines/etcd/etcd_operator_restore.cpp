@@ -94,9 +94,13 @@ std::size_t equalKeys(const store::Root& snapshot, const store::Root& present) {
 
 } // namespace
 
+store::Root Machines::recordsBeforeRestore() const {
+    return restoring() && etcd_.lastRestore ? etcd_.lastRestore->before : storeRoot();
+}
+
 RestoreCost Machines::restoreCost(std::uint32_t snapshot) const {
     if (snapshot == 0 || snapshot > etcd_.shelf.size()) return {};
-    RestoreCost cost = costBetween(etcd_.shelf[snapshot - 1].content.root, storeRoot());
+    RestoreCost cost = costBetween(etcd_.shelf[snapshot - 1].content.root, recordsBeforeRestore());
     for (const network::ProcessId id : processesOf(ProcessKind::ApiServer)) {
         const Process& p = process(id);
         if (p.running) cost.watches += apiServer(p).watches();
@@ -106,14 +110,16 @@ RestoreCost Machines::restoreCost(std::uint32_t snapshot) const {
 
 void EtcdOperator::beginRestore(const RestoreSnapshot& act) {
     const std::uint32_t snapshot = act.snapshot;
+    const bool replacesAnother = w_.restoring();
+    const RestoreCost cost = w_.restoreCost(snapshot);
+    own_.lastRestore =
+        RestoredRecords{w_.recordsBeforeRestore(), own_.shelf[snapshot - 1].content.root, snapshot};
     own_.restore.stage = Restore::Stage::StopServers;
     own_.restore.snapshot = snapshot;
     own_.restore.bumpRevision = act.bumpRevision;
     own_.restore.restartOthers = act.restartOthers;
-    const RestoreCost cost = w_.restoreCost(snapshot);
-    own_.lastRestore =
-        RestoredRecords{w_.storeRoot(), own_.shelf[snapshot - 1].content.root, snapshot};
     own_.restore.watches = cost.watches;
+
     Beat b;
     b.kind = BeatKind::RestoreStarted;
     b.part = "you";
@@ -125,8 +131,22 @@ void EtcdOperator::beginRestore(const RestoreSnapshot& act) {
     b.fields.insert(b.fields.begin(), {{field::number, snapshot},
                                        {field::revision, content.revision},
                                        {field::keys, content.keys}});
+    if (!act.remove.empty()) b.fields.emplace_back(field::removed, act.remove);
     beat(std::move(b));
-    continueRestore();
+
+    for (const std::string& name : act.remove)
+        if (const network::MachineId id = w_.findMachine(name); id.valid())
+            supervisor().removeMachine(id);
+    if (!replacesAnother) continueRestore(); // Otherwise its next step is queued already.
+}
+
+bool EtcdOperator::restoreWaits() const {
+    if (own_.restore.stage == Restore::Stage::Rebuild) return !anyMemberHasPower(w_);
+    if (own_.restore.stage != Restore::Stage::StartServers) return false;
+
+    // An election takes a few seconds at most, unless the members lack a majority.
+    constexpr sim::Duration election = sim::seconds(5);
+    return own_.lastRestore && now() - own_.lastRestore->replacedAt.value_or(now()) > election;
 }
 
 // Whoever comes back while a restore is under way waits for its turn.

@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "base/strings.h"
 #include "picture/pod_table.h"
+#include "picture/quorum_picture.h"
 #include "picture/words/workload_trouble.h"
 #include "story/judging/shortages.h"
 #include "story/wording/remedies.h"
@@ -63,6 +64,24 @@ Sentence lossOfDns(const Picture& now) {
                 ? MAQUETA_TEXT("Story", "No name resolves: CoreDNS was on {machine}.")
                 : MAQUETA_TEXT("Story", "Some lookups fail: a CoreDNS pod was on {machine}."),
             {{"machine", lost->spec.name}}};
+}
+
+// Empty unless etcd has lost its majority, and there is a snapshot to rescue it with.
+Sentence adviceToRescue(const Verdict& verdict, const Picture& now) {
+    using enum Finding;
+    if (now.snapshots.empty() ||
+        !base::isAmong(verdict.finding, std::array{RestoreStuck, OneOfTwo, NoMajority}))
+        return {};
+
+    const auto survivors = cluster::survivorsOf(now);
+    if (!survivors && verdict.finding != RestoreStuck) return {};
+    if (!survivors) return {MAQUETA_TEXT("Story", "Bring a member back, or restore again.")};
+    return {
+        survivors->left.size() == 1
+            ? MAQUETA_TEXT("Story", "Bring a member back, or restore a snapshot on {machine}.")
+            : MAQUETA_TEXT("Story",
+                           "Bring a member back, or restore a snapshot on those that are left."),
+        {{"machine", survivors->left.front()}}};
 }
 
 // Why the workload lacks pods, and what helps.
@@ -395,6 +414,8 @@ Conclusion wordsOf(const Verdict& verdict, const Picture& now) {
 
     const bool stopsControlPlane =
         verdict.finding >= Finding::Split && verdict.finding <= Finding::NoControllerManager;
+    if (Sentence rescue = adviceToRescue(verdict, now); !rescue.empty())
+        out.why = std::move(rescue);
     if (stopsControlPlane) out.why = podsRunOn(now) + lossOfDns(now) + out.why;
     if (verdict.finding == Finding::NodeSilent) out.why = lossOfDns(now) + out.why;
     if (verdict.finding == Finding::UpdateStuck && !pods.ending)

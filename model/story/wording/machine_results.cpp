@@ -266,6 +266,23 @@ Sentence whatTheSnapshotLacked(const Story& story, const Picture& now) {
             {{"node", story.tally.registered}}};
 }
 
+// What is left to do after a restore that has removed the lost machines.
+Sentence whatFollowsRescue(const Story& story, const Picture& now) {
+    const bool canLoseOne = now.etcdMembers > now.etcdQuorum;
+    const Sentence members{
+        canLoseOne ? ""
+                   : MAQUETA_TEXT("Story", "etcd has {all} {all|member|members}: add {n} to "
+                                           "survive the next failure."),
+        {number("all", now.etcdMembers), number("n", 3 - std::int64_t(now.etcdMembers))}};
+
+    const bool hasNodeLeft = std::ranges::any_of(story.machines, [&](const std::string& name) {
+        return now.machine(name) && !now.machine(name)->exists;
+    });
+    return members +
+           Sentence{hasNodeLeft ? MAQUETA_TEXT("Story", "The old Nodes stay until you delete them.")
+                                : ""};
+}
+
 } // namespace
 
 Result afterFault(const Story& story, const Picture& now) {
@@ -361,6 +378,9 @@ Result afterRestore(const Story& story, const Picture& now) {
                             ? MAQUETA_TEXT("Story", "The cluster is back at your backup.")
                             : MAQUETA_TEXT("Story", "The cluster is back at Snapshot {n}."),
                         {number("n", snapshot)}};
+    if (Sentence next = story.machines.empty() ? Sentence{} : whatFollowsRescue(story, now);
+        !next.empty())
+        return {back + whatRunsAgain(story, now), std::move(next)};
     return {back + whatRunsAgain(story, now),
             whatTheSnapshotLacked(story, now) +
                 Sentence{MAQUETA_TEXT(

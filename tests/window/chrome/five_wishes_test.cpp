@@ -102,7 +102,7 @@ private Q_SLOTS:
         QString words;
         for (const QLabel* label : box->findChildren<QLabel*>())
             if (label->isVisible()) words += label->text();
-        QVERIFY2(words.contains("Comes back: Deployment hello and its 2 pods.") &&
+        QVERIFY2(words.contains("ReturnsDeployment hello and its 2 pods.") &&
                      !words.contains("Leases"),
                  qPrintable(words));
         for (const QPushButton* button : box->findChildren<QPushButton*>())
