@@ -121,7 +121,7 @@ static bool isAnyOf(const Intervention& act) {
 
 bool isRequest(const Intervention& act) {
     return isAnyOf<ApplyObjects, ScaleObject, SetImage, ResizePod, UndoRollout, DeleteObject,
-                   Cordon, Drain, ClientRequest, EditObjects>(act);
+                   Cordon, Drain, RemoveWorker, ClientRequest, EditObjects>(act);
 }
 
 ActEffect effectOf(const Intervention& act) {
@@ -129,6 +129,7 @@ ActEffect effectOf(const Intervention& act) {
                 CutNetwork, HealNetwork, HealCut, InjectFault, HealFault, SendRequest, SaveSnapshot,
                 LoadSnapshot, RestoreSnapshot>(act))
         return ActEffect::OwnBeat;
+    if (isAnyOf<RemoveWorker>(act)) return ActEffect::RemovesWorker;
     if (isAnyOf<SetUsage>(act)) return ActEffect::LoadChanges;
     if (const auto* visitors = std::get_if<SetVisitors>(&act))
         return visitors->perSecond == 0 ? ActEffect::VisitorsLeave : ActEffect::VisitorsCome;
@@ -355,6 +356,10 @@ base::Sentence sentenceOf(const Intervention& act) {
             },
             [](const Drain& a) {
                 return Sentence{MAQUETA_TEXT("Interventions", "drain {node}"), {{"node", a.node}}};
+            },
+            [&](const RemoveWorker& a) {
+                return onMachine(MAQUETA_TEXT("Interventions", "drain and remove {machine}"),
+                                 a.machine);
             },
             [](const EditObjects& a) { return editSentence(a); },
             [&](const ChangeMachine& a) {

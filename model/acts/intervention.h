@@ -265,6 +265,13 @@ struct Drain {
     friend bool operator==(const Drain&, const Drain&) = default;
 };
 
+// Drains a worker, takes its machine away, and deletes its Node. The machine stays if the drain
+// fails, or if the node is uncordoned meanwhile.
+struct RemoveWorker {
+    std::string machine;
+    friend bool operator==(const RemoveWorker&, const RemoveWorker&) = default;
+};
+
 // A write of a real client, such as kubectl or helm, as it came over HTTP. Observer::onAnswer tells
 // what became of it.
 struct ClientRequest {
@@ -292,7 +299,7 @@ using InterventionVariant =
                  LoadSnapshot, MoveLeader, RestoreSnapshot, ApplyObjects, ScaleObject, SetImage,
                  UndoRollout, DeleteObject, Cordon, Drain, ClientRequest, EditObjects,
                  ChangeMachine, ExecInContainer, WriteToContainer, ConnectToPod, PublishImage,
-                 DisarmAlarms, CommandOutput, ResizePod>;
+                 DisarmAlarms, CommandOutput, ResizePod, RemoveWorker>;
 
 template <class Act, class Variant>
 inline constexpr bool isAlternativeOf = false;
@@ -331,7 +338,8 @@ enum class ActEffect : std::uint8_t {
     ClientUpdates,
     ProgramChanges, // It crashes, slows down or recovers.
     Repairs,        // It has no beat of its own.
-    Resizes
+    Resizes,
+    RemovesWorker
 };
 ActEffect effectOf(const Intervention& act);
 

@@ -58,5 +58,6 @@ template Intervention::Intervention(PublishImage);
 template Intervention::Intervention(DisarmAlarms);
 template Intervention::Intervention(CommandOutput);
 template Intervention::Intervention(ResizePod);
+template Intervention::Intervention(RemoveWorker);
 
 } // namespace maqueta::cluster

@@ -14,7 +14,7 @@ concept HoldsOnlyNames = isAlternativeOf<
                  StartProcess, PullCable, PlugCable, CutNetwork, HealNetwork, HealCut, InjectFault,
                  HealFault, HealEverything, SetUsage, Misbehave, SetVisitors, SendRequest,
                  SaveSnapshot, MoveLeader, DisarmAlarms, RestoreSnapshot, ScaleObject, SetImage,
-                 ResizePod, UndoRollout, DeleteObject, Cordon, Drain, PublishImage>>;
+                 ResizePod, UndoRollout, DeleteObject, Cordon, Drain, RemoveWorker, PublishImage>>;
 
 // These hold whole objects. Pictures keep them, without the values of Secrets.
 template <class Act>

@@ -72,6 +72,19 @@ public:
             return {};
         });
     }
+    // A Node whose machine has gone already is drained and deleted all the same.
+    Status operator()(const RemoveWorker& act) {
+        const network::MachineId id = w_.findMachine(act.machine);
+        const bool hasNode = api::ClusterView(w_.storeRoot()).node(act.machine) != nullptr;
+        if (!id.valid() && !hasNode) return noSuchMachine(act.machine);
+        if (id.valid() && w_.machine(id).spec.role != Role::Worker)
+            return about(act.machine, MAQUETA_TEXT("Refusals", "{machine} is not a worker"));
+        if (!hasNode)
+            return about(act.machine,
+                         MAQUETA_TEXT("Refusals", "{machine} has no Node to drain: take the "
+                                                  "machine away instead"));
+        return ask(act);
+    }
     Status operator()(const PowerOff& act) {
         return onMachine(act.machine, [&](network::MachineId id) -> Status {
             if (!w_.machine(id).on)
@@ -209,13 +222,14 @@ public:
         if (!requests) return requests.error();
         return step_.supervisor().ask(*std::move(requests));
     }
-    Status operator()(const auto& request) {
-        auto requests = requestsOf(Intervention(request), number_);
+    Status operator()(const auto& request) { return ask(request); }
+
+private:
+    Status ask(const Intervention& request) {
+        auto requests = requestsOf(request, number_);
         if (!requests) return requests.error();
         return step_.supervisor().ask(*std::move(requests));
     }
-
-private:
     // About a machine, and a part of it that is called `what`.
     static Error about(const std::string& machine, const char* pattern,
                        std::string_view what = {}) {
@@ -307,6 +321,7 @@ private:
 // Whether it is a request that nothing stands against: it makes sense, and somebody is there to
 // ask.
 bool canBeAsked(const World& w, const Intervention& act) {
+    if (std::holds_alternative<RemoveWorker>(act)) return false; // Its machine is checked, too.
     const auto* ofClient = std::get_if<ClientRequest>(&act);
     if (ofClient ? !requestsOf(*ofClient, 0, w.storeRoot().table, w.configuration().version())
                  : !isRequest(act) || !requestsOf(act, 0))

@@ -394,6 +394,8 @@ constexpr auto tableOfActs = std::tuple(
                    io.flag({"force", "also evict pods that no controller would replace", true},
                            a.force, false);
                }),
+    row<RemoveWorker>("remove-worker", "drains a worker, removes its machine and deletes its Node",
+                      R"({"act": "remove-worker", "machine": "worker-4"})", onlyMachine),
     row<EditObjects>(
         "edit", "creates, changes and deletes objects, and stops at the first refusal",
         R"({"act": "edit", "edits": [{"after": {"apiVersion": "v1", "kind": "Namespace", )"

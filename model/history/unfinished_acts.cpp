@@ -8,11 +8,17 @@ namespace {
 
 using cluster::BeatKind;
 
+bool drains(const cluster::Intervention& act) {
+    return std::holds_alternative<cluster::Drain>(act) ||
+           std::holds_alternative<cluster::RemoveWorker>(act);
+}
+
 // Returns how many answers complete the action, or 0 if it must not be started again. A
 // ClientRequest is not, because the client's connection is gone.
 std::size_t answersOf(const cluster::Intervention& act) {
     if (const auto* apply = std::get_if<cluster::ApplyObjects>(&act)) return apply->objects.size();
-    if (std::holds_alternative<cluster::Drain>(act)) return 2; // cordoned, and drained
+    if (std::holds_alternative<cluster::Drain>(act)) return 2;        // cordoned, and drained
+    if (std::holds_alternative<cluster::RemoveWorker>(act)) return 3; // and deleted
     const bool harmsTwice = std::holds_alternative<cluster::UndoRollout>(act);
     return cluster::isRequest(act) && !harmsTwice &&
            !std::holds_alternative<cluster::ClientRequest>(act);
@@ -20,9 +26,10 @@ std::size_t answersOf(const cluster::Intervention& act) {
 
 std::size_t answersLeftAfter(const cluster::Beat& answer, const Act& act, std::size_t awaited) {
     if (awaited == 0) return 0;
-    const bool drainFailed =
-        std::holds_alternative<cluster::Drain>(act.what) && !answer.get(cluster::field::ok);
-    return drainFailed ? 0 : awaited - 1;
+    if (!drains(act.what)) return awaited - 1;
+
+    if (!answer.get(cluster::field::ok)) return 0;
+    return answer.get(cluster::field::verb) == "evicted" ? awaited : awaited - 1;
 }
 
 } // namespace
@@ -46,8 +53,7 @@ std::vector<const Act*> unfinishedActs(const std::vector<const Act*>& path, cons
             left = answersLeftAfter(beat, *act, left);
             // Only a drain lets later requests pass.
             std::erase_if(awaited, [&](const auto& each) {
-                return each.first < act->number &&
-                       !std::holds_alternative<cluster::Drain>(done.at(each.first)->what);
+                return each.first < act->number && !drains(done.at(each.first)->what);
             });
         } else if (beat.kind == BeatKind::RestoreDone) {
             restore = nullptr;

@@ -238,6 +238,13 @@ base::Result<std::vector<KubectlRequest>> requestsOf(const ClientRequest& act, s
 
 base::Result<std::vector<KubectlRequest>> requestsOf(const Intervention& act,
                                                      std::uint64_t number) {
+    if (const auto* removal = std::get_if<RemoveWorker>(&act)) {
+        // Person adds the last request when the drain has ended.
+        auto drain = requestsOf(Drain{removal->machine}, number);
+        if (drain)
+            for (KubectlRequest& each : *drain) each.ofRemoval = true;
+        return drain;
+    }
     if (const auto* edits = std::get_if<EditObjects>(&act)) return editRequests(*edits, number);
     std::vector<KubectlRequest> requests;
     if (const auto* apply = std::get_if<ApplyObjects>(&act)) {

@@ -20,6 +20,7 @@ struct KubectlRequest {
         UndoRollout,
         Delete,
         Drain,
+        RemoveNode, // Of a drained node: its machine is taken away, and then it is deleted.
         Create,
         Edit,
         Client // a real client's request, sent once as it is
@@ -46,6 +47,7 @@ struct KubectlRequest {
     api::RequestRef request{}; // Client
     base::JsonRef before{};    // Edit: the manifest that the user changed into `json`.
     bool ofEdit = false;       // Part of EditObjects, so a refusal ends the whole action.
+    bool ofRemoval = false;    // Part of RemoveWorker, which a refusal ends, too.
 };
 
 // A request for an object that is named as kubectl takes it: "deploy", "pods", "Deployment".

@@ -16,6 +16,9 @@ struct PersonOptions {
     // (kubectl/pkg/drain/drain.go).
     sim::Duration evictionRetry = sim::seconds(5);
     sim::Duration drainLook = sim::seconds(1);
+    // Before a removal, a drain waits only this long beyond a pod's grace period, because a lost
+    // node confirms nothing (--skip-wait-for-delete-timeout).
+    sim::Duration overdueDeletion = sim::seconds(10);
 };
 
 } // namespace maqueta::cluster

@@ -123,8 +123,9 @@ void Person::begin(PersonOutbox& out) {
     case KubectlRequest::Type::Edit:
     case KubectlRequest::Type::ChangeContainer:
     case KubectlRequest::Type::UndoRollout:
+    case KubectlRequest::Type::RemoveNode:
         // kubectl apply reads first, and then creates or patches; kubectl set image looks for the
-        // container; kubectl rollout undo for the ReplicaSets.
+        // container; kubectl rollout undo for the ReplicaSets; a removal for the cordon.
         stage_ = Stage::Reading;
         request->verb = api::Verb::Get;
         request->resourceVersion = -1;
@@ -173,6 +174,7 @@ void Person::onReply(const api::Response& response, PersonOutbox& out) {
         stage_ = Stage::Listing;
         return send(std::move(request), out);
     }
+    if (read && e.type == KubectlRequest::Type::RemoveNode) return removeNode(response, out);
     if (read && e.type == KubectlRequest::Type::ChangeContainer)
         return changeContainer(response, out);
     if (read) {
@@ -266,6 +268,7 @@ void Person::finish(const api::Response& response, std::string_view verb, Person
             queue_.erase(std::uint64_t{queue_.begin().key()});
         end.answer = std::move(answer);
     }
+    if (e.ofRemoval) goOnWithRemoval(e, end.ok);
     stage_ = Stage::Idle;
     deployment_ = {};
     attempt_ = 0;

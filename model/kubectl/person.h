@@ -35,8 +35,14 @@ struct KubectlRequestEnd {
     std::vector<base::Text> warnings{}; // From the API server.
 };
 
+// The drain of a RemoveWorker has ended, so the person takes the machine away.
+struct NodeDrained {
+    std::uint64_t act = 0;
+    base::Text node{};
+};
+
 // EvictionBlocked is told once for each pod, when its budget first forbids that it goes.
-using PersonNote = std::variant<KubectlRequestEnd, EvictionBlocked>;
+using PersonNote = std::variant<KubectlRequestEnd, EvictionBlocked, NodeDrained>;
 
 class PersonOutbox : public api::Outbox {
 public:
@@ -97,6 +103,8 @@ private:
     void askForPod(std::uint32_t pod, base::Ref<api::Request> request, PersonOutbox& out);
     void pausePod(std::uint32_t pod, sim::Duration length, PersonOutbox& out);
     void leave(std::uint32_t pod, std::string error, PersonOutbox& out);
+    void removeNode(const api::Response& read, PersonOutbox& out);
+    void goOnWithRemoval(const KubectlRequest& ended, bool ok);
 
     PersonOptions options_;
     api::Client client_;

@@ -1,5 +1,6 @@
 // `kubectl drain` once the node is cordoned: every pod of it is evicted at once, asked for again
 // while a budget forbids it, and waited for until it is gone (kubectl/pkg/drain/drain.go).
+#include "api/kinds/node.h"
 #include "api/kinds/pod.h"
 #include "api/view/workloads.h"
 #include "base/strings.h"
@@ -138,6 +139,9 @@ void Person::onPodReply(std::uint32_t pod, const api::Response& response, Person
     if (!response.ok()) return leave(pod, waiting + response.failure.message.str(), out);
     // Another pod has its name by now, as a StatefulSet's has.
     if (response.object->meta.uid != p.uid) return leave(pod, {}, out);
+    const auto& deleted = response.object->meta.deletionTime;
+    if (front().ofRemoval && deleted && out.now() > *deleted + options_.overdueDeletion)
+        return leave(pod, {}, out);
     if (out.now() >= drain_.until) {
         drain_.timedOut = true;
         return leave(
@@ -163,6 +167,27 @@ void Person::leave(std::uint32_t pod, std::string error, PersonOutbox& out) {
     std::string all = base::joined(*drain_.errors, ", ");
     if (drain_.errors->size() > 1) all = "[" + all + "]";
     refuse(drain_.timedOut ? 504 : 500, drain_.timedOut ? "Timeout" : "InternalError", all, out);
+}
+
+// The last request is queued only now, because whatever waits behind a drain goes on without it.
+void Person::goOnWithRemoval(const KubectlRequest& ended, bool ok) {
+    while (!ok && busy() && front().act == ended.act)
+        queue_.erase(std::uint64_t{queue_.begin().key()});
+    if (!ok || ended.type != KubectlRequest::Type::Drain) return;
+
+    KubectlRequest last = ended;
+    last.type = KubectlRequest::Type::RemoveNode;
+    queue_.set(nextRequest_++, std::move(last));
+}
+
+// A blocked drain may go on for long. Whoever has uncordoned the node since wants to keep it.
+void Person::removeNode(const api::Response& read, PersonOutbox& out) {
+    if (!read.object.as<api::Node>().unschedulable)
+        return refuse(409, "Conflict", "node \"" + front().name + "\" has been uncordoned", out);
+
+    out.record(NodeDrained{front().act, front().name});
+    queue_.write(std::uint64_t{queue_.begin().key()}).type = KubectlRequest::Type::Delete;
+    begin(out);
 }
 
 } // namespace maqueta::cluster

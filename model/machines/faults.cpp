@@ -1,9 +1,25 @@
 // Checks, injects and heals the faults of the table (fault.h) and the cuts of the network.
+#include "api/view/cluster_view.h"
 #include "machines/parts.h"
 
 #include <algorithm>
 
 namespace maqueta::cluster {
+namespace {
+
+base::Sentence whyNothingHeals(const Machines& w) {
+    const api::ClusterView view = w.storeRoot();
+    for (std::uint32_t i = 0; i < w.machineCount(); ++i) {
+        const std::string& name = w.machine({i}).spec.name;
+        if (!w.findMachine(name).valid() && view.node(name))
+            return {MAQUETA_TEXT("Refusals", "nothing can be repaired: {machine} was taken away, "
+                                             "and its Node stays until you delete it"),
+                    {{"machine", name}}};
+    }
+    return {MAQUETA_TEXT("Refusals", "nothing is broken")};
+}
+
+} // namespace
 
 using base::Status;
 
@@ -124,7 +140,7 @@ Status Faults::healEverything() {
     healed = healed || w_.hasAlarm();
     // Without a leader nobody knows of an alarm, so the next leader is asked.
     if (w_.hasAlarm() || !w_.etcdLeader().valid()) etcdOperator().disarm();
-    Status left = base::refusal({MAQUETA_TEXT("Refusals", "nothing is broken")});
+    Status left = base::refusal(whyNothingHeals(w_));
     const std::vector<Fault> present = *own_.faults;
     // What cannot be healed, because nobody holds the data, stays and says so in the picture.
     for (const Fault& f : present) {

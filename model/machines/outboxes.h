@@ -40,9 +40,18 @@ protected:
     using ProcessOutbox<Base>::step_;
     using ProcessOutbox<Base>::self_;
 };
-using PersonPartOutbox = ClientPartOutbox<PersonOutbox, PersonNote>;
 using SchedulerOutbox = ClientPartOutbox<scheduler::Outbox, scheduler::Note>;
 using ControllersOutbox = ClientPartOutbox<controllers::Outbox, controllers::Note>;
+
+class PersonPartOutbox final : public ClientPartOutbox<PersonOutbox, PersonNote> {
+public:
+    using ClientPartOutbox::ClientPartOutbox;
+    void record(PersonNote note) override {
+        if (const auto* drained = std::get_if<NodeDrained>(&note))
+            step_.supervisor().removeDrained(drained->node, drained->act);
+        step_.reporter().note(self_, note);
+    }
+};
 
 class KubeletOutbox : public ClientPartOutbox<node::Outbox, node::Note> {
 public:

@@ -23,6 +23,20 @@ constexpr Plot recordsGoBack(const char* why) {
 }
 
 constexpr Plot ofActions[] = {
+    // The removal of a worker. The steps of its drain lie between the first and the second.
+    {BeatKind::Acted, isAct<ActEffect::RemovesWorker>, all, Milestone::Action, Move::Hand,
+     MAQUETA_TEXT("Story", "You remove {machine}"),
+     MAQUETA_TEXT("Story", "[You] drain {machine}, in order to remove it."),
+     MAQUETA_TEXT("Story", "It is cordoned, so it gets no new pods. Then its own are evicted.")},
+    {BeatKind::MachineRemoved, byPerson, Goals(Drain), Milestone::MachineGone, Move::Hand,
+     MAQUETA_TEXT("Story", "The machine goes"),
+     MAQUETA_TEXT("Story", "[You] take the drained machine {machine} away."),
+     MAQUETA_TEXT("Story", "Nobody tells the control plane, so etcd still has its Node.")},
+    {BeatKind::ObjectDeleted, isNodeOfPerson, Goals(Drain), Milestone::NodeDeleted, Move::Asks,
+     MAQUETA_TEXT("Story", "You delete its Node"),
+     MAQUETA_TEXT("Story", "[You] delete the {kind} {name}."),
+     MAQUETA_TEXT("Story", "Otherwise that record would stay, as a node that is NotReady."),
+     MAQUETA_TEXT("Story", "delete {name}")},
     // Requests.
     {BeatKind::ObjectCreated, isNewDeployment, requests, Milestone::Action, Move::Asks,
      MAQUETA_TEXT("Story", "You deploy {name}"),
@@ -308,6 +322,11 @@ constexpr Plot ofActions[] = {
      MAQUETA_TEXT("Story", "[You] remove {machine}."),
      MAQUETA_TEXT("Story",
                   "First its member has to leave etcd, and the other members must agree.")},
+    {BeatKind::MachineRemoved, When(field::role, "worker"), all, Milestone::Action, Move::Hand,
+     MAQUETA_TEXT("Story", "You take {machine} away"),
+     MAQUETA_TEXT("Story", "[You] take {machine} away, without a drain."),
+     MAQUETA_TEXT("Story",
+                  "It goes with its disk and all that ran on it. Nobody deletes its Node.")},
     {BeatKind::MachineRemoved, nullptr, all, Milestone::Action, Move::Hand,
      MAQUETA_TEXT("Story", "You remove {machine}"),
      MAQUETA_TEXT("Story", "[You] remove {machine}."),

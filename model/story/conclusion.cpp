@@ -42,7 +42,8 @@ Sentence withWhatWasAchieved(const Story& story, const Picture& now, const Verdi
     case Goal::Repair: return Sentence{MAQUETA_TEXT("Story", "The repair is not enough.")} + says;
     case Goal::Restore: return Sentence{MAQUETA_TEXT("Story", "The records are back.")} + says;
     case Goal::Drain:
-        return Sentence{MAQUETA_TEXT("Story", "{node} is drained."),
+        return Sentence{removesWorker(story) ? MAQUETA_TEXT("Story", "{node} is removed.")
+                                             : MAQUETA_TEXT("Story", "{node} is drained."),
                         {{"node", drainedNode(story)}}} +
                says;
     case Goal::Grow:
@@ -84,7 +85,28 @@ Sentence whatVisitorsSaw(const Story& story, const Picture& now) {
     return Goals(Grow, Request).has(story.goal) ? visitsNow(now) : visitsSince(story, now);
 }
 
+// Empty unless the story's machine was taken away, and has left its Node behind.
+Sentence nodeThatStays(const Story& story, const Picture& now) {
+    const MachinePicture* hit = now.machine(story.cause().get(cluster::field::machine));
+    const bool stays = story.goal == Goal::Fault && hit && !hit->exists;
+    return {stays ? MAQUETA_TEXT("Story", "Its Node record stays until you delete it.") : ""};
+}
+
+// Says that a removal has stopped, before the reason.
+Conclusion ofStoppedRemoval(const Story& story, const Verdict& verdict, const Picture& now) {
+    Conclusion out = wordsOf(verdict, now);
+    if (isRefusal(verdict)) return completed(out, afterFailedRemoval(story, now));
+
+    out.says = Sentence{MAQUETA_TEXT("Story", "{node} is not removed yet."),
+                        {{"node", drainedNode(story)}}} +
+               out.says;
+    return out;
+}
+
 Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now) {
+    if (removesWorker(story) && !hasRemovedWorker(story) && verdict.isBlocked())
+        return ofStoppedRemoval(story, verdict, now);
+
     Conclusion out = wordsOf(verdict, now);
     if (verdict.finding == Finding::Unanswered) return completed(out, whileUnanswered(story, now));
     if (isRefusal(verdict)) return completed(out, afterRefusal(story, now));
@@ -92,6 +114,7 @@ Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now
         return completed(out, {{MAQUETA_TEXT("Story", "You did this: {act}."),
                                 {},
                                 {{"act", sentenceIn(*story.action)}}}});
+    if (out.outcome == Outcome::Open) out.why = out.why + nodeThatStays(story, now);
     if (out.outcome == Outcome::Open || out.outcome == Outcome::Ended) return out;
 
     if (out.outcome == Outcome::Met) out.why = remarkIn(story.answer.get());
@@ -101,7 +124,7 @@ Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now
     if (Sentence loss = lossWithoutControlPlane(story, now); !loss.empty())
         out.why = std::move(loss);
 
-    out.why = out.why + whatVisitorsSaw(story, now);
+    out.why = out.why + nodeThatStays(story, now) + whatVisitorsSaw(story, now);
     return out;
 }
 

@@ -16,6 +16,7 @@ Goal firstGoalOf(const Beat& action) {
     using enum cluster::ActEffect;
     if (action.kind != BeatKind::Acted) return Goal::Other;
     if (effectOf(action) == Resizes) return Goal::Resize;
+    if (effectOf(action) == RemovesWorker) return Goal::Drain;
     if (action.get(field::isRequest)) return Goal::Request;
     switch (effectOf(action)) {
     case VisitorsCome:
@@ -47,7 +48,9 @@ std::optional<Goal> goalOfWrite(const Story& story, const Beat& beat) {
 // A refusal stands until the same object is accepted after all.
 bool replacesAnswer(const Story& story, const Beat& beat) {
     constexpr int notFound = 404; // A drain wants its pods gone, and one is gone already.
-    if (story.goal == Goal::Drain && beat.get(field::code) == notFound) return false;
+    const bool lacksItsNode = removesWorker(story) && beat.object.starts_with("node/");
+    if (story.goal == Goal::Drain && beat.get(field::code) == notFound && !lacksItsNode)
+        return false;
     if (!story.answer) return true;
     if (!story.answer->get(field::ok)) return story.answer->object == beat.object;
 

@@ -34,9 +34,13 @@ bool deletesNodeOf(const Story& request, const Story& other) {
            cluster::objectName(cause) == other.cause().get(field::machine);
 }
 
-// What befell a machine is over when a restore has removed it.
+// What befell a machine is over when a restore or a drain has removed it.
 bool takesMachinesOf(const Story& newer, const Story& older) {
-    return newer.goal == Goal::Restore && !older.machines.empty() && coversMachinesOf(newer, older);
+    if (older.machines.empty()) return false;
+    if (newer.goal == Goal::Restore) return coversMachinesOf(newer, older);
+
+    return hasRemovedWorker(newer) && older.machines.size() == 1 &&
+           older.machines.front() == newer.action->get(field::machine);
 }
 
 bool supersedesOnMachines(const Story& newer, const Story& older) {

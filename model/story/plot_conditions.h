@@ -42,6 +42,9 @@ inline bool byAutoscaler(const Beat& b) {
 inline bool isWorkloadOfPerson(const Beat& b) {
     return byPerson(b) && objectKind(b) != "Pod" && api::info(objectKind(b)).hasPods();
 }
+inline bool isNodeOfPerson(const Beat& b) {
+    return byPerson(b) && objectKind(b) == "Node";
+}
 inline bool isOwnedByDeployment(const Beat& b) {
     return b.get(field::owner).starts_with("Deployment ");
 }

@@ -25,6 +25,16 @@ bool isSame(const WorkloadId& one, const WorkloadId& other) {
            (one.kind == other.kind || one.kind.empty() || other.kind.empty());
 }
 
+bool removesWorker(const Story& story) {
+    return story.goal == Goal::Drain &&
+           effectOf(*story.action) == cluster::ActEffect::RemovesWorker;
+}
+
+bool hasRemovedWorker(const Story& story) {
+    return removesWorker(story) && story.answer && story.answer->get(cluster::field::ok) &&
+           story.answer->get(cluster::field::verb) == "deleted";
+}
+
 const Step* stepAt(const Story& story, Milestone milestone) {
     for (const auto& step : story.steps)
         if (step->milestone == milestone) return step.get();
@@ -34,8 +44,9 @@ const Step* stepAt(const Story& story, Milestone milestone) {
 base::Sentence titleOf(const Story& story) {
     if (story.steps.empty() && story.closed && story.closed->saved)
         return base::inReadersLanguage(story.closed->saved->title);
-    if (const Step* eviction =
-            story.goal == Goal::Drain ? stepAt(story, Milestone::Deleted) : nullptr)
+    if (const Step* eviction = story.goal == Goal::Drain && !removesWorker(story)
+                                   ? stepAt(story, Milestone::Deleted)
+                                   : nullptr)
         return {MAQUETA_TEXT("Story", "You drain {node}"),
                 {{"node", std::string(eviction->beat->get(cluster::field::node))}}};
     if (story.goal == Goal::Follow)

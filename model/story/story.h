@@ -31,8 +31,8 @@ enum class Goal : std::uint8_t {
     Update,
     Shrink,  // Fewer pods, or none.
     Replace, // A pod is deleted.
-    Drain,
-    Grow, // Another machine.
+    Drain,   // Also the removal of a worker, which begins with one.
+    Grow,    // Another machine.
     Fault,
     Repair,
     Maintenance, // Work on etcd or a machine, which may break or repair things.
@@ -71,6 +71,9 @@ enum class Milestone : std::uint8_t {
     AwaitsReady,
     Swapped,
     OldSetEmpty,
+    // The last steps of a worker's removal.
+    MachineGone,
+    NodeDeleted,
     // Possible in any story.
     MachineAdded,
     Blocked,
@@ -229,6 +232,9 @@ struct Said {
 };
 // `localOf` gives each pattern in the reader's language.
 Said saidOf(const base::Sentence& says, const std::function<std::string(const char*)>& localOf);
+// Whether the action is a RemoveWorker.
+bool removesWorker(const Story& story);
+bool hasRemovedWorker(const Story& story); // Its last request has been answered.
 // The step that fills this milestone, or null.
 const Step* stepAt(const Story& story, Milestone milestone);
 // What the person did, in a few words.

@@ -162,6 +162,9 @@ bool hasPlaceFor(const Story& story, Milestone milestone) {
     if ((milestone == Created || milestone == Started) && stepAt(story, Dropped)) return false;
     if (milestone == Measured && !stepAt(story, Autoscaled)) return false;
 
+    const bool endsRemoval = milestone == MachineGone || milestone == NodeDeleted;
+    if (removesWorker(story) && !endsRemoval && story.steps.size() + 2 >= mostSteps) return false;
+
     const bool mayRepeat = milestone == Autoscaled && story.steps.size() + 2 < mostSteps;
     return (mayRepeat || !stepAt(story, milestone)) && story.steps.size() != mostSteps;
 }

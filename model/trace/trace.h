@@ -88,7 +88,7 @@ struct Transit {
     X(MachineAdded)      /* machine, role, member (whether it hosts etcd), writer                  \
                             (cluster-autoscaler; absent for the user) */                           \
     X(MachineLeaving)    /* machine, role */                                                       \
-    X(MachineRemoved)    /* machine, role, writer, dns */                                          \
+    X(MachineRemoved)    /* machine, role, writer, dns, act (if drained first) */                  \
     X(PowerLost)         /* machine, role, leases (that it holds), sinceRenewal (ms since its      \
                             kubelet renewed its Lease), ready (its Node's status), dns (it ran a   \
                             pod of CoreDNS) */                                                     \

@@ -8853,6 +8853,10 @@
         <source>{sentence}, without {machines}</source>
         <translation>{sentence}, sin {machines}</translation>
     </message>
+    <message>
+        <source>drain and remove {machine}</source>
+        <translation>vaciar y quitar {machine}</translation>
+    </message>
 </context>
 <context>
     <name>KubectlRun</name>
@@ -13148,6 +13152,18 @@
     <message>
         <source>the restore would leave no {what}</source>
         <translation>la restauración no dejaría ningún {what}</translation>
+    </message>
+    <message>
+        <source>{machine} is not a worker</source>
+        <translation>{machine} no es un worker</translation>
+    </message>
+    <message>
+        <source>{machine} has no Node to drain: take the machine away instead</source>
+        <translation>{machine} no tiene un Node que vaciar: retira la máquina sin más</translation>
+    </message>
+    <message>
+        <source>nothing can be repaired: {machine} was taken away, and its Node stays until you delete it</source>
+        <translation>no hay nada que reparar: {machine} se retiró, y su Node se queda hasta que lo borres</translation>
     </message>
 </context>
 <context>
@@ -19664,6 +19680,86 @@
         <source>The old Nodes stay until you delete them.</source>
         <translation>Los Nodes antiguos se quedan hasta que los borres.</translation>
     </message>
+    <message>
+        <source>[You] drain {machine}, in order to remove it.</source>
+        <translation>[Tú] vacías {machine} (drain) para quitarlo.</translation>
+    </message>
+    <message>
+        <source>It is cordoned, so it gets no new pods. Then its own are evicted.</source>
+        <translation>Se acordona, así que no recibe pods nuevos. Después se desalojan los suyos.</translation>
+    </message>
+    <message>
+        <source>The machine goes</source>
+        <translation>La máquina se va</translation>
+    </message>
+    <message>
+        <source>[You] take the drained machine {machine} away.</source>
+        <translation>[Tú] retiras la máquina {machine}, ya vacía.</translation>
+    </message>
+    <message>
+        <source>Nobody tells the control plane, so etcd still has its Node.</source>
+        <translation>Nadie avisa al control plane, así que etcd aún tiene su Node.</translation>
+    </message>
+    <message>
+        <source>You delete its Node</source>
+        <translation>Borras su Node</translation>
+    </message>
+    <message>
+        <source>Otherwise that record would stay, as a node that is NotReady.</source>
+        <translation>Si no, ese registro se quedaría como un nodo NotReady.</translation>
+    </message>
+    <message>
+        <source>You take {machine} away</source>
+        <translation>Retiras {machine}</translation>
+    </message>
+    <message>
+        <source>[You] take {machine} away, without a drain.</source>
+        <translation>[Tú] retiras {machine} sin vaciarlo.</translation>
+    </message>
+    <message>
+        <source>It goes with its disk and all that ran on it. Nobody deletes its Node.</source>
+        <translation>Se va con su disco y con todo lo que ejecutaba. Nadie borra su Node.</translation>
+    </message>
+    <message>
+        <source>{node} is removed.</source>
+        <translation>Se ha quitado {node}.</translation>
+    </message>
+    <message>
+        <source>{node} is not removed yet.</source>
+        <translation>Aún no se ha quitado {node}.</translation>
+    </message>
+    <message>
+        <source>{node} is gone, but its Node is not deleted.</source>
+        <translation>{node} ya no está, pero su Node no se ha borrado.</translation>
+    </message>
+    <message>
+        <source>{node} is not removed.</source>
+        <translation>No se ha quitado {node}.</translation>
+    </message>
+    <message>
+        <source>A drain evicts no pod that nothing would replace. Delete {pods} first, or uncordon the node.</source>
+        <translation>Un drain no desaloja pods que nada reemplazaría. Borra antes {pods}, o reabre el nodo (uncordon).</translation>
+    </message>
+    <message>
+        <source>It was uncordoned before its drain had ended.</source>
+        <translation>Se reabrió (uncordon) antes de que terminara de vaciarse.</translation>
+    </message>
+    <message>
+        <source>{node} is removed, with its Node.</source>
+        <translation>Se ha quitado {node}, con su Node.</translation>
+    </message>
+    <message>
+        <source>It had none of your pods to evict.</source>
+        <translation>No tenía ningún pod tuyo que desalojar.</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod was|pods were} evicted first.</source>
+        <translation>Antes se {n|desalojó|desalojaron} {n} {n|pod|pods}.</translation>
+    </message>
+    <message>
+        <source>It has left</source>
+        <translation>Se ha ido</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>
@@ -23481,6 +23577,10 @@
         <source>A link has two ends: choose two machines.</source>
         <translation>Un enlace tiene dos extremos: elige dos máquinas.</translation>
     </message>
+    <message>
+        <source>Take it away; Node stays</source>
+        <translation>Retirarlo; su Node se queda</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::FileCommands</name>
@@ -24032,6 +24132,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>etcd does not agree. By force, the machine is removed anyway.</source>
         <translation>etcd no está de acuerdo. Por la fuerza se va de todos modos.</translation>
+    </message>
+    <message>
+        <source>Remove the worker</source>
+        <translation>Quitar el worker</translation>
     </message>
 </context>
 <context>

@@ -114,6 +114,8 @@ void FaultActs::fillMachineMenu(QMenu& menu, const Part& part, QPoint at) {
     });
     more->addAction(hands(tr("Split it off…")), this,
                     [=, this] { workspace_.view->beginCut({part.machine}); });
+    if (const cluster::RemoveMachine removal{name}; m->spec.role == cluster::Role::Worker)
+        addAct(*more, hands(tr("Take it away; Node stays"), removal), removal);
     crash->setEnabled(!crash->isEmpty());
     start->menuAction()->setVisible(m->on && !start->isEmpty());
 }

@@ -28,6 +28,10 @@ bool isOutOfService(const cluster::MachinePicture& node) {
     return std::ranges::count(node.taints, outOfService) > 0;
 }
 
+bool isDrainable(const cluster::MachinePicture& machine) {
+    return machine.exists && machine.registered && machine.spec.role == cluster::Role::Worker;
+}
+
 // As `kubectl taint` does: all other taints stay.
 cluster::ApplyObjects putOutOfService(const cluster::MachinePicture& node, bool out) {
     base::Json taints = base::Json::array();
@@ -102,9 +106,16 @@ void MachineActs::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
                        this, [this, part, on = m->on] { power({part.machine}, !on); })
             ->setPriority(QAction::HighPriority);
     if (m->registered) fillNodeMenu(menu, *m);
-    if (m->exists)
+    if (isDrainable(*m))
+        addRemoval(menu, *m);
+    else if (m->exists)
         menu.addAction(hands(tr("Remove the machine"), cluster::RemoveMachine{}), this,
                        [=, this] { takeAway(part.machine, at); });
+}
+
+void MachineActs::addRemoval(QMenu& menu, const cluster::MachinePicture& worker) {
+    const cluster::RemoveWorker removal{worker.spec.name};
+    addAct(menu, kubectl(tr("Remove the worker"), removal), removal);
 }
 
 void MachineActs::fillNodeMenu(QMenu& menu, const cluster::MachinePicture& node) {
@@ -138,6 +149,7 @@ bool MachineActs::remove(const Part& part, QPoint at) {
     views::addHeading(menu, tr("Delete %1").arg(part.machine));
     const auto now = picture();
     const auto* m = now ? now->machine(part.machine.toStdString()) : nullptr;
+    if (m && isDrainable(*m)) addRemoval(menu, *m);
     if (m && m->exists && m->on)
         menu.addAction(hands(tr("Cut its power; its disk stays"), cluster::PowerOff{}), this,
                        [=, this] { act(cluster::PowerOff{node}); });

@@ -19,6 +19,7 @@ public:
     bool remove(const Part& part, QPoint at) override;
 
 private:
+    void addRemoval(QMenu& menu, const cluster::MachinePicture& worker);
     void fillNodeMenu(QMenu& menu, const cluster::MachinePicture& node);
     void power(const QStringList& machines, bool on); // Undone in one step.
     void switchOffLeader();

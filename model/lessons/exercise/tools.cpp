@@ -42,12 +42,12 @@ bool isSwitch(const cluster::Intervention& act) {
 
 Tools toolsFor(const cluster::Intervention& act) {
     using namespace cluster;
-    Tools needed{.workloads = isRequest(act) && !onlyAsks(act),
-                 .terminal =
-                     isOneOf<ClientRequest, ExecInContainer, WriteToContainer, CommandOutput>(act),
-                 .machines = isSwitch(act) || deletesNode(act) ||
-                             isOneOf<AddMachine, RemoveMachine, ChangeMachine, SaveSnapshot,
-                                     LoadSnapshot, RestoreSnapshot, MoveLeader, DisarmAlarms>(act)};
+    Tools needed{
+        .workloads = isRequest(act) && !onlyAsks(act),
+        .terminal = isOneOf<ClientRequest, ExecInContainer, WriteToContainer, CommandOutput>(act),
+        .machines = isSwitch(act) || deletesNode(act) ||
+                    isOneOf<AddMachine, RemoveMachine, RemoveWorker, ChangeMachine, SaveSnapshot,
+                            LoadSnapshot, RestoreSnapshot, MoveLeader, DisarmAlarms>(act)};
     // An act that nobody has sorted yet counts as a fault, which most exercises refuse.
     needed.faults = !needed.workloads && !needed.terminal && !needed.machines &&
                     !isOneOf<SendRequest, ConnectToPod>(act);

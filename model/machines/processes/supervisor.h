@@ -23,6 +23,8 @@ public:
     // `who` names the component that did it; empty for the user.
     network::MachineId addMachine(const MachineSpec& spec, std::string_view who = {});
     void removeMachine(network::MachineId machine, std::string_view who = {});
+    // Does nothing if the machine has gone already. `act` is the number of a RemoveWorker.
+    void removeDrained(std::string_view worker, std::uint64_t act);
     void changeMachine(network::MachineId id, const ChangeMachine& act);
     void serve(const controllers::CloudRequest& request); // as the cloud
     std::vector<base::Text> renewEndpointLease(network::ProcessId server);
@@ -84,6 +86,7 @@ public:
     void diskSynced(network::ProcessId id, std::uint64_t token);
 
 private:
+    void takeAway(network::MachineId id, Fields facts);
     template <class Part, std::size_t chunk>
     Part& partIn(sim::CowVector<sim::Cow<Part>, chunk>& parts, network::ProcessId id) {
         return parts.write(w_.process(id).index).write();

@@ -131,9 +131,19 @@ network::MachineId Supervisor::addMachine(const MachineSpec& spec, std::string_v
 }
 
 void Supervisor::removeMachine(network::MachineId id, std::string_view who) {
+    takeAway(id, who.empty() ? Fields() : Fields{{field::writer, std::string(who)}});
+}
+
+void Supervisor::removeDrained(std::string_view worker, std::uint64_t act) {
+    if (const network::MachineId id = w_.findMachine(worker); id.valid())
+        takeAway(id, {{field::act, act}});
+}
+
+void Supervisor::takeAway(network::MachineId id, Fields facts) {
     Beat b = reporter().machineBeat(id, BeatKind::MachineRemoved, "is taken away, with its disk");
-    if (!who.empty()) b.fields.emplace_back(field::writer, std::string(who));
+    std::ranges::move(facts, std::back_inserter(b.fields));
     beat(std::move(b));
+
     const bool on = w_.machine(id).on;
     const std::vector<network::ProcessId> processes = w_.machine(id).processes;
     unlist(id);

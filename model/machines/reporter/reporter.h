@@ -27,6 +27,7 @@ public:
     void note(network::ProcessId self, const node::Note& note);
     void note(network::ProcessId self, const KubectlRequestEnd& end);
     void note(network::ProcessId self, const EvictionBlocked& blocked); // drains.cpp
+    void note(network::ProcessId, const NodeDrained&) {} // The machine's removal has a beat.
     void note(network::ProcessId self, const PersonNote& any) {
         std::visit([&](const auto& one) { note(self, one); }, any);
     }

@@ -61,6 +61,22 @@ Verdict judgeRunningDrain(const Story& story, const Picture& now,
             .count = std::int64_t(drain.left)};
 }
 
+Verdict judgeRemoval(const Story& story, const Picture& now, const std::string& name) {
+    if (hasRemovedWorker(story)) {
+        const auto isNone = [](const MachinePicture&) { return false; };
+        if (Obstacle podsLeft = workerObstacle(now, isNone)) return *podsLeft;
+        const Obstacle shortage = shortageAmong(now, story.workloads);
+        return shortage ? controlPlaneObstacle(story, now).value_or(*shortage)
+                        : Verdict{Finding::Done};
+    }
+
+    const MachinePicture* node = now.machine(name);
+    if (story.answer && node && !node->unschedulable) return {Finding::Superseded};
+    const auto* drain = base::findBy(now.drains, &cluster::DrainPicture::node, name);
+    return judgeRunningDrain(story, now,
+                             drain ? *drain : cluster::DrainPicture{.node = name, .blocked = {}});
+}
+
 } // namespace
 
 Change changeOf(const Story& story) {
@@ -77,6 +93,7 @@ Change changeOf(const Story& story) {
 }
 
 std::string drainedNode(const Story& story) {
+    if (removesWorker(story)) return std::string(story.action->get(field::machine));
     return cluster::valueOf(story.cause().field("node") ? "node" : "name", story.cause());
 }
 
@@ -104,6 +121,8 @@ Verdict judgeRequest(const Story& story, const Picture& now) {
 
 Verdict judgeDrain(const Story& story, const Picture& now) {
     const std::string name = drainedNode(story);
+    if (removesWorker(story)) return judgeRemoval(story, now, name);
+
     const MachinePicture* node = now.machine(name);
     if (!node || !node->unschedulable) return {Finding::Superseded};
 

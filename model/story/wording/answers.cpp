@@ -52,6 +52,27 @@ Result whileUnanswered(const Story& story, const Picture& now) {
                 whatStopsWrites(story, now)};
 }
 
+Result afterFailedRemoval(const Story& story, const Picture& now) {
+    const std::string name(story.action->get(field::machine));
+    const cluster::MachinePicture* node = now.machine(name);
+    const Sentence says{node && !node->exists
+                            ? MAQUETA_TEXT("Story", "{node} is gone, but its Node is not deleted.")
+                            : MAQUETA_TEXT("Story", "{node} is not removed."),
+                        {{"node", name}}};
+
+    const std::string_view message = story.answer->get(field::message);
+    if (base::contains(message, "declare no controller"))
+        return {says,
+                {MAQUETA_TEXT("Story", "A drain evicts no pod that nothing would replace. Delete "
+                                       "{pods} first, or uncordon the node."),
+                 {{"pods", std::string(base::cut(message, ':').second.substr(1))}}}};
+    if (message.ends_with("has been uncordoned"))
+        return {says, {MAQUETA_TEXT("Story", "It was uncordoned before its drain had ended.")}};
+
+    const Result usual = afterRefusal(story, now);
+    return {says, story.answer->get(field::why).empty() ? usual.why : usual.says};
+}
+
 Result afterRefusal(const Story& story, const Picture& now) {
     const Beat& answer = *story.answer;
     const Sentence late{

@@ -7,6 +7,7 @@ namespace maqueta::story {
 
 Result whileUnanswered(const Story& story, const cluster::Picture& now);
 Result afterRefusal(const Story& story, const cluster::Picture& now);
+Result afterFailedRemoval(const Story& story, const cluster::Picture& now);
 // Returns the answer's warning, or a note on what is not simulated. `answer` may be null.
 base::Sentence remarkIn(const cluster::Beat* answer);
 

@@ -216,10 +216,7 @@ Result afterHarmlessFault(const Story& story, const Picture& now) {
                 {MAQUETA_TEXT("Story",
                               "It needs kubectl only to hear of changes to the desired state.")}};
 
-    const Sentence record{hit && !hit->exists
-                              ? MAQUETA_TEXT("Story", "Its Node record stays until you delete it.")
-                              : ""};
-    return {whatGoesOn(story, now) + howPodsAre(story, now), costOf(story, now) + record};
+    return {whatGoesOn(story, now) + howPodsAre(story, now), costOf(story, now)};
 }
 
 Sentence resultWhileFaultsRemain(const Story& story, const Picture& now) {

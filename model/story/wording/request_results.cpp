@@ -250,13 +250,22 @@ Result afterRequest(const Story& story, const Picture& now) {
 Result afterDrain(const Story& story) {
     const Tally& tally = story.tally;
     const base::SentenceFields fields{{"node", drainedNode(story)}, number("n", tally.deleted)};
+    const Sentence replaced{
+        tally.created > 0 ? MAQUETA_TEXT("Story", "{n} new {n|pod runs|pods run} elsewhere.") : "",
+        {number("n", tally.created)}};
+    if (removesWorker(story))
+        return {{MAQUETA_TEXT("Story", "{node} is removed, with its Node."), fields},
+                Sentence{tally.deleted == 0
+                             ? MAQUETA_TEXT("Story", "It had none of your pods to evict.")
+                             : MAQUETA_TEXT("Story", "{n} {n|pod was|pods were} evicted first."),
+                         fields} +
+                    replaced,
+                {MAQUETA_TEXT("Story", "It has left")}};
+
     if (tally.deleted == 0)
         return {Sentence{MAQUETA_TEXT("Story", "{node} is cordoned."), fields} + otherNodes(story),
                 {MAQUETA_TEXT("Story", "It gets no new pods. Those that are on it keep running.")}};
 
-    const Sentence replaced{
-        tally.created > 0 ? MAQUETA_TEXT("Story", "{n} new {n|pod runs|pods run} elsewhere.") : "",
-        {number("n", tally.created)}};
     return {
         {MAQUETA_TEXT("Story", "{node} is drained: {n} {n|pod was|pods were} evicted."), fields},
         replaced + ownerlessIn(story) +
