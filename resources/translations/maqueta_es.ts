@@ -13165,6 +13165,14 @@
         <source>nothing can be repaired: {machine} was taken away, and its Node stays until you delete it</source>
         <translation>no hay nada que reparar: {machine} se retiró, y su Node se queda hasta que lo borres</translation>
     </message>
+    <message>
+        <source>a name has up to 63 lower-case letters, digits and hyphens, with no hyphen at either end</source>
+        <translation>un nombre tiene hasta 63 letras minúsculas (a-z), dígitos y guiones, sin guion al principio ni al final</translation>
+    </message>
+    <message>
+        <source>an image is written like nginx:1.27 or ghcr.io/team/app:v2, without spaces</source>
+        <translation>una imagen se escribe como nginx:1.27 o ghcr.io/team/app:v2, sin espacios</translation>
+    </message>
 </context>
 <context>
     <name>ReportWriter</name>
@@ -24214,10 +24222,6 @@ GPL-3.0-or-later</translation>
         <translation>LoadBalancer: desde fuera</translation>
     </message>
     <message>
-        <source>Deploy an app</source>
-        <translation>Desplegar una app</translation>
-    </message>
-    <message>
         <source>Apply files…</source>
         <translation>Aplicar ficheros…</translation>
     </message>
@@ -24268,6 +24272,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Manifests (*.yaml *.yml *.json *.tgz);;All files (*)</source>
         <translation>Manifiestos (*.yaml *.yml *.json *.tgz);;Todos los ficheros (*)</translation>
+    </message>
+    <message>
+        <source>Deploy an app…</source>
+        <translation>Desplegar una app…</translation>
     </message>
 </context>
 <context>
@@ -25527,20 +25535,20 @@ GPL-3.0-or-later</translation>
         <translation>El principio</translation>
     </message>
     <message>
-        <source>%1 cannot be renamed in this cluster.</source>
-        <translation>%1 no se puede renombrar en este clúster.</translation>
-    </message>
-    <message>
-        <source>Kubernetes cannot rename %1: delete it, and create one with another name.</source>
-        <translation>Kubernetes no puede renombrar %1: bórralo y crea otro con otro nombre.</translation>
-    </message>
-    <message>
         <source>A process is named after its program.</source>
         <translation>Un proceso se llama como su programa.</translation>
     </message>
     <message>
         <source>A fault is named after what it does.</source>
         <translation>Un fallo se llama como lo que hace.</translation>
+    </message>
+    <message>
+        <source>A pod is named after its workload. Rename that one.</source>
+        <translation>Un pod toma su nombre de su carga de trabajo. Cámbiale el nombre a ella.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be renamed.</source>
+        <translation>No se puede cambiar el nombre de %1.</translation>
     </message>
 </context>
 <context>
@@ -26059,6 +26067,29 @@ GPL-3.0-or-later</translation>
     <message>
         <source>A request or a limit cannot be removed in place.</source>
         <translation>Un request o un límite no se puede quitar en el sitio.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::WorkloadForm</name>
+    <message>
+        <source>New %1</source>
+        <translation>Crear %1</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>Desplegar</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nombre</translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation>Imagen</translation>
+    </message>
+    <message>
+        <source>Pods</source>
+        <translation>Pods</translation>
     </message>
 </context>
 <context>

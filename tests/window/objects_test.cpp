@@ -71,6 +71,92 @@ private Q_SLOTS:
     void init() { stage_.open(); }
     void cleanup() { stage_.close(); }
 
+    void theMenuAsksForNameImageAndCount() {
+        stage_.trigger("deployApp");
+        auto* form = qobject_cast<app::Popover*>(QApplication::activePopupWidget());
+        QVERIFY(form);
+        const auto fields = form->findChildren<QLineEdit*>();
+        const auto complaintAbout = [&](const char* name, const char* image) {
+            fields.at(0)->setText(name);
+            fields.at(1)->setText(image);
+            QTest::keyClick(form, Qt::Key_Return);
+            return form->isVisible() ? form->findChild<QLabel*>("wrong")->text() : QString();
+        };
+        form->findChild<QSpinBox*>()->setValue(3);
+
+        QVERIFY(complaintAbout("My App", "redis:7.4").contains("lower-case letters"));
+        QVERIFY(complaintAbout("web", "redis:7.4").contains("the name web is taken"));
+        QVERIFY(complaintAbout("cache", " ").contains("an image is written like"));
+        QCOMPARE(complaintAbout(" cache ", "redis:7.4"), QString());
+
+        stage_.settle();
+        stage_.goTo(stage_.picture().now + sim::seconds(30));
+        const auto* cache = stage_.picture().workload({"Deployment", "default", "cache"});
+        QVERIFY(cache && cache->image == "redis:7.4" && cache->available == 3);
+        QCOMPARE(cache->replicaSets.size(), std::size_t{1});
+    }
+
+    void anObjectIsRenamedInEveryView() {
+        std::string name = "mail";
+        for (const Qt::Key view : {Qt::Key_1, Qt::Key_2, Qt::Key_3, Qt::Key_4}) {
+            // The Traffic view draws Services, and no workloads.
+            const char* kind = view == Qt::Key_3 ? "Service" : "Deployment";
+            const std::string old = view == Qt::Key_3 ? "mail" : std::exchange(name, name + 'x');
+            stage_.key(view);
+            stage_.settle();
+            canvas()->showPart(objectPart(kind, "default", old));
+            stage_.key(Qt::Key_F2);
+
+            auto* field = canvas()->findChild<QLineEdit*>("nameEditor");
+            QVERIFY2(field->isVisible(), old.c_str());
+            QTest::keyClicks(field, QString::fromStdString(old + 'x'));
+            QTest::keyClick(field, Qt::Key_Return);
+            stage_.settle();
+            stage_.goTo(stage_.picture().now + sim::seconds(45));
+
+            const auto& graph = *stage_.now().frame.application;
+            QVERIFY(graph.find({kind, "default", old + 'x'}) &&
+                    !graph.find({kind, "default", old}));
+        }
+    }
+
+    void aRestoreWithoutAMajorityIsOfferedOnTheSurvivor() {
+        const auto after = [&](const cluster::Intervention& act, int seconds) {
+            stage_.session().act(act);
+            stage_.settle();
+            stage_.goTo(stage_.picture().now + sim::seconds(seconds));
+        };
+        after(cluster::SaveSnapshot{}, 1);
+        after(cluster::ScaleObject{.name = "web", .replicas = 5}, 20);
+        after(cluster::PowerOff{"control-plane-3"}, 60);
+        after(cluster::PowerOff{"control-plane-2"}, 60);
+
+        stage_.trigger("restore");
+        QTRY_VERIFY_WITH_TIMEOUT(QApplication::activePopupWidget(), waitMs);
+        auto* form = qobject_cast<app::Popover*>(QApplication::activePopupWidget());
+        QString words;
+        for (const QLabel* label : form->findChildren<QLabel*>())
+            if (label->isVisible()) words += label->text() + '|';
+        for (const char* fact :
+             {"Restore snapshot 1 on control-plane-1 alone?", "17 of the 18 pods keep running.",
+              "web goes from ×5 back to ×4, and one of its pods stops.",
+              "control-plane-2, control-plane-3, with their old data."})
+            QVERIFY2(words.contains(fact), qPrintable(words));
+        QVERIFY2(!words.contains("EndpointSlice"), qPrintable(words));
+
+        const auto& marks = static_cast<views::CanvasScene*>(canvas()->scene())->marks();
+        QCOMPARE(marks.affected.size(), 3); // The survivor, web, and one pod.
+        for (const Part& part : marks.affected)
+            QVERIFY(!canvas()->placeOnScreen(part).intersects(form->geometry()));
+
+        form->finish();
+        stage_.settle();
+        stage_.goTo(stage_.picture().now + sim::seconds(90));
+        QCOMPARE(stage_.picture().etcdMembers, std::size_t{1});
+        QCOMPARE(stage_.picture().workload({"Deployment", "default", "web"})->available, 4);
+        QTRY_VERIFY_WITH_TIMEOUT(marks.affected.isEmpty(), waitMs);
+    }
+
     void thePaletteHasEightEntriesAndAFilterForAll() {
         const auto shown = [&] {
             QStringList names;

@@ -5,6 +5,7 @@
 #include "app/session/previews/drop_preview.h"
 #include "app/window/dialogs/import_review.h"
 #include "app/window/dialogs/popover.h"
+#include "app/window/dialogs/workload_form.h"
 #include "app/window/files/document_files.h"
 #include "app/window/frame/view_commands.h"
 #include "application/editing/expose.h"
@@ -59,7 +60,12 @@ ObjectActs::ObjectActs(Workspace& workspace) : ActFeature(workspace) {
 std::vector<Action> ObjectActs::actions() {
     const Action::Test mayApply = allowed(cluster::ApplyObjects{});
     return {
-        {"deployApp", tr("Deploy an app"), {}, [this] { create("Deployment"); }, {}, mayApply},
+        {"deployApp",
+         tr("Deploy an app…"),
+         {},
+         [this] { askWorkload("Deployment"); },
+         {},
+         mayApply},
         Action::provider("kinds", [this](QMenu& menu) { fillKinds(menu); }),
         {"applyFiles", tr("Apply files…"), {}, [this] { askFiles(); }, {}, mayApply},
         {"expose", tr("Expose a workload…"), {}, [this] { askExpose(selected(), centre()); }},
@@ -76,7 +82,12 @@ void ObjectActs::fillKinds(QMenu& menu) {
                 !std::holds_alternative<views::Example>(item))
                 continue;
             if (!below) below = menu.addMenu(kubectl(group.name));
-            below->addAction(entry.name, this, [this, item] { use({item, {}, centre()}); });
+            const auto* object = std::get_if<views::NewObject>(&item);
+            if (object && api::info(object->kind).hasPods())
+                below->addAction(entry.name + u'…', this,
+                                 [this, kind = std::string(object->kind)] { askWorkload(kind); });
+            else
+                below->addAction(entry.name, this, [this, item] { use({item, {}, centre()}); });
         }
     }
     sign(menu);
@@ -127,9 +138,29 @@ void ObjectActs::create(std::string_view kind, const Part& target, const QString
     application::Wire made = views::wireOfDrop(kind, target, *now, *objects);
     if (!made) return refuse(views::sentenceText(made.says));
     if (!node.isEmpty()) pinToNode(made.act.edits.front().after, node.toStdString());
+    editInSight(kind, made.act);
+}
+
+void ObjectActs::editInSight(std::string_view kind, const cluster::EditObjects& what) {
     if (!workspace_.view->draws(std::string(kind)))
         workspace_.view->show(cluster::Subject::Application);
-    edit(made.act);
+    edit(what);
+}
+
+void ObjectActs::askWorkload(const std::string& kind) {
+    const auto now = picture();
+    if (!now || !graph()) return;
+
+    const std::string ns = now->scope.ns;
+    auto* form = new WorkloadForm(views::toQString(kind),
+                                  application::usualWish(kind, ns, *graph()), workspace_.window);
+    form->onDone([=, this]() -> QString {
+        const auto made = application::newWorkload(kind, ns, *graph(), form->wish());
+        if (!made) return views::errorText(made.error());
+        editInSight(kind, *made);
+        return {};
+    });
+    form->openOver(*workspace_.window);
 }
 
 void ObjectActs::askExpose(const Part& part, QPoint at) {

@@ -29,6 +29,9 @@ public:
     bool remove(const Part& part, QPoint at) override;
 
 private:
+    void askWorkload(const std::string& kind);
+    // Changes to the Application view if the present one does not draw that kind.
+    void editInSight(std::string_view kind, const cluster::EditObjects& what);
     void fillKinds(QMenu& menu);
     void applyExample(const QString& name);
     void edit(const cluster::EditObjects& what);

@@ -212,27 +212,16 @@ void TimeControls::jumpTo(quint64 seq) {
     if (const auto movie = moment->frame.film->movieOf(seq)) session().scrub(*movie);
 }
 
-// Branches have names that people give; whatever is in the cluster has its own, and why it keeps it
-// is said.
+// The canvas renames objects by itself. This renames the branch, or says why a part keeps its name.
 void TimeControls::rename(const Part& part) {
     using Kind = Part::Kind;
     QString why;
     const auto moment = session().latest();
-    const auto* machine =
-        moment ? moment->frame.picture->machine(part.machine.toStdString()) : nullptr;
     switch (part.kind) {
+    case Kind::Pod: why = tr("A pod is named after its workload. Rename that one."); break;
     case Kind::Machine:
-        if (machine && !machine->registered) {
-            why = tr("%1 cannot be renamed in this cluster.").arg(part.machine);
-            break;
-        }
-        [[fallthrough]];
-    case Kind::Pod:
     case Kind::Object:
-    case Kind::Visitors:
-        why = tr("Kubernetes cannot rename %1: delete it, and create one with another name.")
-                  .arg(views::partName(part));
-        break;
+    case Kind::Visitors: why = tr("%1 cannot be renamed.").arg(views::partName(part)); break;
     case Kind::Process: why = tr("A process is named after its program."); break;
     case Kind::Snapshot:
         why = tr("A snapshot goes by its number and time; saved as a file it has a name.");

@@ -1,7 +1,10 @@
 #include "application/editing/new_object.h"
 
 #include "api/kinds/network/gateway.h"
+#include "api/validation/name_rules.h"
+#include "api/view/manifests.h"
 #include "application/editing/gateway_definitions.h"
+#include "images/catalogue.h"
 
 #include <algorithm>
 #include <set>
@@ -135,7 +138,66 @@ std::string gatewayClassOf(const Graph& graph) {
     return found == graph.leftOut.end() ? "maqueta" : found->name;
 }
 
+Json& containerOf(Json& object) {
+    return object[Json::json_pointer(api::containersOf(object).front().pointer)];
+}
+
+base::Status checkWish(std::string_view kind, const std::string& ns, const Graph& graph,
+                       const WorkloadWish& wish) {
+    const auto refuse = [&](const char* why) {
+        return base::refusal({why, {{"name", wish.name}, {"image", wish.image}}});
+    };
+    if (!api::dns1123LabelErrors(wish.name).empty())
+        return refuse(MAQUETA_TEXT("Refusals", "a name has up to 63 lower-case letters, digits and "
+                                               "hyphens, with no hyphen at either end"));
+
+    // Its name is the label of its pods, which must not be taken for those of another workload.
+    const auto hasThatName = [&](const Node& node) {
+        return node.as<Workload>() && node.id.ns == ns && node.id.name == wish.name;
+    };
+    if (freeName(graph, std::string(kind), ns, wish.name) != wish.name ||
+        std::ranges::any_of(graph.nodes, hasThatName))
+        return refuse(MAQUETA_TEXT("Refusals", "the name {name} is taken"));
+    // The kubelet says what else is wrong with an image.
+    if (wish.image.empty() || wish.image.find_first_of(" \t") != std::string::npos)
+        return refuse(MAQUETA_TEXT("Refusals", "an image is written like nginx:1.27 or "
+                                               "ghcr.io/team/app:v2, without spaces"));
+    return {};
+}
+
+// The usual command and port belong to the usual image. An unknown server is given port 80.
+void changeImage(cluster::EditObjects& act, const std::string& image) {
+    Json& container = containerOf(act.edits.front().after);
+    if (container["image"] == image) return;
+    container["image"] = image;
+    container.erase("command");
+    if (!container.contains("ports")) return;
+
+    const int known = images::configOf(image).port;
+    const int port = known != 0 ? known : 80;
+    container["ports"][0]["containerPort"] = port;
+    if (act.edits.size() > 1) act.edits.back().after["spec"]["ports"][0]["port"] = port;
+}
+
 } // namespace
+
+WorkloadWish usualWish(std::string_view kind, const std::string& ns, const Graph& graph) {
+    Json object = newObject(kind, ns, graph).edits.at(0).after;
+    WorkloadWish wish{object["metadata"]["name"], containerOf(object)["image"]};
+    if (object["spec"].contains("replicas")) wish.replicas = object["spec"]["replicas"];
+    return wish;
+}
+
+base::Result<cluster::EditObjects> newWorkload(std::string_view kind, const std::string& ns,
+                                               const Graph& graph, const WorkloadWish& wish) {
+    if (base::Status valid = checkWish(kind, ns.empty() ? "default" : ns, graph, wish); !valid)
+        return valid.error();
+
+    cluster::EditObjects act = newObject(kind, ns, graph, wish.name);
+    changeImage(act, wish.image);
+    if (wish.replicas) act.edits.front().after["spec"]["replicas"] = *wish.replicas;
+    return act;
+}
 
 void addDefinitions(cluster::EditObjects& act, const Graph& graph) {
     const auto makes = [&](const char* field, const Json& value) {

@@ -9,8 +9,10 @@
 #pragma once
 
 #include "application/graph.h"
+#include "base/result.h"
 
 #include <array>
+#include <optional>
 #include <string_view>
 
 namespace maqueta::application {
@@ -29,6 +31,18 @@ inline constexpr std::array<std::string_view, 2> newGatewayKinds{"Gateway", "HTT
 // an empty `ns` means "default".
 cluster::EditObjects newObject(std::string_view kind, const std::string& ns, const Graph& graph,
                                std::string name = {});
+
+// What a person says of a new workload or pod.
+struct WorkloadWish {
+    std::string name;
+    std::string image;
+    std::optional<std::int32_t> replicas = {}; // Only some kinds have that field.
+};
+// What newObject() makes of a kind that has pods, when nobody is asked.
+WorkloadWish usualWish(std::string_view kind, const std::string& ns, const Graph& graph);
+// Refuses a name that is malformed or taken, and an image that is empty or has a space.
+base::Result<cluster::EditObjects> newWorkload(std::string_view kind, const std::string& ns,
+                                               const Graph& graph, const WorkloadWish& wish);
 
 // A new object of the Gateway API needs its definition, and a Gateway its class. Prepends edits for
 // those that the cluster lacks.

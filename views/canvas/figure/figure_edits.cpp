@@ -101,6 +101,7 @@ application::Wire FigureEdits::unwire(const Part& edge) const {
 }
 
 std::optional<QString> FigureEdits::nameOf(const Part& part) const {
+    if (!scene().board()) return {};
     const application::ObjectId id = idOf(part.object);
     if (part.kind == Part::Kind::Edge) {
         if (!unwire(part)) return {};

@@ -14,7 +14,8 @@ class BoardEditor : public CanvasTool {
 public:
     using CanvasTool::CanvasTool;
 
-    // These say what a gesture would do, and change nothing. The scene must have a board.
+    // These say what a gesture would do, and change nothing. The scene must have a board, except
+    // for renaming.
     virtual bool startsWires(const application::ObjectId& id) const = 0;
     virtual application::Wire wire(const application::ObjectId& from,
                                    const application::ObjectId& to, application::Use use) const = 0;

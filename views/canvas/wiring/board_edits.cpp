@@ -6,7 +6,6 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/object_ids.h"
-#include "views/canvas/wiring/board_geometry.h"
 #include "views/canvas/wiring/wire_label.h"
 #include "views/editor/edit_answer.h"
 #include "views/style/texts.h"
@@ -36,8 +35,13 @@ application::Wire BoardEdits::unwire(const Part& edge) const {
     return application::unwire(*scene().board()->graph, idOf(edge.object), idOf(edge.to));
 }
 
+const application::Graph* BoardEdits::graph() const {
+    return scene().board() ? scene().board()->graph.get() : scene().frame().application.get();
+}
+
 std::optional<QString> BoardEdits::nameOf(const Part& part) const {
-    if (objectOfPart(*scene().board(), part).empty()) return {};
+    const bool isObject = part.kind == Part::Kind::Object || part.kind == Part::Kind::Pod;
+    if (!isObject || !graph() || !graph()->find(idOf(part.object))) return {};
     return part.object.name;
 }
 
@@ -45,7 +49,7 @@ application::Wire BoardEdits::rename(const Part& part, const QString& name) cons
     if (name.isEmpty()) return {};
     application::ObjectId renamed = idOf(part.object);
     renamed.name = name.toStdString();
-    const auto act = application::rename(*scene().board()->graph, idOf(part.object), renamed.name);
+    const auto act = application::rename(*graph(), idOf(part.object), renamed.name);
     if (!act) return {.says = base::verbatim(errorText(act.error()).toStdString())};
 
     const QString says = DropText::tr("%1 is now called %2").arg(part.object.name, name);

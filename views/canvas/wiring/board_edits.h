@@ -39,6 +39,7 @@ protected:
     void carryOut(const application::Wire& wire) override;
 
 private:
+    const application::Graph* graph() const; // Also in a view without a board. May be null.
     void report();
     void watchStructure();
     void showResult();

@@ -1,6 +1,5 @@
 #include "views/canvas/wiring/name_editor.h"
 
-#include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/wiring/board_editor.h"
 #include "views/style/system_keys.h"
@@ -23,8 +22,9 @@ NameEditor::NameEditor(CanvasView& canvas, BoardEditor& edits)
 }
 
 bool NameEditor::open(const Part& part) {
-    const std::optional<QString> name = scene().board() ? edits_.nameOf(part) : std::nullopt;
-    if (!name) return false;
+    const std::optional<QString> name = edits_.nameOf(part);
+    const bool isDrawn = !view().boxOf(part).isNull();
+    if (!name || !isDrawn) return false;
 
     named_ = part;
     view().reveal(view().boxOf(part));
@@ -40,7 +40,7 @@ bool NameEditor::open(const Part& part) {
 void NameEditor::follow() {
     if (!named_) return;
     QRectF box = view().boxOf(named_);
-    if (!scene().board() || box.isNull()) return cancel();
+    if (box.isNull()) return cancel();
     if (named_.kind == Part::Kind::Edge) box.setTopLeft(box.center());
     const QRect seen = view().mapFromScene(box).boundingRect();
     field_->setGeometry(seen.x() - 2, seen.y() - 2, std::clamp(seen.width() + 4, 160, 320),
@@ -72,7 +72,7 @@ bool NameEditor::key(const QKeyEvent& event) {
 }
 
 void NameEditor::fillMenu(QMenu& menu, const Part& part) {
-    if (scene().board() && edits_.nameOf(part))
+    if (edits_.nameOf(part) && !view().boxOf(part).isNull())
         menu.addAction(DropText::tr("Rename") + "\tF2", this, [this, part] { open(part); });
 }
 

@@ -1,4 +1,4 @@
-// Renames an object in place on the board. F2 opens the editor, Enter or a loss of focus applies
+// Renames an object in place, in any view. F2 opens the editor, Enter or a loss of focus applies
 // the name, and Escape cancels. If a name is refused after Enter, the editor opens again with it.
 #pragma once
 
