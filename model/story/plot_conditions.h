@@ -2,6 +2,8 @@
 #pragma once
 
 #include "api/kind.h"
+#include "api/names.h"
+#include "api/system_objects.h"
 #include "base/strings.h"
 #include "story/plots.h"
 #include "trace/beat_object.h"
@@ -44,6 +46,11 @@ inline bool isWorkloadOfPerson(const Beat& b) {
 }
 inline bool isNodeOfPerson(const Beat& b) {
     return byPerson(b) && objectKind(b) == "Node";
+}
+// The diagram leaves such a pod out, but a drain evicts it as any other.
+inline bool isOfCoreDns(const Beat& b) {
+    return b.get(field::workload) == api::coreDnsName &&
+           b.object.starts_with("Pod " + std::string(api::names::systemNamespace) + '/');
 }
 inline bool isOwnedByDeployment(const Beat& b) {
     return b.get(field::owner).starts_with("Deployment ");

@@ -25,6 +25,9 @@ void countDeletion(Story& story, const Beat& beat) {
         return;
 
     Tally& tally = story.tally;
+    addWorkload(tally.touched, workloadOfPod(beat));
+    if (story.goal == Goal::Drain && conditions::isOfCoreDns(beat)) return;
+
     ++tally.deleted;
     tally.lastPodDeleted = beat.at;
     if (beat.get(field::owner).empty())
@@ -32,7 +35,6 @@ void countDeletion(Story& story, const Beat& beat) {
     else
         ++tally.owned;
 
-    addWorkload(tally.touched, workloadOfPod(beat));
     if (!Goals(ofWorkloads, Goal::Load).has(story.goal))
         addWorkload(story.workloads, workloadOfPod(beat));
 }
@@ -64,7 +66,10 @@ void addToTally(Story& story, const Beat& beat) {
 
     case BeatKind::PodEnded:
         tally.lastPodEnded = beat.at;
-        if (conditions::isCollected(beat) || conditions::byPerson(beat)) countDeletion(story, beat);
+        // What is collected after a drain has been counted at its eviction.
+        if (conditions::byPerson(beat) ||
+            (conditions::isCollected(beat) && story.goal != Goal::Drain))
+            countDeletion(story, beat);
         break;
     case BeatKind::PodDeleted: countDeletion(story, beat); break;
     case BeatKind::OrphanEnded: addWorkload(tally.orphans, workloadOfPod(beat)); break;

@@ -125,6 +125,8 @@ bool takeUp(Story& story, Milestone milestone, const Beat& beat) {
 }
 
 bool isPodToFollow(const Story& story, const Beat& beat) {
+    if (story.goal == Goal::Drain && conditions::isOfCoreDns(beat)) return false;
+
     // Follow a ReplicaSet's pod if the lost node had one, because it is replaced at once.
     const bool isEvicted = beat.kind == BeatKind::PodDeleted && conditions::byTaint(beat);
     if (isEvicted && story.goal != Goal::Request &&

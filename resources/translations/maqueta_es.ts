@@ -2450,6 +2450,10 @@
         <source>%1, and %2 more</source>
         <translation>%1 y %2 más</translation>
     </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 y %2</translation>
+    </message>
 </context>
 <context>
     <name>ChartText</name>
@@ -19767,6 +19771,10 @@
     <message>
         <source>It has left</source>
         <translation>Se ha ido</translation>
+    </message>
+    <message>
+        <source>Only CoreDNS had to leave.</source>
+        <translation>Solo ha tenido que irse CoreDNS.</translation>
     </message>
 </context>
 <context>

@@ -121,6 +121,15 @@ private Q_SLOTS:
         }
     }
 
+    void aDrainCountsOnlyThePodsThatAreDrawn() {
+        conclusions::Demonstration told(3, 2);
+        const cluster::Picture before = told.picture();
+        const auto host = std::ranges::find(before.machines, 2, &cluster::MachinePicture::dnsPods);
+        QVERIFY(told.after(cluster::Drain{host->spec.name}, 60)
+                    .contains(" is drained. Only CoreDNS had to leave."));
+        QCOMPARE(told.steps(), std::size_t{1});
+    }
+
     // kubeadm starts both pods of CoreDNS on one control plane.
     void theLossOfCoreDnsIsToldUntilItRunsElsewhere() {
         conclusions::Demonstration told(3, 2);

@@ -140,7 +140,7 @@ private Q_SLOTS:
         for (const char* fact :
              {"Restore snapshot 1 on control-plane-1 alone?", "17 of the 18 pods keep running.",
               "web goes from ×5 back to ×4, and one of its pods stops.",
-              "control-plane-2, control-plane-3, with their old data."})
+              "control-plane-2 and control-plane-3, with their old data."})
             QVERIFY2(words.contains(fact), qPrintable(words));
         QVERIFY2(!words.contains("EndpointSlice"), qPrintable(words));
 

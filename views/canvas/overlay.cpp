@@ -95,7 +95,7 @@ void drawHands(Drawing& d, const CanvasScene& scene) {
     }
 }
 
-// The words stand beside the pod only where its machine's box is empty.
+// The words stand beside the pod or below its name, wherever its machine's box is empty.
 void drawPodThatWouldStop(Drawing& d, const CanvasScene& scene, const QRectF& box) {
     constexpr double wordsWidth = 84;
     const double radius = box.width() / 2 + 3;
@@ -104,12 +104,16 @@ void drawPodThatWouldStop(Drawing& d, const CanvasScene& scene, const QRectF& bo
     ring.addEllipse(centre, radius, radius);
     d.stroke(ring, d(Tone::Leader), d.look().stroke(2.4));
 
-    const QPointF start = centre + QPointF(radius + 6, 0);
-    for (int part = 0; part <= 4; ++part) {
-        const QPointF at = start + QPointF(wordsWidth * part / 4, 0);
-        if (scene.partAt(at).kind != Part::Kind::Machine) return;
-    }
-    d.text(start, DropText::tr("would stop"),
+    const auto isFree = [&](QPointF start) {
+        const Part machine = scene.partAt(start);
+        for (double x = 0; x <= wordsWidth; x += 6)
+            if (scene.partAt(start + QPointF(x, 0)) != machine) return false;
+        return machine.kind == Part::Kind::Machine;
+    };
+    const QPointF beside = centre + QPointF(radius + 6, 0);
+    const QPointF below(box.left(), centre.y() + radius + 26);
+    if (!isFree(beside) && !isFree(below)) return;
+    d.text(isFree(beside) ? beside : below, DropText::tr("would stop"),
            {.px = 13, .weight = semiBold, .ink = d(Tone::Ink), .widest = wordsWidth});
 }
 

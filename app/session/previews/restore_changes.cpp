@@ -97,10 +97,13 @@ RestoreChanges changesBetween(const store::Root& snapshot, const store::Root& pr
 QString shortList(QStringList names) {
     constexpr qsizetype mostNamed = 5;
     names.sort();
-    const QString some = names.mid(0, mostNamed).join(", ");
-    return names.size() <= mostNamed
-               ? some
-               : ChangeText::tr("%1, and %2 more").arg(some).arg(names.size() - mostNamed);
+    if (names.size() > mostNamed)
+        return ChangeText::tr("%1, and %2 more")
+            .arg(names.mid(0, mostNamed).join(", "), QString::number(names.size() - mostNamed));
+    if (names.size() < 2) return names.value(0);
+
+    const QString last = names.takeLast();
+    return ChangeText::tr("%1 and %2").arg(names.join(", "), last);
 }
 
 } // namespace maqueta::app

@@ -253,23 +253,28 @@ Result afterDrain(const Story& story) {
     const Sentence replaced{
         tally.created > 0 ? MAQUETA_TEXT("Story", "{n} new {n|pod runs|pods run} elsewhere.") : "",
         {number("n", tally.created)}};
-    if (removesWorker(story))
-        return {{MAQUETA_TEXT("Story", "{node} is removed, with its Node."), fields},
-                Sentence{tally.deleted == 0
-                             ? MAQUETA_TEXT("Story", "It had none of your pods to evict.")
-                             : MAQUETA_TEXT("Story", "{n} {n|pod was|pods were} evicted first."),
-                         fields} +
-                    replaced,
-                {MAQUETA_TEXT("Story", "It has left")}};
+    const Sentence hadNone{MAQUETA_TEXT("Story", "It had none of your pods to evict.")};
 
+    if (removesWorker(story)) {
+        const Sentence evicted{MAQUETA_TEXT("Story", "{n} {n|pod was|pods were} evicted first."),
+                               fields};
+        return {{MAQUETA_TEXT("Story", "{node} is removed, with its Node."), fields},
+                tally.deleted == 0 ? hadNone : evicted + replaced,
+                {MAQUETA_TEXT("Story", "It has left")}};
+    }
+
+    const Sentence staysCordoned{
+        MAQUETA_TEXT("Story", "The node stays cordoned until you uncordon it.")};
+    if (tally.deleted == 0 && !tally.touched.empty())
+        return {{MAQUETA_TEXT("Story", "{node} is drained."), fields},
+                Sentence{MAQUETA_TEXT("Story", "Only CoreDNS had to leave.")} + staysCordoned};
     if (tally.deleted == 0)
         return {Sentence{MAQUETA_TEXT("Story", "{node} is cordoned."), fields} + otherNodes(story),
                 {MAQUETA_TEXT("Story", "It gets no new pods. Those that are on it keep running.")}};
 
     return {
         {MAQUETA_TEXT("Story", "{node} is drained: {n} {n|pod was|pods were} evicted."), fields},
-        replaced + ownerlessIn(story) +
-            Sentence{MAQUETA_TEXT("Story", "The node stays cordoned until you uncordon it.")},
+        replaced + ownerlessIn(story) + staysCordoned,
         {MAQUETA_TEXT("Story", "{n} {n|pod|pods} evicted"), fields}};
 }
 
