@@ -95,7 +95,10 @@ Sentence nodeThatStays(const Story& story, const Picture& now) {
 // Says that a removal has stopped, before the reason.
 Conclusion ofStoppedRemoval(const Story& story, const Verdict& verdict, const Picture& now) {
     Conclusion out = wordsOf(verdict, now);
-    if (isRefusal(verdict)) return completed(out, afterFailedRemoval(story, now));
+    if (isRefusal(verdict)) {
+        out.brief = {MAQUETA_TEXT("Story", "The removal has failed")};
+        return completed(out, afterFailedRemoval(story, now));
+    }
 
     out.says = Sentence{MAQUETA_TEXT("Story", "{node} is not removed yet."),
                         {{"node", drainedNode(story)}}} +

@@ -3370,6 +3370,10 @@
         <source>would stop</source>
         <translation>se detendría</translation>
     </message>
+    <message>
+        <source>%1 is not renamed: %2</source>
+        <translation>No se cambia el nombre de %1: %2</translation>
+    </message>
 </context>
 <context>
     <name>ExerciseText</name>
@@ -13177,6 +13181,10 @@
         <source>an image is written like nginx:1.27 or ghcr.io/team/app:v2, without spaces</source>
         <translation>una imagen se escribe como nginx:1.27 o ghcr.io/team/app:v2, sin espacios</translation>
     </message>
+    <message>
+        <source>a name of this kind has at most 52 characters</source>
+        <translation>un nombre de este tipo tiene como máximo 52 caracteres</translation>
+    </message>
 </context>
 <context>
     <name>ReportWriter</name>
@@ -13514,6 +13522,14 @@
     <message>
         <source>Removed</source>
         <translation>Se quita</translation>
+    </message>
+    <message>
+        <source>Nodes without a machine: %1. Their pods do not run until you delete those Nodes, or wait for the eviction.</source>
+        <translation>Nodes sin máquina: %1. Sus pods no se ejecutan hasta que borres esos Nodes o esperes al desalojo.</translation>
+    </message>
+    <message>
+        <source>A member that runs is removed, too, if the network cuts it off.</source>
+        <translation>También se quita un miembro en marcha si la red lo aísla.</translation>
     </message>
 </context>
 <context>
@@ -19776,6 +19792,30 @@
         <source>Only CoreDNS had to leave.</source>
         <translation>Solo ha tenido que irse CoreDNS.</translation>
     </message>
+    <message>
+        <source>The removal has failed</source>
+        <translation>No se pudo quitar</translation>
+    </message>
+    <message>
+        <source>Repair the network, or restore a snapshot on one side.</source>
+        <translation>Repara la red o restaura un snapshot en uno de los lados.</translation>
+    </message>
+    <message>
+        <source>Add a worker.</source>
+        <translation>Añade un worker.</translation>
+    </message>
+    <message>
+        <source>{old} is now called {name}.</source>
+        <translation>{old} se llama ahora {name}.</translation>
+    </message>
+    <message>
+        <source>Kubernetes cannot rename an object. So it was created anew with new pods, and the old one was deleted.</source>
+        <translation>Kubernetes no puede renombrar un objeto. Por eso se creó de nuevo, con pods nuevos, y se borró el anterior.</translation>
+    </message>
+    <message>
+        <source>Renamed</source>
+        <translation>Renombrado</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>
@@ -22815,6 +22855,10 @@
     <message>
         <source>Terminal %1</source>
         <translation>Terminal %1</translation>
+    </message>
+    <message>
+        <source>In a pod</source>
+        <translation>En un pod</translation>
     </message>
 </context>
 <context>

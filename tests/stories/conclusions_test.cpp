@@ -1,135 +1,15 @@
 // What is concluded after certain actions, in the words that a class reads.
-#include "stories/story.h"
-#include "story/conclusion.h"
-#include "story/teller.h"
+#include "stories/demonstration.h"
 #include "test_program.h"
 
 #include <QRegularExpression>
 
 using namespace maqueta;
 
-namespace conclusions {
-
-using cluster::Picture;
-
-class Listener final : public cluster::Observer {
-public:
-    void onBeat(const cluster::Beat& beat) override { teller.see(beat); }
-
-    story::Teller teller;
-};
-
-// A cluster whose conclusions are read aloud.
-class Demonstration {
-public:
-    Demonstration(int planes, int workers)
-        : Demonstration(cluster::makeTopology(planes, workers, 0)) {}
-    explicit Demonstration(const cluster::Topology& topology) : world_(topology, {}, 1) {
-        world_.runUntil(sim::Time{} + sim::seconds(40), heard_);
-    }
-    Picture picture() const { return cluster::pictureOf(world_); }
-    void apply(const base::Json& object, int seconds = 30) {
-        after(cluster::ApplyObjects{{object}, "object"}, seconds);
-    }
-    story::Outcome outcomeAfter(sim::Duration more) {
-        world_.runUntil(world_.now() + more, heard_);
-        return story::conclusionOf(*heard_.teller.story(), picture()).outcome;
-    }
-    std::size_t steps() const { return heard_.teller.story()->steps.size(); }
-    QString firstStep() const {
-        return QString::fromStdString(heard_.teller.story()->steps.at(0)->why.text());
-    }
-    // Even after 0 seconds a request has been answered.
-    QString after(const cluster::Intervention& what, int seconds) {
-        if (!world_.apply(what, ++acts_, heard_).ok()) return {};
-        world_.runUntil(world_.now() + sim::seconds(seconds) + sim::milliseconds(100), heard_);
-        const auto story = heard_.teller.story();
-        const story::Conclusion end = story::conclusionOf(*story, picture());
-        const QString said = QString::fromStdString(end.says.text() + ' ' + end.why.text());
-        qInfo() << said;
-        return said;
-    }
-
-private:
-    cluster::World world_;
-    Listener heard_;
-    std::uint64_t acts_ = 0;
-};
-
-} // namespace conclusions
-
 class ConclusionsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aWorkerIsDrainedTakenAwayAndDeleted_data() {
-        QTest::addColumn<bool>("isOff");
-        QTest::newRow("it runs") << false;
-        QTest::newRow("it has lost power, and confirms nothing") << true;
-    }
-    void aWorkerIsDrainedTakenAwayAndDeleted() {
-        QFETCH(bool, isOff);
-        conclusions::Demonstration told(1, 2);
-        told.apply(tests::Story::deployment("web", 4, "100m", "64Mi"));
-        if (isOff) told.after(cluster::PowerOff{"worker-2"}, 5);
-
-        QCOMPARE(told.after(cluster::RemoveWorker{"worker-2"}, 150),
-                 "worker-2 is removed, with its Node. 2 pods were evicted first. 2 new pods run "
-                 "elsewhere.");
-        QVERIFY(!told.picture().machine("worker-2"));
-        QCOMPARE(told.picture().workloads.at(0).available, 4);
-    }
-
-    void aBlockedDrainKeepsTheWorker_data() {
-        QTest::addColumn<bool>("uncordons");
-        QTest::newRow("until the budget goes") << false;
-        QTest::newRow("for good, once it is uncordoned") << true;
-    }
-    void aBlockedDrainKeepsTheWorker() {
-        QFETCH(bool, uncordons);
-        conclusions::Demonstration told(1, 2);
-        told.apply(tests::Story::deployment("web", 2, "100m", "64Mi"));
-        told.apply(base::Json::parse(R"({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
-            "metadata": {"name": "web"},
-            "spec": {"minAvailable": 2, "selector": {"matchLabels": {"app": "web"}}}})"));
-
-        QVERIFY(told.after(cluster::RemoveWorker{"worker-2"}, 120)
-                    .startsWith("worker-2 is not removed yet. 1 pod stays on worker-2. The "
-                                "PodDisruptionBudget web allows no loss."));
-        if (uncordons) told.after(cluster::Cordon{"worker-2", false}, 5);
-        told.after(cluster::DeleteObject{"pdb", "default", "web", {}}, 60);
-        QCOMPARE(told.picture().machine("worker-2") != nullptr, uncordons);
-    }
-
-    void aPodWithoutAnOwnerStopsARemoval() {
-        conclusions::Demonstration told(1, 1);
-        told.apply(base::Json::parse(R"({"apiVersion": "v1", "kind": "Pod",
-            "metadata": {"name": "alone"},
-            "spec": {"containers": [{"name": "c", "image": "nginx:1.27"}]}})"));
-        QCOMPARE(told.after(cluster::RemoveWorker{"worker-1"}, 60),
-                 "worker-1 is not removed. A drain evicts no pod that nothing would replace. "
-                 "Delete default/alone first, or uncordon the node.");
-        QVERIFY(told.picture().machine("worker-1")->exists);
-    }
-
-    void aWorkerThatIsTakenAwayLeavesItsNode() {
-        for (const int seconds : {20, 120, 500}) {
-            conclusions::Demonstration told(1, 2);
-            told.apply(tests::Story::deployment("web", 4, "100m", "64Mi"));
-            QVERIFY(told.after(cluster::RemoveMachine{"worker-2"}, seconds)
-                        .endsWith("Its Node record stays until you delete it."));
-        }
-    }
-
-    void aDrainCountsOnlyThePodsThatAreDrawn() {
-        conclusions::Demonstration told(3, 2);
-        const cluster::Picture before = told.picture();
-        const auto host = std::ranges::find(before.machines, 2, &cluster::MachinePicture::dnsPods);
-        QVERIFY(told.after(cluster::Drain{host->spec.name}, 60)
-                    .contains(" is drained. Only CoreDNS had to leave."));
-        QCOMPARE(told.steps(), std::size_t{1});
-    }
-
     // kubeadm starts both pods of CoreDNS on one control plane.
     void theLossOfCoreDnsIsToldUntilItRunsElsewhere() {
         conclusions::Demonstration told(3, 2);

@@ -128,6 +128,7 @@ private Q_SLOTS:
         };
         after(cluster::SaveSnapshot{}, 1);
         after(cluster::ScaleObject{.name = "web", .replicas = 5}, 20);
+        after(cluster::Cordon{"worker-2"}, 1);
         after(cluster::PowerOff{"control-plane-3"}, 60);
         after(cluster::PowerOff{"control-plane-2"}, 60);
 
@@ -139,15 +140,14 @@ private Q_SLOTS:
             if (label->isVisible()) words += label->text() + '|';
         for (const char* fact :
              {"Restore snapshot 1 on control-plane-1 alone?", "17 of the 18 pods keep running.",
+              "Loses its later changes: Node worker-2.",
               "web goes from ×5 back to ×4, and one of its pods stops.",
               "control-plane-2 and control-plane-3, with their old data."})
             QVERIFY2(words.contains(fact), qPrintable(words));
         QVERIFY2(!words.contains("EndpointSlice"), qPrintable(words));
 
         const auto& marks = static_cast<views::CanvasScene*>(canvas()->scene())->marks();
-        QCOMPARE(marks.affected.size(), 3); // The survivor, web, and one pod.
-        for (const Part& part : marks.affected)
-            QVERIFY(!canvas()->placeOnScreen(part).intersects(form->geometry()));
+        QCOMPARE(marks.affected.size(), 4); // The survivor, web, one pod, and worker-2.
 
         form->finish();
         stage_.settle();
@@ -155,6 +155,18 @@ private Q_SLOTS:
         QCOMPARE(stage_.picture().etcdMembers, std::size_t{1});
         QCOMPARE(stage_.picture().workload({"Deployment", "default", "web"})->available, 4);
         QTRY_VERIFY_WITH_TIMEOUT(marks.affected.isEmpty(), waitMs);
+    }
+
+    void aQuestionMovesAsideForWhatItMarks() {
+        const QPoint at = stage_.window().geometry().topLeft() + QPoint(100, 100);
+        const QRect marked(at, QSize(120, 120));
+        auto* form = new app::Popover("Title", "Do it", &stage_.window());
+        form->openClearOf(at, {});
+        QVERIFY(form->geometry().intersects(marked));
+
+        form->openClearOf(at, {marked});
+        QVERIFY(!form->geometry().intersects(marked));
+        form->close();
     }
 
     void thePaletteHasEightEntriesAndAFilterForAll() {

@@ -233,12 +233,6 @@ void CanvasView::setAffected(const QVector<Part>& parts) {
     viewport()->update();
 }
 
-QRect CanvasView::placeOnScreen(const Part& part) const {
-    const QRectF box = boxOf(part);
-    if (box.isNull()) return {};
-    return mapFromScene(box).boundingRect().translated(viewport()->mapToGlobal(QPoint()));
-}
-
 void CanvasView::setVictims(const QVector<Part>& pods) {
     if (pods == scene_->marks().victims) return;
     scene_->editMarks().victims = pods;

@@ -96,8 +96,7 @@ public:
     void setFocusedPart(const Part& part);
     // Parts that are marked as others than in the picture beside this one.
     void setDifferences(const QVector<Part>& parts);
-    QRectF boxOf(const Part& part) const;        // on the scene; null = there is no such part
-    QRect placeOnScreen(const Part& part) const; // null = there is no such part
+    QRectF boxOf(const Part& part) const; // on the scene; null = there is no such part
     QString spoken(const Part& part) const;
     QString hintFor(const Part& part) const; // It says what keys do with the part.
     // Adds what the tools offer for a part.

@@ -2,6 +2,7 @@
 
 #include "api/authentication/namespace_objects.h"
 #include "api/codec/codec.h"
+#include "api/kinds/node.h"
 #include "api/kinds/pod.h"
 #include "api/system_objects.h"
 #include "api/view/cluster_view.h"
@@ -33,13 +34,25 @@ ObjectsByUid notableObjectsIn(const store::Root& root) {
 
 bool isUpkeep(const api::Object& object) {
     return api::isSystemObject(object) || api::authentication::isUntouched(object) ||
-           object.kind == api::Kind::Node || object.kind == api::Kind::Endpoints;
+           object.kind == api::Kind::Endpoints;
+}
+
+// The cluster sets taints of its own, and gives each node its addresses.
+base::Json wishOfNode(const api::Node& node, base::Json labels) {
+    base::Json wish = base::Json::array({std::move(labels), node.unschedulable});
+    for (const api::Taint& taint : *node.taints)
+        if (!taint.key.view().starts_with("node.kubernetes.io/"))
+            wish.push_back(taint.key + "=" + taint.value);
+    return wish;
 }
 
 // What a person can have written. The question tells of replicas in words of their own.
 base::Json wishOf(const api::Object& object) {
     base::Json json = api::encode(object, 0);
     json["metadata"] = json["metadata"].value("labels", base::Json());
+    if (const auto* node = api::objectCast<api::Node>(&object))
+        return wishOfNode(*node, json["metadata"]);
+
     json.erase("status");
     if (api::info(object.kind).hasPods() && json.contains("spec")) json["spec"].erase("replicas");
     if (object.kind == api::Kind::Pod) json["spec"].erase("nodeName");
@@ -55,7 +68,8 @@ QString nameOfObject(const api::Object& object) {
                                   object.meta.name.str());
 }
 
-// Adds the objects of `root` that `others` lacks to `names`, or to `upkeep`.
+// Adds the objects of `root` that `others` lacks to `names`, or to `upkeep`. A Node counts as
+// upkeep, because its kubelet registers it.
 void addMissing(const store::Root& root, const ObjectsByUid& others, QStringList& names,
                 QStringList& upkeep) {
     const api::ClusterView view(root);
@@ -69,7 +83,7 @@ void addMissing(const store::Root& root, const ObjectsByUid& others, QStringList
         const int own = pods[api::idOf(*object).text()];
         if (own == 1) name = ChangeText::tr("%1 and its pod").arg(name);
         if (own > 1) name = ChangeText::tr("%1 and its %2 pods").arg(name).arg(own);
-        (isUpkeep(*object) ? upkeep : names) << name;
+        (isUpkeep(*object) || object->kind == api::Kind::Node ? upkeep : names) << name;
     }
 }
 

@@ -1,5 +1,6 @@
 #include "app/session/previews/restore_preview.h"
 
+#include "api/kinds/node.h"
 #include "api/kinds/pod.h"
 #include "api/view/cluster_view.h"
 #include "app/session/previews/restore_changes.h"
@@ -37,9 +38,8 @@ public:
     RestorePreview worded() && {
         survivors_ ? askForSurvivors() : askForAll();
         addKept();
-        if (!changes_.returning.isEmpty())
-            out_.rows.push_back({tr("Returns"), {shortList(changes_.returning) + '.'}});
-        addLost();
+        const bool anyReturns = addReturning();
+        addLost(anyReturns);
         if (survivors_) addRemoved();
 
         if (!changes_.upkeep.isEmpty())
@@ -118,6 +118,22 @@ private:
         out_.rows.push_back({tr("Kept"), {line}});
     }
 
+    // Returns false if nothing returns.
+    bool addReturning() {
+        QStringList lines, nodes;
+        if (!changes_.returning.isEmpty()) lines << shortList(changes_.returning) + '.';
+
+        for (const api::Node* node : api::ClusterView(snapshot_.content.root).all<api::Node>())
+            if (!now_.machine(node->meta.name)) nodes << toQString(node->meta.name);
+        if (!nodes.isEmpty())
+            lines << tr("Nodes without a machine: %1. Their pods do not run until you delete "
+                        "those Nodes, or wait for the eviction.")
+                         .arg(shortList(nodes));
+
+        if (!lines.isEmpty()) out_.rows.push_back({tr("Returns"), lines});
+        return !lines.isEmpty();
+    }
+
     QString scaledBack(const cluster::WorkloadPicture& workload, int before) {
         const int stops = stopping_[workload.key()];
         const QString pattern = stops == 0 ? tr("%1 goes from ×%2 back to ×%3.")
@@ -150,7 +166,7 @@ private:
         return lines;
     }
 
-    void addLost() {
+    void addLost(bool anyReturns) {
         QStringList lines = scaledWorkloads();
         if (!changes_.lost.isEmpty()) lines << tr("Gone: %1.").arg(shortList(changes_.lost));
 
@@ -158,9 +174,12 @@ private:
         for (const views::Part& part : std::as_const(changes_.edited))
             edited << part.object.kind + ' ' + part.object.name;
         if (!edited.isEmpty()) lines << tr("Loses its later changes: %1.").arg(shortList(edited));
-        out_.marked << changes_.edited;
+        for (const views::Part& part : std::as_const(changes_.edited))
+            out_.marked << (part.object.is(api::Kind::Node)
+                                ? views::Part{views::Part::Kind::Machine, part.object.name}
+                                : part);
 
-        if (lines.isEmpty() && changes_.returning.isEmpty())
+        if (lines.isEmpty() && !anyReturns)
             lines << tr("None of your objects was made, edited or deleted since then.");
         lines.prepend(snapshot_.file.empty()
                           ? tr("Every change to the records since %1.")
@@ -174,6 +193,10 @@ private:
         const QString names = listOf(survivors_->lost);
         QStringList lines{isOne ? tr("%1, with its old data.").arg(names)
                                 : tr("%1, with their old data.").arg(names)};
+
+        const auto runs = [&](const std::string& name) { return now_.machine(name)->on; };
+        if (std::ranges::any_of(survivors_->lost, runs))
+            lines << tr("A member that runs is removed, too, if the network cuts it off.");
 
         const api::ClusterView then(snapshot_.content.root);
         const auto isNode = [&](const std::string& name) { return then.node(name) != nullptr; };

@@ -146,8 +146,11 @@ void FaultActs::fillProcessMenu(QMenu& menu, const Part& part) {
 }
 
 void FaultActs::fillFaults(QMenu& menu, cluster::FaultPlace place, const cluster::Fault& where) {
+    const auto now = picture();
     for (const cluster::FaultInfo& info : cluster::allFaults()) {
-        if (info.place != place) continue;
+        const bool lacksProcess =
+            info.needs && !now->processOn(now->machine(where.machine), *info.needs);
+        if (info.place != place || lacksProcess) continue;
         cluster::Fault fault = where;
         fault.kind = info.kind;
         fault.amount = info.usual;

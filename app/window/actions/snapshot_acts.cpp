@@ -17,6 +17,14 @@ QString snapshotFilter() {
     return SnapshotActs::tr("Snapshots of etcd (*.snapshot);;All files (*)");
 }
 
+// Null for a part that is not drawn.
+QRect placeOnScreen(const views::CanvasView& canvas, const views::Part& part) {
+    const QRectF box = canvas.boxOf(part);
+    if (box.isNull()) return {};
+    return canvas.mapFromScene(box).boundingRect().translated(
+        canvas.viewport()->mapToGlobal(QPoint()));
+}
+
 } // namespace
 
 SnapshotActs::SnapshotActs(Workspace& workspace) : ActFeature(workspace) {
@@ -168,7 +176,7 @@ void SnapshotActs::showRestore(std::uint32_t snapshot, const RestorePreview& pre
     connect(form, &QObject::destroyed, canvas, [canvas] { canvas->setAffected({}); });
 
     QList<QRect> marked;
-    for (const Part& part : preview.marked) marked << canvas->placeOnScreen(part);
+    for (const Part& part : preview.marked) marked << placeOnScreen(*canvas, part);
     form->openClearOf(at, marked);
 }
 

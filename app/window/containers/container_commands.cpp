@@ -116,9 +116,13 @@ void ContainerCommands::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
     }
     if (!hasPods(part)) return;
     menu.addAction(kubectl(tr("Logs"), std::nullopt), this, [=, this] { openLog(part); });
-    menu.addAction(kubectl(withKey(tr("Open a shell"), shellKey), cluster::ExecInContainer{}), this,
-                   [=, this] { openShell(part, at); });
-    menu.addAction(kubectl(tr("Files"), std::nullopt), this, [=, this] { openFiles(part); });
+
+    // A workload's menu is full.
+    const bool isPod = part.kind == Part::Kind::Pod;
+    QMenu& ofPod = isPod ? menu : *menu.addMenu(kubectl(tr("In a pod"), std::nullopt));
+    ofPod.addAction(kubectl(withKey(tr("Open a shell"), shellKey), cluster::ExecInContainer{}),
+                    this, [=, this] { openShell(part, at); });
+    ofPod.addAction(kubectl(tr("Files"), std::nullopt), this, [=, this] { openFiles(part); });
 }
 
 void ContainerCommands::copyToTerminal(const QStringList& paths) {

@@ -151,6 +151,11 @@ base::Status checkWish(std::string_view kind, const std::string& ns, const Graph
         return refuse(MAQUETA_TEXT("Refusals", "a name has up to 63 lower-case letters, digits and "
                                                "hyphens, with no hyphen at either end"));
 
+    // Their controllers append to the name, and put the result into a label.
+    constexpr std::size_t longestPrefix = 52;
+    if ((kind == "CronJob" || kind == "StatefulSet") && wish.name.size() > longestPrefix)
+        return refuse(MAQUETA_TEXT("Refusals", "a name of this kind has at most 52 characters"));
+
     // Its name is the label of its pods, which must not be taken for those of another workload.
     const auto hasThatName = [&](const Node& node) {
         return node.as<Workload>() && node.id.ns == ns && node.id.name == wish.name;

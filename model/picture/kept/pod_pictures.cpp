@@ -265,6 +265,9 @@ void PodPictures::shareTolerations(const api::PodSpec& spec, PodPicture& out) {
 
 void PodPictures::readHosts(const World& world, std::vector<MachinePicture>& machines) {
     renumbered_ = hosts_.size() != machines.size();
+    const bool anyCordoned = std::ranges::any_of(machines, &MachinePicture::unschedulable);
+    cordonsTurned_ = std::exchange(anyCordoned_, anyCordoned) != anyCordoned;
+
     hosts_.resize(machines.size());
     for (std::size_t i = 0; i < machines.size(); ++i) {
         MachinePicture& m = machines[i];
@@ -309,7 +312,7 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
         pod.machine = machine;
     }
     const Host* host = pod.machine < 0 ? nullptr : &hosts_[static_cast<std::size_t>(pod.machine)];
-    fresh = fresh || (host && host->turned);
+    fresh = fresh || (host ? host->turned : cordonsTurned_);
     if (fresh || renumbered_ || (host && host->changed)) {
         const node::PodRecord* record =
             host && host->on ? host->runtime.findFor(read().meta) : nullptr;
@@ -341,7 +344,7 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
         obstacle = missingVolumeOf(root, object, world.configuration().kubelet.readsCommands);
     picture->obstacle = std::move(obstacle.says);
     picture->volumeNode = volumeNodeOf(root, object);
-    TimedTrouble found = ownTroubleOf(root, object, *picture, obstacle.missing);
+    TimedTrouble found = ownTroubleOf(root, object, *picture, obstacle.missing, anyCordoned_);
     pod.valid = {};
     pod.valid.narrow(now, {found.from, found.until});
     if (!found.trouble.empty() && found.from <= now && now < found.until)
@@ -395,7 +398,7 @@ void PodPictures::findStrangers(const World& world) {
 }
 
 bool PodPictures::podsMayDiffer(const store::Table& table, sim::Time now) const {
-    if (judged_ || renumbered_ || !reowned_.empty() || !valid_.contains(now) ||
+    if (judged_ || renumbered_ || cordonsTurned_ || !reowned_.empty() || !valid_.contains(now) ||
         (waitsForOthers_ && !table_.shares(table)) ||
         std::ranges::any_of(hosts_, [](const Host& host) { return host.changed || host.turned; }))
         return true;

@@ -93,7 +93,9 @@ private:
     bool judged_ = false;                   // The policies have changed.
     std::vector<Host> hosts_;               // by index of their machines
     bool renumbered_ = true;                // Machine indices changed since the last picture.
-    std::set<base::Text> reowned_;          // Controllers that came, went or changed their owner.
+    bool anyCordoned_ = false;
+    bool cordonsTurned_ = false;   // The last cordon has gone, or the first has come.
+    std::set<base::Text> reowned_; // Controllers that came, went or changed their owner.
     std::vector<Pod> pods_;
     std::vector<SharedList<PodPicture>::Element> strangers_;
     store::Table table_; // The source of the pods.

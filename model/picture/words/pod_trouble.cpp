@@ -158,8 +158,22 @@ std::string withTaintsNamed(std::string message, const store::Root& root, const 
                            }));
 }
 
+// The scheduler does not try again when a node is deleted, so its message may count a drained one.
+std::string withoutCordons(std::string message) {
+    constexpr std::string_view reason = " node(s) were unschedulable";
+    const std::size_t at = message.find(reason);
+    if (at == std::string::npos || at == 0) return message;
+
+    const std::size_t first = message.rfind(' ', at - 1) + 1, end = at + reason.size();
+    if (message.compare(end, 2, ", ") == 0) return message.erase(first, end + 2 - first);
+    const bool followsAnother = first >= 2 && message[first - 2] == ',';
+    const std::size_t from = followsAnother ? first - 2 : first;
+    return message.erase(from, end - from);
+}
+
 TimedTrouble troubleWithoutNode(const store::Root& root, const api::Pod& pod,
-                                const PodPicture& known, const base::Sentence& missing) {
+                                const PodPicture& known, const base::Sentence& missing,
+                                bool anyNodeIsCordoned) {
     if (!scheduler::profileOf(pod))
         return {{"Pending",
                  {MAQUETA_TEXT("Trouble", "its scheduler {name} is missing"),
@@ -176,10 +190,10 @@ TimedTrouble troubleWithoutNode(const store::Root& root, const api::Pod& pod,
     }
     const bool usual = base::contains(known.message, "unbound immediate") ||
                        base::contains(known.message, "ephemeral volume controller");
-    return {
-        {"Pending", withMistakeNamed(plainRefusal(withTaintsNamed(known.message, root, pod), known),
-                                     pod, missing)},
-        usual ? late : sim::Time{}};
+    const std::string message = anyNodeIsCordoned ? known.message : withoutCordons(known.message);
+    return {{"Pending", withMistakeNamed(plainRefusal(withTaintsNamed(message, root, pod), known),
+                                         pod, missing)},
+            usual ? late : sim::Time{}};
 }
 
 TimedTrouble troubleOfVolumes(const api::Pod& pod, const base::Sentence& missing) {
@@ -351,9 +365,10 @@ Trouble troubleOfResize(const api::Pod& pod) {
 }
 
 TimedTrouble ownTroubleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known,
-                          const base::Sentence& missing) {
+                          const base::Sentence& missing, bool anyNodeIsCordoned) {
     if (known.look == PodLook::Succeeded || pod.meta.terminating()) return {};
-    if (known.look == PodLook::Waiting) return troubleWithoutNode(root, pod, known, missing);
+    if (known.look == PodLook::Waiting)
+        return troubleWithoutNode(root, pod, known, missing, anyNodeIsCordoned);
     const bool failed = known.look == PodLook::Failed;
     if (failed && !pod.status.reason.empty())
         return {{pod.status.reason.str(), plainVerdict(pod.status.reason, pod.status.message)}};

@@ -25,7 +25,7 @@ Trouble troubleOfResize(const api::Pod& pod);
 // Returns the problem in the pod's own status. `known` is the pod's picture, without `trouble`.
 // `missing` names an object or key that the pod needs and the store lacks, if any.
 TimedTrouble ownTroubleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known,
-                          const base::Sentence& missing);
+                          const base::Sentence& missing, bool anyNodeIsCordoned = true);
 
 struct SchedulerRefusal {
     // The causes that code tells apart.

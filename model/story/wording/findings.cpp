@@ -70,12 +70,14 @@ Sentence lossOfDns(const Picture& now) {
 Sentence adviceToRescue(const Verdict& verdict, const Picture& now) {
     using enum Finding;
     if (now.snapshots.empty() ||
-        !base::isAmong(verdict.finding, std::array{RestoreStuck, OneOfTwo, NoMajority}))
+        !base::isAmong(verdict.finding, std::array{RestoreStuck, Split, OneOfTwo, NoMajority}))
         return {};
 
     const auto survivors = cluster::survivorsOf(now);
     if (!survivors && verdict.finding != RestoreStuck) return {};
     if (!survivors) return {MAQUETA_TEXT("Story", "Bring a member back, or restore again.")};
+    if (verdict.finding == Split)
+        return {MAQUETA_TEXT("Story", "Repair the network, or restore a snapshot on one side.")};
     return {
         survivors->left.size() == 1
             ? MAQUETA_TEXT("Story", "Bring a member back, or restore a snapshot on {machine}.")

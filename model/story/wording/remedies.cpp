@@ -53,6 +53,12 @@ bool waitsForAMachine(const Picture& now, const cluster::PodPicture& pod) {
 // For a pod that the Scheduler has refused.
 Sentence remedyForNoNode(const Picture& now, const cluster::PodPicture& pod) {
     const auto names = [&](const char* reason) { return base::contains(pod.message, reason); };
+    const auto takesPods = [](const MachinePicture& m) { return m.exists && m.spec.servesPods(); };
+    if (std::ranges::none_of(now.machines, takesPods) && pod.volumeNode.empty())
+        return {MAQUETA_TEXT("Story", "Add a worker.")};
+
+    const bool meetsCordon = names("were unschedulable") &&
+                             std::ranges::any_of(now.machines, &MachinePicture::unschedulable);
     const bool fitsAnEmptyNode = std::ranges::any_of(now.machines, [&](const auto& m) {
         return m.allocatableCpuMilli >= pod.cpuMilli && m.allocatableMemory >= pod.memory;
     });
@@ -64,11 +70,10 @@ Sentence remedyForNoNode(const Picture& now, const cluster::PodPicture& pod) {
     if (names("node affinity") || names("volume zone") || names("satisfy plugin"))
         return {MAQUETA_TEXT("Story", "Only certain nodes may take this pod.")};
     if (names("node.kubernetes.io/unreachable"))
-        return {names("were unschedulable")
+        return {meetsCordon
                     ? MAQUETA_TEXT("Story", "Bring a worker back, uncordon one, or add one.")
                     : MAQUETA_TEXT("Story", "Bring a worker back, or add one.")};
-    if (names("were unschedulable"))
-        return {MAQUETA_TEXT("Story", "Uncordon a worker, or add one.")};
+    if (meetsCordon) return {MAQUETA_TEXT("Story", "Uncordon a worker, or add one.")};
     const auto keepsItAway = [&](const MachinePicture& node) { return hasTaintAgainst(node, pod); };
     if (const auto node = std::ranges::find_if(now.machines, keepsItAway);
         node != now.machines.end())

@@ -171,6 +171,21 @@ Sentence howItCameAbout(const Story& story, const Picture& now, const Pods& pods
     return {MAQUETA_TEXT("Story", "That is its desired state. The controllers keep it so.")};
 }
 
+// Empty unless the action has deleted one workload, and names another that it has made.
+Result ofRenaming(const Story& story, const Picture& now) {
+    const std::string_view name = story.action->get(cluster::field::name);
+    const auto made = std::ranges::find(story.workloads, name, &WorkloadId::name);
+    const auto old = std::ranges::find_if(
+        story.workloads, [&](const WorkloadId& id) { return !podsOf(now, id).workload; });
+    if (made == story.workloads.end() || old == story.workloads.end() || made == old) return {};
+
+    return {{MAQUETA_TEXT("Story", "{old} is now called {name}."),
+             {{"old", old->name}, {"name", made->name}}},
+            {MAQUETA_TEXT("Story", "Kubernetes cannot rename an object. So it was created anew "
+                                   "with new pods, and the old one was deleted.")},
+            {MAQUETA_TEXT("Story", "Renamed")}};
+}
+
 Result ofSeveralWorkloads(const std::vector<WorkloadId>& ids, const Picture& now) {
     int serving = 0;
     bool gone = true;
@@ -194,6 +209,7 @@ Result ofSeveralWorkloads(const std::vector<WorkloadId>& ids, const Picture& now
 } // namespace
 
 Result afterWorkloads(const Story& story, const Picture& now) {
+    if (Result renamed = ofRenaming(story, now); !renamed.says.empty()) return renamed;
     if (story.workloads.size() > 1) return ofSeveralWorkloads(story.workloads, now);
 
     const Pods pods = podsOf(now, story.workloads.front());

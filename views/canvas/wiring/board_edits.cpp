@@ -50,7 +50,11 @@ application::Wire BoardEdits::rename(const Part& part, const QString& name) cons
     application::ObjectId renamed = idOf(part.object);
     renamed.name = name.toStdString();
     const auto act = application::rename(*graph(), idOf(part.object), renamed.name);
-    if (!act) return {.says = base::verbatim(errorText(act.error()).toStdString())};
+    if (!act) {
+        const QString why =
+            DropText::tr("%1 is not renamed: %2").arg(part.object.name, errorText(act.error()));
+        return {.says = base::verbatim(why.toStdString())};
+    }
 
     const QString says = DropText::tr("%1 is now called %2").arg(part.object.name, name);
     return {.act = *act, .says = base::verbatim(says.toStdString()), .made = renamed};
@@ -115,7 +119,7 @@ void BoardEdits::answer(const EditAnswer& said) {
 }
 
 void BoardEdits::showResult() {
-    if (!taken_ || !scene().board()) return;
+    if (!taken_) return;
     if (!taken_.made.empty() && view().boxOf(partOf(taken_.made)).isNull()) return;
     const application::Wire wire = std::exchange(taken_, {});
     // What was just made keeps the keyboard, so that F2 renames it.
@@ -146,8 +150,8 @@ void BoardEdits::watchStructure() {
 void BoardEdits::follow() {
     if (!scene().board()) {
         building_ = false;
-        taken_ = {};
-        return;
+        if (taken_.made.empty()) taken_ = {};
+        return showResult();
     }
     watchStructure();
     const sim::Time now = scene().picture().now;
