@@ -190,6 +190,10 @@ bool isWorthTelling(const Story& story, Milestone milestone, const Beat& beat) {
     if (!stepAt(story, Action) && story.goal != Goal::Drain) return false;
 
     const Beat& cause = story.cause();
+    // Until a restore is done, kubelets go on with the records that they had before.
+    const bool restoreRuns = story.goal == Goal::Restore && cause.get(field::how) != "by-hand" &&
+                             story.meanwhile.machinesChanged == story.action->at;
+    if (restoreRuns && cluster::objectKind(beat) == "Pod") return false;
     if (milestone == Restarted)
         return cause.kind == BeatKind::ProcessCrashed && cause.machine == beat.machine &&
                cause.get(field::process) == beat.part;

@@ -1,5 +1,6 @@
 // What holds for the story of any action, tried with random actions on random clusters.
 #include "picture/pod_table.h"
+#include "picture/quorum_picture.h"
 #include "stories/story.h"
 #include "stories/story_probe.h"
 #include "story/conclusion.h"
@@ -85,6 +86,7 @@ public:
         return isReallyMet(*listener_.teller.stories().back(), cluster::pictureOf(world_)).value();
     }
 
+    bool removesMachines = false; // It changes the actions of a seed.
     int steps = 0, hops = 0, met = 0, missed = 0;
 
 private:
@@ -147,7 +149,7 @@ private:
         const std::string name = chance_.bounded(2) == 0 ? "web" : "api";
         if (!now.faults.empty() && chance_.bounded(2) == 0) return oneOf(now.faults).heal;
         if (chance_.bounded(4) == 0) return cluster::InjectFault{randomFault(now)};
-        switch (chance_.bounded(13)) {
+        switch (chance_.bounded(removesMachines ? 14 : 13)) {
         case 0:
         case 1: return cluster::ScaleObject{.name = name, .replicas = chance_.bounded(30)};
         case 2:
@@ -165,8 +167,14 @@ private:
             return cluster::CrashProcess{"control-plane-1",
                                          cluster::ProcessKind(chance_.bounded(4)),
                                          chance_.bounded(2) == 0};
-        case 9: return cluster::RestoreSnapshot{.snapshot = 1};
+        case 9:
+            if (const auto survivors = cluster::survivorsOf(now); survivors && removesMachines)
+                return cluster::RestoreSnapshot{.snapshot = 1, .remove = survivors->lost};
+            return cluster::RestoreSnapshot{.snapshot = 1};
         case 10: return cluster::UndoRollout{"default", name};
+        case 13:
+            if (workers.size() > 1) return cluster::RemoveWorker{oneOf(workers)};
+            [[fallthrough]];
         default: return cluster::PowerOff{oneOf(machines)};
         }
     }
@@ -395,6 +403,7 @@ private Q_SLOTS:
         for (quint32 seed = first; seed < first + seeds; ++seed) {
             qInfo() << "seed" << seed;
             told_stories::Experiment experiment(seed);
+            experiment.removesMachines = seed % 2 == 0;
             for (int i = 0; i < 8; ++i) experiment.tryOne();
             steps += experiment.steps, hops += experiment.hops;
             met += experiment.met, missed += experiment.missed;
