@@ -3368,7 +3368,7 @@
     </message>
     <message>
         <source>would stop</source>
-        <translation>se detendría</translation>
+        <translation>se pararía</translation>
     </message>
     <message>
         <source>%1 is not renamed: %2</source>
@@ -13484,10 +13484,6 @@
         <translation>Desaparece: %1.</translation>
     </message>
     <message>
-        <source>Loses its later changes: %1.</source>
-        <translation>Pierde sus cambios posteriores: %1.</translation>
-    </message>
-    <message>
         <source>None of your objects was made, edited or deleted since then.</source>
         <translation>Desde entonces no se ha creado, editado ni borrado ninguno de tus objetos.</translation>
     </message>
@@ -13530,6 +13526,10 @@
     <message>
         <source>A member that runs is removed, too, if the network cuts it off.</source>
         <translation>También se quita un miembro en marcha si la red lo aísla.</translation>
+    </message>
+    <message>
+        <source>Later edits are undone in: %1.</source>
+        <translation>Se deshacen los cambios posteriores en: %1.</translation>
     </message>
 </context>
 <context>
@@ -19673,10 +19673,6 @@
         <translation>Fallan consultas DNS</translation>
     </message>
     <message>
-        <source>Pods keep running, but calls by name fail until the cluster has given that node up.</source>
-        <translation>Los pods siguen en marcha, pero las llamadas por nombre fallan hasta que el clúster dé ese nodo por perdido.</translation>
-    </message>
-    <message>
         <source>No other node has taken its pods. Bring it back, or add a worker.</source>
         <translation>Ningún otro nodo ha asumido sus pods. Recupéralo o añade un worker.</translation>
     </message>
@@ -19815,6 +19811,18 @@
     <message>
         <source>Renamed</source>
         <translation>Renombrado</translation>
+    </message>
+    <message>
+        <source>Pods keep running, but calls by name fail. CoreDNS is replaced some six minutes after the loss.</source>
+        <translation>Los pods siguen en marcha, pero las llamadas por nombre fallan. CoreDNS se reemplaza unos seis minutos después de la pérdida.</translation>
+    </message>
+    <message>
+        <source>It is asked until its node is marked NotReady.</source>
+        <translation>Se le sigue consultando hasta que su nodo se marque NotReady.</translation>
+    </message>
+    <message>
+        <source>CoreDNS ran there, and now answers elsewhere.</source>
+        <translation>Allí se ejecutaba CoreDNS, que ahora responde desde otro nodo.</translation>
     </message>
 </context>
 <context>

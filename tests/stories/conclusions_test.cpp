@@ -22,6 +22,8 @@ private Q_SLOTS:
         QVERIFY(told.firstStep().endsWith("CoreDNS ran there."));
         QCOMPARE(told.outcomeAfter({}), story::Outcome::Open);
         QCOMPARE(told.outcomeAfter(sim::minutes(5)), story::Outcome::Met);
+        QVERIFY(told.said().contains("CoreDNS ran there, and now answers elsewhere."));
+        QVERIFY(!told.said().contains("No pod stopped"));
     }
 
     void noTimerIsNamedWhileEvictionsAreHeldBack() {

@@ -40,11 +40,14 @@ public:
     QString after(const cluster::Intervention& what, int seconds) {
         if (!world_.apply(what, ++acts_, heard_).ok()) return {};
         world_.runUntil(world_.now() + sim::seconds(seconds) + sim::milliseconds(100), heard_);
+        return said();
+    }
+    QString said() const {
         const auto story = heard_.teller.story();
         const story::Conclusion end = story::conclusionOf(*story, picture());
-        const QString said = QString::fromStdString(end.says.text() + ' ' + end.why.text());
-        qInfo() << said;
-        return said;
+        const QString words = QString::fromStdString(end.says.text() + ' ' + end.why.text());
+        qInfo() << words;
+        return words;
     }
 
 private:

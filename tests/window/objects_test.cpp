@@ -140,7 +140,7 @@ private Q_SLOTS:
             if (label->isVisible()) words += label->text() + '|';
         for (const char* fact :
              {"Restore snapshot 1 on control-plane-1 alone?", "17 of the 18 pods keep running.",
-              "Loses its later changes: Node worker-2.",
+              "Later edits are undone in: Node worker-2.",
               "web goes from ×5 back to ×4, and one of its pods stops.",
               "control-plane-2 and control-plane-3, with their old data."})
             QVERIFY2(words.contains(fact), qPrintable(words));

@@ -111,7 +111,7 @@ void drawPodThatWouldStop(Drawing& d, const CanvasScene& scene, const QRectF& bo
         return machine.kind == Part::Kind::Machine;
     };
     const QPointF beside = centre + QPointF(radius + 6, 0);
-    const QPointF below(box.left(), centre.y() + radius + 26);
+    const QPointF below(box.left(), centre.y() + radius + 30);
     if (!isFree(beside) && !isFree(below)) return;
     d.text(isFree(beside) ? beside : below, DropText::tr("would stop"),
            {.px = 13, .weight = semiBold, .ink = d(Tone::Ink), .widest = wordsWidth});

@@ -4,6 +4,7 @@
 #include "api/codec/codec.h"
 #include "api/kinds/node.h"
 #include "api/kinds/pod.h"
+#include "api/kinds/volumes.h"
 #include "api/system_objects.h"
 #include "api/view/cluster_view.h"
 
@@ -34,7 +35,8 @@ ObjectsByUid notableObjectsIn(const store::Root& root) {
 
 bool isUpkeep(const api::Object& object) {
     return api::isSystemObject(object) || api::authentication::isUntouched(object) ||
-           object.kind == api::Kind::Endpoints;
+           object.kind == api::Kind::Endpoints ||
+           object.meta.annotations.contains(api::names::provisionedBy);
 }
 
 // The cluster sets taints of its own, and gives each node its addresses.

@@ -173,7 +173,7 @@ private:
         QStringList edited;
         for (const views::Part& part : std::as_const(changes_.edited))
             edited << part.object.kind + ' ' + part.object.name;
-        if (!edited.isEmpty()) lines << tr("Loses its later changes: %1.").arg(shortList(edited));
+        if (!edited.isEmpty()) lines << tr("Later edits are undone in: %1.").arg(shortList(edited));
         for (const views::Part& part : std::as_const(changes_.edited))
             out_.marked << (part.object.is(api::Kind::Node)
                                 ? views::Part{views::Part::Kind::Machine, part.object.name}

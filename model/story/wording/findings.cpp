@@ -176,8 +176,8 @@ constexpr FindingWords findingWords[] = {
          "Story",
          "The Controller Manager deletes them after a wait. Only then are they replaced.")},
     {Finding::AwaitsDns, lookupsFail, "{dns}",
-     MAQUETA_TEXT("Story", "Pods keep running, but calls by name fail until the cluster has "
-                           "given that node up.")},
+     MAQUETA_TEXT("Story", "Pods keep running, but calls by name fail. CoreDNS is replaced some "
+                           "six minutes after the loss.")},
     {Finding::ProcessRestarts, MAQUETA_TEXT("Story", "Waiting for its restart"),
      MAQUETA_TEXT("Story", "Not over yet: the {process} on {machine} waits for its restart.")},
     {Finding::Joining, MAQUETA_TEXT("Story", "Joining"),
@@ -419,6 +419,8 @@ Conclusion wordsOf(const Verdict& verdict, const Picture& now) {
     if (Sentence rescue = adviceToRescue(verdict, now); !rescue.empty())
         out.why = std::move(rescue);
     if (stopsControlPlane) out.why = podsRunOn(now) + lossOfDns(now) + out.why;
+    if (verdict.finding == Finding::AwaitsDns && now.health.lookups == cluster::Lookups::SomeFail)
+        out.why = {MAQUETA_TEXT("Story", "It is asked until its node is marked NotReady.")};
     if (verdict.finding == Finding::NodeSilent) out.why = lossOfDns(now) + out.why;
     if (verdict.finding == Finding::UpdateStuck && !pods.ending)
         out.why = out.why + Sentence{MAQUETA_TEXT("Story", "You can undo the rollout.")};

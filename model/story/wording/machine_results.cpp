@@ -216,6 +216,10 @@ Result afterHarmlessFault(const Story& story, const Picture& now) {
                 {MAQUETA_TEXT("Story",
                               "It needs kubectl only to hear of changes to the desired state.")}};
 
+    if (story.cause().get(field::ranDns) && now.health.lookups == cluster::Lookups::Work)
+        return {whatGoesOn(story, now),
+                Sentence{MAQUETA_TEXT("Story", "CoreDNS ran there, and now answers elsewhere.")} +
+                    membersLeft(story, now)};
     return {whatGoesOn(story, now) + howPodsAre(story, now), costOf(story, now)};
 }
 
