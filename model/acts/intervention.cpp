@@ -135,8 +135,9 @@ ActEffect effectOf(const Intervention& act) {
         return visitors->perSecond == 0 ? ActEffect::VisitorsLeave : ActEffect::VisitorsCome;
     const auto* program = std::get_if<Misbehave>(&act);
     if (program)
-        return program->how == Misbehave::How::Silent ? ActEffect::ProgramHangs
-                                                      : ActEffect::ProgramChanges;
+        return program->how == Misbehave::How::Silent || program->how == Misbehave::How::Slow
+                   ? ActEffect::ProgramHangs
+                   : ActEffect::ProgramChanges;
     if (isAnyOf<StartProcess, HealEverything, DisarmAlarms>(act)) return ActEffect::Repairs;
     const auto* request = std::get_if<ClientRequest>(&act);
     if (isAnyOf<ResizePod>(act) || (request && request->method != "GET" &&

@@ -33,8 +33,8 @@ public:
         health_.controllerManager =
             readLease(ProcessKind::ControllerManager, api::names::controllerManagerLease);
         readHeldEvictions();
-        readLookups();
         health_.writes = writes();
+        readLookups();
     }
 
 private:
@@ -136,7 +136,8 @@ private:
         health_.lastWrite = std::max(health_.lastWrite, heard);
 
         const bool isWanted = kubelet.running || process.wanted;
-        if (!machine.on || !machine.plugged || kubelet.paused || !isWanted) return;
+        const bool isUnplugged = !machine.plugged && !isServed; // It may have its own API server.
+        if (!machine.on || isUnplugged || kubelet.paused || !isWanted) return;
         health.heartbeats = Heartbeats::CutOff;
         if (isServed)
             health.heartbeats =
@@ -203,27 +204,33 @@ private:
 
     void readLookups() {
         std::int32_t lost = -1, listed = -1;
-        bool anyAnswers = false;
+        bool anyAnswers = false, anyIsReady = false;
         for (std::int32_t i = 0; i < std::ssize(picture_.machines); ++i) {
             const MachinePicture& host = *picture_.machineAt(i);
             if (host.dnsPods == 0) continue;
 
             const bool isReached = isReachedByPods(host);
             anyAnswers = anyAnswers || isReached;
-            if (!isReached) lost = i;
+            anyIsReady = anyIsReady || host.readyDnsPods > 0;
+            if (!isReached || !host.ready) lost = i;
             if (!isReached && host.readyDnsPods > 0) listed = i;
         }
 
         health_.lostDnsMachine = anyAnswers ? listed : lost;
         if (health_.lostDnsMachine >= 0)
             health_.lookups = anyAnswers ? Lookups::SomeFail : Lookups::AllFail;
+
+        // kube-proxy drops pods that are not Ready, but only while it hears from the API.
+        const bool allAreDropped = anyAnswers && !anyIsReady && health_.writes == Writes::Confirmed;
+        if (!allAreDropped) return;
+        health_.lookups = Lookups::AllFail;
+        health_.lostDnsMachine = lost;
     }
 
     std::optional<Writes> brokenPart() const {
         if (health_.membersInTouch < picture_.etcdQuorum)
             return enoughMembersRun() ? Writes::Split : Writes::NoMajority;
-        if (world_.hasAlarm() || base::findBy(world_.faults(), &Fault::kind, FaultKind::FullStore))
-            return Writes::Full;
+        if (world_.hasAlarm()) return Writes::Full;
 
         const auto serves = [&](const ProcessPicture* server) { return hasMajority(*server); };
         if (std::ranges::none_of(servers_, serves)) return Writes::NoServer;

@@ -131,21 +131,11 @@ Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now
     return out;
 }
 
-// A refused request is not in the desired state. So it matters only until the next action, or to
-// the repair of the outage that it met.
-bool isNews(const cluster::Beat& refusal, const Story& told) {
-    constexpr sim::Duration sameOutage = sim::minutes(10);
-    const bool metOutage =
-        !refusal.get(cluster::field::why).empty() && told.action->at - refusal.at < sameOutage;
-    return refusal.seq > told.action->seq || (told.goal == Goal::Repair && metOutage);
-}
-
 // Whether the closing caption of `told` has to name another story.
 bool isUnmetWish(const Story& story, const Verdict& verdict, const Story& told) {
     if (story.action == told.action || story.isSetUp ||
         Goals(Goal::Other, Goal::Follow).has(story.goal))
         return false;
-    if (isRefusal(verdict)) return isNews(*story.answer, told);
 
     // A fault has a verdict of its own, and every closing caption tells of the visitors.
     using enum Finding;
@@ -155,67 +145,25 @@ bool isUnmetWish(const Story& story, const Verdict& verdict, const Story& told) 
 }
 
 bool sayTheSame(const Verdict& one, const Verdict& other) {
-    return !isRefusal(one) && one.finding == other.finding && one.workload == other.workload &&
+    return one.finding == other.finding && one.workload == other.workload &&
            one.machine == other.machine;
 }
 
-Sentence inBrief(std::span<const Conclusion> unmet) {
-    constexpr std::size_t mostNamed = 2;
-    Sentence all;
-    for (const Conclusion& each : unmet.first(std::min(mostNamed, unmet.size())))
-        all = all + each.brief;
-
-    if (unmet.size() <= mostNamed) return all;
-    return all + Sentence{MAQUETA_TEXT("Story", "{n} more {n|action is|actions are} not done."),
-                          {number("n", unmet.size() - mostNamed)}};
-}
-
-Sentence rowOf(const Story& story, const Sentence& brief) {
-    return {"{title}: {brief}.", {}, {{"title", shortTitleOf(story)}, {"brief", brief}}};
-}
-
-// Where the cluster has got over several faults at once, one count alone would mislead.
-Result faultsOvercomeWith(const Story& told, const Stories& all, const Picture& now) {
-    constexpr sim::Duration together = sim::minutes(1);
-    Sentence rows;
-    int count = 0;
-    for (const auto& story : all) {
-        const auto [first, last] = std::minmax(story->action->at, told.action->at);
-        if (story->goal != Goal::Fault || story->closed || last - first > together) continue;
-
-        const Conclusion end = conclusionOf(*story, now);
-        if (end.outcome != Outcome::Met) continue;
-        rows = rows + rowOf(*story, end.brief);
-        ++count;
-    }
-
-    if (count < 2) return {};
-    return {
-        {MAQUETA_TEXT("Story", "The cluster has recovered from {n} faults."), {number("n", count)}},
-        rows};
-}
-
-// Each is there once, with its title in `brief`. Those that are blocked come first, and among them
-// the newest.
-std::vector<Conclusion> otherUnmetWishes(const Story& told, const Verdict& own, const Stories& all,
+// The gravest obstacle that another action meets now, and among equals the newest. One that has no
+// sentence of its own is left to its row.
+std::optional<Conclusion> otherUnmetWish(const Story& told, const Verdict& own, const Stories& all,
                                          const Picture& now) {
-    std::vector<Verdict> seen{own};
-    std::vector<Conclusion> unmet;
-    for (auto story = all.rbegin(); story != all.rend(); ++story) {
-        if ((*story)->closed) continue;
-
-        const Verdict verdict = verdictOf(**story, now);
-        const auto repeats = [&](const Verdict& other) { return sayTheSame(verdict, other); };
-        if (!isUnmetWish(**story, verdict, told) || std::ranges::any_of(seen, repeats)) continue;
+    std::optional<Conclusion> worst;
+    for (const auto& story : all) {
+        if (story->closed) continue;
+        const Verdict verdict = verdictOf(*story, now);
+        if (!isUnmetWish(*story, verdict, told) || sayTheSame(verdict, own)) continue;
 
         Conclusion words = wordsOf(verdict, now);
-        words.brief = rowOf(**story, words.brief);
-        seen.push_back(verdict);
-        unmet.push_back(completed(words, {words.brief}));
+        if (!words.says.empty() && (!worst || words.outcome >= worst->outcome))
+            worst = std::move(words);
     }
-
-    std::ranges::stable_sort(unmet, std::greater(), &Conclusion::outcome);
-    return unmet;
+    return worst;
 }
 
 // Without a saved conclusion, what is in the way now matters more than an old action.
@@ -243,9 +191,6 @@ Conclusion closingOf(const Story& story, const Stories& all, const Picture& now)
     Conclusion out = worded(story, verdict, now);
     if (out.outcome == Outcome::Open) return out;
     if (out.outcome == Outcome::Met && story.isSetUp) return stateOf(now);
-    if (out.outcome == Outcome::Met && story.goal == Goal::Fault)
-        if (Result faults = faultsOvercomeWith(story, all, now); !faults.says.empty())
-            out = {out.outcome, faults.says, faults.why, out.brief};
 
     const Sentence visits = failingVisits(now) ? visitsNow(now) : Sentence{};
     if (out.outcome == Outcome::Met && !visits.empty() && story.goal != Goal::Follow) {
@@ -253,17 +198,15 @@ Conclusion closingOf(const Story& story, const Stories& all, const Picture& now)
         out.why = visits;
     }
 
-    const std::vector<Conclusion> unmet = otherUnmetWishes(story, verdict, all, now);
-    if (unmet.empty()) return out;
-    if (verdict.isBlocked()) return {out.outcome, out.says, out.why + inBrief(unmet)};
+    const auto other =
+        verdict.isBlocked() ? std::nullopt : otherUnmetWish(story, verdict, all, now);
+    if (!other) return out;
 
-    const Conclusion& first = unmet.front();
-    const Outcome outcome = first.outcome == Outcome::Open ? Outcome::Open : Outcome::Partly;
-    const Sentence both = out.says + first.says,
-                   more = inBrief(std::span(unmet).subspan(1)) + visits;
+    const Outcome outcome = other->outcome == Outcome::Open ? Outcome::Open : Outcome::Partly;
+    const Sentence both = out.says + other->says;
     if (story.goal == Goal::Follow || both.text().size() > longestLine)
-        return {outcome, out.says, first.says + more};
-    return completed({outcome, both, more.empty() ? first.why : more}, {{}, out.why});
+        return {outcome, out.says, other->says + visits};
+    return completed({outcome, both, visits.empty() ? other->why : visits}, {{}, out.why});
 }
 
 Sentence shortTitleOf(const Story& story) {

@@ -10,8 +10,8 @@ namespace maqueta::story {
 // Returns the conclusion of one story. `story` must be the Teller's state at the time of `now`.
 // A closed story has the conclusion that was saved, or none.
 Conclusion conclusionOf(const Story& story, const cluster::Picture& now);
-// Like conclusionOf(), for the caption. Also mentions other stories in `all` whose goals are unmet;
-// the outcome is then never Met.
+// Like conclusionOf(), for the caption. Also names what another story in `all` is stuck on; the
+// outcome is then never Met.
 Conclusion closingOf(const Story& story, const Stories& all, const cluster::Picture& now);
 // Returns a title for a list of actions: "web ×5".
 base::Sentence shortTitleOf(const Story& story);

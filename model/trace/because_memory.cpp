@@ -82,13 +82,14 @@ BecauseMemory::Link BecauseMemory::controlPlaneCause(const Beat& beat) const {
     case VoteGranted:
     case LeaderElected: return newest({last(topic::election), repair});
     case LeaseTaken:
-        return newest(
-            {doneTo(holder(beat.part), beat.part), last(keyOf("Lease", ' ', beat.part)), repair});
+        return newest({doneTo(holder(beat.part), beat.part),
+                       lately(doneTo(holder(beat.part), "kube-apiserver")),
+                       last(keyOf("Lease", ' ', beat.part)), repair});
     case LeaderStoodDown:
     case LeaseLost:
     case ProcessExited:
-        return newest(
-            {doneTo(machine, beat.part), lately(last(topic::writes)), lately(last(topic::member))});
+        return newest({doneTo(machine, beat.part), lately(doneTo(machine, "kube-apiserver")),
+                       lately(last(topic::writes)), lately(last(topic::member))});
     case ProcessCrashed:
     case ProcessStarted:
     case MemberRejoined:

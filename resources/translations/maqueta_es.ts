@@ -339,6 +339,10 @@
         <source>in the settings of Dapr</source>
         <translation>en la configuración de Dapr</translation>
     </message>
+    <message>
+        <source>blocked</source>
+        <translation>bloqueado</translation>
+    </message>
 </context>
 <context>
     <name>Beats</name>
@@ -1593,10 +1597,6 @@
         <translation>Failed</translation>
     </message>
     <message>
-        <source>replaced in %1</source>
-        <translation>relevo en %1</translation>
-    </message>
-    <message>
         <source>Lease free in %1</source>
         <translation>Lease libre en %1</translation>
     </message>
@@ -2434,6 +2434,10 @@
     <message>
         <source>waits for the snapshot</source>
         <translation>espera el snapshot</translation>
+    </message>
+    <message>
+        <source>evicted in %1</source>
+        <translation>desalojo en %1</translation>
     </message>
 </context>
 <context>
@@ -16084,28 +16088,12 @@
         <translation>Aún no ha terminado: el miembro de {machine} está saliendo de etcd.</translation>
     </message>
     <message>
-        <source>The cluster works without you.</source>
-        <translation>El clúster funciona sin ti.</translation>
-    </message>
-    <message>
         <source>It needs kubectl only to hear of changes to the desired state.</source>
         <translation>Solo necesita kubectl para enterarse de los cambios del estado deseado.</translation>
     </message>
     <message>
-        <source>The cluster works without {machine}.</source>
-        <translation>El clúster funciona sin {machine}.</translation>
-    </message>
-    <message>
         <source>The {process} on {machine} runs again.</source>
         <translation>El {process} de {machine} vuelve a funcionar.</translation>
-    </message>
-    <message>
-        <source>The cluster works without the {process} on {machine}.</source>
-        <translation>El clúster funciona sin el {process} de {machine}.</translation>
-    </message>
-    <message>
-        <source>The cluster works in spite of the fault on {machine}.</source>
-        <translation>El clúster funciona pese al fallo de {machine}.</translation>
     </message>
     <message>
         <source>The pods of {machine} were not replaced.</source>
@@ -16290,10 +16278,6 @@
     <message>
         <source>Not over yet: {node} is silent, but still counts as Ready.</source>
         <translation>Aún no ha terminado: {node} calla, pero aún cuenta como Ready.</translation>
-    </message>
-    <message>
-        <source>Not over yet: pods of a machine that is gone still have records.</source>
-        <translation>Aún no ha terminado: quedan registros de pods de una máquina que ya no está.</translation>
     </message>
     <message>
         <source>The Controller Manager deletes them after a wait. Only then are they replaced.</source>
@@ -17282,10 +17266,6 @@
     <message>
         <source>{n} machines are back.</source>
         <translation>{n} máquinas han vuelto.</translation>
-    </message>
-    <message>
-        <source>The cluster works without these {n} machines.</source>
-        <translation>El clúster funciona sin estas {n} máquinas.</translation>
     </message>
     <message>
         <source>Its Node record stays until you delete it.</source>
@@ -18296,10 +18276,6 @@
         <translation>El pod de {name} tiene el tamaño que pediste.</translation>
     </message>
     <message>
-        <source>{n} more {n|action is|actions are} not done.</source>
-        <translation>{n|Queda|Quedan} {n} {n|acción|acciones} más sin cumplir.</translation>
-    </message>
-    <message>
         <source>Under way</source>
         <translation>En curso</translation>
     </message>
@@ -18622,10 +18598,6 @@
     <message>
         <source>Fault: {text}</source>
         <translation>Fallo: {text}</translation>
-    </message>
-    <message>
-        <source>The cluster has recovered from {n} faults.</source>
-        <translation>El clúster se ha recuperado de {n} fallos.</translation>
     </message>
     <message>
         <source>It still gets requests</source>
@@ -19823,6 +19795,122 @@
     <message>
         <source>CoreDNS ran there, and now answers elsewhere.</source>
         <translation>Allí se ejecutaba CoreDNS, que ahora responde desde otro nodo.</translation>
+    </message>
+    <message>
+        <source>A program slows down</source>
+        <translation>Un programa se ralentiza</translation>
+    </message>
+    <message>
+        <source>[You] make a program of {workload} answer too late.</source>
+        <translation>[Tú] haces que un programa de {workload} responda demasiado tarde.</translation>
+    </message>
+    <message>
+        <source>{node} reports a problem</source>
+        <translation>{node} informa de un problema</translation>
+    </message>
+    <message>
+        <source>{node} is gone</source>
+        <translation>{node} ya no existe</translation>
+    </message>
+    <message>
+        <source>{node} has no power</source>
+        <translation>{node} no tiene corriente</translation>
+    </message>
+    <message>
+        <source>{node} has no Node</source>
+        <translation>{node} no tiene Node</translation>
+    </message>
+    <message>
+        <source>{node} is cordoned</source>
+        <translation>{node} está acordonado</translation>
+    </message>
+    <message>
+        <source>the kubelet of {node} keeps crashing</source>
+        <translation>el kubelet de {node} se cae una y otra vez</translation>
+    </message>
+    <message>
+        <source>the kubelet of {node} is silent</source>
+        <translation>el kubelet de {node} no da señales</translation>
+    </message>
+    <message>
+        <source>Not over yet: the pods of a deleted Node still have records.</source>
+        <translation>Aún no ha terminado: los pods de un Node borrado todavía tienen registros.</translation>
+    </message>
+    <message>
+        <source>The API comes and goes</source>
+        <translation>La API va y viene</translation>
+    </message>
+    <message>
+        <source>The API server keeps crashing: most changes fail.</source>
+        <translation>El API server se cae una y otra vez: casi todos los cambios fallan.</translation>
+    </message>
+    <message>
+        <source>Each restart on {machine} comes later. Repair the fault.</source>
+        <translation>Cada reinicio en {machine} tarda más. Repara el fallo.</translation>
+    </message>
+    <message>
+        <source>No node takes pods</source>
+        <translation>Ningún nodo admite pods</translation>
+    </message>
+    <message>
+        <source>No node takes new pods: {unfit}.</source>
+        <translation>Ningún nodo admite pods nuevos: {unfit}.</translation>
+    </message>
+    <message>
+        <source>etcd still stores changes. Repair that, or add a worker.</source>
+        <translation>etcd sigue guardando cambios. Arregla eso o añade un worker.</translation>
+    </message>
+    <message>
+        <source>Visitors cannot get in either.</source>
+        <translation>Los visitantes tampoco pueden entrar.</translation>
+    </message>
+    <message>
+        <source>{whole} works without the {process} on {machine}.</source>
+        <translation>{whole} funciona sin el {process} de {machine}.</translation>
+    </message>
+    <message>
+        <source>The cluster</source>
+        <translation>El clúster</translation>
+    </message>
+    <message>
+        <source>The control plane</source>
+        <translation>El control plane</translation>
+    </message>
+    <message>
+        <source>etcd reads its log only when it starts, and will fail then.</source>
+        <translation>etcd solo lee su log al arrancar, y entonces fallará.</translation>
+    </message>
+    <message>
+        <source>That member raises its alarm when it is asked to write.</source>
+        <translation>Ese miembro activa su alarma cuando se le pide escribir.</translation>
+    </message>
+    <message>
+        <source>{whole} works in spite of the fault on {machine}.</source>
+        <translation>{whole} funciona a pesar del fallo en {machine}.</translation>
+    </message>
+    <message>
+        <source>{whole} works without these {n} machines.</source>
+        <translation>{whole} funciona sin estas {n} máquinas.</translation>
+    </message>
+    <message>
+        <source>{whole} works without {machine}.</source>
+        <translation>{whole} funciona sin {machine}.</translation>
+    </message>
+    <message>
+        <source>{whole} works without you.</source>
+        <translation>{whole} funciona sin ti.</translation>
+    </message>
+    <message>
+        <source>No name resolves: no pod of CoreDNS is Ready.</source>
+        <translation>No se resuelve ningún nombre: ningún pod de CoreDNS está Ready.</translation>
+    </message>
+    <message>
+        <source>Only Ready pods get lookups. Their kubelets have to report them.</source>
+        <translation>Solo los pods Ready reciben consultas. Sus kubelets tienen que informar de ellos.</translation>
+    </message>
+    <message>
+        <source>The cluster runs on by itself.</source>
+        <translation>El clúster sigue funcionando por su cuenta.</translation>
     </message>
 </context>
 <context>

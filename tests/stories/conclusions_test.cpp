@@ -93,8 +93,23 @@ private Q_SLOTS:
     void aSplitThatSparesEtcdNamesNoSide() {
         conclusions::Demonstration told(3, 2);
         const cluster::CutNetwork cut{{"load-balancer"}, {"control-plane-2", "control-plane-3"}};
-        QVERIFY(told.after(cut, 180).contains(
+        QVERIFY(told.after(cut, 180).startsWith("No name resolves: CoreDNS was on control-plane-"));
+        QCOMPARE(told.outcomeAfter(sim::minutes(5)), story::Outcome::Met);
+        QVERIFY(told.said().contains(
             QRegularExpression("^The control plane goes on .* made 2 nodes NotReady")));
+    }
+
+    // The worker has room for one more pod than the Deployment needs, and the update wants two.
+    void anUpdateThatAwaitsMinReadySecondsIsNotStuck() {
+        conclusions::Demonstration told(1, 1);
+        base::Json web = tests::Story::deployment("web", 3, "900m", "64Mi");
+        web["spec"]["minReadySeconds"] = 40;
+        web["spec"]["strategy"]["rollingUpdate"] = {{"maxSurge", 2}, {"maxUnavailable", 0}};
+        told.apply(web, 60);
+
+        told.after(cluster::SetImage{.name = "web", .container = {}, .image = "web:v2"}, 25);
+        QCOMPARE(told.outcomeAfter({}), story::Outcome::Open);
+        QCOMPARE(told.outcomeAfter(sim::minutes(5)), story::Outcome::Met);
     }
 
     void aStoppedKubeletIsNeitherAwaitedNorBlamedOnACut() {

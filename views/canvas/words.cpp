@@ -294,7 +294,7 @@ QString ringText(const diagram::Ring& ring) {
     // The node controller looks every 5 s, so it notices the end of the grace period a little
     // later.
     case diagram::Wait::Kind::NodeGrace: return CanvasText::tr("NotReady after %1").arg(time);
-    case diagram::Wait::Kind::Toleration: return CanvasText::tr("replaced in %1").arg(time);
+    case diagram::Wait::Kind::Toleration: return CanvasText::tr("evicted in %1").arg(time);
     case diagram::Wait::Kind::LeaderLease: return CanvasText::tr("Lease free in %1").arg(time);
     case diagram::Wait::Kind::Progress: return CanvasText::tr("deadline in %1").arg(time);
     }

@@ -90,7 +90,9 @@ void ActFeature::act(cluster::Intervention what) const {
 
 QAction* ActFeature::addAct(QMenu& menu, const QString& text,
                             const cluster::Intervention& what) const {
-    return menu.addAction(text, this, [this, what] { act(what); });
+    QAction* entry = menu.addAction(text, this, [this, what] { act(what); });
+    entry->setData(QVariant::fromValue(what));
+    return entry;
 }
 
 Part ActFeature::selected() const {

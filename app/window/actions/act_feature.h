@@ -25,6 +25,7 @@ protected:
     static bool hasPods(const Part& part); // True for a pod, or an object that may own pods.
 
     void act(cluster::Intervention what) const;
+    // The entry has the action as its data, so the test of first clicks finds and tries it.
     QAction* addAct(QMenu& menu, const QString& text, const cluster::Intervention& what) const;
     // Returns an intervention that names the part's object, or its pods.
     template <class Act>

@@ -91,9 +91,11 @@ void FaultActs::fillMachineMenu(QMenu& menu, const Part& part, QPoint at) {
     const auto* m = now ? now->machine(name) : nullptr;
     if (!m || !m->exists) return;
     menu.addSeparator();
-    menu.addAction(m->plugged ? hands(tr("Pull the cable"))
-                              : hands(tr("Plug the cable in"), cluster::PlugCable{}),
-                   this, [this, machine = *m] { toggleCable(machine); });
+    if (m->plugged)
+        addAct(menu, hands(tr("Pull the cable")), cluster::PullCable{name});
+    else
+        addAct(menu, hands(tr("Plug the cable in"), cluster::PlugCable{}),
+               cluster::PlugCable{name});
     QMenu* more = menu.addMenu(hands(tr("Break")));
     QMenu* crash = more->addMenu(hands(tr("Crash a process")));
     QMenu* start = menu.addMenu(hands(tr("Start a process"), cluster::StartProcess{}));

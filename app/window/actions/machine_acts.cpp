@@ -100,11 +100,13 @@ void MachineActs::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
     const auto now = picture();
     const auto* m = now ? now->machine(part.machine.toStdString()) : nullptr;
     if (part.kind != Part::Kind::Machine || !m) return;
-    if (m->exists)
-        menu.addAction(m->on ? hands(tr("Cut the power"), cluster::PowerOff{})
-                             : hands(tr("Switch it on"), cluster::PowerOn{}),
-                       this, [this, part, on = m->on] { power({part.machine}, !on); })
-            ->setPriority(QAction::HighPriority);
+    if (m->exists) {
+        const cluster::PowerOff off{m->spec.name};
+        const cluster::PowerOn on{m->spec.name};
+        QAction* entry = m->on ? addAct(menu, hands(tr("Cut the power"), off), off)
+                               : addAct(menu, hands(tr("Switch it on"), on), on);
+        entry->setPriority(QAction::HighPriority);
+    }
     if (m->registered) fillNodeMenu(menu, *m);
     if (isDrainable(*m))
         addRemoval(menu, *m);

@@ -156,8 +156,11 @@ void WorkloadActs::fillTroubles(QMenu& menu, const Part& part, QPoint at) {
                                             {tr("Answers again"), How::Well},
                                             {tr("Program crashes"), How::Crash},
                                             {tr("Out of memory"), How::OutOfMemory}};
-    for (const auto& [text, how] : ways)
-        menu.addAction(hands(text), this, [this, part, way = how] { misbehave(part, way); });
+    for (const auto& [text, how] : ways) {
+        auto trouble = aimedAt<cluster::Misbehave>(part);
+        trouble.how = how;
+        addAct(menu, hands(text), trouble);
+    }
     menu.addAction(hands(tr("Set the load…")), this, [=, this] { askUsage(part, at); });
     if (!hasRollouts(part)) return;
     addAct(menu, kubectl(tr("Set a missing image")), imageChange(part, "nginx:does-not-exist"));

@@ -29,6 +29,10 @@ RecordTrouble recordTroubleOf(const Problem& problem) {
         !ofPods ? problem.title
                 : base::Sentence{MAQUETA_TEXT("Application", "nothing at port {port}"),
                                  {{"port", std::to_string(problem.port)}}};
+    if (problem.kind == Problem::Kind::Policy)
+        return {{MAQUETA_TEXT("Application", "blocked")}, problem.title, problem.message};
+    if (problem.kind == Problem::Kind::Unserved)
+        return {{MAQUETA_TEXT("Application", "not served")}, problem.title, problem.message};
     if (problem.kind != Problem::Kind::Port)
         return {{MAQUETA_TEXT("Application", "not found")}, problem.title, problem.message};
     return {{ofPods ? MAQUETA_TEXT("Application", "wrong targetPort")

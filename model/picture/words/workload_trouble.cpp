@@ -64,7 +64,7 @@ Trouble troubleIn(const Complaint& complaint, const Trouble& ofPod) {
 Trouble troubleOfAutoscaler(const AutoscalerPicture* scaler) {
     if (!scaler) return {};
     const auto& [word, message] = scaler->complaint;
-    if (word == "TooManyReplicas")
+    if (word == "TooManyReplicas" && scaler->share > 1) // Its condition outlasts the load.
         return {
             word,
             {MAQUETA_TEXT("Reasons", "the autoscaler needs more pods, but may make only {most}"),

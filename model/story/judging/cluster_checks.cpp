@@ -63,7 +63,55 @@ bool isSilentButReady(const Picture& now, const MachinePicture& node) {
     return node.exists ? node.spec.servesPods() : podsOn(now, node) > 0;
 }
 
+bool isMeantForPods(const MachinePicture& node) {
+    return node.spec.servesPods();
+}
+
+// Nothing that a person has done keeps pods away from it.
+bool isInOrder(const Picture& now, const MachinePicture& node) {
+    return isMeantForPods(node) && !node.unschedulable && node.registered &&
+           node.health.heartbeats == Heartbeats::Arrive &&
+           !keepsCrashing(now, node, ProcessKind::Kubelet);
+}
+
+bool takesPods(const Picture& now, const MachinePicture& node) {
+    const auto isOfCondition = [](const std::string& taint) {
+        return taint.starts_with("node.kubernetes.io/") && !taint.ends_with("PreferNoSchedule");
+    };
+    return node.ready && isInOrder(now, node) && std::ranges::none_of(node.taints, isOfCondition);
+}
+
+Obstacle placeForPodsObstacle(const Picture& now, sim::Time changed) {
+    const auto takes = [&](const MachinePicture& node) { return takesPods(now, node); };
+    if (!hasWorker(now) || std::ranges::any_of(now.machines, takes)) return {};
+
+    for (const MachinePicture& node : now.machines)
+        if (isInOrder(now, node) && !hasSettled(now, changed))
+            return Verdict{.finding = Finding::NodeStarts, .machine = node.spec.name};
+    return Verdict{.finding = Finding::NoNodeForPods,
+                   .machine = std::ranges::find_if(now.machines, isMeantForPods)->spec.name};
+}
+
+Verdict withoutServer(const Picture& now) {
+    for (const MachinePicture& machine : now.machines)
+        if (keepsCrashing(now, machine, ProcessKind::ApiServer))
+            return {.finding = Finding::ServerCrashes, .machine = machine.spec.name};
+    return {Finding::NoServer};
+}
+
 } // namespace
+
+bool hasWorker(const Picture& now) {
+    return std::ranges::any_of(now.machines, isMeantForPods);
+}
+
+bool keepsCrashing(const Picture& now, const MachinePicture& machine, ProcessKind kind) {
+    return std::ranges::any_of(now.faults, [&](const cluster::FaultPicture& fault) {
+        const auto* heal = std::get_if<cluster::HealFault>(&fault.heal);
+        return heal && heal->fault.kind == cluster::FaultKind::CrashLoop && machine.on &&
+               heal->fault.machine == machine.spec.name && heal->fault.process == kind;
+    });
+}
 
 bool hasSettled(const Picture& now, sim::Time changed) {
     constexpr sim::Duration longestRecovery = sim::seconds(60);
@@ -85,7 +133,7 @@ Obstacle storeObstacle(const Picture& now, sim::Time changed) {
                            health.membersInTouch == 0 ? Finding::NoMember : Finding::NoMajority,
                        .count = std::int64_t(health.membersInTouch)};
     case Writes::Full: return Verdict{Finding::StoreFull};
-    case Writes::NoServer: return Verdict{Finding::NoServer};
+    case Writes::NoServer: return withoutServer(now);
     case Writes::NoBalancer: return Verdict{Finding::NoBalancer};
     case Writes::BalancerCutOff: return Verdict{Finding::BalancerCutOff};
     case Writes::NoLeader: return isOverdue ? noWrite : Verdict{Finding::Electing};
@@ -116,7 +164,7 @@ Obstacle controlPlaneObstacle(const Story& story, const Picture& now) {
 
 Obstacle evictionOf(const Picture& now, const cluster::PodPicture& pod) {
     const MachinePicture* node = now.machineAt(pod.machine);
-    const bool lostItsNode = node && !node->registered && !node->on;
+    const bool lostItsNode = node && !node->registered;
     if ((pod.look != PodLook::Unknown && !lostItsNode) || pod.onlyRunning) return {};
     if (!node || lostItsNode) return Verdict{Finding::PodsOfLostNode};
 
@@ -153,7 +201,8 @@ Obstacle workerObstacle(const Picture& now, const NodeFilter& counts) {
 
 Obstacle dnsObstacle(const Picture& now, sim::Time changed) {
     const MachinePicture* lost = now.machineAt(now.health.lostDnsMachine);
-    if (!lost) return {};
+    if (now.health.lookups == cluster::Lookups::Work) return {};
+    if (!lost) return Verdict{hasSettled(now, changed) ? Finding::DnsLost : Finding::AwaitsDns};
 
     // The pods tolerate the lost node for five minutes, and their replacements have to start.
     const sim::Duration replacement = now.timeouts.nodeGrace + sim::minutes(6);
@@ -188,7 +237,10 @@ Verdict proofThatClusterWorks(const Story& story, const Picture& now) {
         std::min(health.scheduler.renewed, health.controllerManager.renewed) > since;
     if (!leasesRenewed || std::ranges::any_of(now.machines, isAwaited))
         return {Finding::AwaitsHeartbeat};
-    if (Obstacle dns = dnsObstacle(now, story.meanwhile.machinesChanged)) return *dns;
+
+    const sim::Time changed = story.meanwhile.machinesChanged;
+    if (Obstacle place = placeForPodsObstacle(now, changed)) return *place;
+    if (Obstacle dns = dnsObstacle(now, changed)) return *dns;
     if (health.kubectlCutOff) return {Finding::KubectlCutOff};
     if (hasFaultAtKubectl(now)) return {Finding::FaultLeft};
     return {failingVisits(now) ? Finding::VisitsFail : Finding::Done};

@@ -22,9 +22,15 @@ Obstacle dnsObstacle(const cluster::Picture& now, sim::Time changed);
 // Finds a node that sends heartbeats but is not Ready yet.
 Obstacle startingNode(const cluster::Picture& now);
 
-// Met when both Leases were renewed after the action, and every node that is still expected to
-// report has done so.
+// Met when the cluster works: a write is stored, a Ready node takes pods, and a name resolves. The
+// proof of writes is that both Leases were renewed after the action, and that every node that is
+// still expected to report has done so. A cluster that has no worker is judged without pods.
 Verdict proofThatClusterWorks(const Story& story, const cluster::Picture& now);
+// Whether any machine or Node is meant for pods, in whatever state.
+bool hasWorker(const cluster::Picture& now);
+// Whether that process ends again each time that it has started.
+bool keepsCrashing(const cluster::Picture& now, const cluster::MachinePicture& machine,
+                   cluster::ProcessKind kind);
 // Whether heartbeats and Leases have had the time to recover from the last fault or repair.
 bool hasSettled(const cluster::Picture& now, sim::Time changed);
 

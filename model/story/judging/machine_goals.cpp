@@ -125,13 +125,16 @@ Obstacle returningNode(const Story& story, const Picture& now) {
 
 // What was typed on a machine can stop its member without any fault to repair.
 Obstacle stoppedMember(const Story& story, const Picture& now) {
-    if (story.goal != Goal::Maintenance) return {};
+    constexpr sim::Duration boot = sim::seconds(5);
+    const bool mayBoot =
+        story.goal == Goal::Repair && now.now - story.meanwhile.machinesChanged < boot;
 
     for (const cluster::ProcessPicture& process : now.processes) {
         const MachinePicture& host = now.machines[process.machine];
         const bool isExpected = process.isApart || process.membership != cluster::Membership::None;
         if (isExpected && host.on && !process.running)
-            return Verdict{.finding = Finding::MemberDown, .machine = host.spec.name};
+            return Verdict{.finding = mayBoot ? Finding::NoEvidence : Finding::MemberDown,
+                           .machine = host.spec.name};
     }
     return {};
 }

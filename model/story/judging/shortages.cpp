@@ -70,7 +70,10 @@ Holdup holdupOf(const Picture& now, const Pods& pods) {
     MAQUETA_CHECK(pods.workload);
     if (waitsForItsOrdinal(now, pods)) return Holdup::Ordinal;
     if (nodeWaitedFor(now, pods)) return Holdup::SilentNode;
-    if (hasStartingPod(now, pods) || onlyAwaitsEvictions(now, pods)) return Holdup::None;
+    // A Ready pod counts as available after minReadySeconds, and the rollout goes on then.
+    const bool awaitsAvailability = pods.old > 0 && pods.workload->ready > pods.workload->available;
+    if (hasStartingPod(now, pods) || onlyAwaitsEvictions(now, pods) || awaitsAvailability)
+        return Holdup::None;
 
     // A pod that is leaving may hold the place that a new one waits for.
     const MachinePicture* node = pods.ending ? now.machineAt(pods.ending->machine) : nullptr;

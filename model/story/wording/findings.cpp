@@ -5,6 +5,7 @@
 #include "picture/pod_table.h"
 #include "picture/quorum_picture.h"
 #include "picture/words/workload_trouble.h"
+#include "story/judging/cluster_checks.h"
 #include "story/judging/shortages.h"
 #include "story/wording/remedies.h"
 #include "story/words.h"
@@ -59,11 +60,42 @@ Sentence obstacleOfPods(const Picture& now, const Pods& pods, const cluster::Tro
 
 Sentence lossOfDns(const Picture& now) {
     const cluster::MachinePicture* lost = now.machineAt(now.health.lostDnsMachine);
-    if (!lost) return {};
+    if (now.health.lookups == cluster::Lookups::Work) return {};
+    if (!lost) return {MAQUETA_TEXT("Story", "No name resolves: no pod of CoreDNS is Ready.")};
     return {now.health.lookups == cluster::Lookups::AllFail
                 ? MAQUETA_TEXT("Story", "No name resolves: CoreDNS was on {machine}.")
                 : MAQUETA_TEXT("Story", "Some lookups fail: a CoreDNS pod was on {machine}."),
             {{"machine", lost->spec.name}}};
+}
+
+// Empty where the finding's own words fit: all of CoreDNS was on a lost machine.
+Sentence whyLookupsFail(const Verdict& verdict, const Picture& now) {
+    if (verdict.finding != Finding::AwaitsDns && verdict.finding != Finding::DnsLost) return {};
+    if (verdict.machine.empty())
+        return {MAQUETA_TEXT("Story",
+                             "Only Ready pods get lookups. Their kubelets have to report them.")};
+
+    const bool isStillListed =
+        verdict.finding == Finding::AwaitsDns && now.health.lookups == cluster::Lookups::SomeFail;
+    return {isStillListed ? MAQUETA_TEXT("Story", "It is asked until its node is marked NotReady.")
+                          : ""};
+}
+
+Sentence whyItTakesNoPods(const Picture& now, const cluster::MachinePicture& node) {
+    const char* why = MAQUETA_TEXT("Story", "{node} reports a problem");
+    if (!node.exists)
+        why = MAQUETA_TEXT("Story", "{node} is gone");
+    else if (!node.on)
+        why = MAQUETA_TEXT("Story", "{node} has no power");
+    else if (!node.registered)
+        why = MAQUETA_TEXT("Story", "{node} has no Node");
+    else if (node.unschedulable)
+        why = MAQUETA_TEXT("Story", "{node} is cordoned");
+    else if (keepsCrashing(now, node, cluster::ProcessKind::Kubelet))
+        why = MAQUETA_TEXT("Story", "the kubelet of {node} keeps crashing");
+    else if (node.health.heartbeats != cluster::Heartbeats::Arrive)
+        why = MAQUETA_TEXT("Story", "the kubelet of {node} is silent");
+    return {why, {{"node", node.spec.name}}};
 }
 
 // Empty unless etcd has lost its majority, and there is a snapshot to rescue it with.
@@ -84,6 +116,14 @@ Sentence adviceToRescue(const Verdict& verdict, const Picture& now) {
             : MAQUETA_TEXT("Story",
                            "Bring a member back, or restore a snapshot on those that are left."),
         {{"machine", survivors->left.front()}}};
+}
+
+// They come through the load balancer's machine, also while its process for the API is down.
+bool visitorsAreShutOut(const Picture& now) {
+    return std::ranges::any_of(now.machines, [](const cluster::MachinePicture& machine) {
+        return machine.spec.role == cluster::Role::LoadBalancer &&
+               (!machine.on || !machine.plugged);
+    });
 }
 
 // Why the workload lacks pods, and what helps.
@@ -171,7 +211,7 @@ constexpr FindingWords findingWords[] = {
      MAQUETA_TEXT("Story", "Not over yet: the pods of {node} wait to be evicted."),
      MAQUETA_TEXT("Story", "They tolerate an unreachable node for {span}, in case it comes back.")},
     {Finding::PodsOfLostNode, MAQUETA_TEXT("Story", "Old records are left"),
-     MAQUETA_TEXT("Story", "Not over yet: pods of a machine that is gone still have records."),
+     MAQUETA_TEXT("Story", "Not over yet: the pods of a deleted Node still have records."),
      MAQUETA_TEXT(
          "Story",
          "The Controller Manager deletes them after a wait. Only then are they replaced.")},
@@ -315,6 +355,9 @@ constexpr FindingWords findingWords[] = {
     {Finding::NoServer, nothingChanges,
      MAQUETA_TEXT("Story", "No API server works: nothing can change."),
      MAQUETA_TEXT("Story", "Only an API server may read and write etcd.")},
+    {Finding::ServerCrashes, MAQUETA_TEXT("Story", "The API comes and goes"),
+     MAQUETA_TEXT("Story", "The API server keeps crashing: most changes fail."),
+     MAQUETA_TEXT("Story", "Each restart on {machine} comes later. Repair the fault.")},
     {Finding::NoBalancer, MAQUETA_TEXT("Story", "The API is out of reach"),
      MAQUETA_TEXT("Story", "Without the load balancer nobody reaches an API server."),
      needsThatWay},
@@ -333,6 +376,9 @@ constexpr FindingWords findingWords[] = {
     {Finding::NoWorker, MAQUETA_TEXT("Story", "No worker is left"),
      MAQUETA_TEXT("Story", "Every workload is down: no worker is left."),
      MAQUETA_TEXT("Story", "etcd still has the desired state. Switch a worker on, or add one.")},
+    {Finding::NoNodeForPods, MAQUETA_TEXT("Story", "No node takes pods"),
+     MAQUETA_TEXT("Story", "No node takes new pods: {unfit}."),
+     MAQUETA_TEXT("Story", "etcd still stores changes. Repair that, or add a worker.")},
     {Finding::CannotJoin, MAQUETA_TEXT("Story", "It is not Ready"),
      MAQUETA_TEXT("Story", "{machine} cannot join."), "{fault}"},
     {Finding::NoPodRuns, MAQUETA_TEXT("Story", "Stuck: {name} has {n} of {all}"), "{shortage}",
@@ -365,6 +411,7 @@ Sentence partOf(std::string_view name, const Verdict& verdict, const Picture& no
                 const Pods& pods) {
     if (name == "span") return spanOf(verdict.span);
     if (name == "process") return nameOf(verdict.process);
+    if (name == "unfit") return whyItTakesNoPods(now, *now.machine(verdict.machine));
     if (name == "dns") return lossOfDns(now);
     if (name == "holdup") return whyHeldUp(now, pods);
     return name == "shortage" ? shortageOf(now, pods) : firstFault(now);
@@ -383,7 +430,8 @@ Sentence filledWith(const char* pattern, const Verdict& verdict, const Picture& 
          number("n", verdict.count),
          number("all", pods.workload ? std::size_t(pods.workload->wanted) : now.etcdMembers)}};
 
-    for (const std::string name : {"span", "process", "holdup", "shortage", "dns", "fault"})
+    for (const std::string name :
+         {"span", "process", "holdup", "shortage", "dns", "unfit", "fault"})
         if (base::contains(pattern, '{' + name + '}'))
             out.parts.push_back({name, partOf(name, verdict, now, pods)});
     return out;
@@ -419,10 +467,13 @@ Conclusion wordsOf(const Verdict& verdict, const Picture& now) {
     if (Sentence rescue = adviceToRescue(verdict, now); !rescue.empty())
         out.why = std::move(rescue);
     if (stopsControlPlane) out.why = podsRunOn(now) + lossOfDns(now) + out.why;
-    if (verdict.finding == Finding::AwaitsDns && now.health.lookups == cluster::Lookups::SomeFail)
-        out.why = {MAQUETA_TEXT("Story", "It is asked until its node is marked NotReady.")};
+    if (Sentence dns = whyLookupsFail(verdict, now); !dns.empty()) out.why = std::move(dns);
     if (verdict.finding == Finding::NodeSilent) out.why = lossOfDns(now) + out.why;
-    if (verdict.finding == Finding::UpdateStuck && !pods.ending)
+    if (verdict.finding == Finding::NoNodeForPods && now.health.kubectlCutOff)
+        out.why = wordsOf({Finding::KubectlCutOff}, now).why;
+    if (verdict.finding == Finding::NoBalancer && visitorsAreShutOut(now))
+        out.why = out.why + Sentence{MAQUETA_TEXT("Story", "Visitors cannot get in either.")};
+    if (verdict.finding == Finding::UpdateStuck && !pods.ending && pods.workload->isDeployment())
         out.why = out.why + Sentence{MAQUETA_TEXT("Story", "You can undo the rollout.")};
     return out;
 }

@@ -54,6 +54,7 @@ Sentence membersLeft(const Story& story, const Picture& now) {
                             (!process.empty() && process != "etcd");
     const std::size_t left = now.health.membersInTouch;
     const bool hasLostOnlyServer = cause.get(field::role) == "control-plane" &&
+                                   (process.empty() || process == "kube-apiserver") &&
                                    now.etcdRole == cluster::Role::Etcd && left == now.etcdMembers;
     if (hasLostOnlyServer)
         return {MAQUETA_TEXT(
@@ -187,40 +188,66 @@ const char* whatBecameOf(const cluster::ProcessPicture& crashed) {
     const bool needsLease =
         crashed.kind == ProcessKind::Scheduler || crashed.kind == ProcessKind::ControllerManager;
     if (!crashed.running)
-        return MAQUETA_TEXT("Story", "The cluster works without the {process} on {machine}.");
+        return MAQUETA_TEXT("Story", "{whole} works without the {process} on {machine}.");
     if (needsLease && !crashed.leads)
         return MAQUETA_TEXT("Story", "The {process} on {machine} runs again, as a standby.");
     return MAQUETA_TEXT("Story", "The {process} on {machine} runs again.");
 }
 
+// Without a worker no pod can start, so it is only the control plane that works.
+Sentence whatWorks(const Picture& now) {
+    return {hasWorker(now) ? MAQUETA_TEXT("Story", "The cluster")
+                           : MAQUETA_TEXT("Story", "The control plane")};
+}
+
+// What a fault that does no harm now will do later.
+Sentence whatIsLatent(const Story& story) {
+    const std::string_view fault = story.cause().get(field::fault);
+    if (fault == info(cluster::FaultKind::CorruptLog).name)
+        return {
+            MAQUETA_TEXT("Story", "etcd reads its log only when it starts, and will fail then.")};
+    if (fault == info(cluster::FaultKind::FullStore).name)
+        return {MAQUETA_TEXT("Story", "That member raises its alarm when it is asked to write.")};
+    return {};
+}
+
 Sentence whatGoesOn(const Story& story, const Picture& now) {
+    const Sentence whole = whatWorks(now);
     const Beat& cause = story.cause();
     const base::SentenceFields named{{"machine", std::string(cause.get(field::machine))}};
     if (const cluster::ProcessPicture* crashed = crashedIn(story, now))
-        return {whatBecameOf(*crashed), named, {{"process", nameOf(crashed->kind)}}};
+        return {
+            whatBecameOf(*crashed), named, {{"process", nameOf(crashed->kind)}, {"whole", whole}}};
     if (cause.kind == BeatKind::FaultInjected)
-        return {MAQUETA_TEXT("Story", "The cluster works in spite of the fault on {machine}."),
-                named};
+        return {MAQUETA_TEXT("Story", "{whole} works in spite of the fault on {machine}."),
+                named,
+                {{"whole", whole}}};
     if (const auto count = cause.get(field::count))
-        return {MAQUETA_TEXT("Story", "The cluster works without these {n} machines."),
-                {number("n", *count)}};
-    return {MAQUETA_TEXT("Story", "The cluster works without {machine}."), named};
+        return {MAQUETA_TEXT("Story", "{whole} works without these {n} machines."),
+                {number("n", *count)},
+                {{"whole", whole}}};
+    return {MAQUETA_TEXT("Story", "{whole} works without {machine}."), named, {{"whole", whole}}};
 }
 
 Result afterHarmlessFault(const Story& story, const Picture& now) {
     if (story.cause().kind == BeatKind::NetworkCut) return afterCut(story, now);
 
     const MachinePicture* hit = now.machine(story.cause().get(field::machine));
-    if (hit && hit->spec.role == cluster::Role::Client)
-        return {{MAQUETA_TEXT("Story", "The cluster works without you.")},
-                {MAQUETA_TEXT("Story",
-                              "It needs kubectl only to hear of changes to the desired state.")}};
+    const bool isOfClient = hit && hit->spec.role == cluster::Role::Client;
+    if (!isOfClient && now.health.kubectlCutOff)
+        return {{MAQUETA_TEXT("Story", "The cluster runs on by itself.")}};
+    if (isOfClient && story.cause().kind != BeatKind::FaultInjected)
+        return {
+            {MAQUETA_TEXT("Story", "{whole} works without you."), {}, {{"whole", whatWorks(now)}}},
+            {MAQUETA_TEXT("Story",
+                          "It needs kubectl only to hear of changes to the desired state.")}};
 
     if (story.cause().get(field::ranDns) && now.health.lookups == cluster::Lookups::Work)
         return {whatGoesOn(story, now),
                 Sentence{MAQUETA_TEXT("Story", "CoreDNS ran there, and now answers elsewhere.")} +
                     membersLeft(story, now)};
-    return {whatGoesOn(story, now) + howPodsAre(story, now), costOf(story, now)};
+    return {whatGoesOn(story, now) + howPodsAre(story, now),
+            whatIsLatent(story) + costOf(story, now)};
 }
 
 Sentence resultWhileFaultsRemain(const Story& story, const Picture& now) {

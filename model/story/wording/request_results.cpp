@@ -265,9 +265,10 @@ Result afterDrain(const Story& story) {
 
     const Sentence staysCordoned{
         MAQUETA_TEXT("Story", "The node stays cordoned until you uncordon it.")};
-    if (tally.deleted == 0 && !tally.touched.empty())
+    const Sentence onlyDns{MAQUETA_TEXT("Story", "Only CoreDNS had to leave.")};
+    if (tally.deleted == 0 && story.answer && story.answer->get(field::verb) == "drained")
         return {{MAQUETA_TEXT("Story", "{node} is drained."), fields},
-                Sentence{MAQUETA_TEXT("Story", "Only CoreDNS had to leave.")} + staysCordoned};
+                (tally.touched.empty() ? hadNone : onlyDns) + staysCordoned};
     if (tally.deleted == 0)
         return {Sentence{MAQUETA_TEXT("Story", "{node} is cordoned."), fields} + otherNodes(story),
                 {MAQUETA_TEXT("Story", "It gets no new pods. Those that are on it keep running.")}};

@@ -223,14 +223,17 @@ private Q_SLOTS:
         QCOMPARE(card->rows().last().verdict, QString("Comes later"));
     }
 
-    void twoFaultsAtOnceShareTheirConclusion() {
+    void aCaptionRepeatsNoOtherRow() {
         open("en");
         stage_.session().act(cluster::PowerOff{"control-plane-1"});
         pass(5);
         stage_.session().act(
             cluster::CrashProcess{"control-plane-2", cluster::ProcessKind::Scheduler, false});
         pass(300);
-        QCOMPARE(stage_.now().conclusion.bold, QString("The cluster has recovered from 2 faults."));
+        QCOMPARE(
+            stage_.now().conclusion.bold,
+            QString("The Scheduler on control-plane-2 runs again, as a standby. No pod stopped."));
+        QVERIFY(!stage_.now().conclusion.rest.contains("loses power"));
     }
 };
 
