@@ -19912,6 +19912,18 @@
         <source>The cluster runs on by itself.</source>
         <translation>El clúster sigue funcionando por su cuenta.</translation>
     </message>
+    <message>
+        <source>New pods may hang</source>
+        <translation>Pods nuevos en riesgo</translation>
+    </message>
+    <message>
+        <source>New pods may hang on {node}: its kubelet keeps crashing.</source>
+        <translation>Los pods nuevos pueden atascarse en {node}: su kubelet se cae una y otra vez.</translation>
+    </message>
+    <message>
+        <source>systemd restarts it every 10 s, so the node stays Ready. Its containers keep running.</source>
+        <translation>systemd lo reinicia cada 10 s, así que el nodo sigue Ready. Sus contenedores siguen en marcha.</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>

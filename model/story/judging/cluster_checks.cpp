@@ -60,7 +60,8 @@ bool hasFaultAtKubectl(const Picture& now) {
 
 bool isSilentButReady(const Picture& now, const MachinePicture& node) {
     if (!node.ready || node.health.heartbeats == Heartbeats::Arrive) return false;
-    return node.exists ? node.spec.servesPods() : podsOn(now, node) > 0;
+    // Nobody expects heartbeats of a Node that never had a machine.
+    return node.id.valid() ? node.spec.servesPods() : podsOn(now, node) > 0;
 }
 
 bool isMeantForPods(const MachinePicture& node) {
@@ -90,6 +91,16 @@ Obstacle placeForPodsObstacle(const Picture& now, sim::Time changed) {
             return Verdict{.finding = Finding::NodeStarts, .machine = node.spec.name};
     return Verdict{.finding = Finding::NoNodeForPods,
                    .machine = std::ranges::find_if(now.machines, isMeantForPods)->spec.name};
+}
+
+// Its few heartbeats keep it Ready, so the Scheduler goes on giving it pods.
+Obstacle crashingKubelet(const Picture& now) {
+    if (now.faults.empty()) return {};
+    for (const MachinePicture& node : now.machines)
+        if (isMeantForPods(node) && node.ready && !node.unschedulable &&
+            keepsCrashing(now, node, ProcessKind::Kubelet))
+            return Verdict{.finding = Finding::KubeletCrashes, .machine = node.spec.name};
+    return {};
 }
 
 Verdict withoutServer(const Picture& now) {
@@ -240,10 +251,17 @@ Verdict proofThatClusterWorks(const Story& story, const Picture& now) {
 
     const sim::Time changed = story.meanwhile.machinesChanged;
     if (Obstacle place = placeForPodsObstacle(now, changed)) return *place;
+    if (Obstacle kubelet = crashingKubelet(now)) return *kubelet;
     if (Obstacle dns = dnsObstacle(now, changed)) return *dns;
     if (health.kubectlCutOff) return {Finding::KubectlCutOff};
     if (hasFaultAtKubectl(now)) return {Finding::FaultLeft};
-    return {failingVisits(now) ? Finding::VisitsFail : Finding::Done};
+    if (failingVisits(now)) return {Finding::VisitsFail};
+
+    // Without a probe, a pod is Ready before its program listens.
+    constexpr sim::Duration firstVisits = sim::seconds(5);
+    const std::optional<sim::Time>& ready = story.tally.lastPodReady;
+    const bool hasUntriedPod = !now.visitors.empty() && ready && now.now - *ready < firstVisits;
+    return {hasUntriedPod ? Finding::AwaitsVisits : Finding::Done};
 }
 
 } // namespace maqueta::story

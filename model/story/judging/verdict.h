@@ -42,6 +42,7 @@ enum class Finding : std::uint8_t {
     // Blocked in part.
     KubectlCutOff,
     DnsLost,
+    KubeletCrashes,
     VisitsFail,
     FaultLeft,
     MemberDown,

@@ -255,6 +255,10 @@ constexpr FindingWords findingWords[] = {
                   "But your kubectl is cut off from the API, so you can ask for nothing.")},
     {Finding::DnsLost, lookupsFail, "{dns}",
      MAQUETA_TEXT("Story", "No other node has taken its pods. Bring it back, or add a worker.")},
+    {Finding::KubeletCrashes, MAQUETA_TEXT("Story", "New pods may hang"),
+     MAQUETA_TEXT("Story", "New pods may hang on {node}: its kubelet keeps crashing."),
+     MAQUETA_TEXT("Story", "systemd restarts it every 10 s, so the node stays Ready. Its "
+                           "containers keep running.")},
     {Finding::VisitsFail, MAQUETA_TEXT("Story", "Some visits fail")},
     {Finding::FaultLeft, MAQUETA_TEXT("Story", "A fault is left"), "", "{fault}"},
     {Finding::MemberDown, MAQUETA_TEXT("Story", "A member is down"),

@@ -85,7 +85,12 @@ public:
     }
 
 private:
-    void onBeat(const cluster::Beat& beat) override { teller_.see(beat); }
+    void onBeat(const cluster::Beat& beat) override {
+        static const bool isTraced = qEnvironmentVariableIsSet("MAQUETA_CLICK");
+        if (isTraced)
+            qInfo("%.1f %s %s", beat.at.seconds(), beat.object.c_str(), beat.text.c_str());
+        teller_.see(beat);
+    }
 
     std::string missingContainers() const {
         const tests::StoryProbe probe(world_);

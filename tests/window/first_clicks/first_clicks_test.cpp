@@ -84,6 +84,8 @@ std::string entranceOf(const cluster::Picture& now) {
 
 // Returns what is false after the click or after its repair, or nothing.
 std::string falsehoodAfter(const Intervention& click, ClickTrial trial) {
+    const std::string only = qEnvironmentVariable("MAQUETA_CLICK").toStdString();
+    if (!base::contains(cluster::describe(click), only)) return {};
     if (!trial.click(click)) return "it is refused";
     if (std::string lie = trial.follow(); !lie.empty()) return lie;
     qInfo("%s => %s", cluster::describe(click).c_str(), trial.caption().text().c_str());
