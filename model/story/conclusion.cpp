@@ -131,11 +131,21 @@ Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now
     return out;
 }
 
+// A refused request is not in the desired state. So it matters only until the next action, or to
+// the repair of the outage that it met.
+bool isNews(const cluster::Beat& refusal, const Story& told) {
+    constexpr sim::Duration sameOutage = sim::minutes(10);
+    const bool metOutage =
+        !refusal.get(cluster::field::why).empty() && told.action->at - refusal.at < sameOutage;
+    return refusal.seq > told.action->seq || (told.goal == Goal::Repair && metOutage);
+}
+
 // Whether the closing caption of `told` has to name another story.
 bool isUnmetWish(const Story& story, const Verdict& verdict, const Story& told) {
     if (story.action == told.action || story.isSetUp ||
         Goals(Goal::Other, Goal::Follow).has(story.goal))
         return false;
+    if (isRefusal(verdict)) return isNews(*story.answer, told);
 
     // A fault has a verdict of its own, and every closing caption tells of the visitors.
     using enum Finding;
@@ -160,6 +170,10 @@ std::optional<Conclusion> otherUnmetWish(const Story& told, const Verdict& own, 
         if (!isUnmetWish(*story, verdict, told) || sayTheSame(verdict, own)) continue;
 
         Conclusion words = wordsOf(verdict, now);
+        if (isRefusal(verdict))
+            words.says = {MAQUETA_TEXT("Story", "This request has failed: {act}."),
+                          {},
+                          {{"act", sentenceIn(*story->action)}}};
         if (!words.says.empty() && (!worst || words.outcome >= worst->outcome))
             worst = std::move(words);
     }

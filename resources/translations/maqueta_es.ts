@@ -19793,10 +19793,6 @@
         <translation>Se le sigue consultando hasta que su nodo se marque NotReady.</translation>
     </message>
     <message>
-        <source>CoreDNS ran there, and now answers elsewhere.</source>
-        <translation>Allí se ejecutaba CoreDNS, que ahora responde desde otro nodo.</translation>
-    </message>
-    <message>
         <source>A program slows down</source>
         <translation>Un programa se ralentiza</translation>
     </message>
@@ -19923,6 +19919,14 @@
     <message>
         <source>systemd restarts it every 10 s, so the node stays Ready. Its containers keep running.</source>
         <translation>systemd lo reinicia cada 10 s, así que el nodo sigue Ready. Sus contenedores siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>This request has failed: {act}.</source>
+        <translation>Esta petición ha fallado: {act}.</translation>
+    </message>
+    <message>
+        <source>It answers elsewhere now.</source>
+        <translation>Ahora responde desde otro nodo.</translation>
     </message>
 </context>
 <context>

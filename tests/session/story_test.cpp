@@ -76,7 +76,7 @@ private Q_SLOTS:
         const std::string first = leader(player);
         act(player, cluster::PowerOff{first});
         const QString said = concluded(player, 150);
-        begins(said, ("The cluster works without " + first + ". No pod stopped.").c_str());
+        begins(said, ("The cluster works without " + first + ". CoreDNS ran there.").c_str());
         QVERIFY2(said.endsWith("One more lost member would stop etcd."), qPrintable(said));
         act(player, cluster::PowerOff{leader(player)});
         begins(concluded(player, 200), "1 of 3 etcd members is no majority");
@@ -84,8 +84,8 @@ private Q_SLOTS:
         begins(concluded(player, 300), "Refused: etcd has no majority");
         act(player, cluster::PowerOn{first});
         const QString back = concluded(player, 400);
-        QVERIFY2(back.contains("is back. Records can change. web ×4: The request has failed. This "
-                               "is still broken"),
+        QVERIFY2(back.contains("is back. Records can change. This request has failed: scale "
+                               "Deployment default/web to 4."),
                  qPrintable(back));
     }
 
@@ -182,7 +182,7 @@ private Q_SLOTS:
         act(player, cluster::PowerOff{"worker-1"});
         concluded(player, 120);
         act(player, cluster::DeleteObject{"Node", "", "worker-1", {}});
-        begins(concluded(player, 125), "Not over yet: pods of a machine that is gone");
+        begins(concluded(player, 125), "Not over yet: the pods of a deleted Node");
         begins(concluded(player, 300),
                "Node worker-1 is deleted. As a result, 1 pod was deleted and 1 created.");
         QVERIFY(listed(player).back().contains("starts a container of web"));
@@ -404,7 +404,7 @@ private Q_SLOTS:
         while (!player.moment()->frame.step) player.tick(10);
         act(player, cluster::PowerOff{player.moment()->frame.picture->controllerManagerHolder});
 
-        QVERIFY(concluded(player, 150).contains("No pod stopped."));
+        begins(concluded(player, 150), "The cluster works without control-plane-");
         QCOMPARE(rows(player).at(0), "web ×6: 6 of 6 run");
         QVERIFY(rows(player).at(1).contains("Taken over in"));
     }
@@ -414,7 +414,8 @@ private Q_SLOTS:
         act(player, cluster::PowerOff{leader(player)});
         act(player, cluster::ScaleObject{.name = "missing", .replicas = 2});
 
-        QVERIFY(concluded(player, 150).contains("missing ×2: The request has failed."));
+        QVERIFY(concluded(player, 150)
+                    .contains("This request has failed: scale Deployment default/missing to 2."));
         QCOMPARE(player.moment()->conclusion.outcome, story::Outcome::Partly);
     }
 

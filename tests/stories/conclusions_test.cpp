@@ -22,7 +22,7 @@ private Q_SLOTS:
         QVERIFY(told.firstStep().endsWith("CoreDNS ran there."));
         QCOMPARE(told.outcomeAfter({}), story::Outcome::Open);
         QCOMPARE(told.outcomeAfter(sim::minutes(5)), story::Outcome::Met);
-        QVERIFY(told.said().contains("CoreDNS ran there, and now answers elsewhere."));
+        QVERIFY(told.said().contains("CoreDNS ran there. It answers elsewhere now."));
         QVERIFY(!told.said().contains("No pod stopped"));
     }
 

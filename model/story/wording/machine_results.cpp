@@ -243,9 +243,8 @@ Result afterHarmlessFault(const Story& story, const Picture& now) {
                           "It needs kubectl only to hear of changes to the desired state.")}};
 
     if (story.cause().get(field::ranDns) && now.health.lookups == cluster::Lookups::Work)
-        return {whatGoesOn(story, now),
-                Sentence{MAQUETA_TEXT("Story", "CoreDNS ran there, and now answers elsewhere.")} +
-                    membersLeft(story, now)};
+        return {whatGoesOn(story, now) + Sentence{MAQUETA_TEXT("Story", "CoreDNS ran there.")},
+                Sentence{MAQUETA_TEXT("Story", "It answers elsewhere now.")} + costOf(story, now)};
     return {whatGoesOn(story, now) + howPodsAre(story, now),
             whatIsLatent(story) + costOf(story, now)};
 }
