@@ -19853,8 +19853,8 @@
         <translation>Ningún nodo admite pods nuevos: {unfit}.</translation>
     </message>
     <message>
-        <source>etcd still stores changes. Repair that, or add a worker.</source>
-        <translation>etcd sigue guardando cambios. Arregla eso o añade un worker.</translation>
+        <source>etcd still stores changes. Repair that node, or add a worker.</source>
+        <translation>etcd sigue guardando cambios. Repara ese nodo o añade un worker.</translation>
     </message>
     <message>
         <source>Visitors cannot get in either.</source>

@@ -3,6 +3,8 @@
 #include "stories/story.h"
 #include "test_program.h"
 
+#include <QFile>
+
 #include <bit>
 
 using namespace maqueta;
@@ -128,6 +130,20 @@ private Q_SLOTS:
         story.act(cluster::RestoreSnapshot{.snapshot = 1, .remove = lost});
         QVERIFY(rescue::endsRestore(story));
         QVERIFY(rescue::scalesTo(story, 4));
+    }
+
+    // worker-4 was removed first. The file was saved in the middle of the rescue.
+    void aSampleKeepsItsSettingItsRemovalAndItsRescue() {
+        QFile file(tests::sourcePath("tests/data/documents/rescued.maqueta"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const auto sample = document::fromText(file.readAll().toStdString(), {});
+        QVERIFY(sample);
+
+        QVERIFY(sample->settings.configuration()->apiServer.dnsOnWorkers);
+        const auto acts = sample->journal.path();
+        QVERIFY(acts.front()->what == cluster::Intervention(cluster::RemoveWorker{"worker-4"}));
+        QCOMPARE(std::get<cluster::RestoreSnapshot>(acts.back()->what).remove,
+                 (rescue::Names{"control-plane-2", "control-plane-3"}));
     }
 
     void aRestoreRemovesOnlyMachinesOfEtcdAndNotAll() {

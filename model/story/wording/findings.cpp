@@ -382,7 +382,7 @@ constexpr FindingWords findingWords[] = {
      MAQUETA_TEXT("Story", "etcd still has the desired state. Switch a worker on, or add one.")},
     {Finding::NoNodeForPods, MAQUETA_TEXT("Story", "No node takes pods"),
      MAQUETA_TEXT("Story", "No node takes new pods: {unfit}."),
-     MAQUETA_TEXT("Story", "etcd still stores changes. Repair that, or add a worker.")},
+     MAQUETA_TEXT("Story", "etcd still stores changes. Repair that node, or add a worker.")},
     {Finding::CannotJoin, MAQUETA_TEXT("Story", "It is not Ready"),
      MAQUETA_TEXT("Story", "{machine} cannot join."), "{fault}"},
     {Finding::NoPodRuns, MAQUETA_TEXT("Story", "Stuck: {name} has {n} of {all}"), "{shortage}",
