@@ -100,6 +100,8 @@ private:
     void evict(std::uint32_t pod, PersonOutbox& out);
     void lookAfter(std::uint32_t pod, PersonOutbox& out);
     void onPodReply(std::uint32_t pod, const api::Response& response, PersonOutbox& out);
+    void onEvictionReply(std::uint32_t pod, const api::Response& response, PersonOutbox& out);
+    void onEvictedPodRead(std::uint32_t pod, const api::Response& response, PersonOutbox& out);
     void askForPod(std::uint32_t pod, base::Ref<api::Request> request, PersonOutbox& out);
     void pausePod(std::uint32_t pod, sim::Duration length, PersonOutbox& out);
     void leave(std::uint32_t pod, std::string error, PersonOutbox& out);

@@ -106,48 +106,56 @@ void Person::lookAfter(std::uint32_t pod, PersonOutbox& out) {
 
 void Person::onPodReply(std::uint32_t pod, const api::Response& response, PersonOutbox& out) {
     DrainProgress::Pod& p = drain_.pods.write(pod);
-    if (response.code == 0 || response.code == 503) {
-        if (++p.attempts < options_.attempts) return pausePod(pod, options_.retryEvery, out);
-    } else {
-        p.attempts = 0;
-    }
+    const bool isUnserved = response.code == 0 || response.code == 503;
+    p.attempts = isUnserved ? p.attempts + 1 : 0;
+    if (isUnserved && p.attempts < options_.attempts)
+        return pausePod(pod, options_.retryEvery, out);
+
     if (response.code == 404) return leave(pod, {}, out);
-    if (!p.evicted) {
-        if (response.ok()) {
-            p.evicted = true;
-            p.message = {};
-            return lookAfter(pod, out);
-        }
-        if (response.code != 429)
-            return leave(pod,
-                         "error when evicting " + quoted(p) + ": " + response.failure.message.str(),
-                         out);
-        const bool told = !p.message.empty();
-        p.message = response.failure.message;
-        const EvictionBlocked blocked{.act = front().act,
-                                      .node = front().name,
-                                      .ns = p.ns,
-                                      .pod = p.name,
-                                      .message = p.message,
-                                      .cause = budgetCause(response.failure)};
-        pausePod(pod, options_.evictionRetry, out);
-        if (!told) out.record(blocked);
-        return;
+    if (p.evicted) return onEvictedPodRead(pod, response, out);
+    onEvictionReply(pod, response, out);
+}
+
+void Person::onEvictionReply(std::uint32_t pod, const api::Response& response, PersonOutbox& out) {
+    DrainProgress::Pod& p = drain_.pods.write(pod);
+    if (response.ok()) {
+        p.evicted = true;
+        p.message = {};
+        return lookAfter(pod, out);
     }
+
+    const bool isHeldByBudget = response.code == 429;
+    if (!isHeldByBudget)
+        return leave(
+            pod, "error when evicting " + quoted(p) + ": " + response.failure.message.str(), out);
+
+    const bool told = !p.message.empty();
+    p.message = response.failure.message;
+    const EvictionBlocked blocked{.act = front().act,
+                                  .node = front().name,
+                                  .ns = p.ns,
+                                  .pod = p.name,
+                                  .message = p.message,
+                                  .cause = budgetCause(response.failure)};
+    pausePod(pod, options_.evictionRetry, out);
+    if (!told) out.record(blocked);
+}
+
+void Person::onEvictedPodRead(std::uint32_t pod, const api::Response& response, PersonOutbox& out) {
+    const DrainProgress::Pod& p = drain_.pods[pod];
     const std::string waiting = "error when waiting for pod \"" + p.name.str() +
                                 "\" in namespace \"" + p.ns.str() + "\" to terminate: ";
     if (!response.ok()) return leave(pod, waiting + response.failure.message.str(), out);
-    // Another pod has its name by now, as a StatefulSet's has.
-    if (response.object->meta.uid != p.uid) return leave(pod, {}, out);
-    const auto& deleted = response.object->meta.deletionTime;
-    if (front().ofRemoval && deleted && out.now() > *deleted + options_.overdueDeletion)
-        return leave(pod, {}, out);
-    if (out.now() >= drain_.until) {
-        drain_.timedOut = true;
-        return leave(
-            pod, waiting + "global timeout reached: " + goDuration(*front().timeoutSeconds), out);
-    }
-    pausePod(pod, options_.drainLook, out);
+
+    // Another pod may have its name by now, as a StatefulSet's has.
+    const api::ObjectMeta& meta = response.object->meta;
+    const bool isOverdue =
+        meta.deletionTime && out.now() > *meta.deletionTime + options_.overdueDeletion;
+    if (meta.uid != p.uid || (front().ofRemoval && isOverdue)) return leave(pod, {}, out);
+
+    if (out.now() < drain_.until) return pausePod(pod, options_.drainLook, out);
+    drain_.timedOut = true;
+    leave(pod, waiting + "global timeout reached: " + goDuration(*front().timeoutSeconds), out);
 }
 
 // The pod is gone, or given up with an error; the last one ends the drain.
