@@ -405,6 +405,7 @@ private Q_SLOTS:
         act(player, cluster::PowerOff{player.moment()->frame.picture->controllerManagerHolder});
 
         begins(concluded(player, 150), "The cluster works without control-plane-");
+        QVERIFY(!player.moment()->story->meanwhile.podsStopped);
         QCOMPARE(rows(player).at(0), "web ×6: 6 of 6 run");
         QVERIFY(rows(player).at(1).contains("Taken over in"));
     }

@@ -155,7 +155,7 @@ Sentence whyHeldUp(const Picture& now, const Pods& pods) {
 
 // {name}, {machine} or {node}, {process}, {n} and {span} are the verdict's members. {all} is the
 // number of pods that its workload wants, or else of etcd's members. {holdup}, {shortage}, {dns}
-// and {fault} are whole sentences.
+// and {fault} are whole sentences. {unfit} says why the verdict's node takes no pods.
 struct FindingWords {
     Finding finding;
     const char* brief;
