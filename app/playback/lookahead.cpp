@@ -1,6 +1,7 @@
 #include "app/playback/lookahead.h"
 
 #include "app/platform/wall_clock.h"
+#include "picture/picture.h"
 
 #include <algorithm>
 #include <cmath>
@@ -10,6 +11,12 @@ namespace {
 
 constexpr auto workAhead = std::chrono::milliseconds(12); // a tick: commands wait for it
 
+// Rows are judged at fixed times, so that a replay settles them alike.
+constexpr sim::Duration settlingPeriod = sim::seconds(5);
+// The heartbeats and visits that prove a result have come by then.
+constexpr sim::Duration longestProof = sim::seconds(30);
+constexpr sim::Duration shortestGap = sim::milliseconds(500);
+
 } // namespace
 
 // Writes the film while the lookahead runs.
@@ -17,7 +24,7 @@ class Lookahead::BeatFeed final : public cluster::Observer {
 public:
     BeatFeed(Lookahead& lookahead, const Seen& seen) : lookahead_(lookahead), seen_(seen) {}
     void onBeat(const cluster::Beat& beat) override {
-        lookahead_.director_.watch(beat, lookahead_.shown_);
+        lookahead_.watch(beat, lookahead_.shown_);
         if (seen_) seen_(beat);
     }
     bool wantsTransits() const override { return true; }
@@ -50,9 +57,42 @@ Lookahead::Lookahead(const history::History& history)
     }
 }
 
+void Lookahead::watch(const cluster::Beat& beat, double shown) {
+    lastBeat_ = beat.at;
+    director_.watch(beat, shown);
+}
+
+void Lookahead::settleRows(const cluster::World& world) {
+    if (director_.hasLiveRows()) director_.settle(cluster::pictureOf(world));
+}
+
+// No action may lie before `until`.
+void Lookahead::settleRowsUntil(sim::Time until, BeatFeed& observer) {
+    const std::int64_t period = settlingPeriod.ns;
+    for (sim::Time due{(world_.now().ns / period + 1) * period}; due <= until;
+         due = due + settlingPeriod) {
+        world_.runUntil(due, observer);
+        if (due - lastBeat_ <= longestProof) settleRows(world_);
+    }
+}
+
 void Lookahead::runTo(history::History& history, sim::Time until, const Seen& seen) {
     BeatFeed observer(*this, seen);
-    applyActs(history, world_, done_, until, observer);
+    const history::Journal& journal = history.journal();
+    for (const history::Act* act = nullptr; (act = journal.pathAct(done_)) && act->at <= until;) {
+        const sim::Time at = act->at;
+        settleRowsUntil(at, observer);
+        world_.runUntil(at, observer);
+        // Keys in a terminal are actions, too, and a picture for each would be too slow.
+        const bool followsSoon = lastSettled_ && at - *lastSettled_ < shortestGap;
+        if (!followsSoon) {
+            settleRows(world_);
+            lastSettled_ = at;
+        }
+        applyActs(history, world_, done_, at, observer);
+    }
+
+    settleRowsUntil(until, observer);
     if (world_.now() < until) world_.runUntil(until, observer);
     director_.quietUntil(world_.now(), shown_);
 }
@@ -79,11 +119,21 @@ void Lookahead::rebuildFilmAfter(const history::History& history, double movie) 
     director_.cutAfter(undone ? std::nextafter(movie, 0.0) : movie);
     const cluster::RecordSeq last = film().beatAt(movie);
     const auto& beats = history.beats();
+    const std::optional<cluster::World> before = std::exchange(beforeAction_, std::nullopt);
+    bool hasSettled = false;
     auto beat = std::ranges::upper_bound(beats, last, {}, &cluster::Beat::seq);
-    for (; beat != beats.end() && beat->at <= history.now(); ++beat)
-        if (beat->at >= film().simulatedEnd()) director_.watch(*beat, movie);
+    for (; beat != beats.end() && beat->at <= history.now(); ++beat) {
+        if (beat->at < film().simulatedEnd()) continue;
+
+        const bool isThatAction = before && beat->action == beat->seq &&
+                                  beat->at == before->now() && beat->seq >= before->nextSeq();
+        if (isThatAction && !std::exchange(hasSettled, true)) settleRows(*before);
+        watch(*beat, movie);
+    }
     world_ = history.world();
     done_ = history.actsDone();
+    lastBeat_ = history.now();
+    lastSettled_.reset();
     shown_ = movie;
 }
 

@@ -39,6 +39,8 @@ public:
     // most. A quiet stretch of film is shortened only when its end is known.
     // Returns false when it ran out of time.
     bool runAhead(history::History& history, double movie);
+    // Call it before the history does a new action. rebuildFilmAfter() settles the rows on it.
+    void keepWorldBeforeAction(const cluster::World& world) { beforeAction_ = world; }
     // Discards the film after `movie`, and copies the history's world again. Call after the history
     // or the pacing has changed.
     void rebuildFilmAfter(const history::History& history, double movie);
@@ -74,10 +76,17 @@ public:
 private:
     class BeatFeed;
 
+    void watch(const cluster::Beat& beat, double shown);
+    void settleRows(const cluster::World& world);
+    void settleRowsUntil(sim::Time until, BeatFeed& observer);
+
     diagram::Director director_;
     cluster::World world_;
     std::size_t done_ = 0; // The number of actions applied to `world_`.
     double shown_ = 0;
+    std::optional<cluster::World> beforeAction_;
+    sim::Time lastBeat_;
+    std::optional<sim::Time> lastSettled_; // Before an action.
 };
 
 } // namespace maqueta::app

@@ -184,6 +184,7 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     out->readsCommands = history_.world().configuration().kubelet.readsCommands;
     out->rests = playhead_.rests();
     out->pacing = playhead_.pacing_;
+    out->building = playhead_.storyRate_.has_value();
     out->rate = playhead_.rate_;
     tell(*out);
     if (history_.journal().begin()) {

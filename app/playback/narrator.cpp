@@ -2,6 +2,7 @@
 
 #include "picture/machine_state.h"
 #include "story/conclusion.h"
+#include "story/row.h"
 #include "views/canvas/words.h"
 
 namespace maqueta::app {
@@ -48,6 +49,12 @@ bool isShortWait(const Moment& moment, const diagram::Director& director) {
     return hurries || (next && next->movie < frame.film->movieAt(shownFrom) + readableMs);
 }
 
+views::Caption firstSentenceOf(const story::Story& story) {
+    views::Caption caption = views::captionText(*story.steps.front());
+    caption.rest.clear();
+    return caption;
+}
+
 bool givesACauseAway(const story::Step& step) {
     using enum story::Milestone;
     return step.milestone == Unfit || step.milestone == Failed || step.milestone == Blocked ||
@@ -88,7 +95,7 @@ views::Caption Narrator::symptomsOf(const cluster::Picture& picture) {
     const auto isOut = [](const cluster::MachinePicture& machine) {
         return machine.exists && isOutOfReach(machine);
     };
-    if (visits.perSecond == 0 || (others > 0 && visits.answeredOfThousand == 1000))
+    if (visits.perSecond == 0 || (others > 0 && visits.lately.failed == 0))
         return {picture.health.writes != cluster::Writes::Confirmed
                     ? tr("Nothing in the cluster can change now.")
                 : others > 0                                   ? tr("Not every pod is ready.")
@@ -96,9 +103,9 @@ views::Caption Narrator::symptomsOf(const cluster::Picture& picture) {
                                                                : tr("The cluster runs."),
                 tr("Pods that are ready: %1 of %2.").arg(pods.running).arg(pods.running + others)};
     return {tr("Visitors keep coming, %1 a second.").arg(visits.perSecond),
-            visits.answeredOfThousand == 1000 ? tr("All of them get an answer.")
-            : visits.answeredOfThousand == 0  ? tr("None of them gets an answer.")
-                                              : tr("Some of them get no answer.")};
+            visits.lately.failed == 0     ? tr("All of them get an answer.")
+            : visits.lately.answered == 0 ? tr("None of them gets an answer.")
+                                          : tr("Some of them get no answer.")};
 }
 
 void Narrator::judge(const Moment& moment) {
@@ -121,7 +128,8 @@ void Narrator::judge(const Moment& moment) {
     actions_.clear();
     for (const auto& each : frame.stories) {
         if (each->isSetUp) continue;
-        const story::Conclusion end = story::conclusionOf(*each, now);
+        const story::Conclusion end =
+            story::wordsOf(story::rowOf(*each, frame.stories, now), now.now);
         actions_.push_back({each, views::sentenceText(story::shortTitleOf(*each)),
                             views::sentenceText(end.brief), views::captionText(end)});
     }
@@ -146,8 +154,14 @@ void Narrator::tell(Moment& moment, const diagram::Director& director, Says says
         frame.caption = moment.conclusion = conclusion_;
         moment.actions = actions_;
         markWorkloads(moment);
-        tells =
-            tells || (hasSteps && (frame.caption.bold.isEmpty() || isShortWait(moment, director)));
+        // Steps are about the control plane, which people do not see while they build.
+        const bool hasNoVerdict = frame.caption.bold.isEmpty();
+        if (moment.building && hasSteps && frame.story->goal != story::Goal::Follow) {
+            if (hasNoVerdict) frame.caption = firstSentenceOf(*frame.story);
+            return;
+        }
+
+        tells = tells || (hasSteps && (hasNoVerdict || isShortWait(moment, director)));
         if (!frame.story) frame.caption.outcome.reset();
     } else {
         tells = tells && (says != Says::NoCauses || !givesACauseAway(*frame.story->steps.back()));

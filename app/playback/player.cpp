@@ -1,5 +1,6 @@
 #include "app/playback/player.h"
 #include "base/check.h"
+#include "document/keeping.h"
 #include "picture/picture.h"
 
 #include <algorithm>
@@ -101,7 +102,10 @@ std::optional<Reply> Player::replayPast() {
 }
 
 document::Document Player::documentToKeep() {
-    if (!past_) return document::kept(document(), history_);
+    if (!past_)
+        return document::keptWithRows(document(), history_,
+                                      lookahead_.director().storiesAt(movie_));
+
     document::Document out = document();
     out.journal = past_->preview().toKeep(history_);
     return out;

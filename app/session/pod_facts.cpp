@@ -45,6 +45,12 @@ public:
     }
 
 private:
+    cluster::PodEvidence evidence() const {
+        const network::MachineId machine = world_.findMachine(pod_.nodeName);
+        const bool runs = machine.valid() && world_.machine(machine).on;
+        return {root_, runs ? world_.runtime(machine).findFor(pod_.meta) : nullptr};
+    }
+
     views::ContainerFacts container(const api::Container& c,
                                     const cluster::ContainerPicture& picture) const {
         api::ContainerStatus status;
@@ -57,7 +63,7 @@ private:
                    : status.state.reason.empty()           ? QStringLiteral("Waiting")
                                                            : toQString(status.state.reason);
         out.plain = picture.state == cluster::ContainerPicture::State::Failed
-                        ? views::sentenceText(cluster::plainFailure(root_, pod_, c, status))
+                        ? views::sentenceText(cluster::plainFailure(evidence(), pod_, c, status))
                         : views::containerState(picture.state);
         const PodContainer of{base::Ref<const api::Pod>(&pod_), c.name.str()};
         out.command = command(c);
@@ -150,7 +156,7 @@ private:
         const bool silent =
             record && record->silence.late == sim::Duration{} &&
             record->silence.covers(world_.localTime(world_.findMachine(pod_.nodeName)));
-        const std::string_view fatal = cluster::fatalProbeOf(root_, pod_, status);
+        const std::string_view fatal = cluster::fatalProbeOf(evidence(), pod_, status);
 
         std::vector<Entry> all;
         const auto add = [&](std::string_view kind, const QString& name, const base::JsonRef& probe,

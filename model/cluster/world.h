@@ -9,6 +9,7 @@
 
 #include "machines/machines.h"
 #include "visits/visitors.h"
+#include "visits/world_dataplane.h"
 
 namespace maqueta::cluster {
 
@@ -50,6 +51,7 @@ public:
     SavedState save() const;
     // Visitors, and the way of their requests.
     const TrafficState* traffic() const { return &*visits_.traffic; }
+    WorldDataplane dataplane() const { return {*this, visits_.traffic}; }
     const ExchangeState& exchanges() const;
 
 private:

@@ -121,7 +121,7 @@ struct LoadMeasured {
     Text ns;
     Text autoscaler;
     std::int64_t replicas = 0;
-    bool atMaximum = false;
+    const char* why = ""; // "maximum", "near", "fits", "minimum", "waits" or none of these
 };
 
 using Note = std::variant<ReplicaSetScaled, PodCreated, PodDeleted, PodAdopted, NodeMarkedNotReady,

@@ -24,18 +24,30 @@ std::shared_ptr<const std::string> readableTextOf(const history::SavePoint& save
     return nullptr;
 }
 
+history::History::StoriesOf storiesWith(const story::Stories& settled) {
+    return [settled](story::Past past, std::span<const cluster::Beat> beats,
+                     const cluster::World& world) -> story::SavedStories {
+        story::Teller teller(std::move(past));
+        for (const cluster::Beat& beat : beats) teller.see(beat);
+        teller.adoptRows(settled);
+
+        if (teller.stories().empty()) return {}; // A large cluster's picture takes time.
+        return story::savedStoriesOf(teller, cluster::pictureOf(world));
+    };
+}
+
 } // namespace
 
 story::SavedStories storiesToSave(story::Past past, std::span<const cluster::Beat> beats,
                                   const cluster::World& world) {
-    story::Teller teller(std::move(past));
-    for (const cluster::Beat& beat : beats) teller.see(beat);
-
-    if (teller.stories().empty()) return {}; // A large cluster's picture takes time.
-    return story::savedStoriesOf(teller, cluster::pictureOf(world));
+    return storiesWith({})(std::move(past), beats, world);
 }
 
 Document kept(Document document, history::History& run) {
+    return keptWithRows(std::move(document), run, {});
+}
+
+Document keptWithRows(Document document, history::History& run, const story::Stories& shown) {
     // A run that was interrupted may stand between two events of one moment. A replay never does.
     run.advance(run.now());
     const std::uint32_t current = run.journal().current();
@@ -56,7 +68,8 @@ Document kept(Document document, history::History& run) {
     if (run.lastMoment() > run.now() && !knowsEnd)
         run.keepEnd(run.lastMoment(), readableTextOf(run.endSavePoint(storiesToSave)));
     document.journal = run.journal();
-    document.journal.keepSavePoint(current, readableTextOf(run.savePoint(current, storiesToSave)));
+    document.journal.keepSavePoint(current,
+                                   readableTextOf(run.savePoint(current, storiesWith(shown))));
     document.cursor = run.now();
     return document;
 }

@@ -5,6 +5,7 @@
 #include "base/strings.h"
 #include "cluster/world.h"
 #include "images/catalogue.h"
+#include "manifest/known_ports.h"
 
 #include <algorithm>
 
@@ -36,60 +37,29 @@ PodOfObject podOf(const ReviewedObject& object) {
     return {&pod.value, base::replaced(pod.pointer + "/spec/", "/", ".").substr(1)};
 }
 
-bool anyHas(const Json& list, const char* field, std::string_view part) {
-    return std::any_of(list.begin(), list.end(), [&](const Json& one) {
-        return std::string_view(textAt(one, field)).find(part) != std::string_view::npos;
-    });
-}
-
 bool isTcp(const Json& port) {
     return textAt(port, "protocol").empty() || textAt(port, "protocol") == "TCP";
 }
 
-// A false remark costs more trust than a missing one. So a port counts as known only where no
-// command, variable or file can have changed it, in any container of the pod.
-class KnownPorts {
-public:
-    explicit KnownPorts(const Json& spec) {
-        for (const Json& container : at(spec, "initContainers"))
-            if (container.contains("restartPolicy")) return;
-        for (const Json& container : at(spec, "containers")) {
-            const base::Text image = textAt(container, "image");
-            const Json& mounts = at(container, "volumeMounts");
-            const std::uint16_t port = images::isKnown(image) ? images::configOf(image).port : 0;
-            if (port == 0 || !at(container, "command").empty() || !at(container, "args").empty() ||
-                anyHas(at(container, "env"), "name", "PORT") || !at(container, "envFrom").empty() ||
-                anyHas(mounts, "mountPath", "/etc") || anyHas(mounts, "mountPath", "conf") ||
-                anyHas(mounts, "mountPath", "docker-entrypoint")) {
-                ports_.clear();
-                return;
-            }
-            ports_.emplace_back(port, image.str());
-        }
-    }
+bool has(const KnownPorts& known, const Json& port) {
+    return std::ranges::any_of(known, [&](const KnownPort& one) { return port == one.port; });
+}
 
-    bool has(const Json& port) const {
-        return std::ranges::any_of(ports_, [&](const auto& one) { return port == one.first; });
-    }
+// A port that is given by its name is judged where the container declares it.
+void judge(const KnownPorts& known, const Json& port, std::string field, ReviewedObject& object,
+           std::size_t container = 0) {
+    if (known.empty() || !port.is_number_integer() || has(known, port)) return;
 
-    // A port that is given by its name is judged where the container declares it.
-    void judge(const Json& port, std::string field, ReviewedObject& object,
-               std::size_t container = 0) const {
-        if (ports_.empty() || !port.is_number_integer() || has(port)) return;
-        const auto& [its, image] = ports_[container];
-        object.remarks.push_back(
-            {std::move(field),
-             {imageListensElsewhere,
-              {{"port", port.dump()}, {"image", image}, {"its", std::to_string(its)}}}});
-    }
-
-private:
-    std::vector<std::pair<std::uint16_t, std::string>> ports_;
-};
+    const auto& [its, image] = known[container];
+    object.remarks.push_back(
+        {std::move(field),
+         {imageListensElsewhere,
+          {{"port", port.dump()}, {"image", image}, {"its", std::to_string(its)}}}});
+}
 
 void remarkOnPorts(ReviewedObject& object, const PodOfObject& pod) {
     const Json& spec = at(*pod.pod, "spec");
-    const KnownPorts known(spec);
+    const KnownPorts known = knownPortsOf(spec);
     for (std::size_t i = 0; i < at(spec, "containers").size(); ++i) {
         const Json& container = at(spec, "containers")[i];
         const std::string field = pod.field + "containers[" + std::to_string(i) + "].";
@@ -97,12 +67,13 @@ void remarkOnPorts(ReviewedObject& object, const PodOfObject& pod) {
         const Json& ports = at(container, "ports");
         if (ports.is_array() && !ports.empty() && isTcp(ports[0]) &&
             std::none_of(ports.begin(), ports.end(),
-                         [&](const Json& one) { return known.has(at(one, "containerPort")); }))
-            known.judge(at(ports[0], "containerPort"), field + "ports[0].containerPort", object, i);
+                         [&](const Json& one) { return has(known, at(one, "containerPort")); }))
+            judge(known, at(ports[0], "containerPort"), field + "ports[0].containerPort", object,
+                  i);
         for (const char* probe : {"startupProbe", "livenessProbe", "readinessProbe"})
             for (const char* way : {"httpGet", "tcpSocket"})
                 if (const Json& asks = at(container, probe, way); textAt(asks, "host").empty())
-                    known.judge(at(asks, "port"), field + probe + '.' + way + ".port", object, i);
+                    judge(known, at(asks, "port"), field + probe + '.' + way + ".port", object, i);
     }
 }
 
@@ -113,13 +84,13 @@ bool selectsPod(const ReviewedObject& service, const ReviewedObject& workload, c
 }
 
 void remarkOnService(ReviewedObject& service, const Json& pod) {
-    const KnownPorts known(at(pod, "spec"));
+    const KnownPorts known = knownPortsOf(at(pod, "spec"));
     std::size_t index = 0;
     for (const Json& port : at(service.manifest.json, "spec", "ports")) {
         const std::string name = port.contains("targetPort") ? "targetPort" : "port";
         if (isTcp(port))
-            known.judge(at(port, name.c_str()), "spec.ports[" + std::to_string(index) + "]." + name,
-                        service);
+            judge(known, at(port, name.c_str()),
+                  "spec.ports[" + std::to_string(index) + "]." + name, service);
         ++index;
     }
 }

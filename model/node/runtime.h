@@ -38,6 +38,8 @@ struct ProgramEnd {
 inline constexpr std::int32_t killedExitCode = 137; // 128 + SIGKILL
 
 // One run of a container, past or present.
+enum class FatalProbe : std::uint8_t { None, Startup, Liveness };
+
 struct Run {
     std::uint64_t id = 0; // 0 = there was none
     sim::Time startedAt;
@@ -46,6 +48,7 @@ struct Run {
     ExitReason reason = ExitReason::Completed;
     bool assumed = false; // it ends, or ended, because the model assumes that it does
     bool read = false;    // Its command runs in the sandbox, and decides what it does.
+    FatalProbe fatalProbe = FatalProbe::None; // The kubelet has stopped it for this probe.
 
     bool happened() const { return id != 0; }
     bool running(sim::Time at) const { return id != 0 && startedAt <= at && at < endsAt; }
@@ -194,6 +197,9 @@ public:
     // The container has a record.
     ContainerNotes& editNotes(std::string_view uid, std::string_view container) {
         return edit(uid)->find(container)->notes.write();
+    }
+    void noteFatalProbe(std::string_view uid, std::string_view container, FatalProbe probe) {
+        edit(uid)->find(container)->current.fatalProbe = probe;
     }
     // Records that the container, which has just been started, could not run its program.
     void failStart(std::string_view uid, std::string_view container, std::string_view why,

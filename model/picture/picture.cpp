@@ -120,8 +120,8 @@ VisitsPicture Picture::visits(std::string_view name) const {
         all.perSecond += each.perSecond;
         all.median = std::max(all.median, each.median.value_or(sim::Duration{}));
         all.p99 = std::max(all.p99, each.p99.value_or(sim::Duration{}));
-        all.answeredOfThousand =
-            std::min(all.answeredOfThousand, each.answeredOfThousand.value_or(1000));
+        all.lately.answered += each.lately.answered;
+        all.lately.failed += each.lately.failed;
     }
     return all;
 }

@@ -149,7 +149,8 @@ struct Picture {
     std::vector<ServicePicture> services; // by namespace and name
     std::vector<RouterPicture> routers;   // the same
     std::vector<VisitorsPicture> visitors;
-    std::vector<RequestLeg> request;      // that somebody follows, as far as it has got
+    std::vector<RequestLeg> request; // that somebody follows, as far as it has got
+    bool requestIsOutdated = false;  // It has failed, but its cause is gone. `request` is empty.
     std::vector<RolloutPicture> rollouts; // that are on their way
     std::vector<SnapshotPicture> snapshots;
     std::vector<FaultPicture> faults;

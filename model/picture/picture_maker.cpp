@@ -40,7 +40,7 @@ std::vector<std::pair<std::string, std::int64_t>> keptKindsIn(const store::Table
 }
 
 AutoscalerPicture::Sum pictureOfSum(const controllers::ScaleSum& sum) {
-    return {sum.pods, sum.use, sum.aim, sum.productText(), sum.asked, sum.isLimited()};
+    return {sum.pods, sum.use, sum.aim, sum.productText(), sum.asked, sum.isLimited(), sum.metric};
 }
 
 // Fills one picture from one world; what the API says is read from the store's newest committed
@@ -67,8 +67,8 @@ public:
         paintWorkloads(root_, picture_);
         scaleSums();
         paintClaims(root_, picture_);
-        paintTraffic(signs, known->rules, *w_.traffic(), picture_);
         faults();
+        paintTraffic(signs, *known, root_, w_, picture_);
         paintHealth(w_, picture_);
         picture_.queue = queueOf(w_);
         picture_.drains = drainsOf(w_);

@@ -37,6 +37,9 @@ struct ServicePicture {
     std::string balancer = {};                   // The address of its load balancer.
     bool localOutside = false;                   // externalTrafficPolicy: Local
     std::vector<EndpointPicture> endpoints = {}; // The first 32.
+    // A target port on which its Ready pods do not listen, or 0, and the ports on which they do.
+    std::int32_t closedPort = 0;
+    std::string openPorts = {};
 
     bool leadsTo(std::string_view podNs, std::string_view workload) const;
     friend bool operator==(const ServicePicture&, const ServicePicture&) = default;
@@ -45,6 +48,22 @@ struct ServicePicture {
 // An Ingress, a Gateway or an HTTPRoute.
 using RouterPicture = traffic::RouterOutline;
 using RouterLine = traffic::RouterLine;
+
+// The visits of the last ten seconds. Whatever says that visits fail, or how many, reads this.
+struct VisitSummary {
+    enum class Failing : std::uint8_t { None, Some, Most, All };
+    static constexpr sim::Duration period = sim::seconds(10);
+
+    std::int64_t answered = 0;
+    std::int64_t failed = 0; // A visit counts as soon as it is lost, before its visitor gives up.
+
+    std::int64_t total() const { return answered + failed; }
+    std::int64_t answeredOfThousand() const {
+        return failed == 0 ? 1000 : answered * 1000 / total();
+    }
+    Failing failing() const;
+    friend bool operator==(const VisitSummary&, const VisitSummary&) = default;
+};
 
 struct VisitorsPicture {
     std::string name;
@@ -57,8 +76,7 @@ struct VisitorsPicture {
     std::int64_t refused = 0;
     std::optional<sim::Duration> median;
     std::optional<sim::Duration> p99;
-    // Answered visits per thousand that ended in the last ten seconds; nothing when none ended.
-    std::optional<std::int64_t> answeredOfThousand;
+    VisitSummary lately = {};
     FlowLog flows = {}; // Where the visits went.
     sim::Time lastLostVisit = {};
 };
@@ -66,8 +84,8 @@ struct VisitorsPicture {
 // All groups of visitors together.
 struct VisitsPicture {
     std::int64_t perSecond = 0;
-    std::int64_t answeredOfThousand = 1000; // Of the worst-served group.
-    sim::Duration median, p99;              // Each is the highest of any group.
+    VisitSummary lately;
+    sim::Duration median, p99; // Each is the highest of any group.
 };
 
 } // namespace maqueta::cluster

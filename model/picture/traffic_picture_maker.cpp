@@ -7,8 +7,12 @@
 #include "api/system_objects.h"
 #include "api/walk.h"
 #include "base/strings.h"
+#include "cluster/world.h"
+#include "picture/outdated_request.h"
 #include "picture/workload_picture_maker.h"
 #include "visits/day_curve.h"
+#include "visits/request_facts.h"
+#include "visits/way.h"
 
 #include <algorithm>
 
@@ -93,7 +97,70 @@ RequestLeg seenAt(RequestLeg leg, sim::Time now) {
     return leg;
 }
 
+VisitSummary summaryOf(const VisitorGroup& group, sim::Time now) {
+    VisitSummary out{.answered = group.lately(now).answered};
+    for (const auto& second : group.flows.seconds) {
+        if (now - second->ended >= VisitSummary::period) continue;
+
+        for (const FlowSecond::Flow& flow : second->flows)
+            if (flow.step.end != FlowEnd::Served) out.failed += flow.visits;
+    }
+    return out;
+}
+
+// One Ready pod stands for all. A pod that listens nowhere hangs or starts, which is another
+// matter.
+void addClosedPort(const traffic::Service& service, const api::ClusterView& view,
+                   const WorldDataplane& dataplane, ServicePicture& out) {
+    for (const traffic::ServicePort& port : service.ports) {
+        const auto ready = std::ranges::find_if(port.backends, [&](const traffic::Backend& each) {
+            return service.endpoints[each.endpoint].ready;
+        });
+        if (port.protocol != "TCP" || ready == port.backends.end()) continue;
+
+        const auto [ns, name] = base::cut(service.endpoints[ready->endpoint].target, '/');
+        const api::Pod* pod = view.get<api::Pod>(ns, name);
+        if (!pod || dataplane.listens(*pod, tcpPort(ready->port))) continue;
+
+        out.openPorts = openPortsOf(*pod, dataplane);
+        out.closedPort = out.openPorts.empty() ? 0 : ready->port;
+        return;
+    }
+}
+
+void paintServices(const Signs& signs, const traffic::Rules& rules, const api::ClusterView& view,
+                   const World& world, Picture& picture) {
+    // Without their commands, the model knows no more of programs than their manifests declare.
+    const bool knowsPorts = world.configuration().kubelet.readsCommands;
+    for (const ServicePicture& service : signs.services) {
+        if (!picture.scope.shows(service.ns, api::isAddOn("Service", service.ns, service.name)))
+            continue;
+
+        picture.services.push_back(service);
+        const traffic::Service* rule = knowsPorts ? rules.find(service.ns, service.name) : nullptr;
+        if (rule && !rule->headless())
+            addClosedPort(*rule, view, world.dataplane(), picture.services.back());
+    }
+}
+
+void paintRequest(const traffic::Known& known, const api::ClusterView& view,
+                  const TrafficState& traffic, Picture& picture) {
+    for (const RequestLeg& leg : traffic.request)
+        if (leg.began <= picture.now) picture.request.push_back(seenAt(leg, picture.now));
+
+    picture.requestIsOutdated = std::ranges::any_of(picture.request, [&](const RequestLeg& leg) {
+        return hasLostItsCause(leg, known, view, !picture.faults.empty());
+    });
+    if (picture.requestIsOutdated) picture.request.clear();
+}
+
 } // namespace
+
+VisitSummary::Failing VisitSummary::failing() const {
+    if (failed == 0) return Failing::None;
+    if (answered == 0) return Failing::All;
+    return failed > answered ? Failing::Most : Failing::Some;
+}
 
 bool ServicePicture::leadsTo(std::string_view podNs, std::string_view workload) const {
     return ns == podNs && base::isAmong(workload, workloads);
@@ -112,34 +179,31 @@ Signs signsOf(const traffic::Rules& rules, const store::Root& root) {
     return out;
 }
 
-void paintTraffic(const Signs& signs, const traffic::Rules& rules, const TrafficState& traffic,
-                  Picture& picture) {
-    paintNodeRules(rules, traffic, picture);
-    for (const ServicePicture& service : signs.services)
-        if (picture.scope.shows(service.ns, api::isAddOn("Service", service.ns, service.name)))
-            picture.services.push_back(service);
+void paintTraffic(const Signs& signs, const traffic::Known& known, const store::Root& root,
+                  const World& world, Picture& picture) {
+    const TrafficState& traffic = *world.traffic();
+    // The dataplane reads the store only when a packet needs it, so its own objects may be old.
+    const api::ClusterView view(root);
+    paintNodeRules(known.rules, traffic, picture);
+    paintServices(signs, known.rules, view, world, picture);
     for (const RouterPicture& router : signs.routers)
         if (picture.scope.shows(router.ns, false)) picture.routers.push_back(router);
-    for (const RequestLeg& leg : traffic.request)
-        if (leg.began <= picture.now) picture.request.push_back(seenAt(leg, picture.now));
+    paintRequest(known, view, traffic, picture);
+
     for (const VisitorGroup& group : traffic.groups) {
         if (group.wish.perSecond == 0) continue;
-        const VisitCounts lately = group.lately(picture.now);
-        const std::int64_t ended = lately.answered + lately.timedOut + lately.refused;
-        picture.visitors.push_back(
-            {.name = group.wish.name,
-             .to = group.wish.to,
-             .perSecond = rateOf(group.wish, picture.now),
-             .sent = group.all.sent,
-             .answered = group.all.answered,
-             .timedOut = group.all.timedOut,
-             .refused = group.all.refused,
-             .median = group.latencies.percentile(50),
-             .p99 = group.latencies.percentile(99),
-             .answeredOfThousand =
-                 ended > 0 ? std::optional(lately.answered * 1000 / ended) : std::nullopt,
-             .flows = group.flows,
-             .lastLostVisit = group.lastLostVisit});
+        picture.visitors.push_back({.name = group.wish.name,
+                                    .to = group.wish.to,
+                                    .perSecond = rateOf(group.wish, picture.now),
+                                    .sent = group.all.sent,
+                                    .answered = group.all.answered,
+                                    .timedOut = group.all.timedOut,
+                                    .refused = group.all.refused,
+                                    .median = group.latencies.percentile(50),
+                                    .p99 = group.latencies.percentile(99),
+                                    .lately = summaryOf(group, picture.now),
+                                    .flows = group.flows,
+                                    .lastLostVisit = group.lastLostVisit});
     }
 }
 

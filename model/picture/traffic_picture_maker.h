@@ -2,9 +2,12 @@
 #pragma once
 
 #include "picture/picture.h"
+#include "traffic/known.h"
 #include "visits/visitors.h"
 
 namespace maqueta::cluster {
+
+class World;
 
 // All Services and routers. Changes only when the objects behind `rules` change.
 struct Signs {
@@ -12,7 +15,7 @@ struct Signs {
     std::vector<RouterPicture> routers;
 };
 Signs signsOf(const traffic::Rules& rules, const store::Root& root);
-void paintTraffic(const Signs& signs, const traffic::Rules& rules, const TrafficState& traffic,
-                  Picture& picture);
+void paintTraffic(const Signs& signs, const traffic::Known& known, const store::Root& root,
+                  const World& world, Picture& picture);
 
 } // namespace maqueta::cluster

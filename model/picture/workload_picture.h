@@ -113,6 +113,7 @@ struct AutoscalerPicture {
         std::string use = {}, aim = {}, product = {};
         std::int64_t asked = 0;
         bool isLimited = false; // `asked` differs from the rounded product.
+        std::string metric = {};
         friend bool operator==(const Sum&, const Sum&) = default;
     };
 
@@ -128,14 +129,16 @@ struct AutoscalerPicture {
     // relative to its target. Empty until measured.
     std::string use;
     std::string aim;
-    double share = 0; // use / aim
+    std::string metric = {}; // "cpu" or "memory"
+    double share = 0;        // use / aim
     std::optional<sim::Time> scaled;
     Sum lastSum = {}; // Lost when the Controller Manager restarts.
     Complaint complaint = {};
 
     // Prefers `lastSum` just after scaling, when the autoscaler's status still lags behind.
     const std::string& latestUse() const {
-        return lastSum.pods > 0 && lastSum.asked != wanted ? lastSum.use : use;
+        const bool lags = lastSum.pods > 0 && lastSum.asked != wanted && lastSum.metric == metric;
+        return lags ? lastSum.use : use;
     }
     friend bool operator==(const AutoscalerPicture&, const AutoscalerPicture&) = default;
 };

@@ -340,6 +340,7 @@ AutoscalerPicture autoscalerPictureOf(const api::Object& object) {
                   : Measure();
         const double share = aim.amount > 0 ? use.amount / aim.amount : 0;
         if (!out.aim.empty() && share <= out.share) continue;
+        out.metric = spec.metrics[i].name.str();
         out.aim = aim.text;
         out.use = use.text;
         out.share = share;

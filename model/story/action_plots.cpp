@@ -368,7 +368,7 @@ constexpr Plot ofActions[] = {
         "It holds only records. Next, the kubelets start {returns}, and stop {vanishes}.")),
     recordsGoBack<true, false>(MAQUETA_TEXT(
         "Story",
-        "The pods of {returns} are only records (outlines), until their kubelets read them.")),
+        "The pods of {returns} have records again. Their kubelets start those that do not run.")),
     recordsGoBack<false, true>(
         MAQUETA_TEXT("Story", "{vanishes} came later, so its record is lost. Its containers run "
                               "until their kubelets notice.")),

@@ -64,12 +64,27 @@ Sentence withWhatWasAchieved(const Story& story, const Picture& now, const Verdi
          number("rest", pods.workload->wanted - pods.serving)}};
 }
 
+// The verdict names one workload, but a lost machine may have cost several their pods.
+Sentence otherShortages(const Story& story, const Picture& now) {
+    const auto others = story.goal == Goal::Fault ? std::ssize(lackingWorkloads(now)) - 1 : 0;
+    if (others <= 0) return {};
+    return {MAQUETA_TEXT("Story", "{n} more {n|workload lacks|workloads lack} pods."),
+            {number("n", others)}};
+}
+
+Sentence whyItBeganEmpty(const cluster::Beat& emptied) {
+    return {emptied.get(cluster::field::why) == "no-volume"
+                ? MAQUETA_TEXT("Story", "No volume lies behind its --data-dir. Make the mountPath "
+                                        "in its manifest the same.")
+                : MAQUETA_TEXT("Story", "Its data folder was empty. Point its manifest at the old "
+                                        "data, or at a restored snapshot.")};
+}
+
 // Where the control plane was broken before, what is new is the worker.
 Sentence lossWithoutControlPlane(const Story& story, const Picture& now) {
     const MachinePicture* hit =
         story.machines.size() == 1 ? now.machine(story.machines.front()) : nullptr;
-    if (!hit || hit->on || hit->spec.role != cluster::Role::Worker || now.health.storeWorks())
-        return {};
+    if (!hit || hit->on || !hit->spec.servesPods() || now.health.storeWorks()) return {};
 
     const int pods = podsOn(now, *hit);
     return {pods == 0
@@ -123,7 +138,8 @@ Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now
     if (out.outcome == Outcome::Met) out.why = remarkIn(story.answer.get());
     if (out.says.empty() || out.why.empty()) out = completed(out, resultOf(story, now));
     if (verdict.finding == Finding::Shortage || verdict.finding == Finding::NoPodRuns)
-        out.says = withWhatWasAchieved(story, now, verdict, out.says);
+        out.says = withWhatWasAchieved(story, now, verdict, out.says) + otherShortages(story, now);
+    if (verdict.finding == Finding::RecordsLost) out.why = whyItBeganEmpty(*story.tally.emptied);
     if (Sentence loss = lossWithoutControlPlane(story, now); !loss.empty())
         out.why = std::move(loss);
 
@@ -149,7 +165,8 @@ bool isUnmetWish(const Story& story, const Verdict& verdict, const Story& told) 
 
     // A fault has a verdict of its own, and every closing caption tells of the visitors.
     using enum Finding;
-    if (base::isAmong(verdict.finding, std::array{FaultLeft, VisitsFail, NoVisitAnswered}))
+    if (base::isAmong(verdict.finding,
+                      std::array{FaultLeft, VisitsFail, NoVisitAnswered, RecordsLost}))
         return false;
     return verdict.isBlocked() || verdict.outcome() == Outcome::Open;
 }
@@ -231,10 +248,17 @@ Sentence shortTitleOf(const Story& story) {
     if (cause.kind == cluster::BeatKind::FaultInjected)
         return {MAQUETA_TEXT("Story", "Fault: {text}"), {}, {{"text", sentenceIn(cause)}}};
 
+    if (cause.kind == cluster::BeatKind::ProcessCrashed)
+        return {MAQUETA_TEXT("Story", "{machine}: {process} crashes"),
+                {{"machine", std::string(cause.get(cluster::field::machine))}},
+                {{"process", nameOf(processCalled(cause.get(cluster::field::process)))}}};
+
     const std::string name = namedIn(cluster::valueOf("object", cause)).name;
     const bool rollsBack = cause.get(cluster::field::how) == "undo";
     if (story.goal == Goal::Update && !rollsBack && cause.get(cluster::field::changed) == "image")
         return {MAQUETA_TEXT("Story", "{name}: new image"), {{"name", name}}};
+    if (story.goal == Goal::Update && cause.get(cluster::field::how) == "template")
+        return {MAQUETA_TEXT("Story", "{name}: new template"), {{"name", name}}};
 
     const auto wanted =
         cause.get(cause.kind == cluster::BeatKind::ReplicasChanged ? cluster::field::to

@@ -52,6 +52,11 @@ bool replacesAnswer(const Story& story, const Beat& beat) {
     if (story.goal == Goal::Drain && beat.get(field::code) == notFound && !lacksItsNode)
         return false;
     if (!story.answer) return true;
+
+    // The garbage collector was quicker than a command that deletes several objects.
+    const bool deletes =
+        story.answer->get(field::ok) && story.answer->get(field::verb) == "deleted";
+    if (deletes && beat.get(field::code) == notFound && !lacksItsNode) return false;
     if (!story.answer->get(field::ok)) return story.answer->object == beat.object;
 
     const bool remarks =

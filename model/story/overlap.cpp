@@ -64,11 +64,17 @@ bool writesSameObject(const Story& newer, const Story& older) {
            (newer.effect && newer.cause().kind == older.cause().kind);
 }
 
+// Nothing is known of a snapshot that was not saved in this run.
+bool isLostByRestore(const Story& request, const Story& restore) {
+    const Step* snapshot = stepAt(restore, Milestone::Snapshot);
+    return request.answer && (!snapshot || request.action->seq > snapshot->beat->seq);
+}
+
 bool supersedes(const Story& newer, const Story& older) {
     using enum Goal;
     if (older.goal == Follow) return newer.goal == Follow && !older.answer && !older.failure;
     if (takesMachinesOf(newer, older)) return true;
-    if (newer.goal == Restore) return older.goal == Restore || older.answer;
+    if (newer.goal == Restore) return older.goal == Restore || isLostByRestore(older, newer);
     if (deletesNodeOf(newer, older) || (newer.goal == Repair && deletesNodeOf(older, newer)))
         return true;
     if (conditions::machines.has(older.goal)) return supersedesOnMachines(newer, older);
@@ -117,9 +123,7 @@ std::optional<Story> whatRemainsOf(const Story& older, const Story& newer) {
     Story rest = older;
     std::erase_if(rest.workloads, isAskedAnew);
     rest.superseded = ends || rest.workloads.empty();
-    const Step* snapshot = stepAt(newer, Milestone::Snapshot);
-    rest.isUndone =
-        snapshot && older.answer && !older.steps.empty() && older.action->seq > snapshot->beat->seq;
+    rest.isUndone = stepAt(newer, Milestone::Snapshot) && older.answer && !older.steps.empty();
     return rest;
 }
 

@@ -152,17 +152,24 @@ constexpr Row rows[] = {
                                 "whatever no rule allows."))},
 
     {UnknownName,
+     told(Milestone::RequestEnds, When(field::cause, "other-dns"),
+          MAQUETA_TEXT("Story", "It does not ask CoreDNS"),
+          MAQUETA_TEXT("Story", "[{caller}] asks a DNS server that does not know {name}."),
+          MAQUETA_TEXT("Story", "Only CoreDNS knows the names of Services.")),
+     MAQUETA_TEXT("Story", "Set its dnsPolicy to ClusterFirst. With hostNetwork, it has to be "
+                           "ClusterFirstWithHostNet.")},
+    {UnknownName,
      told(Milestone::RequestEnds, has("alias"), MAQUETA_TEXT("Story", "DNS has no address"),
           MAQUETA_TEXT("Story", "[CoreDNS] finds no address for {alias}."),
           MAQUETA_TEXT("Story", "Without an address nothing is sent.")),
      MAQUETA_TEXT("Story",
                   "The Service {named} is an alias of that name. Correct its externalName.")},
-    {UnknownName,
-     told(Milestone::RequestEnds, has("named"), MAQUETA_TEXT("Story", "DNS has no address"),
-          MAQUETA_TEXT("Story", "[CoreDNS] has no address for {name}."),
-          MAQUETA_TEXT("Story", "Without an address nothing is sent.")),
-     MAQUETA_TEXT("Story", "DNS lists only Ready pods of a headless Service. Check the selector of "
-                           "{named}, and its pods.")},
+    {
+        UnknownName,
+        told(Milestone::RequestEnds, has("named"), MAQUETA_TEXT("Story", "DNS has no address"),
+             MAQUETA_TEXT("Story", "[CoreDNS] has no address for {name}."),
+             MAQUETA_TEXT("Story", "Without an address nothing is sent.")),
+    },
     {UnknownName,
      told(Milestone::RequestEnds, nullptr, MAQUETA_TEXT("Story", "The name is unknown"),
           MAQUETA_TEXT("Story", "[DNS] does not know the name {name}."),
@@ -320,6 +327,15 @@ constexpr std::pair<std::string_view, const char*> fixes[] = {
     {"unplugged", MAQUETA_TEXT("Story", "The cable of {lostOn} is out. Plug it in.")},
     {"cut", MAQUETA_TEXT("Story", "{lostOn} is on the other side of a cut. Repair the network.")},
     {"link", MAQUETA_TEXT("Story", "The link to {lostOn} loses packets. Repair that fault.")},
+    {"no-ready-pod", MAQUETA_TEXT("Story", "DNS lists only Ready pods of a headless Service. Check "
+                                           "the selector of {named}, and its pods.")},
+    {"no-hostname", MAQUETA_TEXT("Story", "No Ready pod of {named} has that name. A StatefulSet's "
+                                          "pods get one only if its serviceName is {named}.")},
+    {"outside-alias",
+     MAQUETA_TEXT("Story", "{backend} is an alias of an outside name. A real "
+                           "controller forwards to it; the model has no internet.")},
+    {"unknown-alias", MAQUETA_TEXT("Story", "{backend} is an alias of a name that has no address. "
+                                            "Correct its externalName.")},
     {"no-selector",
      MAQUETA_TEXT("Story",
                   "It has no selector. Give it one, or write its EndpointSlice yourself.")},

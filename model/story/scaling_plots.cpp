@@ -53,21 +53,23 @@ constexpr Plot autoscalerMeasures(cluster::When when, const char* why) {
 }
 
 constexpr Plot ofAutoscaler[] = {
-    autoscalerAsks(hasLowerSum,
-                   MAQUETA_TEXT("Story",
-                                "{count} {count|pod|pods} × {use} ÷ {aim} target = {product}; it "
-                                "shrinks only after a wait, and within its limits.")),
+    autoscalerAsks(
+        hasLowerSum,
+        MAQUETA_TEXT("Story",
+                     "{count} {count|pod|pods} × {use} {metric} ÷ {aim} target = {product}; it "
+                     "shrinks only after a wait, and within its limits.")),
     autoscalerAsks(
         hasRaisedSum,
-        MAQUETA_TEXT("Story", "{count} measured {count|pod|pods} × {use} ÷ {aim} = {product}, but "
-                              "a higher sum of the last minutes still counts.")),
+        MAQUETA_TEXT("Story",
+                     "{count} measured {count|pod|pods} × {use} {metric} ÷ {aim} = {product}, but "
+                     "a higher sum of the last minutes still counts.")),
     autoscalerAsks(hasLimitedSum,
                    MAQUETA_TEXT("Story",
-                                "{count} {count|pod|pods} × {use} measured ÷ {aim} target = "
+                                "{count} {count|pod|pods} × {use} {metric} ÷ {aim} target = "
                                 "{product}, but its limits on size and speed allow {to}.")),
     autoscalerAsks(hasScaleSum,
                    MAQUETA_TEXT("Story",
-                                "{count} {count|pod|pods} × {use} measured ÷ {aim} target = "
+                                "{count} {count|pod|pods} × {use} {metric} ÷ {aim} target = "
                                 "{product}, rounded up. It changes only the desired state.")),
     autoscalerAsks(
         conditions::byAutoscaler,
@@ -79,11 +81,21 @@ constexpr Plot ofAutoscaler[] = {
         MAQUETA_TEXT(
             "Story",
             "That is its maximum (maxReplicas). It adds no more, however high the load is.")),
+    autoscalerMeasures(cluster::When(field::why, "fits"),
+                       MAQUETA_TEXT("Story", "Its sum, rounded up, asks for just that number.")),
     autoscalerMeasures(
-        nullptr,
+        cluster::When(field::why, "near"),
+        MAQUETA_TEXT("Story", "The load is near its target, and it ignores small differences.")),
+    autoscalerMeasures(
+        cluster::When(field::why, "minimum"),
         MAQUETA_TEXT(
             "Story",
-            "It ignores small differences from its target, and waits before it removes pods."))};
+            "That is its minimum (minReplicas). It removes no more, however low the load is.")),
+    autoscalerMeasures(
+        cluster::When(field::why, "waits"),
+        MAQUETA_TEXT("Story", "Fewer would do, but it waits some minutes before it removes pods.")),
+    autoscalerMeasures(nullptr, MAQUETA_TEXT("Story", "It needs more, but its limits on speed, or "
+                                                      "pods without measurements, hold it back."))};
 
 constexpr Plot rolloutPlot(Milestone milestone, const char* title, const char* says,
                            const char* why) {

@@ -35,6 +35,18 @@ bool hasRemovedWorker(const Story& story) {
            story.answer->get(cluster::field::verb) == "deleted";
 }
 
+bool mayBeStoredLater(const Story& story) {
+    namespace field = cluster::field;
+    constexpr int serverError = 500;
+    if (!story.answer || !story.action->get(field::replicas) || story.meanwhile.rescaled)
+        return false;
+
+    const std::string_view why = story.answer->get(field::why);
+    const std::int64_t code = story.answer->get(field::code).value_or(0);
+    return why.empty() ? code == 0 || code >= serverError
+                       : base::isAmong(why, {"no-quorum", "no-leader"});
+}
+
 const Step* stepAt(const Story& story, Milestone milestone) {
     for (const auto& step : story.steps)
         if (step->milestone == milestone) return step.get();

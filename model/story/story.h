@@ -169,12 +169,14 @@ struct Tally {
     std::string registered = {};          // A node that has registered as a new Node.
     // Workloads whose containers were stopped because etcd no longer had their pods.
     std::vector<WorkloadId> orphans = {};
+    BeatRef emptied = {}; // A member of etcd has begun a cluster without any record.
 };
 
 // What has happened since the action, by whatever cause.
 struct Meanwhile {
     bool podsStopped = false;
     bool actedAgain = false;
+    bool rescaled = false;          // Something else has scaled the workload that the action names.
     sim::Time machinesChanged = {}; // The last fault or repair, or else the action itself.
 
     friend bool operator==(const Meanwhile&, const Meanwhile&) = default;
@@ -185,6 +187,8 @@ struct Closed {
     std::shared_ptr<const SavedStory> saved = {}; // Null if the file has only its beats.
     bool isOutdated = false;                      // Something has happened since the save point.
 };
+
+struct Row;
 
 struct Story {
     Goal goal = Goal::Other;
@@ -211,6 +215,7 @@ struct Story {
     bool isUndone = false;   // Superseded by the restore of an older snapshot.
     bool isSetUp = false;    // The action applies the cluster's initial objects.
     std::optional<Closed> closed = {};
+    std::shared_ptr<const Row> row = {}; // As Teller::settle() has last judged it.
 
     const cluster::Beat& cause() const { return effect ? *effect : *action; }
 };
@@ -235,6 +240,8 @@ Said saidOf(const base::Sentence& says, const std::function<std::string(const ch
 // Whether the action is a RemoveWorker.
 bool removesWorker(const Story& story);
 bool hasRemovedWorker(const Story& story); // Its last request has been answered.
+// Whether the action scales, and has timed out in a way that may have left its write in a log.
+bool mayBeStoredLater(const Story& story);
 // The step that fills this milestone, or null.
 const Step* stepAt(const Story& story, Milestone milestone);
 // What the person did, in a few words.

@@ -4,6 +4,7 @@
 #include "story/plot_conditions.h"
 #include "story/scaling_plots.h"
 #include "story/words.h"
+#include "trace/beat_object.h"
 
 namespace maqueta::story {
 namespace {
@@ -92,6 +93,9 @@ void addToTally(Story& story, const Beat& beat) {
         break;
     case BeatKind::RolloutProgress: noteLeastAvailable(tally, beat); break;
 
+    case BeatKind::Maintenance:
+        if (beat.get(field::keys) == 0) tally.emptied = std::make_shared<const Beat>(beat);
+        break;
     case BeatKind::LeaderElected:
         ++tally.elections;
         first(tally.leader);
@@ -107,13 +111,20 @@ void addToTally(Story& story, const Beat& beat) {
     }
 }
 
-Meanwhile meanwhileAfter(const Beat& beat, Meanwhile before) {
+Meanwhile meanwhileAfter(const Beat& beat, const Story& story) {
     using enum BeatKind;
+    Meanwhile after = story.meanwhile;
+
+    // A write that is stored after its request has timed out makes no beat.
+    if (beat.kind == ReplicasChanged && mayBeStoredLater(story))
+        after.rescaled =
+            isSame(workloadIn(beat.object), workloadIn(cluster::valueOf("object", *story.action)));
+
     const bool losesWorker = base::isAmong(beat.kind, std::array{PowerLost, MachineRemoved}) &&
                              beat.get(field::role) == "worker";
     if (losesWorker ||
         base::isAmong(beat.kind, std::array{PodStopping, ContainerEnded, OrphanEnded}))
-        before.podsStopped = true;
+        after.podsStopped = true;
 
     // Not ProcessCrashed: a crash loop would renew the time for ever.
     constexpr std::array changes{PowerLost,      PowerBack,     CablePulled,   CablePlugged,
@@ -121,8 +132,8 @@ Meanwhile meanwhileAfter(const Beat& beat, Meanwhile before) {
                                  RestoreStarted, RestoreDone};
     if (base::isAmong(beat.kind, changes) ||
         (beat.kind == Acted && effectOf(beat) == cluster::ActEffect::Repairs))
-        before.machinesChanged = beat.at;
-    return before;
+        after.machinesChanged = beat.at;
+    return after;
 }
 
 } // namespace maqueta::story

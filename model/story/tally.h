@@ -10,6 +10,6 @@ bool canAffectStory(const cluster::Beat& beat);
 // Updates Story::tally. The beat must belong to the story.
 void addToTally(Story& story, const cluster::Beat& beat);
 // Returns `before` updated by the beat, which need not belong to any story.
-Meanwhile meanwhileAfter(const cluster::Beat& beat, Meanwhile before);
+Meanwhile meanwhileAfter(const cluster::Beat& beat, const Story& story);
 
 } // namespace maqueta::story

@@ -9,6 +9,7 @@
 #include "story/plot_conditions.h"
 #include "story/plots.h"
 #include "story/request_plots.h"
+#include "story/row.h"
 #include "story/scaling_plots.h"
 #include "story/tally.h"
 #include "story/words.h"
@@ -270,7 +271,7 @@ bool Teller::noteElection(const Beat& beat) {
 bool Teller::noteMeanwhile(const Beat& beat) {
     bool changed = false;
     for (auto& story : stories_) {
-        const Meanwhile after = meanwhileAfter(beat, story->meanwhile);
+        const Meanwhile after = meanwhileAfter(beat, *story);
         if (after == story->meanwhile) continue;
         edited(story).meanwhile = after;
         changed = true;
@@ -510,6 +511,31 @@ bool Teller::outdateClosedStories() {
         changed = true;
     }
     return changed;
+}
+
+bool Teller::hasLiveRows() const {
+    return std::ranges::any_of(
+        stories_, [&](const auto& story) { return !story->isSetUp && isLive(*story, stories_); });
+}
+
+void Teller::settle(const cluster::Picture& now) {
+    for (auto& story : stories_) {
+        if (story->isSetUp || !isLive(*story, stories_)) continue;
+
+        Row row = rowOf(*story, stories_, now);
+        if (!row.judged) {
+            auto judged = std::make_shared<Story>(*story);
+            judged->row = nullptr;
+            row.judged = std::move(judged);
+        }
+        edited(story).row = std::make_shared<const Row>(std::move(row));
+    }
+}
+
+void Teller::adoptRows(const Stories& settled) {
+    for (auto& story : stories_)
+        for (const auto& same : settled)
+            if (same->action->seq == story->action->seq) edited(story).row = same->row;
 }
 
 Teller::News Teller::see(const Beat& beat) {

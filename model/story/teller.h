@@ -7,6 +7,10 @@
 
 #include "story/story.h"
 
+namespace maqueta::cluster {
+struct Picture;
+}
+
 namespace maqueta::story {
 
 struct Plot;
@@ -24,6 +28,14 @@ public:
         Step     // The last step of story() is new.
     };
     News see(const cluster::Beat& beat);
+
+    // Judges the rows that are still live (row.h). `now` must follow the last beat that was seen.
+    // Call it before each action, and at intervals. A row stays live until then.
+    void settle(const cluster::Picture& now);
+    bool hasLiveRows() const;
+    // Takes the rows that another teller of the same run has settled.
+    void adoptRows(const Stories& settled);
+
     // Forgets all stories, so later effects of past actions produce no steps.
     void endStories() { stories_.clear(); }
     // The story that began or got a step last. Null before the first action.

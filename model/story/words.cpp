@@ -39,7 +39,13 @@ Sentence nameOf(ProcessKind process) {
     return base::verbatim("kubectl");
 }
 
-Sentence spanOf(sim::Duration span) {
+base::Sentence timeOfResult(sim::Time judged, sim::Time now) {
+    if (now - judged < sim::seconds(1)) return {};
+    return {MAQUETA_TEXT("Story", "That was the result at {time}."),
+            {{"time", sim::clockText(judged, 0)}}};
+}
+
+base::Sentence spanOf(sim::Duration span) {
     const std::int64_t seconds = (span + sim::milliseconds(500)).wholeSeconds();
     if (seconds < 1) return {MAQUETA_TEXT("Story", "less than 1 s")};
     return base::verbatim(seconds < 120 ? std::to_string(seconds) + " s"

@@ -16,6 +16,8 @@ cluster::ProcessKind processCalled(std::string_view part);
 base::Sentence nameOf(cluster::ProcessKind process);
 // Formats a duration: "18 s", "6 min".
 base::Sentence spanOf(sim::Duration span);
+// Says when a result was judged. Empty if that is now.
+base::Sentence timeOfResult(sim::Time judged, sim::Time now);
 // Concatenates two sentences. Either may be empty.
 base::Sentence operator+(base::Sentence first, base::Sentence second);
 // Parses "Pod default/web-1" into {"default", "web-1"}.

@@ -73,15 +73,22 @@ int servingPods(const Picture& now) {
     return static_cast<int>(std::ranges::count_if(cluster::podTableOf(now)->rows(), serves));
 }
 
-std::optional<WorkloadId> firstLacking(const Picture& now) {
+std::vector<WorkloadId> lackingWorkloads(const Picture& now) {
     std::map<cluster::WorkloadKey, std::int64_t> serving;
     const auto table = cluster::podTableOf(now);
     for (const cluster::PodRun& run : table->runs())
         serving[now.pods[run.first].workloadKey()] += std::count_if(
             table->rows().begin() + run.first, table->rows().begin() + run.end, serves);
+
+    std::vector<WorkloadId> lacking;
     for (const cluster::WorkloadPicture& each : now.workloads)
-        if (each.lasts() && serving[each.key()] < each.wanted) return idOf(each);
-    return {};
+        if (each.lasts() && serving[each.key()] < each.wanted) lacking.push_back(idOf(each));
+    return lacking;
+}
+
+std::optional<WorkloadId> firstLacking(const Picture& now) {
+    const std::vector<WorkloadId> lacking = lackingWorkloads(now);
+    return lacking.empty() ? std::nullopt : std::optional(lacking.front());
 }
 
 bool hasWaitingPod(const Picture& now, const Pods& pods) {

@@ -29,6 +29,7 @@ int podsOn(const cluster::Picture& now, const cluster::MachinePicture& machine);
 int servingPods(const cluster::Picture& now);
 // The first workload that lacks pods.
 std::optional<WorkloadId> firstLacking(const cluster::Picture& now);
+std::vector<WorkloadId> lackingWorkloads(const cluster::Picture& now);
 // Returns whether one of the pods waits for a node.
 bool hasWaitingPod(const cluster::Picture& now, const Pods& pods);
 

@@ -133,6 +133,7 @@ using Ages = std::vector<std::optional<std::int64_t>>;
     X(removed, Names, "removed")                                                                   \
     /* Deployments and pods. */                                                                    \
     X(claim, std::string, "claim")                                                                 \
+    X(metric, std::string, "metric") \
     X(use, std::string, "use")                                                                     \
     X(aim, std::string, "aim")                                                                     \
     X(product, std::string, "product")                                                             \

@@ -136,7 +136,30 @@ const char* causeOfNoBackend(const traffic::HttpWay& way, const traffic::Rules& 
     if (way.service) return "no-endpoint";
     if (!way.backend) return "";
     if (way.backend->service.empty()) return "not-permitted";
-    return rules.find(way.backend->ns, way.backend->service) ? "no-port" : "no-service";
+
+    const traffic::Service* named = rules.find(way.backend->ns, way.backend->service);
+    if (!named) return "no-service";
+    if (named->externalName.empty()) return "no-port";
+
+    const std::string_view alias = named->externalName.view();
+    if (!base::contains(alias, api::clusterDomain)) return "outside-alias";
+    return traffic::lookUp(rules, alias.substr(0, alias.find_last_not_of('.') + 1),
+                           traffic::RecordType::A)
+                   .records.empty()
+               ? "unknown-alias"
+               : "no-port";
+}
+
+// Empty where the name belongs to no Service that could explain it.
+const char* causeOfNoAddress(const RequestLeg& leg, const traffic::Resolver& resolver,
+                             const traffic::Service* service) {
+    if (!resolver.asksCluster) return "other-dns";
+    if (!service || !leg.alias.empty()) return "";
+
+    const bool asksForPod = base::cut(leg.asks, '.').first != service->name.view();
+    if (asksForPod && std::ranges::any_of(service->endpoints, &traffic::Endpoint::ready))
+        return "no-hostname";
+    return service->headless() ? "no-ready-pod" : "";
 }
 
 } // namespace
@@ -164,7 +187,10 @@ RequestEvent noteName(RequestLeg& leg, const traffic::Rules& rules, const api::P
         leg.named = service->name.str();
     }
 
-    if (answer.empty()) return RequestEvent::UnknownName;
+    if (answer.empty()) {
+        leg.cause = causeOfNoAddress(leg, resolver, service);
+        return RequestEvent::UnknownName;
+    }
     if (!leg.alias.empty()) return RequestEvent::ExternalName;
     if (service && service->headless()) return RequestEvent::HeadlessName;
     return rules.at(answer.front()) ? RequestEvent::ServiceName : RequestEvent::OtherName;
@@ -242,20 +268,22 @@ const char* causeOfNoEndpoint(const traffic::Service& service, const store::Tabl
     return cause;
 }
 
-void noteRefusal(RequestLeg& leg, const api::Pod& pod, const traffic::Dataplane& dataplane,
-                 bool hangs) {
+std::string openPortsOf(const api::Pod& pod, const traffic::Dataplane& dataplane) {
     std::set<std::int32_t> ports;
     for (const api::Container& container : pod.spec->containers) {
         ports.insert(images::configOf(container.image).port);
         for (const api::ContainerPort& port : container.ports) ports.insert(port.containerPort);
     }
     std::erase_if(ports, [&](std::int32_t port) { return !dataplane.listens(pod, tcpPort(port)); });
-    leg.openPorts =
-        base::joined(ports, ", ", [](std::int32_t port) { return std::to_string(port); });
+    return base::joined(ports, ", ", [](std::int32_t port) { return std::to_string(port); });
+}
 
+void noteRefusal(RequestLeg& leg, const api::Pod& pod, const traffic::Dataplane& dataplane,
+                 bool hangs) {
+    leg.openPorts = openPortsOf(pod, dataplane);
     if (hangs)
         leg.cause = "hangs";
-    else if (!ports.empty())
+    else if (!leg.openPorts.empty())
         leg.cause = leg.endpointCount > 0 ? "target-port" : "called-port";
 }
 

@@ -19,6 +19,8 @@ RequestEvent notePolicy(RequestLeg& leg, const traffic::Policies& policies,
                         const base::Text& protocol);
 
 void noteService(RequestLeg& leg, const traffic::Service& service, const store::Table& objects);
+// The TCP ports that the pod declares or its images use, and on which it listens now: "80, 443".
+std::string openPortsOf(const api::Pod& pod, const traffic::Dataplane& dataplane);
 const char* causeOfNoEndpoint(const traffic::Service& service, const store::Table& objects);
 // The pod has not taken the connection.
 void noteRefusal(RequestLeg& leg, const api::Pod& pod, const traffic::Dataplane& dataplane,

@@ -118,7 +118,8 @@ struct Shortage {
     std::string message = {}; // The scheduler's message for the first pod.
     std::string pool = {};
     base::Sentence poolSays = {};        // "No node has 8 GiB left."
-    std::optional<AddNodes> remedy = {}; // No value if more nodes would not help.
+    std::optional<AddNodes> remedy = {}; // No value unless more nodes in its zones would help.
+    std::string poolToMove = {};         // It would help, but has no node outside the lost zones.
     Evidence why = {};
 };
 

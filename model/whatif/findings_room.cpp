@@ -63,8 +63,23 @@ public:
         std::map<std::string, std::vector<const api::Node*>> pools;
         for (const api::Node* node : view_.all<api::Node>())
             pools[api::poolNameOf(*node)].push_back(node);
-        for (const auto& [name, nodes] : pools)
+        for (const auto& [name, nodes] : pools) {
             pools_[name].models = modelsAmong(run.before, run.plan.zonesLeft, nodes);
+            if (pools_[name].models.empty()) lostPools_[name] = nodes.front();
+        }
+    }
+
+    // Returns a pool that lay only in lost zones, and whose node would take the pod in another.
+    std::string poolToMove(const api::Pod& pod) const {
+        for (const auto& [name, node] : lostPools_) {
+            const base::Ref<api::Node> moved = api::mutableCopy(*node);
+            moved->meta.labels.set(api::names::labelZone, "another zone");
+
+            Placer placer = placer_;
+            placer.addCopyOf(*moved, view_);
+            if (placer.place(pod)) return name;
+        }
+        return {};
     }
 
     // Returns the pool that has to grow for them. It is empty when none can hold them all.
@@ -103,6 +118,7 @@ private:
     const api::ClusterView view_;
     Placer placer_;
     std::map<std::string, Pool> pools_;
+    std::map<std::string, const api::Node*> lostPools_; // With one node of each.
 };
 
 Shortage shortageOf(const Workload& workload, std::size_t pods) {
@@ -144,6 +160,9 @@ std::map<Workload, std::vector<const api::Pod*>> podsWithoutRoom(const api::Clus
 }
 
 base::Sentence moreNodesSentence(const Shortage& shortage, bool namesPool) {
+    if (!shortage.poolToMove.empty())
+        return {MAQUETA_TEXT("WhatIf", "The pool “{pool}” needs nodes in another zone."),
+                {{"pool", shortage.poolToMove}}};
     if (!shortage.remedy) return {MAQUETA_TEXT("WhatIf", "More nodes would not help.")};
 
     const std::string& pool = shortage.remedy->like.value;
@@ -184,6 +203,8 @@ void findUnscheduled(const Aftermath& run, Answer& answer) {
             if (NodeLoad* node = loadNamed(answer.nodes, name)) node->full = true;
         if (const std::string pool = grower.hold(pods, refusal.pool); !pool.empty())
             shortage.remedy = AddNodes{{"pool", pool}};
+        else
+            shortage.poolToMove = grower.poolToMove(pod);
         answer.shortages.push_back(std::move(shortage));
     }
 

@@ -1409,6 +1409,10 @@
         <source>Calls of monitoring and shared parts have no lines.</source>
         <translation>Las llamadas de la monitorización y de las partes compartidas no tienen línea.</translation>
     </message>
+    <message>
+        <source>all fail</source>
+        <translation>fallan todas</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>
@@ -2036,10 +2040,6 @@
         <translation>1 punto = %1 visitas</translation>
     </message>
     <message>
-        <source>%1 lost</source>
-        <translation>Se pierden %1</translation>
-    </message>
-    <message>
         <source>Requested: CPU %1 % · Memory %2 %</source>
         <translation>Solicitado: CPU %1 % · Memoria %2 %</translation>
     </message>
@@ -2438,6 +2438,14 @@
     <message>
         <source>evicted in %1</source>
         <translation>desalojo en %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 lost</source>
+        <translation>%1 de %2 perdidas</translation>
+    </message>
+    <message>
+        <source>%1 in %2 s</source>
+        <translation>%1 en %2 s</translation>
     </message>
 </context>
 <context>
@@ -2903,6 +2911,18 @@
     <message>
         <source>has more copies near</source>
         <translation>tiene más copias cerca</translation>
+    </message>
+    <message>
+        <source>is in an emptier zone</source>
+        <translation>está en una zona más vacía</translation>
+    </message>
+    <message>
+        <source>is in a fuller zone</source>
+        <translation>está en una zona más llena</translation>
+    </message>
+    <message>
+        <source>spreading copies over zones</source>
+        <translation>repartir las copias entre zonas</translation>
     </message>
 </context>
 <context>
@@ -6825,10 +6845,6 @@
         <translation>{n} Ready, al menos {least}</translation>
     </message>
     <message>
-        <source>measured {use}, target {aim}</source>
-        <translation>medido {use}, objetivo {aim}</translation>
-    </message>
-    <message>
         <source>ready pod</source>
         <translation>pod listo</translation>
     </message>
@@ -6985,10 +7001,6 @@
         <translation>{n} {n|pod|pods} × {use} ÷ {aim} = {product}: pide {to}</translation>
     </message>
     <message>
-        <source>its last change:</source>
-        <translation>su último cambio:</translation>
-    </message>
-    <message>
         <source>Disruption budget</source>
         <translation>Presupuesto (PDB)</translation>
     </message>
@@ -7075,6 +7087,14 @@
     <message>
         <source>also used by {names}</source>
         <translation>también de {names}</translation>
+    </message>
+    <message>
+        <source>{metric} at {use}, target {aim}</source>
+        <translation>{metric} en {use}, objetivo {aim}</translation>
+    </message>
+    <message>
+        <source>its last change ({metric}):</source>
+        <translation>su último cambio ({metric}):</translation>
     </message>
 </context>
 <context>
@@ -9462,6 +9482,10 @@
     <message>
         <source>A LoadBalancer gets its EXTERNAL-IP here without minikube tunnel.</source>
         <translation>Aquí un LoadBalancer recibe su EXTERNAL-IP sin minikube tunnel.</translation>
+    </message>
+    <message>
+        <source>%1 selects no pod. Compare its selector with the labels of the pods.</source>
+        <translation>%1 no selecciona ningún pod. Compara su selector con las etiquetas de los pods.</translation>
     </message>
 </context>
 <context>
@@ -15565,10 +15589,6 @@
         <translation>+{n} {n|máquina|máquinas}</translation>
     </message>
     <message>
-        <source>{n|has|have} it on disk:</source>
-        <translation>la {n|tiene|tienen} en disco:</translation>
-    </message>
-    <message>
         <source>a majority</source>
         <translation>una mayoría</translation>
     </message>
@@ -15579,10 +15599,6 @@
     <message>
         <source>now it counts</source>
         <translation>ahora cuenta</translation>
-    </message>
-    <message>
-        <source>it counts</source>
-        <translation>cuenta</translation>
     </message>
     <message>
         <source>not yet counted</source>
@@ -15780,13 +15796,29 @@
         <source>has other data: a separate cluster</source>
         <translation>tiene otros datos: un clúster aparte</translation>
     </message>
+    <message>
+        <source>the pod</source>
+        <translation>el pod</translation>
+    </message>
+    <message>
+        <source>the {kind}</source>
+        <translation>el objeto {kind}</translation>
+    </message>
+    <message>
+        <source>{n|has|have} {write}:</source>
+        <translation>{n|tiene|tienen} {write}:</translation>
+    </message>
+    <message>
+        <source>{n|member works|members work}:</source>
+        <translation>{n|miembro activo|miembros activos}:</translation>
+    </message>
+    <message>
+        <source>writes count</source>
+        <translation>se puede escribir</translation>
+    </message>
 </context>
 <context>
     <name>Story</name>
-    <message>
-        <source>A write that has timed out may still be stored later.</source>
-        <translation>Una escritura que agota su plazo aún puede guardarse más tarde.</translation>
-    </message>
     <message>
         <source>Refused: {cause}.</source>
         <translation>Rechazado: {cause}.</translation>
@@ -16000,10 +16032,6 @@
         <translation>Su autoescalador no tiene mediciones.</translation>
     </message>
     <message>
-        <source>Its autoscaler last measured {use}, aims at {aim}, and keeps between {least} and {most} pods.</source>
-        <translation>Su autoescalador midió {use}, busca {aim} y se mantiene entre {least} y {most} pods.</translation>
-    </message>
-    <message>
         <source>{name} answers after {span}.</source>
         <translation>{name} responde tras {span}.</translation>
     </message>
@@ -16022,10 +16050,6 @@
     <message>
         <source>This is still broken: {fault}.</source>
         <translation>Esto sigue roto: {fault}.</translation>
-    </message>
-    <message>
-        <source>Some visitors get no answer.</source>
-        <translation>Algunos visitantes no reciben respuesta.</translation>
     </message>
     <message>
         <source>The cluster is calm.</source>
@@ -17248,10 +17272,6 @@
         <translation>Aún no ha terminado: el Job {name} vuelve a intentarlo.</translation>
     </message>
     <message>
-        <source>No visitor gets an answer.</source>
-        <translation>Ningún visitante recibe respuesta.</translation>
-    </message>
-    <message>
         <source>The cluster counts {n} of {all} {name} pods, though {run} {run|runs|run}.</source>
         <translation>El clúster cuenta {n} de {all} pods de {name}, aunque en marcha hay {run}.</translation>
     </message>
@@ -17740,14 +17760,6 @@
         <translation>Un proceso que termina se reinicia en su máquina. Tiene que volver a leer su estado.</translation>
     </message>
     <message>
-        <source>The Service {name} leads to Ready pods, but loses visits.</source>
-        <translation>El Service {name} lleva a pods Ready, pero pierde visitas.</translation>
-    </message>
-    <message>
-        <source>Compare its targetPort with the pods&apos; port.</source>
-        <translation>Compara su targetPort con el puerto de los pods.</translation>
-    </message>
-    <message>
         <source>a NetworkPolicy blocks them</source>
         <translation>una NetworkPolicy las bloquea</translation>
     </message>
@@ -17766,10 +17778,6 @@
     <message>
         <source>no worker answers</source>
         <translation>ningún worker responde</translation>
-    </message>
-    <message>
-        <source>Visits fail: {cause}.</source>
-        <translation>Fallan visitas: {cause}.</translation>
     </message>
     <message>
         <source>The Traffic view shows where.</source>
@@ -19340,20 +19348,12 @@
         <translation>El [autoescalador] vuelve a medir y mantiene {replicas} {replicas|pod|pods}.</translation>
     </message>
     <message>
-        <source>{count} {count|pod|pods} × {use} measured ÷ {aim} target = {product}, rounded up. It changes only the desired state.</source>
-        <translation>{count} {count|pod|pods} × {use} medido ÷ {aim} de objetivo = {product}, redondeado al alza. Solo cambia el estado deseado.</translation>
-    </message>
-    <message>
         <source>It keeps the number between minReplicas and maxReplicas, whatever the load is.</source>
         <translation>Mantiene el número entre minReplicas y maxReplicas, sea cual sea la carga.</translation>
     </message>
     <message>
         <source>That is its maximum (maxReplicas). It adds no more, however high the load is.</source>
         <translation>Es su máximo (maxReplicas). No añade más, por alta que sea la carga.</translation>
-    </message>
-    <message>
-        <source>It ignores small differences from its target, and waits before it removes pods.</source>
-        <translation>Ignora las diferencias pequeñas con su objetivo y espera antes de quitar pods.</translation>
     </message>
     <message>
         <source>Each version has its own. Together they may ask for at most {most} {most|pod|pods} (maxSurge).</source>
@@ -19428,10 +19428,6 @@
         <translation>Mira a intervalos y no cambia nada entre medias.</translation>
     </message>
     <message>
-        <source>The autoscaler aims at {aim}, and acted after {span}.</source>
-        <translation>El autoescalador busca {aim} y actuó al cabo de {span}.</translation>
-    </message>
-    <message>
         <source>{name} went from {from} to {n} {n|pod|pods}, and their load from {before} to {use}.</source>
         <translation>{name} pasó de {from} a {n} {n|pod|pods}, y su carga de {before} a {use}.</translation>
     </message>
@@ -19446,14 +19442,6 @@
     <message>
         <source>{name} needs a local disk, which no other node can use.</source>
         <translation>{name} necesita un disco local, que ningún otro nodo puede usar.</translation>
-    </message>
-    <message>
-        <source>{count} {count|pod|pods} × {use} ÷ {aim} target = {product}; it shrinks only after a wait, and within its limits.</source>
-        <translation>{count} {count|pod|pods} × {use} ÷ {aim} de objetivo = {product}; solo reduce tras una espera, y dentro de sus límites.</translation>
-    </message>
-    <message>
-        <source>{count} {count|pod|pods} × {use} measured ÷ {aim} target = {product}, but its limits on size and speed allow {to}.</source>
-        <translation>{count} {count|pod|pods} × {use} medido ÷ {aim} de objetivo = {product}, pero sus límites de tamaño y ritmo permiten {to}.</translation>
     </message>
     <message>
         <source>One is Ready: it swaps more</source>
@@ -19488,10 +19476,6 @@
         <translation>La carga sigue sobre el objetivo del autoescalador, pero maxReplicas solo permite {n} {n|pod|pods}.</translation>
     </message>
     <message>
-        <source>{count} measured {count|pod|pods} × {use} ÷ {aim} = {product}, but a higher sum of the last minutes still counts.</source>
-        <translation>{count} {count|pod medido|pods medidos} × {use} ÷ {aim} = {product}, pero aún cuenta un cálculo reciente más alto.</translation>
-    </message>
-    <message>
         <source>The desired version grows</source>
         <translation>Crece la versión deseada</translation>
     </message>
@@ -19518,10 +19502,6 @@
     <message>
         <source>It holds only records. Next, the kubelets start {returns}, and stop {vanishes}.</source>
         <translation>Solo contiene registros. Ahora los kubelets arrancarán {returns} y detendrán {vanishes}.</translation>
-    </message>
-    <message>
-        <source>The pods of {returns} are only records (outlines), until their kubelets read them.</source>
-        <translation>Los pods de {returns} son solo registros (contornos) hasta que sus kubelets los lean.</translation>
     </message>
     <message>
         <source>{vanishes} came later, so its record is lost. Its containers run until their kubelets notice.</source>
@@ -19853,10 +19833,6 @@
         <translation>Ningún nodo admite pods nuevos: {unfit}.</translation>
     </message>
     <message>
-        <source>etcd still stores changes. Repair that node, or add a worker.</source>
-        <translation>etcd sigue guardando cambios. Repara ese nodo o añade un worker.</translation>
-    </message>
-    <message>
         <source>Visitors cannot get in either.</source>
         <translation>Los visitantes tampoco pueden entrar.</translation>
     </message>
@@ -19879,10 +19855,6 @@
     <message>
         <source>That member raises its alarm when it is asked to write.</source>
         <translation>Ese miembro activa su alarma cuando se le pide escribir.</translation>
-    </message>
-    <message>
-        <source>{whole} works in spite of the fault on {machine}.</source>
-        <translation>{whole} funciona a pesar del fallo en {machine}.</translation>
     </message>
     <message>
         <source>{whole} works without these {n} machines.</source>
@@ -19927,6 +19899,266 @@
     <message>
         <source>It answers elsewhere now.</source>
         <translation>Ahora responde desde otro nodo.</translation>
+    </message>
+    <message>
+        <source>The pods of {returns} have records again. Their kubelets start those that do not run.</source>
+        <translation>Los pods de {returns} vuelven a tener registro. Sus kubelets arrancan los que no estén en marcha.</translation>
+    </message>
+    <message>
+        <source>{n} more {n|workload lacks|workloads lack} pods.</source>
+        <translation>Faltan pods en {n} {n|carga|cargas} de trabajo más.</translation>
+    </message>
+    <message>
+        <source>No volume lies behind its --data-dir. Make the mountPath in its manifest the same.</source>
+        <translation>No hay ningún volumen tras su --data-dir. Pon la misma ruta en el mountPath de su manifiesto.</translation>
+    </message>
+    <message>
+        <source>Its data folder was empty. Point its manifest at the old data, or at a restored snapshot.</source>
+        <translation>Su carpeta de datos estaba vacía. Apunta su manifiesto a los datos de antes o a una instantánea restaurada.</translation>
+    </message>
+    <message>
+        <source>{machine}: {process} crashes</source>
+        <translation>{machine}: cae {process}</translation>
+    </message>
+    <message>
+        <source>{name}: new template</source>
+        <translation>{name}: nueva plantilla</translation>
+    </message>
+    <message>
+        <source>It does not ask CoreDNS</source>
+        <translation>No pregunta a CoreDNS</translation>
+    </message>
+    <message>
+        <source>[{caller}] asks a DNS server that does not know {name}.</source>
+        <translation>[{caller}] pregunta a un servidor DNS que no conoce {name}.</translation>
+    </message>
+    <message>
+        <source>Only CoreDNS knows the names of Services.</source>
+        <translation>Solo CoreDNS conoce los nombres de los Services.</translation>
+    </message>
+    <message>
+        <source>Set its dnsPolicy to ClusterFirst. With hostNetwork, it has to be ClusterFirstWithHostNet.</source>
+        <translation>Pon su dnsPolicy en ClusterFirst. Con hostNetwork tiene que ser ClusterFirstWithHostNet.</translation>
+    </message>
+    <message>
+        <source>No Ready pod of {named} has that name. A StatefulSet&apos;s pods get one only if its serviceName is {named}.</source>
+        <translation>Ningún pod Ready de {named} se llama así. Los de un StatefulSet solo tienen nombre si su serviceName es {named}.</translation>
+    </message>
+    <message>
+        <source>{backend} is an alias of an outside name. A real controller forwards to it; the model has no internet.</source>
+        <translation>{backend} es un alias de un nombre externo. Un controlador real reenvía allí; el modelo no tiene internet.</translation>
+    </message>
+    <message>
+        <source>{backend} is an alias of a name that has no address. Correct its externalName.</source>
+        <translation>{backend} es un alias de un nombre sin dirección. Corrige su externalName.</translation>
+    </message>
+    <message>
+        <source>Repaired after {span}</source>
+        <translation>Reparado tras {span}</translation>
+    </message>
+    <message>
+        <source>That fault was repaired after {span}.</source>
+        <translation>Ese fallo se reparó al cabo de {span}.</translation>
+    </message>
+    <message>
+        <source>etcd stopped for {span}</source>
+        <translation>etcd parado {span}</translation>
+    </message>
+    <message>
+        <source>etcd had no majority for {span}, and nothing could change.</source>
+        <translation>etcd estuvo sin mayoría durante {span}, y nada pudo cambiar.</translation>
+    </message>
+    <message>
+        <source>No writes for {span}</source>
+        <translation>{span} sin escrituras</translation>
+    </message>
+    <message>
+        <source>etcd stored no write for {span}.</source>
+        <translation>etcd no guardó ninguna escritura durante {span}.</translation>
+    </message>
+    <message>
+        <source>No API for {span}</source>
+        <translation>{span} sin API</translation>
+    </message>
+    <message>
+        <source>The API was out of reach for {span}.</source>
+        <translation>La API estuvo inaccesible durante {span}.</translation>
+    </message>
+    <message>
+        <source>No Scheduler for {span}</source>
+        <translation>{span} sin Scheduler</translation>
+    </message>
+    <message>
+        <source>No Scheduler worked for {span}.</source>
+        <translation>Ningún Scheduler trabajó durante {span}.</translation>
+    </message>
+    <message>
+        <source>No controller for {span}</source>
+        <translation>{span} sin controladores</translation>
+    </message>
+    <message>
+        <source>No Controller Manager worked for {span}.</source>
+        <translation>Ningún Controller Manager trabajó durante {span}.</translation>
+    </message>
+    <message>
+        <source>Held up by another fault</source>
+        <translation>Lo frena otro fallo</translation>
+    </message>
+    <message>
+        <source>{count} {count|pod|pods} × {use} {metric} ÷ {aim} target = {product}; it shrinks only after a wait, and within its limits.</source>
+        <translation>{count} {count|pod|pods} × {use} de {metric} ÷ {aim} de objetivo = {product}; solo reduce tras una espera, y dentro de sus límites.</translation>
+    </message>
+    <message>
+        <source>{count} measured {count|pod|pods} × {use} {metric} ÷ {aim} = {product}, but a higher sum of the last minutes still counts.</source>
+        <translation>{count} {count|pod medido|pods medidos} × {use} de {metric} ÷ {aim} = {product}, pero aún cuenta un cálculo reciente más alto.</translation>
+    </message>
+    <message>
+        <source>{count} {count|pod|pods} × {use} {metric} ÷ {aim} target = {product}, but its limits on size and speed allow {to}.</source>
+        <translation>{count} {count|pod|pods} × {use} de {metric} ÷ {aim} de objetivo = {product}, pero sus límites de tamaño y ritmo permiten {to}.</translation>
+    </message>
+    <message>
+        <source>{count} {count|pod|pods} × {use} {metric} ÷ {aim} target = {product}, rounded up. It changes only the desired state.</source>
+        <translation>{count} {count|pod|pods} × {use} de {metric} ÷ {aim} de objetivo = {product}, redondeado al alza. Solo cambia el estado deseado.</translation>
+    </message>
+    <message>
+        <source>Its sum, rounded up, asks for just that number.</source>
+        <translation>Su cálculo, redondeado al alza, pide justo ese número.</translation>
+    </message>
+    <message>
+        <source>The load is near its target, and it ignores small differences.</source>
+        <translation>La carga está cerca de su objetivo, y las diferencias pequeñas las ignora.</translation>
+    </message>
+    <message>
+        <source>That is its minimum (minReplicas). It removes no more, however low the load is.</source>
+        <translation>Ese es su mínimo (minReplicas). No quita más, por baja que sea la carga.</translation>
+    </message>
+    <message>
+        <source>Fewer would do, but it waits some minutes before it removes pods.</source>
+        <translation>Bastarían menos, pero espera unos minutos antes de quitar pods.</translation>
+    </message>
+    <message>
+        <source>It needs more, but its limits on speed, or pods without measurements, hold it back.</source>
+        <translation>Necesita más, pero lo frenan sus límites de ritmo o los pods sin medir.</translation>
+    </message>
+    <message>
+        <source>It can still be stored later only if a leader has put it in its log.</source>
+        <translation>Solo podrá guardarse más tarde si un líder la ha anotado en su log.</translation>
+    </message>
+    <message>
+        <source>Wrong targetPort</source>
+        <translation>targetPort erróneo</translation>
+    </message>
+    <message>
+        <source>The Service {name} leads to port {n}, where nothing listens.</source>
+        <translation>El Service {name} lleva al puerto {n}, donde nadie escucha.</translation>
+    </message>
+    <message>
+        <source>Its pods listen on {ports}. Correct its targetPort.</source>
+        <translation>Sus pods escuchan en {ports}. Corrige su targetPort.</translation>
+    </message>
+    <message>
+        <source>Every record is lost</source>
+        <translation>Registros perdidos</translation>
+    </message>
+    <message>
+        <source>etcd on {machine} has started without data: every record is lost.</source>
+        <translation>etcd ha arrancado sin datos en {machine}: se han perdido todos los registros.</translation>
+    </message>
+    <message>
+        <source>It failed then</source>
+        <translation>Falló entonces</translation>
+    </message>
+    <message>
+        <source>Your request failed, but the cause of that is gone.</source>
+        <translation>Tu petición falló, pero la causa ya ha desaparecido.</translation>
+    </message>
+    <message>
+        <source>Send it again.</source>
+        <translation>Envíala de nuevo.</translation>
+    </message>
+    <message>
+        <source>No pod is replaced until its only member is back.</source>
+        <translation>No se sustituye ningún pod hasta que vuelva su único miembro.</translation>
+    </message>
+    <message>
+        <source>{whole} works, although {fault}.</source>
+        <translation>{whole} funciona, aunque {fault}.</translation>
+    </message>
+    <message>
+        <source>An old pod holds the room. Set maxUnavailable to 1, or add a worker.</source>
+        <translation>Un pod antiguo ocupa el sitio. Pon maxUnavailable a 1 o añade un worker.</translation>
+    </message>
+    <message>
+        <source>Most visitors of {name} get no answer.</source>
+        <translation>La mayoría de los visitantes de {name} no recibe respuesta.</translation>
+    </message>
+    <message>
+        <source>The autoscaler aims at {aim} {metric}, and acted after {span}.</source>
+        <translation>El autoescalador busca {aim} de {metric} y actuó al cabo de {span}.</translation>
+    </message>
+    <message>
+        <source>Only its timers run wrong. Elections and Leases do not compare the clocks of machines.</source>
+        <translation>Solo sus temporizadores van mal. Las elecciones y los Leases no comparan los relojes de las máquinas.</translation>
+    </message>
+    <message>
+        <source>A write waits only for the fastest majority of etcd&apos;s disks.</source>
+        <translation>Una escritura solo espera a la mayoría más rápida de los discos de etcd.</translation>
+    </message>
+    <message>
+        <source>Its etcd ends at each write.</source>
+        <translation>Su etcd termina en cada escritura.</translation>
+    </message>
+    <message>
+        <source>Each of the other members has every record.</source>
+        <translation>Cada uno de los otros miembros tiene todos los registros.</translation>
+    </message>
+    <message>
+        <source>Messages can be late, but enough of them arrive before their timeouts.</source>
+        <translation>Los mensajes pueden tardar, pero bastantes llegan dentro de plazo.</translation>
+    </message>
+    <message>
+        <source>What is lost is sent again. That costs time.</source>
+        <translation>Lo que se pierde se envía de nuevo. Eso cuesta tiempo.</translation>
+    </message>
+    <message>
+        <source>TCP drops a second copy, and in Raft it changes nothing.</source>
+        <translation>TCP descarta una segunda copia, y en Raft no cambia nada.</translation>
+    </message>
+    <message>
+        <source>TCP puts them back in order, and Raft takes log entries only in order.</source>
+        <translation>TCP los vuelve a ordenar, y Raft solo acepta las entradas del log en orden.</translation>
+    </message>
+    <message>
+        <source>Any other API server can answer the same requests.</source>
+        <translation>Cualquier otro API server puede responder a las mismas peticiones.</translation>
+    </message>
+    <message>
+        <source>Only the one that holds the Lease works. The others stand by.</source>
+        <translation>Solo trabaja el que tiene el Lease. Los demás esperan.</translation>
+    </message>
+    <message>
+        <source>Containers keep running without their kubelet, but only it restarts them.</source>
+        <translation>Los contenedores siguen en marcha sin su kubelet, pero solo él los reinicia.</translation>
+    </message>
+    <message>
+        <source>Most visits fail</source>
+        <translation>Falla la mayoría de las visitas</translation>
+    </message>
+    <message>
+        <source>Its autoscaler last measured {use} {metric}, aims at {aim}, and keeps between {least} and {most} pods.</source>
+        <translation>Su autoescalador midió {use} de {metric}, busca {aim} y se mantiene entre {least} y {most} pods.</translation>
+    </message>
+    <message>
+        <source>etcd still stores changes. {remedy}</source>
+        <translation>etcd sigue guardando los cambios. {remedy}</translation>
+    </message>
+    <message>
+        <source>Restart that machine, or add a worker.</source>
+        <translation>Reinicia esa máquina o añade un worker.</translation>
+    </message>
+    <message>
+        <source>Repair that node, or add a worker.</source>
+        <translation>Repara ese nodo o añade un worker.</translation>
     </message>
 </context>
 <context>
@@ -22067,6 +22299,10 @@
     <message>
         <source>Calls of the webhook {names} may time out, and cost the control plane its Leases.</source>
         <translation>Las llamadas al webhook {names} pueden agotar su tiempo, y costarle sus Leases al control plane.</translation>
+    </message>
+    <message>
+        <source>The pool “{pool}” needs nodes in another zone.</source>
+        <translation>El grupo «{pool}» necesita nodos en otra zona.</translation>
     </message>
 </context>
 <context>

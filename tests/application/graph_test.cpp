@@ -216,6 +216,17 @@ private Q_SLOTS:
                  application::EdgeOrigin::Annotation);
     }
 
+    void aKnownImageDecidesWhereItListens() {
+        const std::string redis = object(
+            "apps/v1", "Deployment", "db",
+            "spec: {selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}}, "
+            "spec: {containers: [{name: c, image: 'redis:7', ports: [{containerPort: 80}]}]}}}");
+
+        QCOMPARE(messagesOf(graphFrom(redis + service("db", "{port: 6379}"))), "");
+        QVERIFY(QString(messagesOf(graphFrom(redis + service("db", "{port: 80}"))))
+                    .contains("leads to port 80"));
+    }
+
     void whatWorksIsNoProblem() {
         const std::string listens = "ports: [{containerPort: 80}], args: ['--metrics=:9090']";
         const Graph graph = graphFrom(

@@ -78,7 +78,7 @@ private Q_SLOTS:
 
         const auto step = tellerOf(run).story()->steps.front();
         has(shown(run, step->beat->get(cluster::field::revision).value_or(0)),
-            {"replicas 2 → 5", "Deployment web ×5", "2 of 3 have it on disk: a majority",
+            {"replicas 2 → 5", "Deployment web ×5", "2 of 3 have web ×5: a majority",
              "now it counts", "entries behind"});
 
         const story::Way way = diagram::waysOf(*step, run.picture()).front();

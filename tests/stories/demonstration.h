@@ -1,8 +1,10 @@
 // A cluster whose stories are told, for tests of the words that a class reads.
 #pragma once
 
+#include "manifest/review.h"
 #include "stories/story.h"
 #include "story/conclusion.h"
+#include "story/row.h"
 #include "story/teller.h"
 
 namespace maqueta::conclusions {
@@ -28,6 +30,28 @@ public:
     void apply(const base::Json& object, int seconds = 30) {
         after(cluster::ApplyObjects{{object}, "object"}, seconds);
     }
+    QString applyYaml(const std::string& yaml, int seconds = 60) {
+        cluster::ApplyObjects objects{.objects = {}, .title = "objects"};
+        const auto read = manifest::readManifestText(yaml, "objects.yaml");
+        for (const auto& object : *read) objects.objects.push_back(object.json);
+        return after(objects, seconds);
+    }
+    // The results in What happened, the oldest first.
+    QStringList rows() const {
+        const story::Stories& all = heard_.teller.stories();
+        QStringList briefs;
+        for (const auto& each : all)
+            briefs << story::rowOf(*each, all, picture()).conclusion.brief.text().c_str();
+        qInfo() << briefs;
+        return briefs;
+    }
+    QString allSteps() const {
+        std::string words;
+        for (const auto& step : heard_.teller.story()->steps)
+            words += step->says.text() + ' ' + step->why.text() + '\n';
+        qInfo("%s", words.c_str());
+        return QString::fromStdString(words);
+    }
     story::Outcome outcomeAfter(sim::Duration more) {
         world_.runUntil(world_.now() + more, heard_);
         return story::conclusionOf(*heard_.teller.story(), picture()).outcome;
@@ -38,6 +62,7 @@ public:
     }
     // Even after 0 seconds a request has been answered.
     QString after(const cluster::Intervention& what, int seconds) {
+        heard_.teller.settle(picture());
         if (!world_.apply(what, ++acts_, heard_).ok()) return {};
         world_.runUntil(world_.now() + sim::seconds(seconds) + sim::milliseconds(100), heard_);
         return said();

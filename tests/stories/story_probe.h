@@ -54,6 +54,13 @@ public:
         return count;
     }
 
+    bool hasOnlyReadyPods(const std::string& app) const {
+        const api::ClusterView view = world_.storeRoot();
+        return std::ranges::all_of(view.podsOf({"Deployment", "default", app}), [](auto* pod) {
+            return pod->ready() || pod->meta.terminating();
+        });
+    }
+
     bool isReady(std::string_view node) const {
         const api::ClusterView view = world_.storeRoot();
         const auto* record = view.get<api::Node>({}, node);

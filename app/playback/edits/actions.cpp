@@ -111,6 +111,7 @@ base::Status Actions::perform(cluster::Intervention what, const Displayed& seen,
     const std::uint32_t branch = history_.journal().current();
     std::optional<Lookahead::BranchFilm> old;
     if (history_.journal().forksAt(seen.at)) old = lookahead_.branchFilm();
+    lookahead_.keepWorldBeforeAction(history_.world());
     if (base::Status status = history_.act(std::move(what)); !status) {
         playhead_.movie_ = seen.movie;
         return status;

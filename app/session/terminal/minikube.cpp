@@ -5,7 +5,9 @@
 #include "app/playback/player.h"
 #include "base/strings.h"
 #include "machines/containers/places.h"
+#include "traffic/known.h"
 #include "views/style/trace_words.h"
+#include "visits/request_facts.h"
 #include "yaml/yaml.h"
 
 #include <QCoreApplication>
@@ -213,13 +215,13 @@ private:
         return urls;
     }
 
-    bool hasReadyPod(const api::Object& service) const {
-        const api::ClusterView view = world().storeRoot();
-        const api::Object* listed =
-            view.get(api::Kind::Endpoints, service.meta.ns, service.meta.name);
-        return listed &&
-               std::ranges::any_of(api::readEndpoints(*listed).subsets,
-                                   [](const auto& subset) { return !subset.addresses.empty(); });
+    // Empty if the Service leads to a pod.
+    std::string_view whyWithoutPod(const api::Object& service) const {
+        const store::Table objects = world().storeRoot().table;
+        const auto known = traffic::known(objects, nullptr);
+        const traffic::Service* rule = known->rules.find(service.meta.ns, service.meta.name);
+        if (!rule || std::ranges::any_of(rule->endpoints, &traffic::Endpoint::ready)) return {};
+        return cluster::causeOfNoEndpoint(*rule, objects);
     }
 
     void service() {
@@ -245,8 +247,14 @@ private:
             return fail(tr("%1 has no node port. Try: kubectl port-forward service/%1 8080:PORT")
                             .arg(name));
 
+        const std::string_view cause = whyWithoutPod(*found);
+        if (cause == "no-pod" || cause == "no-selector")
+            return fail("SVC_UNREACHABLE: " +
+                        tr("%1 selects no pod. Compare its selector with the labels of the pods.")
+                            .arg(name));
+
         print(base::joined(urlsOf(*found), "\n"));
-        if (!hasReadyPod(*found))
+        if (!cause.empty())
             remark(tr("No pod of %1 is Ready yet, so requests will fail.").arg(name));
         if (!onlyUrls)
             remark(tr("This address is simulated: use curl here. To use your browser, right-click "

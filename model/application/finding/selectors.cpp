@@ -2,6 +2,7 @@
 #include "api/codec/parts.h"
 #include "application/finding/remedies.h"
 #include "base/strings.h"
+#include "manifest/known_ports.h"
 
 #include <algorithm>
 
@@ -144,9 +145,23 @@ bool isGivenPort(const api::Located& container, std::int32_t number) {
     return false;
 }
 
-// A container need not declare its ports. So this returns false only if the pod declares other
-// ports, and no probe, argument or variable mentions this one.
-bool mayListen(const Entry& workload, std::int32_t number) {
+// Empty unless the images decide them. Such programs speak only TCP.
+std::vector<api::ContainerPort> portsOfImages(const Entry& workload, const ServicePort& asked) {
+    std::vector<api::ContainerPort> ports;
+    if (asked.protocol != "TCP") return ports;
+
+    const Json& spec = api::codec::at(api::templateOf(workload.manifest()).value, "spec");
+    for (const manifest::KnownPort& known : manifest::knownPortsOf(spec))
+        ports.emplace_back().containerPort = known.port;
+    return ports;
+}
+
+// A container need not declare its ports. So unless its image decides, this returns false only if
+// the pod declares other ports, and no probe, argument or variable mentions this one.
+bool mayListen(const Entry& workload, const ServicePort& asked, std::int32_t number) {
+    if (const auto known = portsOfImages(workload, asked); !known.empty())
+        return std::ranges::count(known, number, &api::ContainerPort::containerPort) > 0;
+
     const std::vector<api::ContainerPort> ports = declaredPorts(*workload.pod);
     if (ports.empty() || std::ranges::count(ports, number, &api::ContainerPort::containerPort) > 0)
         return true;
@@ -160,9 +175,10 @@ void addMissingTargetPort(Findings& findings, const Entry& owner, std::size_t in
                           const Entry& workload) {
     const Service& service = *owner.node.as<Service>();
     const ServicePort& port = service.ports[index];
+    const std::vector<api::ContainerPort> known = portsOfImages(workload, port);
     std::string declared;
     std::int32_t free = 0; // No other port of the Service leads there.
-    for (const api::ContainerPort& its : declaredPorts(*workload.pod)) {
+    for (const api::ContainerPort& its : known.empty() ? declaredPorts(*workload.pod) : known) {
         declared.append(declared.empty() ? "" : ", ").append(std::to_string(its.containerPort));
         const bool taken = std::ranges::any_of(service.ports, [&](const ServicePort& other) {
             return targetPortOf(other, *workload.pod) == its.containerPort;
@@ -176,7 +192,8 @@ void addMissingTargetPort(Findings& findings, const Entry& owner, std::size_t in
                                       {"ports", declared}};
     Problem problem{Problem::Kind::Port, owner.node.id, workload.node.id,
                     portNumberOf(port.target)};
-    problem.certain = problem.port == 0; // Only a named port has to be declared.
+    // Only a named port has to be declared.
+    problem.certain = problem.port == 0 || !known.empty();
     problem.title = {MAQUETA_TEXT("Application", "No container has port {port}"), fields};
     if (!declared.empty())
         problem.details = {{MAQUETA_TEXT("Application", "{name} listens on {ports}."), fields}};
@@ -187,7 +204,7 @@ void addMissingTargetPort(Findings& findings, const Entry& owner, std::size_t in
     if (free != 0) {
         remedy = writing(usePort(std::to_string(free)), owner,
                          "/spec/ports/" + std::to_string(index) + "/targetPort", free);
-    } else if (!workload.pod->spec->containers.empty()) {
+    } else if (known.empty() && !workload.pod->spec->containers.empty()) {
         const Json added = containerPortFor(port);
         const std::string list =
             api::templateOf(workload.manifest()).pointer + "/spec/containers/0/ports/";
@@ -208,7 +225,7 @@ void findServed(Findings& findings, const Entry& owner,
             const std::int32_t number = targetPortOf(ports[i], *workload->pod);
             // Clients of a headless Service go straight to the pods, whatever its ports say.
             if (number == 0 ||
-                !(owner.node.as<Service>()->headless || mayListen(*workload, number)))
+                !(owner.node.as<Service>()->headless || mayListen(*workload, ports[i], number)))
                 continue;
             if (!leads) findings.factsOf<Service>(owner).ports[i].target = std::to_string(number);
             leads = true;

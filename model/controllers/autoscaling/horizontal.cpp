@@ -9,6 +9,8 @@
 
 #include <algorithm>
 
+#include <cmath>
+
 namespace maqueta::controllers {
 namespace {
 
@@ -254,13 +256,25 @@ private:
         all.set(sync_.key(), std::move(memory));
     }
 
+    const char* whyItKeepsNumber(const ScaleDecision& decision) const {
+        const ScaleSum& sum = decision.sum;
+        const std::int64_t needed = std::llround(std::ceil(sum.product));
+        const double deviation = std::abs(sum.product / static_cast<double>(sum.pods) - 1);
+
+        if (needed > decision.replicas && decision.replicas == spec_.maxReplicas) return "maximum";
+        if (needed == decision.replicas) return "fits";
+        if (deviation <= sync_.step().state().options.horizontal.tolerance) return "near";
+        if (needed > decision.replicas) return "";
+        return decision.replicas == spec_.minReplicas ? "minimum" : "waits";
+    }
+
     void noteMeasurement(const ScaleDecision& decision, ScaleMemory& memory) {
         const bool keepsNumber = !decision.rescale && !decision.failed && decision.sum.pods > 0;
         if (memory.measuredSince || !keepsNumber) return;
 
         memory.measuredSince = true;
         sync_.note(LoadMeasured{object_->meta.ns, object_->meta.name, decision.replicas,
-                                decision.replicas == spec_.maxReplicas});
+                                whyItKeepsNumber(decision)});
     }
 
     bool noSelector(std::string reason, std::string error) {

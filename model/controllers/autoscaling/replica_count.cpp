@@ -51,6 +51,7 @@ public:
         }
         proposal.replicas = *wanted;
         proposal.sum = sum_;
+        proposal.sum.metric = resource_.str();
         proposal.name =
             resource_ + (container_.empty() || averageValue_ ? " resource" : " container resource");
         if (!averageValue_) proposal.name += " utilization (percentage of request)";
@@ -232,7 +233,8 @@ private:
 
         // Pods that count as idle add nothing, so the sum keeps the figure that the status shows.
         const ScaleSum ofAll = sumOf(*again, std::ssize(measured_));
-        if (ratio < 1.0) sum_ = ofAll;
+        constexpr double roundingError = 0.15;
+        if (ratio < 1.0 || std::abs(ofAll.product - sum_.product) > roundingError) sum_ = ofAll;
         sum_.product = ofAll.product;
 
         const double second = again->ratio;

@@ -56,7 +56,7 @@ std::vector<const application::RouterLine*> linesByTarget(const application::Rou
 }
 
 bool mostlyFail(const cluster::VisitorsPicture& visitors) {
-    return visitors.answeredOfThousand.value_or(1000) < 500;
+    return visitors.lately.failing() >= cluster::VisitSummary::Failing::Most;
 }
 
 struct GroupTotals {
@@ -253,7 +253,9 @@ void Composer::visitors() {
     pill.detail = rateOf(people.perSecond < 10'000 ? std::to_string(people.perSecond)
                                                    : std::to_string(people.perSecond / 1000) + 'k');
     pill.broken = mostlyFail(people);
-    if (pill.broken) pill.detail = say(MAQUETA_TEXT("Board", "most fail"));
+    if (pill.broken)
+        pill.detail = say(people.lately.answered == 0 ? MAQUETA_TEXT("Board", "all fail")
+                                                      : MAQUETA_TEXT("Board", "most fail"));
 
     shortfall_.needed = std::max({labelWidth(pill.name, m_.signName), labelWidth(called, m_.plain),
                                   labelWidth(rateOf("000"), m_.soft)}) +

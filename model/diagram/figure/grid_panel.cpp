@@ -184,8 +184,9 @@ private:
                 MAQUETA_TEXT("Grid", "{n} Ready, at least {least}"),
                 {story::number("n", pods.serving), story::number("least", pods.workload->least)}};
         else if (scaler && grid_.rows.size() == 1 && !scaler->use.empty())
-            says = {MAQUETA_TEXT("Grid", "measured {use}, target {aim}"),
-                    {{"use", scaler->latestUse()}, {"aim", scaler->aim}}};
+            says = {
+                MAQUETA_TEXT("Grid", "{metric} at {use}, target {aim}"),
+                {{"metric", scaler->metric}, {"use", scaler->latestUse()}, {"aim", scaler->aim}}};
         if (!says.empty())
             sketch_.remark({2, top + 20},
                            shortened(sketch_.say(says), figureBold, panelRecordWidth), figureBold);

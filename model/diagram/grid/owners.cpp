@@ -35,6 +35,18 @@ PodOwner* statefulSetOf(const cluster::ClaimPicture& claim, const OwnersByName& 
 } // namespace
 
 cluster::Trouble PodOwner::trouble(const cluster::Picture& picture) const {
+    // A DaemonSet's pod on a lost node is missed by nobody.
+    const auto isMissed = [&](std::uint32_t index) {
+        const cluster::MachinePicture* node = picture.machineAt(picture.pods[index].machine);
+        return !node || node->ready;
+    };
+    if (workload && cluster::runsOnEachNode(workload->kind) &&
+        !std::ranges::all_of(pods, isMissed)) {
+        std::vector<std::uint32_t> missed;
+        std::ranges::copy_if(pods, std::back_inserter(missed), isMissed);
+        return cluster::troubleOfWorkload(picture, *workload, missed);
+    }
+
     return workload ? cluster::troubleOfWorkload(picture, *workload, pods)
                     : cluster::troubleAmong(picture, pods, true);
 }

@@ -227,8 +227,8 @@ private:
         const std::string& use = its.latestUse();
         out_.lines = {
             {.text = say(use.empty() ? MAQUETA_TEXT("Grid", "no measurement, target {aim}")
-                                     : MAQUETA_TEXT("Grid", "measured {use}, target {aim}"),
-                         {{"use", use}, {"aim", its.aim}})}};
+                                     : MAQUETA_TEXT("Grid", "{metric} at {use}, target {aim}"),
+                         {{"metric", its.metric}, {"use", use}, {"aim", its.aim}})}};
         if (sum.pods == 0) return;
 
         const std::string text = say(patternOfSum(sum), {number("n", sum.pods),
@@ -236,8 +236,11 @@ private:
                                                          {"aim", sum.aim},
                                                          {"product", sum.product},
                                                          number("to", sum.asked)});
-        out_.inOneLine = {text};
-        out_.lines.push_back({.text = say(MAQUETA_TEXT("Grid", "its last change:"))});
+        // Without its heading, an old sum would read as the present load.
+        const bool isCurrent = sum.use == use && sum.metric == its.metric;
+        out_.inOneLine = {isCurrent ? text : out_.lines.front().text};
+        out_.lines.push_back({.text = say(MAQUETA_TEXT("Grid", "its last change ({metric}):"),
+                                          {{"metric", sum.metric}})});
         out_.lines.push_back({text});
     }
 

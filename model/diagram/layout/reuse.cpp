@@ -102,7 +102,7 @@ bool sameOnBoard(const Picture& before, const Picture& now) {
            before.autoscalers == now.autoscalers && allStand(before.machines, now.machines) &&
            std::ranges::equal(before.visitors, now.visitors, [](const auto& a, const auto& b) {
                return a.name == b.name && a.to == b.to && a.perSecond == b.perSecond &&
-                      a.answeredOfThousand == b.answeredOfThousand;
+                      a.lately.failing() == b.lately.failing();
            });
 }
 

@@ -72,7 +72,7 @@ void Director::watch(const cluster::Beat& beat, double shown) {
     }
     const std::shared_ptr<const story::Story> before = teller_.story();
     const story::Teller::News news = teller_.see(beat);
-    if (news != story::Teller::News::None) {
+    if (std::exchange(hasSettled_, false) || news != story::Teller::News::None) {
         tellers_.emplace_back(beat.seq, std::make_shared<const story::Teller>(teller_));
         if (tellers_.size() > mostTellers) tellers_.pop_front();
     }
@@ -95,6 +95,11 @@ void Director::watch(const cluster::Beat& beat, double shown) {
     film_.add(film, shown);
     if (step || cue) tell(beat, cue);
     if (cue && news == story::Teller::News::Step) told_.back().step = teller_.story()->steps.back();
+}
+
+void Director::settle(const cluster::Picture& now) {
+    teller_.settle(now);
+    hasSettled_ = true;
 }
 
 void Director::endScript(cluster::RecordSeq at) {

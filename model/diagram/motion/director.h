@@ -27,6 +27,10 @@ public:
     // long as beats may follow from them. `shown` is the furthest movie time that was displayed.
     void watch(const cluster::Transit& transit, double shown);
     void watch(const cluster::Beat& beat, double shown);
+    // See story::Teller::settle(). A row is shown as settled from the next beat on. Nothing has
+    // happened before that, so its live verdict is the same.
+    void settle(const cluster::Picture& now);
+    bool hasLiveRows() const { return teller_.hasLiveRows(); }
     // The run is known up to that moment, and nothing more happened.
     void quietUntil(sim::Time until, double shown);
     // A branch begins at that movie time.
@@ -82,6 +86,7 @@ private:
     std::deque<Told> told_;
     story::Teller firstTeller_; // Before any beat.
     story::Teller teller_;
+    bool hasSettled_ = false; // Since the last entry of `tellers_`.
     // The teller after each beat that changed it, for going back.
     std::deque<std::pair<cluster::RecordSeq, std::shared_ptr<const story::Teller>>> tellers_;
     std::vector<Cue> script_;

@@ -1,5 +1,5 @@
-// Beside the logs: how many members have the last entry on disk, and whether it reaches its key. A
-// step between members has its arrows here instead.
+// Beside the logs: how many members have the told write on disk, and whether it reaches its key.
+// Without such a write, how many members run. A step between members has its arrows here instead.
 #include "diagram/store/store_draft.h"
 #include "story/conclusion.h"
 #include "story/words.h"
@@ -103,19 +103,27 @@ bool leaderHasMajority(const cluster::Picture& picture) {
                                   picture.etcdQuorum);
 }
 
+// A pod's own name is too long for the box.
+base::Sentence nameOfWrite(const LogCell& entry) {
+    const api::ObjectId& object = entry.object;
+    if (object.kind == "Pod") return {MAQUETA_TEXT("Store", "the pod")};
+    if (object.kind == "Deployment" || object.kind.empty()) return entry.detail;
+    return {MAQUETA_TEXT("Store", "the {kind}"), {{"kind", object.kind}}};
+}
+
 MajorityWords wordsOfEntry(const StoreDraft& draft, const LogCell& entry, std::size_t voters) {
     const bool isMajority = voters >= draft.picture.etcdQuorum;
     const bool isOnItsWay =
         leaderHasMajority(draft.picture) && entry.term == draft.picture.etcdTerm;
-    const base::Sentence what{MAQUETA_TEXT("Store", "{n|has|have} it on disk:"),
-                              {number("n", voters)}};
+    const base::Sentence what{MAQUETA_TEXT("Store", "{n|has|have} {write}:"),
+                              {number("n", voters)},
+                              {{"write", nameOfWrite(entry)}}};
     if (entry.state == EntryState::Committed)
         return {voters,
                 what,
                 {isMajority ? MAQUETA_TEXT("Store", "a majority")
                             : MAQUETA_TEXT("Store", "a majority then")},
-                {draft.store.endsAtToldEntry ? MAQUETA_TEXT("Store", "now it counts")
-                                             : MAQUETA_TEXT("Store", "it counts")},
+                {MAQUETA_TEXT("Store", "now it counts")},
                 Look::Good};
 
     return {voters,
@@ -125,8 +133,18 @@ MajorityWords wordsOfEntry(const StoreDraft& draft, const LogCell& entry, std::s
             {MAQUETA_TEXT("Store", "unconfirmed")}};
 }
 
-MajorityWords wordsWithoutLeader(const cluster::Picture& picture) {
+MajorityWords wordsOfMembers(const cluster::Picture& picture) {
     const std::size_t members = picture.health.membersInTouch;
+    if (leaderHasMajority(picture)) {
+        const bool isFull = picture.health.writes == cluster::Writes::Full;
+        return {members,
+                {MAQUETA_TEXT("Store", "{n|member works|members work}:"), {number("n", members)}},
+                {MAQUETA_TEXT("Store", "a majority")},
+                {isFull ? MAQUETA_TEXT("Store", "no new writes")
+                        : MAQUETA_TEXT("Store", "writes count")},
+                isFull ? Look::Warning : Look::Good};
+    }
+
     return {members,
             {MAQUETA_TEXT("Store", "can vote:"), {number("n", members)}},
             {members >= picture.etcdQuorum ? MAQUETA_TEXT("Store", "no leader yet")
@@ -199,8 +217,7 @@ void addConfirmations(StoreDraft& draft, const std::vector<std::size_t>& voters,
 
 // The leader that has put the told entry into its log.
 std::optional<std::size_t> writerOf(const StoreDraft& draft, const LogCell& entry) {
-    for (std::size_t member = 0; draft.store.endsAtToldEntry && member < draft.logRows.size();
-         ++member)
+    for (std::size_t member = 0; member < draft.logRows.size(); ++member)
         if (draft.processOf(member).believes && draft.processOf(member).term == entry.term)
             return member;
     return {};
@@ -318,9 +335,10 @@ void addMajority(StoreDraft& draft, const Box& side) {
     Box tally{side.x, side.y, side.w, tallyHeight};
     addRequestInNoLog(draft, side, tally);
 
-    // An old entry's majority would say that all is well.
-    if (!entry || (!takesWrites && entry->state == EntryState::Committed)) {
-        const MajorityWords words = wordsWithoutLeader(picture);
+    // The last entry is often a heartbeat, and an old entry's majority would say that all is well.
+    const bool isTold = entry && draft.store.endsAtToldEntry;
+    if (!isTold || (!takesWrites && entry->state == EntryState::Committed)) {
+        const MajorityWords words = wordsOfMembers(picture);
         addTally(draft, tally, words);
         return addWayToKey(draft, side, tally, words, {});
     }

@@ -115,7 +115,9 @@ VisitRates visitRatesOf(const cluster::Picture& picture) {
         const auto& [tally, step] = counted;
         const double rate = static_cast<double>(tally.visits) / (tally.oldest + 1);
         constexpr int longestSilence = 5;
-        if (!tally.ended(rate) && (tally.newest < longestSilence || tally.oldest > tally.newest))
+        const bool isInSummary = sim::seconds(tally.newest) < cluster::VisitSummary::period;
+        if (isInSummary && !tally.ended(rate) &&
+            (tally.newest < longestSilence || tally.oldest > tally.newest))
             out.losses.push_back({step, podCalled(picture, blamedPod(step)), rate});
     }
     std::ranges::stable_sort(out.losses, std::greater(), &VisitLoss::perSecond);

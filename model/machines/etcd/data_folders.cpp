@@ -290,11 +290,15 @@ void DataFolders::fillCopies(network::ProcessId member) {
 
 void DataFolders::use(network::ProcessId member, store::Disk disk) {
     const network::MachineId machine = w_.process(member).machine;
-    if (disk.root().table.empty())
+    base::SentenceFields facts{{"revision", std::to_string(disk.store.revision())}};
+    if (disk.root().table.empty()) {
+        facts.emplace_back(field::keys.name, "0");
+        facts.emplace_back(field::why.name, pathOf(member).empty() ? "no-volume" : "no-data");
         sandboxes().warnInTerminals(
             {MAQUETA_TEXT("Interventions",
                           "the etcd of {machine} has no data, and begins an empty cluster"),
              {{"machine", w_.hostOf(member).spec.name}}});
+    }
     reporter().maintenance(
         machine,
         {disk.root().table.empty()
@@ -302,7 +306,7 @@ void DataFolders::use(network::ProcessId member, store::Disk disk) {
                             "the etcd of {machine} has no data, and begins an empty cluster")
              : MAQUETA_TEXT("Interventions",
                             "the etcd of {machine} starts from other data, at revision {revision}"),
-         {{"revision", std::to_string(disk.store.revision())}}});
+         std::move(facts)});
 
     of(member).replaced = w_.storeRoot();
     close(member);

@@ -183,8 +183,7 @@ void Reporter::note(network::ProcessId self, const controllers::Note& note) {
                        say(BeatKind::LoadMeasured, "horizontal-pod-autoscaler",
                            objectText("HorizontalPodAutoscaler", m.ns, m.autoscaler),
                            "measures again, and keeps the number of pods",
-                           {{field::replicas, m.replicas},
-                            {field::why, m.atMaximum ? "maximum" : ""}});
+                           {{field::replicas, m.replicas}, {field::why, m.why}});
                    },
                    [&](const controllers::PodEvicted& e) {
                        say(BeatKind::PodEvicted, "taint-eviction-controller",

@@ -47,6 +47,7 @@ void addScaleSum(Fields& fields, const controllers::ScaleMemories& memories,
 
         const char* deviation = static_cast<double>(sum.asked) > sum.product ? "raised" : "limited";
         fields.insert(fields.end(), {{field::count, sum.pods},
+                                     {field::metric, sum.metric},
                                      {field::use, sum.use},
                                      {field::aim, sum.aim},
                                      {field::product, sum.productText()},

@@ -80,6 +80,10 @@ void Kubelet::InsideWorker::giveUp(const api::Container& container, ProbeKind ki
                 "Container " + container.name + " failed " + base::lowerCase(text(kind)) +
                     " probe, will be restarted",
                 s_);
+    s_.runtime.noteFatalProbe(p_.uid, container.name,
+                              kind == ProbeKind::Startup ? FatalProbe::Startup
+                                                         : FatalProbe::Liveness);
+
     const auto own = api::readProbe(probeOf(container, kind)).terminationGracePeriodSeconds;
     stop(container.name, &container, {},
          own && k_.options_->readsCommands ? std::max(sim::seconds(*own), k_.options_->leastGrace)

@@ -344,7 +344,9 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
         obstacle = missingVolumeOf(root, object, world.configuration().kubelet.readsCommands);
     picture->obstacle = std::move(obstacle.says);
     picture->volumeNode = volumeNodeOf(root, object);
-    TimedTrouble found = ownTroubleOf(root, object, *picture, obstacle.missing, anyCordoned_);
+    const PodEvidence evidence{root,
+                               host && host->on ? host->runtime.findFor(object.meta) : nullptr};
+    TimedTrouble found = ownTroubleOf(evidence, object, *picture, obstacle.missing, anyCordoned_);
     pod.valid = {};
     pod.valid.narrow(now, {found.from, found.until});
     if (!found.trouble.empty() && found.from <= now && now < found.until)

@@ -7,6 +7,7 @@
 #include "base/strings.h"
 #include "images/catalogue.h"
 #include "node/images.h"
+#include "node/runtime.h"
 #include "scheduler/framework/registry.h"
 #include "scheduler/framework/status.h"
 
@@ -206,7 +207,7 @@ TimedTrouble troubleOfVolumes(const api::Pod& pod, const base::Sentence& missing
 
 // A container that runs is in trouble when a probe has failed as often as it may. One that has
 // crashed repeatedly stays in trouble until it has outlived its last run, so no card flickers.
-TimedTrouble troubleOfRunning(const store::Root& root, const api::Pod& pod,
+TimedTrouble troubleOfRunning(const PodEvidence& evidence, const api::Pod& pod,
                               const api::Container& container, const api::ContainerStatus& status) {
     if (!status.state.startedAt) return {};
     const sim::Time started = *status.state.startedAt;
@@ -221,12 +222,13 @@ TimedTrouble troubleOfRunning(const store::Root& root, const api::Pod& pod,
             {{}, {starting ? startupFails : MAQUETA_TEXT("Trouble", "its readiness probe fails")}},
             started + sim::seconds(patience)};
     }
-    if (!status.ready && asked) return {{{}, plainFailure(root, pod, container, status)}};
+    if (!status.ready && asked) return {{{}, plainFailure(evidence, pod, container, status)}};
     if (status.restartCount < 2 || !last.startedAt || !last.finishedAt) return {};
     const sim::Duration lived = *last.finishedAt - *last.startedAt;
     if (lived > sim::seconds(60)) return {};
-    return {
-        {{}, plainFailure(root, pod, container, status)}, {}, started + lived + sim::seconds(5)};
+    return {{{}, plainFailure(evidence, pod, container, status)},
+            {},
+            started + lived + sim::seconds(5)};
 }
 
 // Whether the container is stuck, has failed, or has ended although it should keep running.
@@ -254,7 +256,7 @@ void labelContainerTrouble(Trouble& trouble, const api::Pod& pod,
 }
 
 // Returns the problem of the first container that is down, or else of the first that runs badly.
-TimedTrouble troubleOfContainers(const store::Root& root, const api::Pod& pod) {
+TimedTrouble troubleOfContainers(const PodEvidence& evidence, const api::Pod& pod) {
     TimedTrouble mild;
     for (const bool init : {true, false}) {
         const auto& containers = init ? pod.spec->initContainers : pod.spec->containers;
@@ -266,9 +268,9 @@ TimedTrouble troubleOfContainers(const store::Root& root, const api::Pod& pod) {
             const bool down = isContainerDown(pod, *c, status, init);
             TimedTrouble found;
             if (down)
-                found.trouble.plain = plainFailure(root, pod, *c, status);
+                found.trouble.plain = plainFailure(evidence, pod, *c, status);
             else if (status.state.type == StateType::Running && mild.trouble.empty())
-                found = troubleOfRunning(root, pod, *c, status);
+                found = troubleOfRunning(evidence, pod, *c, status);
             if (found.trouble.plain.empty()) continue;
 
             labelContainerTrouble(found.trouble, pod, status);
@@ -301,24 +303,31 @@ bool probeFailedSince(const store::Root& root, const api::Pod& pod,
     });
 }
 
-std::string_view fatalProbeOf(const store::Root& root, const api::Pod& pod,
+std::string_view fatalProbeOf(const PodEvidence& evidence, const api::Pod& pod,
                               const api::ContainerStatus& status) {
     const api::ContainerState& end =
         status.state.type == StateType::Terminated ? status.state : status.lastState;
     if (!end.startedAt || !end.finishedAt || end.reason == "OOMKilled") return {};
+
+    if (const auto* own = evidence.record ? evidence.record->find(status.name) : nullptr) {
+        const node::Run& run = status.state.type == StateType::Running ? own->last : own->current;
+        if (run.fatalProbe == node::FatalProbe::Liveness) return "Liveness";
+        if (run.fatalProbe == node::FatalProbe::Startup) return "Startup";
+    }
+
     // A liveness probe is asked only after the startup probe has passed.
     for (const std::string_view probe : {"Liveness", "Startup"})
-        if (probeFailedSince(root, pod, status, probe, *end.startedAt)) return probe;
+        if (probeFailedSince(evidence.root, pod, status, probe, *end.startedAt)) return probe;
     return {};
 }
 
-base::Sentence plainFailure(const store::Root& root, const api::Pod& pod,
+base::Sentence plainFailure(const PodEvidence& evidence, const api::Pod& pod,
                             const api::Container& container, const api::ContainerStatus& status) {
     const api::ContainerState& state = status.state;
     const bool ended = state.type == StateType::Terminated;
     if (state.type != StateType::Waiting || state.reason == "CrashLoopBackOff" ||
         (state.reason == "RunContainerError" && status.lastState.finishedAt)) {
-        if (const std::string_view probe = fatalProbeOf(root, pod, status); !probe.empty())
+        if (const std::string_view probe = fatalProbeOf(evidence, pod, status); !probe.empty())
             return {probe == "Startup" ? startupFails
                                        : MAQUETA_TEXT("Trouble", "its liveness probe fails")};
         return plainEnd(container, ended ? state : status.lastState,
@@ -364,11 +373,11 @@ Trouble troubleOfResize(const api::Pod& pod) {
     return {};
 }
 
-TimedTrouble ownTroubleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known,
+TimedTrouble ownTroubleOf(const PodEvidence& evidence, const api::Pod& pod, const PodPicture& known,
                           const base::Sentence& missing, bool anyNodeIsCordoned) {
     if (known.look == PodLook::Succeeded || pod.meta.terminating()) return {};
     if (known.look == PodLook::Waiting)
-        return troubleWithoutNode(root, pod, known, missing, anyNodeIsCordoned);
+        return troubleWithoutNode(evidence.root, pod, known, missing, anyNodeIsCordoned);
     const bool failed = known.look == PodLook::Failed;
     if (failed && !pod.status.reason.empty())
         return {{pod.status.reason.str(), plainVerdict(pod.status.reason, pod.status.message)}};
@@ -380,7 +389,7 @@ TimedTrouble ownTroubleOf(const store::Root& root, const api::Pod& pod, const Po
                  plainVerdict(disruption->reason, disruption->message)}};
     if (known.look == PodLook::Starting && !known.obstacle.empty())
         return troubleOfVolumes(pod, missing);
-    TimedTrouble found = troubleOfContainers(root, pod);
+    TimedTrouble found = troubleOfContainers(evidence, pod);
     if (failed && found.trouble.empty()) return {{"Failed", plainVerdict({}, {})}};
     if (found.trouble.empty()) return {troubleOfResize(pod)};
     return found;

@@ -6,7 +6,17 @@
 #include "picture/pod_picture.h"
 #include "store/value.h"
 
+namespace maqueta::node {
+struct PodRecord;
+}
+
 namespace maqueta::cluster {
+
+// Where the reason for a pod's problem is found.
+struct PodEvidence {
+    const store::Root& root;
+    const node::PodRecord* record = nullptr; // The kubelet's. Null unless its machine runs.
+};
 
 // A problem and the period in which it applies. A normal wait is a problem only after a while.
 struct TimedTrouble {
@@ -24,7 +34,7 @@ Trouble troubleOfResize(const api::Pod& pod);
 
 // Returns the problem in the pod's own status. `known` is the pod's picture, without `trouble`.
 // `missing` names an object or key that the pod needs and the store lacks, if any.
-TimedTrouble ownTroubleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known,
+TimedTrouble ownTroubleOf(const PodEvidence& evidence, const api::Pod& pod, const PodPicture& known,
                           const base::Sentence& missing, bool anyNodeIsCordoned = true);
 
 struct SchedulerRefusal {
@@ -47,8 +57,9 @@ bool probeFailedSince(const store::Root& root, const api::Pod& pod,
                       const api::ContainerStatus& status, std::string_view probe, sim::Time since);
 
 // Returns "Liveness" or "Startup" when that probe ended the container's last run, or else nothing.
-// Only the pod's events tell, because the exit code is that of any container that was killed.
-std::string_view fatalProbeOf(const store::Root& root, const api::Pod& pod,
+// The exit code is that of any container that was killed, and events are throttled. So they count
+// only where the kubelet has no reason, as for a run that ended before a save point.
+std::string_view fatalProbeOf(const PodEvidence& evidence, const api::Pod& pod,
                               const api::ContainerStatus& status);
 
 // Returns the image if the problem is that it does not exist according to the image catalogue.
@@ -56,7 +67,7 @@ std::string_view fatalProbeOf(const store::Root& root, const api::Pod& pod,
 std::string unpublishedImageOf(const Trouble& trouble);
 
 // In plain words, why a stuck or ended container does not run.
-base::Sentence plainFailure(const store::Root& root, const api::Pod& pod,
+base::Sentence plainFailure(const PodEvidence& evidence, const api::Pod& pod,
                             const api::Container& container, const api::ContainerStatus& status);
 
 } // namespace maqueta::cluster

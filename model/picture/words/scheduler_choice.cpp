@@ -47,6 +47,9 @@ constexpr ScoreFactor noCopyFactor{spreadPlugin, MAQUETA_TEXT("Choice", "had no 
                                    hasCopies, copiesApart};
 constexpr ScoreFactor fewerCopiesFactor{
     spreadPlugin, MAQUETA_TEXT("Choice", "had fewer {name} pods"), hasCopies, copiesApart};
+constexpr ScoreFactor zoneFactor{spreadPlugin, MAQUETA_TEXT("Choice", "is in an emptier zone"),
+                                 MAQUETA_TEXT("Choice", "is in a fuller zone"),
+                                 MAQUETA_TEXT("Choice", "spreading copies over zones")};
 constexpr ScoreFactor packingFactor{roomPlugin, MAQUETA_TEXT("Choice", "is fuller"),
                                     MAQUETA_TEXT("Choice", "is emptier"),
                                     MAQUETA_TEXT("Choice", "filling nodes up")};
@@ -58,8 +61,10 @@ constexpr ScoreFactor otherFactor{{},
 // For a verdict with a feasible node.
 class NodeComparison {
 public:
-    NodeComparison(const Verdict& verdict, const std::string& workload, std::string_view picked)
+    NodeComparison(const Verdict& verdict, const Picture& picture, const std::string& workload,
+                   std::string_view picked)
         : verdict_(verdict)
+        , picture_(picture)
         , workload_(workload)
         , picked_(verdict.find(picked))
         , winner_(picked_ ? *picked_ : verdict.nodes.front()) {}
@@ -127,11 +132,17 @@ private:
         return roomiestLoser_ ? *roomiestLoser_ : verdict_.nodes[1];
     }
 
+    std::string zoneOf(const NodeVerdict& node) const {
+        const MachinePicture* machine = picture_.machine(node.node);
+        return machine ? machine->spec.zone : "";
+    }
+
     const ScoreFactor& factorAgainst(const NodeVerdict& loser) const {
         const std::string plugin = winner_.advantageOver(loser);
         if (plugin == roomPlugin && verdict_.prefersFullNodes) return packingFactor;
         if (plugin == spreadPlugin && winner_.copies < loser.copies)
             return winner_.copies == 0 ? noCopyFactor : fewerCopiesFactor;
+        if (plugin == spreadPlugin && zoneOf(winner_) != zoneOf(loser)) return zoneFactor;
 
         for (const ScoreFactor& factor : scoreFactors)
             if (factor.plugin == plugin) return factor;
@@ -143,6 +154,7 @@ private:
     }
 
     const Verdict& verdict_;
+    const Picture& picture_;
     const std::string& workload_;
     const NodeVerdict* picked_;
     const NodeVerdict& winner_;
@@ -174,7 +186,7 @@ SchedulerChoice choiceOf(const Verdict& verdict, const Picture& picture,
                            .pod = verdict.name};
     if (verdict.nodes.empty()) return choice;
 
-    const NodeComparison comparison(verdict, workload, picked);
+    const NodeComparison comparison(verdict, picture, workload, picked);
     if (verdict.feasible > 0) choice.why = comparison.why();
     for (const NodeVerdict& node : verdict.nodes) {
         choice.nodes.push_back(node.feasible ? comparison.of(node) : ruledOutChoice(node, picture));

@@ -77,6 +77,16 @@ Trouble troubleOfAutoscaler(const AutoscalerPicture* scaler) {
     return {word, {unmeasured}};
 }
 
+// A StatefulSet makes no pod while the record of its name is left, so that pod is its problem.
+Trouble troubleOfHeldOrdinal(const Picture& picture, const WorkloadPicture& of, PodIndices pods) {
+    if (!hasOrdinals(of.kind) || of.ready >= of.wanted) return {};
+
+    for (const std::uint32_t index : pods)
+        if (const PodPicture& pod = picture.pods[index]; pod.look == PodLook::Terminating)
+            if (Trouble trouble = picture.troubleOf(pod); !trouble.empty()) return trouble;
+    return {};
+}
+
 } // namespace
 
 bool isOfResize(const Trouble& trouble) {
@@ -115,6 +125,7 @@ Trouble troubleOfWorkload(const Picture& picture, const WorkloadPicture& of, Pod
     const bool waits = runsOnce(of.kind) && !of.ended && of.running == 0;
     Trouble own = troubleIn(of.complaint, troubleAmong(picture, pods, waits));
     if (!own.empty() && !isOfResize(own)) return own;
+    if (Trouble held = troubleOfHeldOrdinal(picture, of, pods); !held.empty()) return held;
     if (of.paused)
         return {"DeploymentPaused", {MAQUETA_TEXT("Reasons", "changes wait until it is resumed")}};
     Trouble ofScaler = troubleOfAutoscaler(picture.autoscalerOf(of.kindName(), of.ns, of.name));

@@ -72,10 +72,7 @@ Conclusion wordsOfClosed(const Story& story, const SavedConclusion* saved, sim::
                 {MAQUETA_TEXT("Story", "That was before the saved state, so it has no verdict.")},
                 {MAQUETA_TEXT("Story", "No verdict")}};
 
-    base::Sentence why = base::inReadersLanguage(saved->why);
-    if (now - saved->at >= sim::seconds(1))
-        why = why + base::Sentence{MAQUETA_TEXT("Story", "That was the result at {time}."),
-                                   {{"time", sim::clockText(saved->at, 0)}}};
+    const base::Sentence why = base::inReadersLanguage(saved->why) + timeOfResult(saved->at, now);
     return {saved->outcome, base::inReadersLanguage(saved->says), why,
             base::inReadersLanguage(saved->brief)};
 }

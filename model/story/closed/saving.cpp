@@ -1,10 +1,9 @@
 #include "story/closed/saving.h"
 
-#include "base/strings.h"
 #include "story/closed/closed_story.h"
 #include "story/closed/spanish.h"
 #include "story/conclusion.h"
-#include "story/judging/verdict.h"
+#include "story/row.h"
 
 namespace maqueta::story {
 namespace {
@@ -19,12 +18,6 @@ base::TranslatedText writtenOutWithActor(const base::Sentence& says) {
     if (says.empty()) return {};
     const auto english = [](const char* pattern) { return std::string(pattern); };
     return {{"en", saidOf(says, english).text()}, {"es", saidOf(says, spanishPattern).text()}};
-}
-
-bool isFinal(const Verdict& verdict) {
-    using enum Finding;
-    return !verdict.isBlocked() ||
-           base::isAmong(verdict.finding, std::array{Refused, PartlyRefused, RequestLost});
 }
 
 std::optional<SavedConclusion> savedFormOf(const Conclusion& conclusion, bool final, sim::Time at) {
@@ -44,13 +37,13 @@ void keepWhatStands(const Closed& story, const cluster::Picture& now, SavedStory
 
 void concludeForSaving(const Story& story, const Teller& teller, const cluster::Picture& now,
                        SavedStory& saved) {
-    const bool final = isFinal(verdictOf(story, now));
-    const Conclusion own = conclusionOf(story, now);
-    saved.row = saved.caption = savedFormOf(own, final, now.now);
+    const Row row = rowOf(story, teller.stories(), now);
+    saved.row = saved.caption = savedFormOf(row.conclusion, row.isFinal, row.at);
     if (teller.story().get() != &story) return;
 
     const Conclusion closing = closingOf(story, teller.stories(), now);
-    saved.caption = savedFormOf(closing, final && closing.outcome == own.outcome, now.now);
+    const bool isFinal = row.isFinal && closing.outcome == row.conclusion.outcome;
+    saved.caption = savedFormOf(closing, isFinal, now.now);
 }
 
 } // namespace

@@ -191,6 +191,9 @@ Verdict judgeFault(const Story& story, const Picture& now) {
 
 Verdict judgeRepair(const Story& story, const Picture& now) {
     if (Obstacle plane = controlPlaneObstacle(story, now)) return *plane;
+    if (const BeatRef& emptied = story.tally.emptied)
+        return {.finding = Finding::RecordsLost,
+                .machine = std::string(emptied->get(field::machine))};
     if (Obstacle node = returningNode(story, now)) return *node;
     if (!now.faults.empty()) {
         const bool hasHelped = story.goal == Goal::Repair && machinesAreBack(story, now);

@@ -41,11 +41,11 @@ Obstacle uselessService(const api::ObjectId& id, const Picture& now) {
         id.kind == "Service" ? now.service(id.ns, id.name) : nullptr;
     if (!service || service->type == "ExternalName") return {};
     if (service->ready == 0) return Verdict{.finding = Finding::ServiceEmpty, .object = id.name};
-
-    const auto step = failingVisits(now);
-    const bool loses =
-        step && step->end == cluster::FlowEnd::Lost && step->service == id.ns + '/' + id.name;
-    return loses ? Verdict{.finding = Finding::ServiceLoses, .object = id.name} : Obstacle();
+    if (service->closedPort == 0) return {};
+    return Verdict{.finding = Finding::PortClosed,
+                   .object = id.name,
+                   .count = service->closedPort,
+                   .ns = id.ns};
 }
 
 Verdict judgeRunningDrain(const Story& story, const Picture& now,

@@ -17,7 +17,7 @@ using cluster::Picture;
 namespace field = cluster::field;
 
 Verdict judgeFollowing(const Story& story, const Picture& now) {
-    if (story.failure) return {Finding::RequestLost};
+    if (story.failure) return {now.requestIsOutdated ? Finding::CauseGone : Finding::RequestLost};
 
     // nslookup asks for the name, and sends nothing.
     const bool onlyAsked = story.steps.size() == 1 && now.now - story.action->at > sim::seconds(1);
@@ -28,8 +28,8 @@ Verdict judgeFollowing(const Story& story, const Picture& now) {
 Verdict judgeRefusal(const Story& story, const Picture& now) {
     const WorkloadId id = workloadIn(cluster::valueOf("object", *story.action));
     const cluster::WorkloadPicture* record = now.workload({id.kind, id.ns, id.name});
-    if (record && story.action->get(field::replicas) == record->wanted)
-        return {Finding::StoredLater, id};
+    const bool isAsAsked = record && story.action->get(field::replicas) == record->wanted;
+    if (isAsAsked && mayBeStoredLater(story)) return {Finding::StoredLater, id};
     return {story.steps.empty() ? Finding::Refused : Finding::PartlyRefused};
 }
 

@@ -65,7 +65,7 @@ enum class Finding : std::uint8_t {
     PodTerminating,
     FinalizerHolds,
     ServiceEmpty,
-    ServiceLoses,
+    PortClosed,
     ResizeDeferred,
     ResizeUnconfirmed,
     ResizeRepeated,
@@ -73,6 +73,7 @@ enum class Finding : std::uint8_t {
     // Blocked.
     Refused,
     SeparateClusters,
+    RecordsLost,
     RestoreStuck,
     Split,
     NoMember,
@@ -102,6 +103,7 @@ enum class Finding : std::uint8_t {
     Superseded,
     Undone,
     StoredLater,
+    CauseGone,
     Repaired
 };
 
@@ -114,6 +116,7 @@ struct Verdict {
     cluster::ProcessKind process = {};
     std::int64_t count = 0;
     sim::Duration span = {};
+    std::string ns = {}; // Of a Service.
 
     Outcome outcome() const;
     bool isBlocked() const { return outcome() == Outcome::Partly || outcome() == Outcome::Failed; }

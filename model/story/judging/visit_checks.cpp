@@ -18,16 +18,13 @@ constexpr sim::Duration settling = sim::seconds(10);
 } // namespace
 
 std::optional<cluster::FlowStep<std::string_view>> failingVisits(const Picture& now) {
-    // A pod that gets a part of few visits is not asked in every second.
-    constexpr sim::Duration lately = sim::seconds(3);
     std::optional<cluster::FlowStep<std::string_view>> worst;
     std::int64_t most = 0;
     for (const cluster::VisitorsPicture& group : now.visitors)
         for (const auto& second : group.flows.seconds)
             for (const cluster::FlowSecond::Flow& flow : second->flows) {
-                if (now.now - second->ended > lately || flow.step.end == FlowEnd::Served ||
-                    flow.visits < most)
-                    continue;
+                const bool isRecent = now.now - second->ended < cluster::VisitSummary::period;
+                if (!isRecent || flow.step.end == FlowEnd::Served || flow.visits < most) continue;
                 most = flow.visits;
                 worst = second->stepOf(flow);
             }
@@ -41,7 +38,7 @@ bool visitsMayStillFail(const Story& story, const Picture& now) {
 bool allVisitsAreAnswered(const Picture& now) {
     constexpr std::size_t leastSeconds = 3;
     const auto isAnswered = [](const cluster::VisitorsPicture& group) {
-        return group.answeredOfThousand == 1000 && group.flows.seconds.size() >= leastSeconds;
+        return group.lately.answered > 0 && group.flows.seconds.size() >= leastSeconds;
     };
     return !now.visitors.empty() && std::ranges::all_of(now.visitors, isAnswered) &&
            !failingVisits(now);
@@ -55,11 +52,11 @@ const cluster::VisitorsPicture* visitorsOf(const Story& story, const Picture& no
 Verdict judgeVisitors(const Story& story, const Picture& now) {
     const cluster::VisitorsPicture* group = visitorsOf(story, now);
     if (!group) return verdictOf(now);
-    if (!group->answeredOfThousand || now.now - story.action->at < settling)
+    if (group->lately.total() == 0 || now.now - story.action->at < settling)
         return {Finding::AwaitsVisits};
 
-    if (group->answeredOfThousand == 1000) return {Finding::Done};
-    return {group->answeredOfThousand == 0 ? Finding::NoVisitAnswered : Finding::VisitsFail};
+    if (group->lately.failed == 0) return {Finding::Done};
+    return {group->lately.answered == 0 ? Finding::NoVisitAnswered : Finding::VisitsFail};
 }
 
 } // namespace maqueta::story

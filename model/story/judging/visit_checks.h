@@ -5,7 +5,8 @@
 
 namespace maqueta::story {
 
-// Returns the step at which most recent visits failed, if any. The names point into the picture.
+// Returns the step at which most visits of the VisitSummary failed, if any. The names point into
+// the picture.
 std::optional<cluster::FlowStep<std::string_view>> failingVisits(const cluster::Picture& now);
 // Whether visitors have come for some seconds, and each of them has got an answer.
 bool allVisitsAreAnswered(const cluster::Picture& now);

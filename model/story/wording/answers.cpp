@@ -75,8 +75,8 @@ Result afterFailedRemoval(const Story& story, const Picture& now) {
 
 Result afterRefusal(const Story& story, const Picture& now) {
     const Beat& answer = *story.answer;
-    const Sentence late{
-        MAQUETA_TEXT("Story", "A write that has timed out may still be stored later.")};
+    const Sentence late{MAQUETA_TEXT(
+        "Story", "It can still be stored later only if a leader has put it in its log.")};
     if (answer.get(field::why) == "no-quorum" && answer.get(field::answering) == 0)
         return {{MAQUETA_TEXT("Story", "Your request has failed.")},
                 {MAQUETA_TEXT("Story", "No member of etcd was running.")}};

@@ -8,6 +8,7 @@
 #include "story/judging/cluster_checks.h"
 #include "story/judging/shortages.h"
 #include "story/wording/remedies.h"
+#include "story/wording/visits.h"
 #include "story/words.h"
 
 #include <algorithm>
@@ -154,8 +155,8 @@ Sentence whyHeldUp(const Picture& now, const Pods& pods) {
 }
 
 // {name}, {machine} or {node}, {process}, {n} and {span} are the verdict's members. {all} is the
-// number of pods that its workload wants, or else of etcd's members. {holdup}, {shortage}, {dns}
-// and {fault} are whole sentences. {unfit} says why the verdict's node takes no pods.
+// number of pods that its workload wants, or else of etcd's members. {holdup}, {shortage}, {dns},
+// {remedy} and {fault} are whole sentences. {unfit} says why the verdict's node takes no pods.
 struct FindingWords {
     Finding finding;
     const char* brief;
@@ -259,7 +260,7 @@ constexpr FindingWords findingWords[] = {
      MAQUETA_TEXT("Story", "New pods may hang on {node}: its kubelet keeps crashing."),
      MAQUETA_TEXT("Story", "systemd restarts it every 10 s, so the node stays Ready. Its "
                            "containers keep running.")},
-    {Finding::VisitsFail, MAQUETA_TEXT("Story", "Some visits fail")},
+    {Finding::VisitsFail, "{visits}"},
     {Finding::FaultLeft, MAQUETA_TEXT("Story", "A fault is left"), "", "{fault}"},
     {Finding::MemberDown, MAQUETA_TEXT("Story", "A member is down"),
      MAQUETA_TEXT("Story", "etcd on {machine} does not run."),
@@ -323,9 +324,9 @@ constexpr FindingWords findingWords[] = {
     {Finding::FinalizerHolds, stillTerminating},
     {Finding::ServiceEmpty, MAQUETA_TEXT("Story", "It leads to no pod"),
      MAQUETA_TEXT("Story", "The Service {name} leads to no Ready pod.")},
-    {Finding::ServiceLoses, MAQUETA_TEXT("Story", "Some visits fail"),
-     MAQUETA_TEXT("Story", "The Service {name} leads to Ready pods, but loses visits."),
-     MAQUETA_TEXT("Story", "Compare its targetPort with the pods' port.")},
+    {Finding::PortClosed, MAQUETA_TEXT("Story", "Wrong targetPort"),
+     MAQUETA_TEXT("Story", "The Service {name} leads to port {n}, where nothing listens."),
+     MAQUETA_TEXT("Story", "Its pods listen on {ports}. Correct its targetPort.")},
     {Finding::ResizeDeferred, oldSize, keepsOldSize, recordAndStatus},
     {Finding::ResizeUnconfirmed, oldSize,
      MAQUETA_TEXT("Story", "The pod's record has the new size."),
@@ -339,6 +340,8 @@ constexpr FindingWords findingWords[] = {
      MAQUETA_TEXT("Story", "etcd is split: {machine} has other data, in a separate cluster."),
      MAQUETA_TEXT("Story",
                   "Restore every member from the same snapshot, with the same --initial-cluster.")},
+    {Finding::RecordsLost, MAQUETA_TEXT("Story", "Every record is lost"),
+     MAQUETA_TEXT("Story", "etcd on {machine} has started without data: every record is lost.")},
     {Finding::RestoreStuck, nothingChanges,
      MAQUETA_TEXT("Story", "The restore cannot finish: etcd has no majority (quorum)."),
      MAQUETA_TEXT("Story", "The API servers start only when etcd has a leader. Repair the fault.")},
@@ -382,7 +385,7 @@ constexpr FindingWords findingWords[] = {
      MAQUETA_TEXT("Story", "etcd still has the desired state. Switch a worker on, or add one.")},
     {Finding::NoNodeForPods, MAQUETA_TEXT("Story", "No node takes pods"),
      MAQUETA_TEXT("Story", "No node takes new pods: {unfit}."),
-     MAQUETA_TEXT("Story", "etcd still stores changes. Repair that node, or add a worker.")},
+     MAQUETA_TEXT("Story", "etcd still stores changes. {remedy}")},
     {Finding::CannotJoin, MAQUETA_TEXT("Story", "It is not Ready"),
      MAQUETA_TEXT("Story", "{machine} cannot join."), "{fault}"},
     {Finding::NoPodRuns, MAQUETA_TEXT("Story", "Stuck: {name} has {n} of {all}"), "{shortage}",
@@ -397,7 +400,7 @@ constexpr FindingWords findingWords[] = {
      MAQUETA_TEXT("Story", "{name} does not get its work done."), "{holdup}"},
     {Finding::ResizeInfeasible, oldSize, keepsOldSize, recordAndStatus},
     {Finding::ResizedPodFails, MAQUETA_TEXT("Story", "It does not run")},
-    {Finding::NoVisitAnswered, MAQUETA_TEXT("Story", "All visits fail")},
+    {Finding::NoVisitAnswered, "{visits}"},
     {Finding::RequestLost, MAQUETA_TEXT("Story", "The request has failed")},
     {Finding::Superseded, MAQUETA_TEXT("Story", "Changed since"),
      MAQUETA_TEXT("Story", "What you asked for has been changed since.")},
@@ -406,6 +409,9 @@ constexpr FindingWords findingWords[] = {
     {Finding::StoredLater, MAQUETA_TEXT("Story", "Stored after all"),
      MAQUETA_TEXT("Story", "Your request failed, but {name} asks for {all} {all|pod|pods} by now."),
      "{shortage}"},
+    {Finding::CauseGone, MAQUETA_TEXT("Story", "It failed then"),
+     MAQUETA_TEXT("Story", "Your request failed, but the cause of that is gone."),
+     MAQUETA_TEXT("Story", "Send it again.")},
     {Finding::Repaired, MAQUETA_TEXT("Story", "Repaired since"),
      MAQUETA_TEXT("Story", "That fault is repaired.")},
 };
@@ -416,6 +422,9 @@ Sentence partOf(std::string_view name, const Verdict& verdict, const Picture& no
     if (name == "span") return spanOf(verdict.span);
     if (name == "process") return nameOf(verdict.process);
     if (name == "unfit") return whyItTakesNoPods(now, *now.machine(verdict.machine));
+    if (name == "remedy") return remedyForUnfitNode(*now.machine(verdict.machine));
+    if (name == "visits") return shareOfFailures(now);
+    if (name == "ports") return base::verbatim(now.service(verdict.ns, verdict.object)->openPorts);
     if (name == "dns") return lossOfDns(now);
     if (name == "holdup") return whyHeldUp(now, pods);
     return name == "shortage" ? shortageOf(now, pods) : firstFault(now);
@@ -434,8 +443,8 @@ Sentence filledWith(const char* pattern, const Verdict& verdict, const Picture& 
          number("n", verdict.count),
          number("all", pods.workload ? std::size_t(pods.workload->wanted) : now.etcdMembers)}};
 
-    for (const std::string name :
-         {"span", "process", "holdup", "shortage", "dns", "unfit", "fault"})
+    for (const std::string name : {"span", "process", "holdup", "shortage", "dns", "unfit",
+                                   "remedy", "visits", "ports", "fault"})
         if (base::contains(pattern, '{' + name + '}'))
             out.parts.push_back({name, partOf(name, verdict, now, pods)});
     return out;
@@ -470,6 +479,8 @@ Conclusion wordsOf(const Verdict& verdict, const Picture& now) {
         verdict.finding >= Finding::Split && verdict.finding <= Finding::NoControllerManager;
     if (Sentence rescue = adviceToRescue(verdict, now); !rescue.empty())
         out.why = std::move(rescue);
+    if (verdict.finding == Finding::NoMember && now.etcdMembers == 1)
+        out.why = {MAQUETA_TEXT("Story", "No pod is replaced until its only member is back.")};
     if (stopsControlPlane) out.why = podsRunOn(now) + lossOfDns(now) + out.why;
     if (Sentence dns = whyLookupsFail(verdict, now); !dns.empty()) out.why = std::move(dns);
     if (verdict.finding == Finding::NodeSilent) out.why = lossOfDns(now) + out.why;

@@ -6,6 +6,7 @@
 #include "story/judging/machine_goals.h"
 #include "story/plot_conditions.h"
 #include "story/wording/findings.h"
+#include "story/wording/tolerated_faults.h"
 #include "story/words.h"
 #include "story/workload_pods.h"
 
@@ -200,17 +201,6 @@ Sentence whatWorks(const Picture& now) {
                            : MAQUETA_TEXT("Story", "The control plane")};
 }
 
-// What a fault that does no harm now will do later.
-Sentence whatIsLatent(const Story& story) {
-    const std::string_view fault = story.cause().get(field::fault);
-    if (fault == info(cluster::FaultKind::CorruptLog).name)
-        return {
-            MAQUETA_TEXT("Story", "etcd reads its log only when it starts, and will fail then.")};
-    if (fault == info(cluster::FaultKind::FullStore).name)
-        return {MAQUETA_TEXT("Story", "That member raises its alarm when it is asked to write.")};
-    return {};
-}
-
 Sentence whatGoesOn(const Story& story, const Picture& now) {
     const Sentence whole = whatWorks(now);
     const Beat& cause = story.cause();
@@ -219,9 +209,9 @@ Sentence whatGoesOn(const Story& story, const Picture& now) {
         return {
             whatBecameOf(*crashed), named, {{"process", nameOf(crashed->kind)}, {"whole", whole}}};
     if (cause.kind == BeatKind::FaultInjected)
-        return {MAQUETA_TEXT("Story", "{whole} works in spite of the fault on {machine}."),
-                named,
-                {{"whole", whole}}};
+        return {MAQUETA_TEXT("Story", "{whole} works, although {fault}."),
+                {},
+                {{"whole", whole}, {"fault", sentenceIn(cause)}}};
     if (const auto count = cause.get(field::count))
         return {MAQUETA_TEXT("Story", "{whole} works without these {n} machines."),
                 {number("n", *count)},
@@ -245,8 +235,10 @@ Result afterHarmlessFault(const Story& story, const Picture& now) {
     if (story.cause().get(field::ranDns) && now.health.lookups == cluster::Lookups::Work)
         return {whatGoesOn(story, now) + Sentence{MAQUETA_TEXT("Story", "CoreDNS ran there.")},
                 Sentence{MAQUETA_TEXT("Story", "It answers elsewhere now.")} + costOf(story, now)};
+    if (story.cause().kind == BeatKind::FaultInjected)
+        return {whatGoesOn(story, now), whyItIsTolerated(story, now) + costOf(story, now)};
     return {whatGoesOn(story, now) + howPodsAre(story, now),
-            whatIsLatent(story) + costOf(story, now)};
+            whyItIsTolerated(story, now) + costOf(story, now)};
 }
 
 Sentence resultWhileFaultsRemain(const Story& story, const Picture& now) {

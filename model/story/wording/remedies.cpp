@@ -84,6 +84,20 @@ Sentence remedyForNoNode(const Picture& now, const cluster::PodPicture& pod) {
     return {};
 }
 
+// The rollout may remove no old pod first, and the new one would fit into the room of such a pod.
+bool waitsForRoomOfOldPod(const Picture& now, const Pods& pods, const cluster::PodPicture& pod) {
+    const cluster::WorkloadPicture& workload = *pods.workload;
+    const bool keepsEveryPod = !workload.maxSurge.empty() && workload.least == workload.wanted;
+    const auto hasItsRoom = [&](std::uint32_t index) {
+        const cluster::PodPicture& old = now.pods[index];
+        const MachinePicture* node = now.machineAt(old.machine);
+        return now.isOld(old) && old.isFine() && node && !node->unschedulable &&
+               old.cpuMilli >= pod.cpuMilli && old.memory >= pod.memory;
+    };
+    return keepsEveryPod && base::contains(pod.message, "Insufficient") &&
+           std::ranges::any_of(pods.all, hasItsRoom);
+}
+
 } // namespace
 
 Sentence remedyForRestarts(const Picture& now, const Pods& pods) {
@@ -111,9 +125,23 @@ Sentence remedyFor(const Picture& now, const Pods& pods, const cluster::Trouble&
     for (const std::uint32_t index : pods.all) {
         const cluster::PodPicture& pod = now.pods[index];
         if (pod.restarts > 0 && !pod.isFine()) return remedyForRestarts(now, pods);
-        if (pod.look == PodLook::Waiting) return remedyForNoNode(now, pod);
+        if (pod.look != PodLook::Waiting) continue;
+
+        if (waitsForRoomOfOldPod(now, pods, pod))
+            return {MAQUETA_TEXT(
+                "Story", "An old pod holds the room. Set maxUnavailable to 1, or add a worker.")};
+        return remedyForNoNode(now, pod);
     }
     return {};
+}
+
+Sentence remedyForUnfitNode(const MachinePicture& node) {
+    if (!node.exists) return {MAQUETA_TEXT("Story", "Add a worker.")};
+    if (node.on && !node.registered)
+        return {MAQUETA_TEXT("Story", "Restart that machine, or add a worker.")};
+    if (node.on && node.unschedulable)
+        return {MAQUETA_TEXT("Story", "Uncordon a worker, or add one.")};
+    return {MAQUETA_TEXT("Story", "Repair that node, or add a worker.")};
 }
 
 Sentence whyNotReplaced(const cluster::PodPicture& pod, const MachinePicture& node) {

@@ -13,5 +13,7 @@ base::Sentence remedyFor(const cluster::Picture& now, const Pods& pods,
                          const cluster::Trouble& trouble);
 // Explains why a StatefulSet does not replace a Terminating pod on an unreachable node.
 base::Sentence whyNotReplaced(const cluster::PodPicture& pod, const cluster::MachinePicture& node);
+// For the last node, which takes no pods.
+base::Sentence remedyForUnfitNode(const cluster::MachinePicture& node);
 
 } // namespace maqueta::story

@@ -52,14 +52,17 @@ Result afterVisitors(const Story& story, const Picture& now) {
     const base::SentenceFields fields{
         {"name", isNamed ? group->name : cluster::nameOfAim(group->to)},
         number("n", group->perSecond)};
-    if (group->answeredOfThousand == 1000)
+    if (group->lately.failed == 0)
         return {{MAQUETA_TEXT("Story", "All visitors of {name} get an answer."), fields},
                 Sentence{MAQUETA_TEXT("Story", "{n} come each second."), fields} +
                     visitsSince(story, now),
                 {MAQUETA_TEXT("Story", "All are answered")}};
-    return {{group->answeredOfThousand == 0
-                 ? MAQUETA_TEXT("Story", "No visitor of {name} gets an answer.")
-                 : MAQUETA_TEXT("Story", "Some visitors of {name} get no answer."),
+
+    using enum cluster::VisitSummary::Failing;
+    const auto failing = group->lately.failing();
+    return {{failing == All    ? MAQUETA_TEXT("Story", "No visitor of {name} gets an answer.")
+             : failing == Most ? MAQUETA_TEXT("Story", "Most visitors of {name} get no answer.")
+                               : MAQUETA_TEXT("Story", "Some visitors of {name} get no answer."),
              fields},
             visitsSince(story, now) +
                 Sentence{MAQUETA_TEXT("Story", "The Traffic view shows where.")}};
@@ -78,11 +81,12 @@ Result afterAutoscaling(const Story& story, const Picture& now) {
         return {};
 
     const base::SentenceFields fields{
-        {"name", id.name},    number("from", from),
-        number("n", pods),    {"before", std::string(first->beat->get(field::use))},
-        {"use", scaler->use}, {"aim", scaler->aim}};
+        {"name", id.name},         number("from", from),
+        number("n", pods),         {"before", std::string(first->beat->get(field::use))},
+        {"use", scaler->use},      {"aim", scaler->aim},
+        {"metric", scaler->metric}};
     const Sentence why{
-        MAQUETA_TEXT("Story", "The autoscaler aims at {aim}, and acted after {span}."),
+        MAQUETA_TEXT("Story", "The autoscaler aims at {aim} {metric}, and acted after {span}."),
         fields,
         {{"span", spanOf(first->beat->at - story.action->at)}}};
     return {
@@ -143,11 +147,7 @@ Result resultOf(const Picture& now) {
     if (!failingVisits(now))
         return {{MAQUETA_TEXT("Story", "The cluster is calm.")}, pods + visitsNow(now)};
 
-    const bool anyAnswered = std::ranges::any_of(
-        now.visitors, [](const auto& group) { return group.answeredOfThousand != 0; });
-    return {{anyAnswered ? MAQUETA_TEXT("Story", "Some visitors get no answer.")
-                         : MAQUETA_TEXT("Story", "No visitor gets an answer.")},
-            pods};
+    return {{"{share}.", {}, {{"share", shareOfFailures(now)}}}, pods};
 }
 
 } // namespace maqueta::story

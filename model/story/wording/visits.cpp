@@ -98,10 +98,19 @@ Sentence outageOf(const Story& story, const Picture& now, std::int64_t lost) {
 
 } // namespace
 
+Sentence shareOfFailures(const Picture& now) {
+    switch (now.visits().lately.failing()) {
+    case cluster::VisitSummary::Failing::All: return {MAQUETA_TEXT("Story", "All visits fail")};
+    case cluster::VisitSummary::Failing::Most: return {MAQUETA_TEXT("Story", "Most visits fail")};
+    default: return {MAQUETA_TEXT("Story", "Some visits fail")};
+    }
+}
+
 Sentence visitsNow(const Picture& now) {
     if (const auto step = failingVisits(now))
-        return {
-            MAQUETA_TEXT("Story", "Visits fail: {cause}."), {}, {{"cause", causeOf(*step, now)}}};
+        return {"{share}: {cause}.",
+                {},
+                {{"share", shareOfFailures(now)}, {"cause", causeOf(*step, now)}}};
     return allVisitsAreAnswered(now)
                ? Sentence{MAQUETA_TEXT("Story", "All visitors get an answer.")}
                : Sentence{};

@@ -12,4 +12,7 @@ base::Sentence visitsSince(const Story& story, const cluster::Picture& now);
 // "All visitors get an answer.", or where they fail. Nothing while neither has been observed.
 base::Sentence visitsNow(const cluster::Picture& now);
 
+// "Most visits fail", for a picture in which some do.
+base::Sentence shareOfFailures(const cluster::Picture& now);
+
 } // namespace maqueta::story

@@ -110,9 +110,11 @@ Sentence whatTheAutoscalerDoes(const Picture& now, const cluster::WorkloadPictur
         return {MAQUETA_TEXT("Story",
                              "It has no autoscaler, so its load does not change that number.")};
     if (scaler->use.empty()) return {MAQUETA_TEXT("Story", "Its autoscaler has no measurement.")};
-    return {MAQUETA_TEXT("Story", "Its autoscaler last measured {use}, aims at {aim}, and keeps "
-                                  "between {least} and {most} pods."),
-            {{"use", scaler->use},
+    return {MAQUETA_TEXT("Story",
+                         "Its autoscaler last measured {use} {metric}, aims at {aim}, and keeps "
+                         "between {least} and {most} pods."),
+            {{"metric", scaler->metric},
+             {"use", scaler->use},
              {"aim", scaler->aim},
              number("least", scaler->least),
              number("most", scaler->most)}};

@@ -137,7 +137,7 @@ private Q_SLOTS:
             }
             cluster::PodPicture known;
             known.look = cluster::PodLook::Failed;
-            return cluster::ownTroubleOf({}, pod, known, {}).trouble.plain.text();
+            return cluster::ownTroubleOf({store::Root{}}, pod, known, {}).trouble.plain.text();
         };
         const std::string low = "The node was low on resource: ";
         QCOMPARE(plain("Evicted", low + "memory. "), "its node ran out of memory");
@@ -167,7 +167,7 @@ private Q_SLOTS:
             status.state.type = type;
             status.state.reason = reason;
             status.state.message = message;
-            return cluster::plainFailure({}, api::Pod(), {}, status).text();
+            return cluster::plainFailure({store::Root{}}, api::Pod(), {}, status).text();
         };
         QCOMPARE(plain(Type::Terminated, "OOMKilled"), "it ran out of memory");
         QCOMPARE(plain(Type::Terminated, "ContainerStatusUnknown"),

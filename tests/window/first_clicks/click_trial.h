@@ -1,28 +1,12 @@
-// Makes one click on a copy of a cluster, follows it for 15 minutes, and holds each closing caption
-// against what the cluster really does.
+// Makes clicks on a copy of a cluster, follows them for 15 minutes, and has what the window says
+// judged on the way.
 #pragma once
 
-#include "base/strings.h"
-#include "story/conclusion.h"
 #include "story/judging/cluster_checks.h"
-#include "story/teller.h"
-#include "window/first_clicks/cluster_probe.h"
+#include "window/first_clicks/advice.h"
+#include "window/first_clicks/shown_judge.h"
 
 namespace maqueta::first_clicks {
-
-using story::Outcome;
-
-struct Caption {
-    Outcome outcome = Outcome::Open;
-    std::string says;
-    std::string why;
-
-    std::string text() const { return says + ' ' + why; }
-    bool has(std::initializer_list<std::string_view> phrases) const {
-        return std::ranges::any_of(phrases, [&](auto one) { return base::contains(text(), one); });
-    }
-    bool isStuck() const { return outcome == Outcome::Partly || outcome == Outcome::Failed; }
-};
 
 class ClickTrial final : private cluster::Observer {
 public:
@@ -31,26 +15,51 @@ public:
     }
 
     cluster::Picture picture() const { return cluster::pictureOf(world_); }
-    void runTo(sim::Time end) { world_.runUntil(end, *this); }
+    Caption caption() const { return captionOf(teller_, picture()); }
+
+    void runTo(sim::Time end) {
+        world_.runUntil(
+            std::max(world_.now(), sim::Time{end.ns - cluster::VisitSummary::period.ns}), *this);
+        const cluster::VisitCounts before = visitsSoFar();
+        world_.runUntil(end, *this);
+
+        const cluster::VisitCounts after = visitsSoFar();
+        counted_ = {.sent = after.sent - before.sent, .answered = after.answered - before.answered};
+    }
+
     bool click(const cluster::Intervention& what) {
+        const cluster::Picture now = picture();
+        teller_.settle(now);
+        rowsBeforeClick_ = rowsOf(teller_, now);
+        hadStopped_ =
+            !rowsBeforeClick_.empty() && captionOf(teller_, now).has({"nothing can change"});
         return world_.apply(what, ++acts_, *this).ok();
     }
 
-    Caption caption() const {
-        const auto end = story::closingOf(*teller_.story(), teller_.stories(), picture());
-        const auto english = [](const char* pattern) { return std::string(pattern); };
-        return {end.outcome, story::saidOf(end.says, english).text(), end.why.text()};
+    Shown shown() const {
+        const cluster::Picture now = picture();
+        return {captionOf(teller_, now),
+                rowsOf(teller_, now),
+                recordsOf(now),
+                now.visitors.empty() ? std::nullopt : std::optional(now.visits().lately),
+                storeNumberOf(world_, now),
+                story::hasWorker(now)};
     }
 
-    // Returns what is false about the captions that follow the last click, or nothing.
+    std::string falsehoodOf(const Shown& shown) const {
+        if (std::string lie = falsehoodOfEarlierRows(shown); !lie.empty()) return lie;
+        return ShownJudge(shown, world_, counted_).falsehood();
+    }
+
+    // Returns what is false about all that is shown after the last click, or nothing.
     std::string follow() {
         const sim::Time begin = world_.now();
         Caption last, stuck;
         for (const int seconds : {20, 45, 70, 130, 250, 420, 900}) {
             runTo(begin + sim::seconds(seconds));
-            const Caption before = std::exchange(last, caption());
+            const Caption before = std::exchange(last, settledCaption());
             const bool isNews = last.outcome != before.outcome || last.says != before.says;
-            if (const std::string lie = isNews ? falsehoodOf(last) : ""; !lie.empty())
+            if (const std::string lie = isNews ? falsehoodOf(shown()) : ""; !lie.empty())
                 return lie + ", at " + std::to_string(seconds) + " s: " + last.text();
             if (last.isStuck()) stuck = last;
         }
@@ -58,30 +67,25 @@ public:
         if (last.outcome == Outcome::Open) return "it never ends: " + last.text();
         if (last.outcome == Outcome::Met && !stuck.says.empty() && !stuck.has({"isit", "for now"}))
             return "it ends unaided: " + stuck.text();
+        for (const ShownRow& row : rowsOf(teller_, picture()))
+            if (row.outcome == Outcome::Open) return "a row never ends: " + row.brief;
         return {};
     }
 
-    std::string falsehoodOf(const Caption& caption) const {
-        if (caption.outcome == Outcome::Open) return {};
-        if (caption.says.empty()) return "it says nothing";
+    // Follows each advice of the caption on a copy. Returns the first that does not help, or
+    // nothing.
+    std::string uselessAdvice(const Caption& stuck) const {
+        for (const Advice& advice : adviceIn(stuck, picture())) {
+            const std::string which = '"' + advice.words + "\" in: " + stuck.text();
+            if (advice.clicks.empty()) return "nothing offers " + which;
 
-        if (caption.has({"The control plane works"}) &&
-            !ClusterProbe::abilitiesOf(world_).storesWrite)
-            return "no write is stored";
-        const bool isWell =
-            story::hasWorker(picture()) && caption.has({"The cluster is calm", "No fault is left"});
-        if (isWell || caption.has({"The cluster works"})) {
-            const Abilities can = ClusterProbe::abilitiesOf(world_);
-            if (!can.storesWrite) return "no write is stored";
-            if (!can.startsPod) return "no node takes a pod";
-            if (!can.resolvesName) return "a name does not resolve";
+            ClickTrial trial = *this;
+            for (const cluster::Intervention& each : advice.clicks)
+                if (!trial.click(each)) return "it refuses " + which;
+            trial.runTo(world_.now() + sim::minutes(8));
+            if (trial.stillSays(stuck.says)) return "no help from " + which;
         }
-        if (caption.has({"nothing can change", "refuses writes"}) &&
-            ClusterProbe::abilitiesOf(world_).storesWrite)
-            return "a write is stored";
-        if (caption.has({"All visitors"}) && !tests::StoryProbe(world_).answersVisitors())
-            return "visits fail";
-        return caption.outcome == Outcome::Met ? missingContainers() : "";
+        return {};
     }
 
 private:
@@ -92,17 +96,48 @@ private:
         teller_.see(beat);
     }
 
-    std::string missingContainers() const {
-        const tests::StoryProbe probe(world_);
-        for (const cluster::WorkloadPicture& workload : picture().workloads)
-            if (workload.isDeployment() && probe.containers(workload.name) < workload.wanted)
-                return workload.name + " lacks containers";
-        return {};
+    // The caption may have gone on to the newest action, so each action is asked.
+    bool stillSays(const std::string& words) const {
+        const cluster::Picture now = picture();
+        const auto saysThem = [&](const auto& each) {
+            return base::contains(story::conclusionOf(*each, now).says.text(), words);
+        };
+        return captionOf(teller_, now).has({words}) ||
+               std::ranges::any_of(teller_.stories(), saysThem);
+    }
+
+    Caption settledCaption() {
+        const cluster::Picture now = picture();
+        teller_.settle(now);
+        return captionOf(teller_, now);
+    }
+
+    cluster::VisitCounts visitsSoFar() const {
+        const auto& groups = world_.traffic()->groups;
+        return groups.empty() ? cluster::VisitCounts{} : groups.front().all;
+    }
+
+    std::string falsehoodOfEarlierRows(const Shown& shown) const {
+        if (shown.rows.size() <= rowsBeforeClick_.size()) return {};
+
+        for (std::size_t i = 0; i < rowsBeforeClick_.size(); ++i)
+            if (const ShownRow& old = rowsBeforeClick_[i]; old.isFinal && shown.rows[i] != old)
+                return "the row \"" + old.brief + "\" has become \"" + shown.rows[i].brief + '"';
+
+        const auto namesOutage = [](const ShownRow& row) {
+            return row.outcome == Outcome::Ended && base::contains(row.brief, " for ");
+        };
+        const bool isOver = hadStopped_ && shown.caption.outcome == Outcome::Met;
+        return isOver && std::ranges::none_of(shown.rows, namesOutage) ? "no row recalls the outage"
+                                                                       : "";
     }
 
     cluster::World world_;
     story::Teller teller_;
     std::uint64_t acts_ = 100;
+    cluster::VisitCounts counted_;
+    std::vector<ShownRow> rowsBeforeClick_;
+    bool hadStopped_ = false; // Before the last click, nothing could change.
 };
 
 } // namespace maqueta::first_clicks

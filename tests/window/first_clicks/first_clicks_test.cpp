@@ -88,7 +88,9 @@ std::string falsehoodAfter(const Intervention& click, ClickTrial trial) {
     if (!base::contains(cluster::describe(click), only)) return {};
     if (!trial.click(click)) return "it is refused";
     if (std::string lie = trial.follow(); !lie.empty()) return lie;
-    qInfo("%s => %s", cluster::describe(click).c_str(), trial.caption().text().c_str());
+    const first_clicks::Caption end = trial.caption();
+    qInfo("%s => %s", cluster::describe(click).c_str(), end.text().c_str());
+    if (std::string lie = end.isStuck() ? trial.uselessAdvice(end) : ""; !lie.empty()) return lie;
 
     const cluster::Picture broken = trial.picture();
     if (broken.faults.empty() || !trial.click(broken.faults.front().heal)) return {};
@@ -242,7 +244,10 @@ private Q_SLOTS:
             ClickTrial trial(playerOf(id)->history());
             static_cast<void>(trial.click(click));
             trial.runTo(calm + sim::seconds(90));
-            return trial.falsehoodOf({story::Outcome::Met, says, {}});
+
+            first_clicks::Shown shown = trial.shown();
+            shown.caption = {story::Outcome::Met, says, {}};
+            return trial.falsehoodOf(shown);
         };
         using cluster::PowerOff;
         const char* works = "The cluster works.";
@@ -255,6 +260,51 @@ private Q_SLOTS:
         QCOMPARE(verdictOn("newShop", PowerOff{"control-plane-2"}, "nothing can change"),
                  "a write is stored");
         QCOMPARE(verdictOn("newShop", PowerOff{"worker-3"}, "Done."), "api lacks containers");
+    }
+
+    void aPlantedRecordSummaryRowOrNumberIsFoundOut() {
+        using namespace first_clicks_test;
+        using first_clicks::Shown;
+        ClickTrial trial(playerOf("newShop")->history());
+        QVERIFY(
+            trial.click(cluster::SetVisitors{.to = entranceOf(trial.picture()), .perSecond = 3}));
+        trial.runTo(calm + sim::seconds(30));
+        QVERIFY(trial.click(cluster::PowerOff{"control-plane-2"}));
+        trial.runTo(calm + sim::seconds(150));
+
+        const auto verdictWith = [&](void (*plant)(Shown&)) {
+            Shown shown = trial.shown();
+            plant(shown);
+            return QString::fromStdString(trial.falsehoodOf(shown));
+        };
+        QCOMPARE(verdictWith([](Shown&) {}), "");
+        QCOMPARE(verdictWith([](Shown& s) { s.records.front().failure = "no node has room"; }),
+                 "api is red, but runs");
+        QCOMPARE(verdictWith([](Shown& s) { s.caption.why = "The obstacle: no node has room."; }),
+                 "no record has the caption's obstacle");
+        QCOMPARE(verdictWith([](Shown& s) { s.visits = {.answered = 6, .failed = 24}; }),
+                 "another number of visits is answered");
+        QCOMPARE(verdictWith([](Shown& s) { s.caption.why = "Most visits fail"; }),
+                 "another share fails");
+        QCOMPARE(verdictWith([](Shown& s) { s.rows.front().brief = "Changed since"; }),
+                 "the row \"All are answered\" has become \"Changed since\"");
+        QCOMPARE(verdictWith([](Shown& s) { s.storeNumber = 3; }), "fewer members run");
+        QCOMPARE(verdictWith([](Shown& s) { s.storeNumber = 0; }), "more members run");
+    }
+
+    void plantedAdviceIsFoundOut() {
+        using namespace first_clicks_test;
+        ClickTrial trial(playerOf("newShop")->history());
+        QVERIFY(trial.click(
+            cluster::SetImage{.name = "web", .container = {}, .image = "nginx:does-not-exist"}));
+        trial.runTo(calm + sim::minutes(3));
+
+        first_clicks::Caption stuck = trial.caption();
+        QCOMPARE(trial.uselessAdvice(stuck), "");
+        stuck.why = "Add a worker.";
+        QVERIFY(trial.uselessAdvice(stuck).starts_with("no help from"));
+        stuck.why = "Bring it back.";
+        QVERIFY(trial.uselessAdvice(stuck).starts_with("nothing offers"));
     }
 };
 

@@ -32,8 +32,7 @@ Line controlPlaneLine(const cluster::Picture& now) {
             ++all;
             serving += p.running && p.healthy;
         }
-    if (now.etcdLeader < 0)
-        return {CanvasText::tr("etcd has no leader"), true, {CanvasText::tr("no leader")}};
+    if (now.etcdLeader < 0) return {CanvasText::tr("etcd has no leader"), true};
     if (serving == all &&
         std::ranges::any_of(now.machines, [](const auto& m) { return m.spec.managed; }))
         return {CanvasText::tr("a guess")};
@@ -46,19 +45,15 @@ Line manyWorkloadsLine(const cluster::Picture& now) {
     const auto ready = std::ranges::count_if(
         now.workloads, [](const auto& w) { return !w.lasts() || w.available >= w.wanted; });
     if (ready == all) return {CanvasText::tr("%1 ready").arg(all)};
-    return {CanvasText::tr("%1 of %2 ready").arg(ready).arg(all),
-            true,
-            {CanvasText::tr("%1 of %2").arg(ready).arg(all)}};
+    return {CanvasText::tr("%1 of %2 ready").arg(ready).arg(all), true};
 }
 
 // The first that lacks something; else how many there are.
 Line workloadsLine(const cluster::Picture& now) {
     constexpr std::size_t mostNamed = 24;
     if (now.workloads.size() > mostNamed) return manyWorkloadsLine(now);
-    const auto lacks = [&](const std::string& name, int has, int wanted) {
-        const Line counted = manyWorkloadsLine(now); // A name that is cut tells less.
-        return Line{CanvasText::tr("%1: %2 of %3").arg(toQString(name)).arg(has).arg(wanted), true,
-                    counted.news && now.workloads.size() > 1 ? counted.brief : QStringList()};
+    const auto lacks = [](const std::string& name, int has, int wanted) {
+        return Line{CanvasText::tr("%1: %2 of %3").arg(toQString(name)).arg(has).arg(wanted), true};
     };
     for (const cluster::WorkloadPicture& w : now.workloads) {
         const int has = w.achieved();
@@ -90,10 +85,8 @@ Line trafficLine(const cluster::Picture& now) {
     if (visits.perSecond > 0)
         return {CanvasText::tr("%1 per s · %2 answered")
                     .arg(visits.perSecond)
-                    .arg(shareText(visits.answeredOfThousand)),
-                visits.answeredOfThousand < 1000,
-                {CanvasText::tr("%1 answered").arg(shareText(visits.answeredOfThousand)),
-                 shareText(visits.answeredOfThousand)}};
+                    .arg(shareText(visits.lately.answeredOfThousand())),
+                visits.lately.failed > 0};
     if (now.services.empty()) return {CanvasText::tr("no Services")};
     return {CanvasText::tr("Services: %1").arg(now.services.size())};
 }
@@ -192,22 +185,20 @@ void SubjectTabs::paintEvent(QPaintEvent*) {
     fillRounded(p, rect(), 9, panelColour(Tone::Hover));
     for (int i = 0; i < count(); ++i) {
         const Line& line = lines_.at(std::size_t(i));
-        const bool front = i == currentIndex(), tells = line.news && !front;
+        const bool front = i == currentIndex();
         const QRectF box = QRectF(tabRect(i)).adjusted(2.5, 2.5, -2.5, -2.5);
         p.setPen(panelColour(hasFocus() ? Tone::Leader : Tone::Border));
         p.setBrush(panelColour(Tone::Panel));
         if (front) p.drawRoundedRect(box, 7, 7);
         p.setFont(panelFont(13, front ? semiBold : medium));
         p.setPen(panelColour(front ? Tone::Ink : Tone::InkSoft));
-        p.drawText(box, tabText(i), Qt::AlignHCenter | (tells ? Qt::AlignTop : Qt::AlignVCenter));
-        if (!tells) continue;
-        p.setFont(panelFont(12));
-        p.setPen(panelColour(Tone::Ink));
-        QString says = line.says;
-        for (const QString& shorter : line.brief)
-            if (p.fontMetrics().horizontalAdvance(says) > box.width()) says = shorter;
-        p.drawText(box, Qt::AlignHCenter | Qt::AlignBottom,
-                   p.fontMetrics().elidedText(says, Qt::ElideRight, int(box.width())));
+        p.drawText(box, Qt::AlignCenter, tabText(i));
+        if (!line.news || front) continue;
+
+        const double radius = scaled(4);
+        p.setPen(QPen(panelColour(Tone::Ink), 0.8));
+        p.setBrush(panelColour(Tone::Pending));
+        p.drawEllipse(box.topRight() + QPointF(-1.6 * radius, 1.6 * radius), radius, radius);
     }
 }
 

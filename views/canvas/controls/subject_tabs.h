@@ -1,5 +1,5 @@
-// The tabs that switch between the four views. The tab of a hidden view reports news in a second
-// line, without changing its size.
+// The tabs that switch between the four views. The tab of a hidden view has a warning dot when
+// something is wrong there. Its tool tip says what.
 #pragma once
 
 #include "views/canvas/frame.h"
@@ -18,7 +18,6 @@ public:
     struct Line {
         QString says;
         bool news = false;
-        QStringList brief = {}; // Shorter texts, tried in order if `says` does not fit.
         friend bool operator==(const Line&, const Line&) = default;
     };
 

@@ -206,7 +206,8 @@ void VisitsItem::drawEntrance(Drawing& d) {
     canvas().wordBoxes().append(pill);
 }
 
-// The road's right end tells of the largest of these losses, or else what a dot stands for.
+// The road's right end tells how many visits are lost in all, and the largest of these losses. Or
+// else it tells what a dot stands for.
 void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>& losses) {
     const cluster::Picture& picture = canvas().picture();
     const diagram::Layout& layout = canvas().layout();
@@ -215,7 +216,8 @@ void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>&
     const bool signHere = !sign.text.isEmpty() && sign.box.x() > layout.highway.centre().x;
     const double right = signHere ? sign.box.x() - px / 2 : layout.highway.right() - px;
     const double room = right - layout.highway.x - 14 * px; // The entrance needs the rest.
-    if (losses.empty()) {
+    const cluster::VisitSummary lately = picture.visits().lately;
+    if (lately.failed == 0) {
         const std::int64_t perDot = diagram::visitsPerDot(picture);
         QStringList parts;
         if (isEntranceTaken(layout)) parts << visitorsText(picture);
@@ -229,13 +231,18 @@ void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>&
         if (!key.isEmpty()) d.label({right, y}, key, words);
         return;
     }
-    const QString reason = visitLossText(picture, losses.front());
-    double perSecond = 0;
-    for (const diagram::VisitLoss& loss : losses)
-        if (visitLossText(picture, loss) == reason) perSecond += loss.perSecond;
+
+    const QString lost = CanvasText::tr("%1 of %2 lost").arg(lately.failed).arg(lately.total());
+    const QString total =
+        CanvasText::tr("%1 in %2 s").arg(lost).arg(cluster::VisitSummary::period.wholeSeconds());
+    QStringList ways{total, lost};
+    if (!losses.empty()) {
+        const QString reason = " · " + visitLossText(picture, losses.front());
+        ways = QStringList{total + reason, lost + reason} + ways;
+    }
+
     const Words words = boldWords(d);
-    const QString lost = CanvasText::tr("%1 lost").arg(visitRateText(perSecond));
-    const QString text = d.firstThatFits({lost + ": " + reason, lost}, words, room);
+    const QString text = d.firstThatFits(ways, words, room);
     if (text.isEmpty()) return;
     const double w = d.width(text, words) + h + 0.7 * px;
     const QRectF pill(right - w, y - h / 2, w, h);

@@ -127,7 +127,7 @@ void seeWhatMoves(SeenKeys& seen, const CanvasScene& scene) {
     if (scene.layout().as<diagram::ControlPlaneLayout>())
         seen.insert({"Request", "Reply", "Heartbeat", "Replication", "Watch"});
     if (!picture.visitors.empty()) seen.insert("Visit");
-    if (picture.visits().answeredOfThousand < 1000) seen.insert("LostVisit");
+    if (picture.visits().lately.failed > 0) seen.insert("LostVisit");
     // The sign comes and goes with each heartbeat, and the legend would flicker with it.
     for (const cluster::ProcessPicture& process : picture.processes)
         if (diagram::mayBeMissed(picture, process)) seen.insert("Missed");

@@ -15,7 +15,7 @@ namespace {
 
 void drawDeadlineOrVisitors(Drawing& d, const CanvasScene& scene, const QRectF& line) {
     const cluster::VisitsPicture visits = scene.picture().visits();
-    const bool loses = visits.perSecond > 0 && visits.answeredOfThousand < 1000;
+    const bool loses = visits.lately.failed > 0;
     Words words = boldWords(d);
     QStringList ways;
 
@@ -23,7 +23,7 @@ void drawDeadlineOrVisitors(Drawing& d, const CanvasScene& scene, const QRectF& 
         ways = {"Rollout: " + ringText(*wait), ringText(*wait)};
     } else if (visits.perSecond > 0) {
         const QString answered =
-            CanvasText::tr("%1 answered").arg(shareText(visits.answeredOfThousand));
+            CanvasText::tr("%1 answered").arg(shareText(visits.lately.answeredOfThousand()));
         ways = {QStringLiteral("%1 %2/s · %3")
                     .arg(CanvasText::tr("Visitors"))
                     .arg(visits.perSecond)
