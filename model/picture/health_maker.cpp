@@ -202,7 +202,20 @@ private:
         return isAlone;
     }
 
+    // An imported cluster may have its DNS under another name, and a bare one needs none.
+    bool lacksCoreDns() const {
+        const bool isInstalled = world_.configuration().apiServer.addOns &&
+                                 !world_.configuration().kubelet.clusterDns.valid();
+        return isInstalled && health_.writes == Writes::Confirmed &&
+               std::ranges::none_of(picture_.machines, &MachinePicture::dnsPods);
+    }
+
     void readLookups() {
+        if (lacksCoreDns()) {
+            health_.lookups = Lookups::AllFail;
+            return;
+        }
+
         std::int32_t lost = -1, listed = -1;
         bool anyAnswers = false, anyIsReady = false;
         for (std::int32_t i = 0; i < std::ssize(picture_.machines); ++i) {

@@ -325,7 +325,10 @@ AutoscalerPicture autoscalerPictureOf(const api::Object& object) {
     out.least = spec.minReplicas;
     out.most = spec.maxReplicas;
     out.scaled = status.lastScaleTime;
-    out.complaint = complaintIn(status.conditions, "ScalingActive", api::ConditionStatus::False);
+    out.complaint = complaintIn(status.conditions, "AbleToScale", api::ConditionStatus::False);
+    if (out.complaint.reason.empty())
+        out.complaint =
+            complaintIn(status.conditions, "ScalingActive", api::ConditionStatus::False);
     if (out.complaint.reason.empty())
         out.complaint =
             complaintIn(status.conditions, "ScalingLimited", api::ConditionStatus::True);

@@ -132,6 +132,8 @@ Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now
         return completed(out, {{MAQUETA_TEXT("Story", "You did this: {act}."),
                                 {},
                                 {{"act", sentenceIn(*story.action)}}}});
+    if (verdict.finding == Finding::Superseded && story.goal == Goal::Fault)
+        out.says = {MAQUETA_TEXT("Story", "A later action on that machine has taken its place.")};
     if (out.outcome == Outcome::Open) out.why = out.why + nodeThatStays(story, now);
     if (out.outcome == Outcome::Open || out.outcome == Outcome::Ended) return out;
 
@@ -139,6 +141,8 @@ Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now
     if (out.says.empty() || out.why.empty()) out = completed(out, resultOf(story, now));
     if (verdict.finding == Finding::Shortage || verdict.finding == Finding::NoPodRuns)
         out.says = withWhatWasAchieved(story, now, verdict, out.says) + otherShortages(story, now);
+    if (verdict.finding == Finding::FaultLeft && story.goal == Goal::Fault) // It is at kubectl.
+        out.why = {MAQUETA_TEXT("Story", "The fault at kubectl affects only your own requests.")};
     if (verdict.finding == Finding::RecordsLost) out.why = whyItBeganEmpty(*story.tally.emptied);
     if (Sentence loss = lossWithoutControlPlane(story, now); !loss.empty())
         out.why = std::move(loss);

@@ -93,6 +93,26 @@ Row liveRow(const Story& story, const Verdict& verdict, const Picture& now) {
     return {conclusionOf(story, now), now.now, isFinal(story, verdict)};
 }
 
+// Its words may have a duration, so they are renewed. Its time stays that of its beginning.
+Row continuedOutage(const Story& fault, const Verdict& verdict, const Picture& now) {
+    if (outageOf(verdict.finding) != fault.row->outage) return *fault.row;
+    return {
+        .conclusion = conclusionOf(fault, now), .at = fault.row->at, .outage = fault.row->outage};
+}
+
+Row heldUp(Row row) {
+    row.conclusion.outcome = Outcome::Partly;
+    row.conclusion.brief = {MAQUETA_TEXT("Story", "Held up by another fault")};
+    return row;
+}
+
+Row rowOfRepair(const Story& repair, const Stories& all, const Picture& now) {
+    const Verdict verdict = verdictOf(repair, now);
+    const Outage shown = outageOf(verdict.finding);
+    const Row row = liveRow(repair, verdict, now);
+    return shown != Outage::None && isOfAnother(shown, repair, all) ? heldUp(row) : row;
+}
+
 Row rowOfFault(const Story& fault, const Stories& all, const Picture& now) {
     const Verdict verdict = verdictOf(fault, now);
     const Obstacle plane = controlPlaneObstacle(fault, now);
@@ -102,20 +122,16 @@ Row rowOfFault(const Story& fault, const Stories& all, const Picture& now) {
 
     if (own != Outage::None) {
         const bool goesOn = present == own || (present != Outage::None && !isOver);
-        if (goesOn) return *fault.row;
+        if (goesOn) return continuedOutage(fault, verdict, now);
         if (fault.meanwhile.machinesChanged >= fault.row->at) return endedRow(fault, own, now.now);
     }
     if (verdict.finding == Finding::Repaired) return endedRow(fault, Outage::None, now.now);
 
     Row row = liveRow(fault, verdict, now);
     const Outage shown = outageOf(verdict.finding);
-    if (shown == Outage::None || !isOfAnother(shown, fault, all)) {
-        row.outage = shown;
-        return row;
-    }
+    if (shown != Outage::None && isOfAnother(shown, fault, all)) return heldUp(row);
 
-    row.conclusion.outcome = Outcome::Partly;
-    row.conclusion.brief = {MAQUETA_TEXT("Story", "Held up by another fault")};
+    row.outage = shown;
     return row;
 }
 
@@ -131,6 +147,7 @@ Row rowOf(const Story& story, const Stories& all, const Picture& now) {
     if (!isLive(story, all)) return *story.row;
 
     if (story.goal == Goal::Fault) return rowOfFault(story, all, now);
+    if (story.goal == Goal::Repair) return rowOfRepair(story, all, now);
     return liveRow(story, verdictOf(story, now), now);
 }
 

@@ -10751,10 +10751,6 @@
         <translation>un pod falló de un modo que termina el Job</translation>
     </message>
     <message>
-        <source>the rollout is stuck</source>
-        <translation>el rollout está atascado</translation>
-    </message>
-    <message>
         <source>the rollout is stuck: {why}</source>
         <translation>el rollout está atascado: {why}</translation>
     </message>
@@ -10801,6 +10797,14 @@
     <message>
         <source>it has no Node; a kubelet registers one when it starts</source>
         <translation>no tiene Node; un kubelet registra uno al arrancar</translation>
+    </message>
+    <message>
+        <source>no new pod became Ready before its deadline</source>
+        <translation>ningún pod nuevo llegó a Ready dentro de plazo</translation>
+    </message>
+    <message>
+        <source>the autoscaler finds no {kind} {name}</source>
+        <translation>el autoescalador no encuentra {kind} {name}</translation>
     </message>
 </context>
 <context>
@@ -20160,6 +20164,54 @@
         <source>Repair that node, or add a worker.</source>
         <translation>Repara ese nodo o añade un worker.</translation>
     </message>
+    <message>
+        <source>A later action on that machine has taken its place.</source>
+        <translation>Una acción posterior en esa máquina ha ocupado su lugar.</translation>
+    </message>
+    <message>
+        <source>Lookups fail: pods cannot reach CoreDNS on {machine}.</source>
+        <translation>Fallan las consultas: los pods no llegan a CoreDNS en {machine}.</translation>
+    </message>
+    <message>
+        <source>Check the Deployment coredns and the Service kube-dns in kube-system.</source>
+        <translation>Revisa el Deployment coredns y el Service kube-dns de kube-system.</translation>
+    </message>
+    <message>
+        <source>That node stays Ready, so nothing is replaced. Repair the network.</source>
+        <translation>Ese nodo sigue Ready, así que no se sustituye nada. Repara la red.</translation>
+    </message>
+    <message>
+        <source>{node} has a taint</source>
+        <translation>{node} tiene un taint</translation>
+    </message>
+    <message>
+        <source>A container runs, but is not Ready until its probes pass.</source>
+        <translation>Un contenedor está en marcha, pero no estará Ready hasta que pase sus sondas.</translation>
+    </message>
+    <message>
+        <source>It cannot scale</source>
+        <translation>No puede escalar</translation>
+    </message>
+    <message>
+        <source>The autoscaler {name} is stored, but cannot scale.</source>
+        <translation>El autoescalador {name} está guardado, pero no puede escalar.</translation>
+    </message>
+    <message>
+        <source>It measures the load at intervals, and adjusts the number of pods.</source>
+        <translation>Mide la carga a intervalos y ajusta el número de pods.</translation>
+    </message>
+    <message>
+        <source>the Service {service} has a wrong targetPort</source>
+        <translation>el Service {service} tiene un targetPort erróneo</translation>
+    </message>
+    <message>
+        <source>a NetworkPolicy blocks the way to DNS</source>
+        <translation>una NetworkPolicy corta el camino al DNS</translation>
+    </message>
+    <message>
+        <source>The fault at kubectl affects only your own requests.</source>
+        <translation>El fallo de kubectl solo afecta a tus propias peticiones.</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>
@@ -21131,10 +21183,6 @@
         <translation>a todos los workers les falta memoria</translation>
     </message>
     <message>
-        <source>every worker is near a pod it must avoid</source>
-        <translation>cada worker está junto a un pod que debe evitar</translation>
-    </message>
-    <message>
         <source>its host port is taken on every worker</source>
         <translation>su puerto del host está ocupado en cada worker</translation>
     </message>
@@ -21157,6 +21205,10 @@
     <message>
         <source>its kubelet cannot set its new limits</source>
         <translation>su kubelet no puede aplicar sus nuevos límites</translation>
+    </message>
+    <message>
+        <source>anti-affinity keeps it off every worker</source>
+        <translation>la antiafinidad lo aparta de todos los workers</translation>
     </message>
 </context>
 <context>

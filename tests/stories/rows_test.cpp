@@ -62,6 +62,16 @@ private Q_SLOTS:
         QCOMPARE(told.rows().first(2), met);
     }
 
+    void aRepairIsNotBlamedForALaterOutage() {
+        auto told = withWeb();
+        told.after(PowerOff{"control-plane-1"}, 30);
+        told.after(PowerOff{"control-plane-2"}, 60);
+        told.after(PowerOn{"control-plane-1"}, 1);
+        told.after(PowerOff{"control-plane-3"}, 90);
+
+        QCOMPARE(told.rows().at(3), "Held up by another fault");
+    }
+
     void aFaultThatIsRepairedEarlySaysHowLongItLasted() {
         auto told = withWeb();
         told.after(cluster::PullCable{"worker-1"}, 120);

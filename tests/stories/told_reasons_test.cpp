@@ -189,6 +189,70 @@ private Q_SLOTS:
         QVERIFY(said.contains("every record is lost") && said.contains("mountPath"));
     }
 
+    void aClusterWithoutCoreDnsIsNotSaidToWork() {
+        using namespace told_reasons_test;
+        Demonstration told(3, 2);
+        const QString scaled =
+            told.after(cluster::ScaleObject{"Deployment", "kube-system", "coredns", 0}, 120);
+        QVERIFY(scaled.startsWith("No name resolves"));
+        QVERIFY(
+            told.after(cluster::PowerOff{"control-plane-3"}, 120).startsWith("No name resolves"));
+    }
+
+    void aClusterWhoseWorkersAreTaintedIsNotSaidToWork() {
+        using namespace told_reasons_test;
+        Demonstration told(3, 1);
+        told.applyYaml("{apiVersion: v1, kind: Node, metadata: {name: worker-1}, spec: {taints: "
+                       "[{key: gpu, effect: NoSchedule}]}}");
+
+        const QString said = told.after(
+            cluster::CrashProcess{"control-plane-3", cluster::ProcessKind::Scheduler, true}, 120);
+        QVERIFY(said.startsWith("No node takes new pods: worker-1 has a taint."));
+    }
+
+    void aCutBetweenPodsAndCoreDnsAsksForTheNetwork() {
+        using namespace told_reasons_test;
+        Demonstration told(3, 2);
+        const cluster::Picture before = told.picture();
+        const auto host = std::ranges::find(before.machines, 2, &cluster::MachinePicture::dnsPods);
+        QVERIFY(host != before.machines.end());
+
+        const QString said =
+            told.after(cluster::CutNetwork{{host->spec.name}, {"worker-1", "worker-2"}}, 120);
+        QVERIFY(said.contains("pods cannot reach CoreDNS") && said.contains("Repair the network"));
+    }
+
+    void anAutoscalerThatCannotScaleSaysWhy() {
+        using namespace told_reasons_test;
+        Demonstration told(1, 2);
+        QVERIFY(told.applyYaml(autoscaler({"cpu"})).contains("finds no Deployment web"));
+
+        Demonstration other(1, 2);
+        other.applyYaml(workload("web"));
+        QVERIFY(other.applyYaml(autoscaler({"memory"})).contains("needs pods that request memory"));
+    }
+
+    void aRolloutThatIsOnlyLateIsNotStuck() {
+        using namespace told_reasons_test;
+        Demonstration told(1, 2);
+        told.applyYaml(workload("web", "replicas: 1"));
+        told.applyYaml(
+            workload("web", "replicas: 1",
+                     ", readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 700}"),
+            650);
+
+        QCOMPARE(told.outcomeAfter({}), story::Outcome::Open);
+        QCOMPARE(told.outcomeAfter(sim::minutes(3)), story::Outcome::Met);
+    }
+
+    void aStartupProbeThatHasEndedAContainerStaysTheReason() {
+        using namespace told_reasons_test;
+        Demonstration told(1, 1);
+        const std::string probe = ", startupProbe: {tcpSocket: {port: 8080}, failureThreshold: 30}";
+        QVERIFY(told.applyYaml(workload("web", "replicas: 1", probe), 480)
+                    .contains("its startup probe fails"));
+    }
+
     void mostVisitsFailWhenMoreAreLostThanAnswered() {
         using enum cluster::VisitSummary::Failing;
         QCOMPARE((cluster::VisitSummary{10, 0}.failing()), None);

@@ -68,7 +68,7 @@ constexpr RefusalCause refusalCauses[] = {
      MAQUETA_TEXT("Trouble", "is not the one it asks for")},
     {"affinity terms conflict",
      MAQUETA_TEXT("Trouble", "its affinity rules contradict each other")},
-    {"anti-affinity rules", MAQUETA_TEXT("Trouble", "every worker is near a pod it must avoid"),
+    {"anti-affinity rules", MAQUETA_TEXT("Trouble", "anti-affinity keeps it off every worker"),
      MAQUETA_TEXT("Trouble", "is near a pod it must avoid")},
     {"pod affinity rules", MAQUETA_TEXT("Trouble", "no node is near the pod it must join"),
      MAQUETA_TEXT("Trouble", "is far from the pod it must join")},

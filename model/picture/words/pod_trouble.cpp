@@ -213,6 +213,9 @@ TimedTrouble troubleOfRunning(const PodEvidence& evidence, const api::Pod& pod,
     const sim::Time started = *status.state.startedAt;
     const api::ContainerState& last = status.lastState;
     const bool starting = !status.started && container.startupProbe;
+    if (starting && status.restartCount > 0 && fatalProbeOf(evidence, pod, status) == "Startup")
+        return {{{}, {startupFails}}};
+
     const base::JsonRef& asked = starting ? container.startupProbe : container.readinessProbe;
     if (!status.ready && asked && (starting || status.restartCount < 2)) {
         const api::Probe& probe = api::readProbe(asked);

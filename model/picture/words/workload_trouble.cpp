@@ -56,25 +56,10 @@ Trouble troubleIn(const Complaint& complaint, const Trouble& ofPod) {
     if (word == "PodFailurePolicy")
         return {word, {MAQUETA_TEXT("Reasons", "a pod failed in a way that ends the Job")}};
     if (word != "ProgressDeadlineExceeded") return {word, base::verbatim(complaint.message)};
-    if (ofPod.plain.empty()) return {word, {MAQUETA_TEXT("Reasons", "the rollout is stuck")}};
+    if (ofPod.plain.empty())
+        return {word, {MAQUETA_TEXT("Reasons", "no new pod became Ready before its deadline")}};
     return {word,
             {MAQUETA_TEXT("Reasons", "the rollout is stuck: {why}"), {}, {{"why", ofPod.plain}}}};
-}
-
-Trouble troubleOfAutoscaler(const AutoscalerPicture* scaler) {
-    if (!scaler) return {};
-    const auto& [word, message] = scaler->complaint;
-    if (word == "TooManyReplicas" && scaler->share > 1) // Its condition outlasts the load.
-        return {
-            word,
-            {MAQUETA_TEXT("Reasons", "the autoscaler needs more pods, but may make only {most}"),
-             {{"most", std::to_string(scaler->most)}}}};
-    if (!word.starts_with("Failed")) return {};
-    if (const std::string lacks = wordBehind(message, "missing request for ", " "); !lacks.empty())
-        return {word,
-                {MAQUETA_TEXT("Reasons", "the autoscaler needs pods that request {resource}"),
-                 {{"resource", lacks}}}};
-    return {word, {unmeasured}};
 }
 
 // A StatefulSet makes no pod while the record of its name is left, so that pod is its problem.
@@ -88,6 +73,33 @@ Trouble troubleOfHeldOrdinal(const Picture& picture, const WorkloadPicture& of, 
 }
 
 } // namespace
+
+const AutoscalerPicture* autoscalerNamed(const Picture& picture, std::string_view ns,
+                                         std::string_view name) {
+    const auto found = std::ranges::find_if(
+        picture.autoscalers, [&](const auto& each) { return each.ns == ns && each.name == name; });
+    return found == picture.autoscalers.end() ? nullptr : &*found;
+}
+
+Trouble troubleOfAutoscaler(const AutoscalerPicture* scaler) {
+    if (!scaler) return {};
+    const auto& [word, message] = scaler->complaint;
+    if (word == "TooManyReplicas" && scaler->share > 1) // Its condition outlasts the load.
+        return {
+            word,
+            {MAQUETA_TEXT("Reasons", "the autoscaler needs more pods, but may make only {most}"),
+             {{"most", std::to_string(scaler->most)}}}};
+    if (!word.starts_with("Failed")) return {};
+    if (word == "FailedGetScale")
+        return {word,
+                {MAQUETA_TEXT("Reasons", "the autoscaler finds no {kind} {name}"),
+                 {{"kind", scaler->kind}, {"name", scaler->target}}}};
+    if (const std::string lacks = wordBehind(message, "missing request for ", " "); !lacks.empty())
+        return {word,
+                {MAQUETA_TEXT("Reasons", "the autoscaler needs pods that request {resource}"),
+                 {{"resource", lacks}}}};
+    return {word, {unmeasured}};
+}
 
 bool isOfResize(const Trouble& trouble) {
     return trouble.word.starts_with("Resize");

@@ -18,6 +18,11 @@ Trouble troubleOfWorkload(const Picture& picture, const WorkloadPicture& of, Pod
 // Also skips failed pods unless `withEnded` is set, because a controller has replaced them.
 Trouble troubleAmong(const Picture& picture, PodIndices pods, bool withEnded = false);
 
+// Both take or return null for an autoscaler that does not exist.
+const AutoscalerPicture* autoscalerNamed(const Picture& picture, std::string_view ns,
+                                         std::string_view name);
+Trouble troubleOfAutoscaler(const AutoscalerPicture* scaler);
+
 bool isOfResize(const Trouble& trouble);
 // False for a pause, a resize that waits, and an autoscaler at its limit or without measurements.
 bool isFailure(const Trouble& trouble);

@@ -70,7 +70,7 @@ bool isMeantForPods(const MachinePicture& node) {
 
 // Nothing that a person has done keeps pods away from it.
 bool isInOrder(const Picture& now, const MachinePicture& node) {
-    return isMeantForPods(node) && !node.unschedulable && node.registered &&
+    return isMeantForPods(node) && !node.unschedulable && node.registered && !hasOwnTaint(node) &&
            node.health.heartbeats == Heartbeats::Arrive &&
            !keepsCrashing(now, node, ProcessKind::Kubelet);
 }
@@ -114,6 +114,16 @@ Verdict withoutServer(const Picture& now) {
 
 bool hasWorker(const Picture& now) {
     return std::ranges::any_of(now.machines, isMeantForPods);
+}
+
+bool hasOwnTaint(const MachinePicture& node) {
+    return std::ranges::any_of(node.taints, [](const std::string& taint) {
+        return !taint.starts_with("node.kubernetes.io/") && !taint.ends_with("PreferNoSchedule");
+    });
+}
+
+bool isOnlyCutOffFromPods(const MachinePicture& node) {
+    return node.on && node.ready && node.health.heartbeats == Heartbeats::Arrive;
 }
 
 bool keepsCrashing(const Picture& now, const MachinePicture& machine, ProcessKind kind) {
@@ -217,7 +227,9 @@ Obstacle dnsObstacle(const Picture& now, sim::Time changed) {
 
     // The pods tolerate the lost node for five minutes, and their replacements have to start.
     const sim::Duration replacement = now.timeouts.nodeGrace + sim::minutes(6);
-    const bool isAwaited = !lost->health.evictionsHeld && now.now - changed < replacement;
+    const bool isAwaited = isOnlyCutOffFromPods(*lost)
+                               ? !hasSettled(now, changed)
+                               : !lost->health.evictionsHeld && now.now - changed < replacement;
     return Verdict{.finding = isAwaited ? Finding::AwaitsDns : Finding::DnsLost,
                    .machine = lost->spec.name};
 }

@@ -34,4 +34,9 @@ bool keepsCrashing(const cluster::Picture& now, const cluster::MachinePicture& m
 // Whether heartbeats and Leases have had the time to recover from the last fault or repair.
 bool hasSettled(const cluster::Picture& now, sim::Time changed);
 
+// A taint that keeps ordinary pods away, and that the cluster has not set itself.
+bool hasOwnTaint(const cluster::MachinePicture& node);
+// For a machine that pods cannot reach. It stays Ready, so its pods are not replaced.
+bool isOnlyCutOffFromPods(const cluster::MachinePicture& node);
+
 } // namespace maqueta::story

@@ -1,5 +1,6 @@
 #include "story/judging/request_goals.h"
 
+#include "api/names.h"
 #include "base/strings.h"
 #include "picture/pod_table.h"
 #include "picture/words/workload_trouble.h"
@@ -46,6 +47,13 @@ Obstacle uselessService(const api::ObjectId& id, const Picture& now) {
                    .object = id.name,
                    .count = service->closedPort,
                    .ns = id.ns};
+}
+
+Obstacle uselessAutoscaler(const api::ObjectId& id, const Picture& now) {
+    if (id.kind != "HorizontalPodAutoscaler" ||
+        !isFailure(troubleOfAutoscaler(autoscalerNamed(now, id.ns, id.name))))
+        return {};
+    return Verdict{.finding = Finding::AutoscalerFails, .object = id.name, .ns = id.ns};
 }
 
 Verdict judgeRunningDrain(const Story& story, const Picture& now,
@@ -112,6 +120,11 @@ Verdict judgeRequest(const Story& story, const Picture& now) {
     if (Obstacle shortage = shortageAmong(now, story.tally.touched)) return *shortage;
     if (Obstacle deletion = unfinishedDeletion(change, now)) return *deletion;
     if (Obstacle service = uselessService(change.object, now)) return *service;
+    if (Obstacle scaler = uselessAutoscaler(change.object, now)) return *scaler;
+    if (Obstacle dns = change.object.ns == api::names::systemNamespace
+                           ? dnsObstacle(now, story.action->at)
+                           : Obstacle())
+        return *dns;
 
     if (!base::isAmong(change.object.kind, {"Service", "Ingress", "NetworkPolicy"}))
         return {Finding::Done};

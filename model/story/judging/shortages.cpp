@@ -47,6 +47,15 @@ bool hasStartingPod(const Picture& now, const Pods& pods) {
     });
 }
 
+// A rollout goes on after its deadline, when a pod that was slow to start becomes Ready.
+bool isOnlyLate(const Picture& now, const Pods& pods) {
+    const auto awaitsProbe = [&](std::uint32_t pod) {
+        return now.pods[pod].look == PodLook::Running;
+    };
+    return pods.workload->complaint.reason == "ProgressDeadlineExceeded" &&
+           troubleAmong(now, pods.all, true).empty() && std::ranges::any_of(pods.all, awaitsProbe);
+}
+
 // Whether every missing pod is on a silent node, whose toleration is running out.
 bool onlyAwaitsEvictions(const Picture& now, const Pods& pods) {
     const auto awaited = std::ranges::count_if(pods.all, [&](std::uint32_t index) {
@@ -74,6 +83,8 @@ Holdup holdupOf(const Picture& now, const Pods& pods) {
     const bool awaitsAvailability = pods.old > 0 && pods.workload->ready > pods.workload->available;
     if (hasStartingPod(now, pods) || onlyAwaitsEvictions(now, pods) || awaitsAvailability)
         return Holdup::None;
+
+    if (isOnlyLate(now, pods)) return Holdup::None;
 
     // A pod that is leaving may hold the place that a new one waits for.
     const MachinePicture* node = pods.ending ? now.machineAt(pods.ending->machine) : nullptr;

@@ -115,6 +115,7 @@ Verdict verdictOf(const Picture& now) {
     if (Obstacle shortage = anyShortage(now)) return *shortage;
     if (!now.faults.empty()) return {Finding::FaultLeft};
     if (Obstacle node = startingNode(now)) return *node;
+    if (Obstacle dns = dnsObstacle(now, {}); dns && dns->isBlocked()) return *dns;
     return {failingVisits(now) ? Finding::VisitsFail : Finding::Done};
 }
 

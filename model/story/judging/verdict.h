@@ -66,6 +66,7 @@ enum class Finding : std::uint8_t {
     FinalizerHolds,
     ServiceEmpty,
     PortClosed,
+    AutoscalerFails,
     ResizeDeferred,
     ResizeUnconfirmed,
     ResizeRepeated,
@@ -116,7 +117,7 @@ struct Verdict {
     cluster::ProcessKind process = {};
     std::int64_t count = 0;
     sim::Duration span = {};
-    std::string ns = {}; // Of a Service.
+    std::string ns = {}; // Of a Service or an autoscaler.
 
     Outcome outcome() const;
     bool isBlocked() const { return outcome() == Outcome::Partly || outcome() == Outcome::Failed; }

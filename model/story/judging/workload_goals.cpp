@@ -151,6 +151,15 @@ Verdict judgePods(const Story& story, const Picture& now, const Pods& pods) {
     return pods.workload->lasts() ? judgeLasting(story, now, pods) : judgeJob(now, pods);
 }
 
+// The answer is all the evidence, and the conclusion says so. Only CoreDNS shows in its effect.
+Verdict judgeHiddenWorkloads(const Story& story, const Picture& now) {
+    if (!story.answer) return verdictOf(now);
+
+    const bool isOfDns = std::ranges::count(story.workloads, "coredns", &WorkloadId::name) > 0;
+    const Obstacle dns = isOfDns ? dnsObstacle(now, story.action->at) : Obstacle();
+    return dns.value_or(Verdict{Finding::Done});
+}
+
 } // namespace
 
 bool showsWorkloads(const Story& story, const Picture& now) {
@@ -162,8 +171,7 @@ bool showsWorkloads(const Story& story, const Picture& now) {
 }
 
 Verdict judgeWorkloads(const Story& story, const Picture& now) {
-    // The answer is then all the evidence, and the conclusion says so.
-    if (!showsWorkloads(story, now)) return story.answer ? Verdict{Finding::Done} : verdictOf(now);
+    if (!showsWorkloads(story, now)) return judgeHiddenWorkloads(story, now);
 
     const Obstacle plane = controlPlaneObstacle(story, now);
     const bool failsOver = plane && !plane->isBlocked();

@@ -63,6 +63,9 @@ Sentence lossOfDns(const Picture& now) {
     const cluster::MachinePicture* lost = now.machineAt(now.health.lostDnsMachine);
     if (now.health.lookups == cluster::Lookups::Work) return {};
     if (!lost) return {MAQUETA_TEXT("Story", "No name resolves: no pod of CoreDNS is Ready.")};
+    if (isOnlyCutOffFromPods(*lost))
+        return {MAQUETA_TEXT("Story", "Lookups fail: pods cannot reach CoreDNS on {machine}."),
+                {{"machine", lost->spec.name}}};
     return {now.health.lookups == cluster::Lookups::AllFail
                 ? MAQUETA_TEXT("Story", "No name resolves: CoreDNS was on {machine}.")
                 : MAQUETA_TEXT("Story", "Some lookups fail: a CoreDNS pod was on {machine}."),
@@ -72,9 +75,16 @@ Sentence lossOfDns(const Picture& now) {
 // Empty where the finding's own words fit: all of CoreDNS was on a lost machine.
 Sentence whyLookupsFail(const Verdict& verdict, const Picture& now) {
     if (verdict.finding != Finding::AwaitsDns && verdict.finding != Finding::DnsLost) return {};
+    if (std::ranges::none_of(now.machines, &cluster::MachinePicture::dnsPods))
+        return {MAQUETA_TEXT(
+            "Story", "Check the Deployment coredns and the Service kube-dns in kube-system.")};
     if (verdict.machine.empty())
         return {MAQUETA_TEXT("Story",
                              "Only Ready pods get lookups. Their kubelets have to report them.")};
+
+    if (isOnlyCutOffFromPods(*now.machine(verdict.machine)))
+        return {MAQUETA_TEXT("Story",
+                             "That node stays Ready, so nothing is replaced. Repair the network.")};
 
     const bool isStillListed =
         verdict.finding == Finding::AwaitsDns && now.health.lookups == cluster::Lookups::SomeFail;
@@ -92,6 +102,8 @@ Sentence whyItTakesNoPods(const Picture& now, const cluster::MachinePicture& nod
         why = MAQUETA_TEXT("Story", "{node} has no Node");
     else if (node.unschedulable)
         why = MAQUETA_TEXT("Story", "{node} is cordoned");
+    else if (hasOwnTaint(node))
+        why = MAQUETA_TEXT("Story", "{node} has a taint");
     else if (keepsCrashing(now, node, cluster::ProcessKind::Kubelet))
         why = MAQUETA_TEXT("Story", "the kubelet of {node} keeps crashing");
     else if (node.health.heartbeats != cluster::Heartbeats::Arrive)
@@ -144,6 +156,12 @@ Sentence whyHeldUp(const Picture& now, const Pods& pods) {
     case Holdup::None: break;
     }
 
+    const auto awaitsProbe = [&](std::uint32_t pod) {
+        return now.pods[pod].look == cluster::PodLook::Running && now.pods[pod].running;
+    };
+    if (std::ranges::any_of(pods.all, awaitsProbe))
+        return {MAQUETA_TEXT("Story", "A container runs, but is not Ready until its probes pass.")};
+
     const bool goesInOrder =
         cluster::hasOrdinals(pods.workload->kind) && std::ssize(pods.all) < pods.workload->wanted;
     return {
@@ -156,7 +174,8 @@ Sentence whyHeldUp(const Picture& now, const Pods& pods) {
 
 // {name}, {machine} or {node}, {process}, {n} and {span} are the verdict's members. {all} is the
 // number of pods that its workload wants, or else of etcd's members. {holdup}, {shortage}, {dns},
-// {remedy} and {fault} are whole sentences. {unfit} says why the verdict's node takes no pods.
+// {remedy}, {scaler} and {fault} are whole sentences. {unfit} says why the verdict's node takes no
+// pods.
 struct FindingWords {
     Finding finding;
     const char* brief;
@@ -327,6 +346,8 @@ constexpr FindingWords findingWords[] = {
     {Finding::PortClosed, MAQUETA_TEXT("Story", "Wrong targetPort"),
      MAQUETA_TEXT("Story", "The Service {name} leads to port {n}, where nothing listens."),
      MAQUETA_TEXT("Story", "Its pods listen on {ports}. Correct its targetPort.")},
+    {Finding::AutoscalerFails, MAQUETA_TEXT("Story", "It cannot scale"),
+     MAQUETA_TEXT("Story", "The autoscaler {name} is stored, but cannot scale."), "{scaler}"},
     {Finding::ResizeDeferred, oldSize, keepsOldSize, recordAndStatus},
     {Finding::ResizeUnconfirmed, oldSize,
      MAQUETA_TEXT("Story", "The pod's record has the new size."),
@@ -423,6 +444,8 @@ Sentence partOf(std::string_view name, const Verdict& verdict, const Picture& no
     if (name == "process") return nameOf(verdict.process);
     if (name == "unfit") return whyItTakesNoPods(now, *now.machine(verdict.machine));
     if (name == "remedy") return remedyForUnfitNode(*now.machine(verdict.machine));
+    if (name == "scaler")
+        return obstacleIs(troubleOfAutoscaler(autoscalerNamed(now, verdict.ns, verdict.object)));
     if (name == "visits") return shareOfFailures(now);
     if (name == "ports") return base::verbatim(now.service(verdict.ns, verdict.object)->openPorts);
     if (name == "dns") return lossOfDns(now);
@@ -444,7 +467,7 @@ Sentence filledWith(const char* pattern, const Verdict& verdict, const Picture& 
          number("all", pods.workload ? std::size_t(pods.workload->wanted) : now.etcdMembers)}};
 
     for (const std::string name : {"span", "process", "holdup", "shortage", "dns", "unfit",
-                                   "remedy", "visits", "ports", "fault"})
+                                   "remedy", "scaler", "visits", "ports", "fault"})
         if (base::contains(pattern, '{' + name + '}'))
             out.parts.push_back({name, partOf(name, verdict, now, pods)});
     return out;

@@ -1,6 +1,7 @@
 #include "story/wording/remedies.h"
 
 #include "base/strings.h"
+#include "story/judging/cluster_checks.h"
 
 #include <algorithm>
 
@@ -141,6 +142,9 @@ Sentence remedyForUnfitNode(const MachinePicture& node) {
         return {MAQUETA_TEXT("Story", "Restart that machine, or add a worker.")};
     if (node.on && node.unschedulable)
         return {MAQUETA_TEXT("Story", "Uncordon a worker, or add one.")};
+    if (node.on && hasOwnTaint(node))
+        return {MAQUETA_TEXT("Story", "Remove the taint of {node}, or add a worker."),
+                {{"node", node.spec.name}}};
     return {MAQUETA_TEXT("Story", "Repair that node, or add a worker.")};
 }
 

@@ -44,6 +44,9 @@ const char* purposeOf(std::string_view kind, bool gone) {
         return MAQUETA_TEXT(
             "Story",
             "Its rules lead requests to Services. The Traffic view shows whether they arrive.");
+    if (kind == "HorizontalPodAutoscaler")
+        return MAQUETA_TEXT("Story",
+                            "It measures the load at intervals, and adjusts the number of pods.");
     if (kind == "Namespace")
         return MAQUETA_TEXT("Story", "It groups objects, and has no machines of its own.");
     return nullptr;

@@ -13,6 +13,29 @@ namespace field = cluster::field;
 
 using cluster::FlowEnd;
 
+// Empty unless the Service has Ready pods, and its targetPort misses them.
+Sentence faultOfPort(const cluster::FlowStep<std::string_view>& step, const Picture& now) {
+    const auto [ns, name] = base::cut(step.service, '/');
+    const cluster::ServicePicture* service = now.service(ns, name);
+    if (!service) return {};
+
+    // A named port that no container has leaves Ready endpoints without a port.
+    const bool lacksNamedPort = step.end == FlowEnd::NoEndpoints && service->ready > 0 &&
+                                service->ready == service->all && !service->localOutside &&
+                                now.faults.empty() && now.visits().lately.answered == 0;
+    if (service->closedPort == 0 && !lacksNamedPort) return {};
+    return {MAQUETA_TEXT("Story", "the Service {service} has a wrong targetPort"),
+            {{"service", service->name}}};
+}
+
+// CoreDNS works and the network is whole, so only a policy can stop a lookup.
+bool isKeptFromDns(std::string_view caller, const Picture& now) {
+    const auto [ns, name] = base::cut(caller, '/');
+    const cluster::PodPicture* pod = now.pod(ns, name);
+    return pod && !pod->policies.empty() && now.faults.empty() &&
+           now.health.lookups == cluster::Lookups::Work;
+}
+
 Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture& now) {
     const auto [ns, name] = base::cut(step.to, '/');
     const cluster::PodPicture* pod = now.pod(ns, name);
@@ -33,6 +56,10 @@ Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture&
     if (step.end == FlowEnd::NotLetIn && pod && pod->policies.size() == 1)
         return {MAQUETA_TEXT("Story", "the NetworkPolicy {name} blocks them"),
                 {{"name", pod->policies.front()}}};
+
+    if (Sentence port = faultOfPort(step, now); !port.empty()) return port;
+    if (step.end == FlowEnd::NoDns && isKeptFromDns(step.from, now))
+        return {MAQUETA_TEXT("Story", "a NetworkPolicy blocks the way to DNS")};
 
     switch (step.end) {
     case FlowEnd::NotLetIn:

@@ -1,6 +1,7 @@
 #include "story/wording/workload_results.h"
 
 #include "picture/pod_table.h"
+#include "picture/words/workload_trouble.h"
 #include "story/plot_conditions.h"
 #include "story/wording/findings.h"
 #include "story/wording/remedies.h"
@@ -109,6 +110,8 @@ Sentence whatTheAutoscalerDoes(const Picture& now, const cluster::WorkloadPictur
     if (!scaler)
         return {MAQUETA_TEXT("Story",
                              "It has no autoscaler, so its load does not change that number.")};
+    if (const cluster::Trouble trouble = troubleOfAutoscaler(scaler); isFailure(trouble))
+        return {MAQUETA_TEXT("Story", "The obstacle: {why}."), {}, {{"why", trouble.plain}}};
     if (scaler->use.empty()) return {MAQUETA_TEXT("Story", "Its autoscaler has no measurement.")};
     return {MAQUETA_TEXT("Story",
                          "Its autoscaler last measured {use} {metric}, aims at {aim}, and keeps "
