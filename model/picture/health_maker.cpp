@@ -229,7 +229,7 @@ private:
             if (!isReached && host.readyDnsPods > 0) listed = i;
         }
 
-        health_.lostDnsMachine = anyAnswers ? listed : lost;
+        health_.lostDnsMachine = anyAnswers || listed >= 0 ? listed : lost;
         if (health_.lostDnsMachine >= 0)
             health_.lookups = anyAnswers ? Lookups::SomeFail : Lookups::AllFail;
 

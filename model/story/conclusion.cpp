@@ -191,10 +191,12 @@ std::optional<Conclusion> otherUnmetWish(const Story& told, const Verdict& own, 
         if (!isUnmetWish(*story, verdict, told) || sayTheSame(verdict, own)) continue;
 
         Conclusion words = wordsOf(verdict, now);
-        if (isRefusal(verdict))
+        if (isRefusal(verdict)) {
             words.says = {MAQUETA_TEXT("Story", "This request has failed: {act}."),
                           {},
                           {{"act", sentenceIn(*story->action)}}};
+            if (told.goal == Goal::Repair) words.why = {MAQUETA_TEXT("Story", "Send it again.")};
+        }
         if (!words.says.empty() && (!worst || words.outcome >= worst->outcome))
             worst = std::move(words);
     }

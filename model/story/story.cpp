@@ -53,6 +53,18 @@ const Step* stepAt(const Story& story, Milestone milestone) {
     return nullptr;
 }
 
+namespace {
+
+// Its only step is the cordon. A mere cordon has been answered before that step is told.
+bool isDrainWithoutEviction(const Story& story) {
+    namespace field = cluster::field;
+    const bool namesNode = story.goal == Goal::Drain && !story.action->get(field::node).empty();
+    return namesNode && !story.steps.empty() &&
+           (!story.answer || story.answer->get(field::verb) == "drained");
+}
+
+} // namespace
+
 base::Sentence titleOf(const Story& story) {
     if (story.steps.empty() && story.closed && story.closed->saved)
         return base::inReadersLanguage(story.closed->saved->title);
@@ -61,6 +73,9 @@ base::Sentence titleOf(const Story& story) {
                                    : nullptr)
         return {MAQUETA_TEXT("Story", "You drain {node}"),
                 {{"node", std::string(eviction->beat->get(cluster::field::node))}}};
+    if (isDrainWithoutEviction(story))
+        return {MAQUETA_TEXT("Story", "You drain {node}"),
+                {{"node", std::string(story.action->get(cluster::field::node))}}};
     if (story.goal == Goal::Follow)
         return {MAQUETA_TEXT("Story", "A request to {name}"),
                 {{"name", std::string(story.action->get(cluster::field::name))}}};

@@ -15806,7 +15806,7 @@
     </message>
     <message>
         <source>the {kind}</source>
-        <translation>el objeto {kind}</translation>
+        <translation>{kind}</translation>
     </message>
     <message>
         <source>{n|has|have} {write}:</source>
@@ -20081,10 +20081,6 @@
         <translation>Envíala de nuevo.</translation>
     </message>
     <message>
-        <source>No pod is replaced until its only member is back.</source>
-        <translation>No se sustituye ningún pod hasta que vuelva su único miembro.</translation>
-    </message>
-    <message>
         <source>{whole} works, although {fault}.</source>
         <translation>{whole} funciona, aunque {fault}.</translation>
     </message>
@@ -20211,6 +20207,46 @@
     <message>
         <source>The fault at kubectl affects only your own requests.</source>
         <translation>El fallo de kubectl solo afecta a tus propias peticiones.</translation>
+    </message>
+    <message>
+        <source>Without a majority, a member that has lost its disk cannot be replaced. Only a snapshot can rebuild etcd.</source>
+        <translation>Sin mayoría no se puede sustituir un miembro que ha perdido su disco. Solo una instantánea puede reconstruir etcd.</translation>
+    </message>
+    <message>
+        <source>None reaches it. Repair the network.</source>
+        <translation>Ninguno llega a él. Repara la red.</translation>
+    </message>
+    <message>
+        <source>No pod is replaced until etcd is back.</source>
+        <translation>No se sustituye ningún pod hasta que vuelva etcd.</translation>
+    </message>
+    <message>
+        <source>The PodDisruptionBudget {budget} allows no loss. Loosen it, or run more pods on a new worker.</source>
+        <translation>El PodDisruptionBudget {budget} no admite pérdidas. Relájalo, o pon más pods en un worker nuevo.</translation>
+    </message>
+    <message>
+        <source>The Lease was taken again after {span}.</source>
+        <translation>El Lease se recuperó al cabo de {span}.</translation>
+    </message>
+    <message>
+        <source>No pod was replaced, and none is missing any more.</source>
+        <translation>No se sustituyó ningún pod, y ya no falta ninguno.</translation>
+    </message>
+    <message>
+        <source>The desired state no longer asks for the lost pods.</source>
+        <translation>El estado deseado ya no pide los pods perdidos.</translation>
+    </message>
+    <message>
+        <source>No longer needed</source>
+        <translation>Ya no hace falta</translation>
+    </message>
+    <message>
+        <source>Back after {span}</source>
+        <translation>De vuelta en {span}</translation>
+    </message>
+    <message>
+        <source>the link of {node} loses packets</source>
+        <translation>el enlace de {node} pierde paquetes</translation>
     </message>
 </context>
 <context>

@@ -393,8 +393,9 @@ private Q_SLOTS:
         act(player, cluster::PowerOn{"worker-2"});
 
         begins(concluded(player, 600), "1 pod was replaced after 6 min.");
-        QCOMPARE(rows(player).mid(0, 2), QStringList({"worker-1 loses power: 1 pod replaced",
-                                                      "worker-2 loses power: Repaired since"}));
+        QCOMPARE(rows(player).mid(0, 2),
+                 QStringList({"worker-1 loses power: 1 pod replaced",
+                              "worker-2 loses power: Repaired after 20 s"}));
     }
 
     void aPodThatAFailoverDelaysIsNoReplacement() {

@@ -211,7 +211,7 @@ private Q_SLOTS:
             QVERIFY(told.outcomeAfter(sim::milliseconds(100)) != story::Outcome::Met);
         service["metadata"]["labels"]["again"] = "yes";
         const QString said = told.after(cluster::ApplyObjects{{service}, "web"}, 30);
-        QVERIFY(said.contains("targetPort") && said.endsWith("no answer from web."));
+        QVERIFY(said.contains("targetPort") && said.endsWith("has a wrong targetPort."));
         service["spec"]["ports"][0]["targetPort"] = 80;
         QVERIFY(told.after(cluster::ApplyObjects{{service}, "web"}, 30)
                     .endsWith("All visitors get an answer."));

@@ -72,6 +72,19 @@ private Q_SLOTS:
         QCOMPARE(told.rows().at(3), "Held up by another fault");
     }
 
+    void aSurplusPodDoesNotCountAsAReplacement() {
+        conclusions::Demonstration told(1, 2);
+        base::Json db = tests::Story::deployment("db", 2, "100m", "64Mi");
+        db["kind"] = "StatefulSet";
+        told.apply(db);
+        const cluster::Picture before = told.picture();
+        told.after(PowerOff{before.machineAt(before.pod("default", "db-0")->machine)->spec.name},
+                   480);
+        told.after(ScaleObject{"StatefulSet", "default", "db", 1}, 60);
+
+        QCOMPARE(told.rows().at(1), "Stuck at db-0");
+    }
+
     void aFaultThatIsRepairedEarlySaysHowLongItLasted() {
         auto told = withWeb();
         told.after(cluster::PullCable{"worker-1"}, 120);

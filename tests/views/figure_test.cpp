@@ -353,7 +353,8 @@ private Q_SLOTS:
                 const QString name = QStringLiteral("part%1").arg(i);
                 yaml += figureUnit("shop", name, name + "-mongo:80") +
                         figureUnit("shop", name + "-mongo")
-                            .replace(QRegularExpression("image: [^,}\n]+"), "image: mongo");
+                            .replace(QRegularExpression("image: [^,}\n]+"), "image: mongo")
+                            .replace("8080", "27017");
             }
             return DrawnFigure(frameOfManifests(yaml), cluster::Subject::Application);
         };

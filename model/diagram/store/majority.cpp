@@ -107,7 +107,7 @@ bool leaderHasMajority(const cluster::Picture& picture) {
 base::Sentence nameOfWrite(const LogCell& entry) {
     const api::ObjectId& object = entry.object;
     if (object.kind == "Pod") return {MAQUETA_TEXT("Store", "the pod")};
-    if (object.kind == "Deployment" || object.kind.empty()) return entry.detail;
+    if (object.kind.empty() || api::info(object.kind).workload.scales()) return entry.detail;
     return {MAQUETA_TEXT("Store", "the {kind}"), {{"kind", object.kind}}};
 }
 

@@ -72,7 +72,8 @@ Conclusion wordsOfClosed(const Story& story, const SavedConclusion* saved, sim::
                 {MAQUETA_TEXT("Story", "That was before the saved state, so it has no verdict.")},
                 {MAQUETA_TEXT("Story", "No verdict")}};
 
-    const base::Sentence why = base::inReadersLanguage(saved->why) + timeOfResult(saved->at, now);
+    base::Sentence why = base::inReadersLanguage(saved->why);
+    if (saved->outcome != Outcome::Ended) why = why + timeOfResult(saved->at, now);
     return {saved->outcome, base::inReadersLanguage(saved->says), why,
             base::inReadersLanguage(saved->brief)};
 }

@@ -83,8 +83,7 @@ bool takesPods(const Picture& now, const MachinePicture& node) {
 }
 
 Obstacle placeForPodsObstacle(const Picture& now, sim::Time changed) {
-    const auto takes = [&](const MachinePicture& node) { return takesPods(now, node); };
-    if (!hasWorker(now) || std::ranges::any_of(now.machines, takes)) return {};
+    if (!hasWorker(now) || anyNodeTakesPods(now)) return {};
 
     for (const MachinePicture& node : now.machines)
         if (isInOrder(now, node) && !hasSettled(now, changed))
@@ -114,6 +113,11 @@ Verdict withoutServer(const Picture& now) {
 
 bool hasWorker(const Picture& now) {
     return std::ranges::any_of(now.machines, isMeantForPods);
+}
+
+bool anyNodeTakesPods(const Picture& now) {
+    return std::ranges::any_of(now.machines,
+                               [&](const auto& node) { return takesPods(now, node); });
 }
 
 bool hasOwnTaint(const MachinePicture& node) {

@@ -34,6 +34,7 @@ bool keepsCrashing(const cluster::Picture& now, const cluster::MachinePicture& m
 // Whether heartbeats and Leases have had the time to recover from the last fault or repair.
 bool hasSettled(const cluster::Picture& now, sim::Time changed);
 
+bool anyNodeTakesPods(const cluster::Picture& now);
 // A taint that keeps ordinary pods away, and that the cluster has not set itself.
 bool hasOwnTaint(const cluster::MachinePicture& node);
 // For a machine that pods cannot reach. It stays Ready, so its pods are not replaced.

@@ -80,6 +80,16 @@ Obstacle unfinishedChange(const Story& story, const Picture& now) {
         .finding = Finding::ProcessRestarts, .machine = hit->spec.name, .process = crashed->kind};
 }
 
+// A surplus pod may make the count right, while a StatefulSet still waits for a certain one.
+Obstacle heldOrdinalOf(const Picture& now, const WorkloadId& id) {
+    const Pods pods = podsOf(now, id);
+    const bool isHeld = pods.workload && pods.ending &&
+                        isWantedOrdinal(*pods.ending, *pods.workload) &&
+                        holdupOf(now, pods) == Holdup::Ordinal;
+    if (!isHeld) return {};
+    return Verdict{.finding = Finding::OrdinalStuck, .workload = id, .object = pods.ending->name};
+}
+
 Obstacle lostPods(const Story& story, const Picture& now) {
     // An earlier fault of a machine may have evicted its pods.
     std::set<WorkloadId> workloads(story.workloads.begin(), story.workloads.end());
@@ -102,7 +112,11 @@ Obstacle lostPods(const Story& story, const Picture& now) {
     });
 
     const Obstacle shortage = shortageAmong(now, inOrder);
-    return shortage ? shortage : left;
+    if (shortage) return shortage;
+
+    for (const WorkloadId& each : inOrder)
+        if (Obstacle held = heldOrdinalOf(now, each)) return held;
+    return left;
 }
 
 // What is missing after a later action is that action's concern.

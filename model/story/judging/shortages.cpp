@@ -1,6 +1,7 @@
 #include "story/judging/shortages.h"
 
 #include "base/check.h"
+#include "base/strings.h"
 #include "picture/words/workload_trouble.h"
 #include "story/judging/cluster_checks.h"
 
@@ -73,6 +74,12 @@ cluster::Trouble troubleOf(const Picture& now, const Pods& pods) {
     // That a rollout has passed its deadline says less than what stops its pods.
     const cluster::Trouble own = troubleAmong(now, pods.all, true);
     return trouble.word == "ProgressDeadlineExceeded" && cluster::isFailure(own) ? own : trouble;
+}
+
+bool isWantedOrdinal(const cluster::PodPicture& pod, const cluster::WorkloadPicture& workload) {
+    const auto ordinal =
+        base::wholeNumber<int>(std::string_view(pod.name).substr(pod.name.rfind('-') + 1));
+    return cluster::hasOrdinals(workload.kind) && ordinal && *ordinal < workload.wanted;
 }
 
 Holdup holdupOf(const Picture& now, const Pods& pods) {

@@ -23,4 +23,7 @@ Verdict judgeShortage(const cluster::Picture& now, const Pods& pods);
 Obstacle shortageAmong(const cluster::Picture& now, const std::vector<WorkloadId>& workloads);
 Obstacle anyShortage(const cluster::Picture& now);
 
+// A StatefulSet wants certain pods, and not just any number of them.
+bool isWantedOrdinal(const cluster::PodPicture& pod, const cluster::WorkloadPicture& workload);
+
 } // namespace maqueta::story

@@ -17,13 +17,6 @@ using cluster::Picture;
 using cluster::PodLook;
 namespace field = cluster::field;
 
-// A StatefulSet wants certain pods, and not just any number of them.
-bool isWanted(const cluster::PodPicture& pod, const cluster::WorkloadPicture& workload) {
-    const auto ordinal =
-        base::wholeNumber<int>(std::string_view(pod.name).substr(pod.name.rfind('-') + 1));
-    return cluster::hasOrdinals(workload.kind) && ordinal && *ordinal < workload.wanted;
-}
-
 // The counts may be right while another pod than those that serve cannot run.
 const cluster::PodPicture* stuckAmong(const Picture& now, const Pods& pods) {
     for (const std::uint32_t index : pods.all) {
@@ -32,7 +25,7 @@ const cluster::PodPicture* stuckAmong(const Picture& now, const Pods& pods) {
         if (pod.look != cluster::PodLook::Terminating) {
             if (isFailure(now.troubleOf(pod))) return &pod;
         } else if (const auto* node = now.machineAt(pod.machine);
-                   node && !node->ready && isWanted(pod, *pods.workload)) {
+                   node && !node->ready && isWantedOrdinal(pod, *pods.workload)) {
             return &pod;
         }
     }

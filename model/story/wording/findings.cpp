@@ -131,6 +131,26 @@ Sentence adviceToRescue(const Verdict& verdict, const Picture& now) {
         {{"machine", survivors->left.front()}}};
 }
 
+// Empty unless so many disks of etcd are lost that the others are no majority.
+Sentence whyNoMemberReturns(const Verdict& verdict, const Picture& now) {
+    using enum Finding;
+    const auto lost = std::size_t(
+        std::ranges::count(now.faults, cluster::FaultKind::LostDisk, &cluster::FaultPicture::kind));
+    const bool canReturn = lost == 0 || now.etcdMembers >= now.etcdQuorum + lost;
+    if (canReturn || !base::isAmong(verdict.finding, std::array{OneOfTwo, NoMajority})) return {};
+    return {MAQUETA_TEXT("Story", "Without a majority, a member that has lost its disk cannot be "
+                                  "replaced. Only a snapshot can rebuild etcd.")};
+}
+
+Sentence cutBehindServers(const Picture& now) {
+    const bool anyRuns =
+        std::ranges::any_of(now.processes, [](const cluster::ProcessPicture& each) {
+            return each.kind == cluster::ProcessKind::ApiServer && each.running;
+        });
+    const bool isCut = std::ranges::any_of(now.faults, &cluster::FaultPicture::isCut);
+    return {anyRuns && isCut ? MAQUETA_TEXT("Story", "None reaches it. Repair the network.") : ""};
+}
+
 // They come through the load balancer's machine, also while its process for the API is down.
 bool visitorsAreShutOut(const Picture& now) {
     return std::ranges::any_of(now.machines, [](const cluster::MachinePicture& machine) {
@@ -478,7 +498,7 @@ Sentence filledWith(const char* pattern, const Verdict& verdict, const Picture& 
 Sentence firstFault(const Picture& now) {
     if (now.faults.empty()) return {};
 
-    const cluster::FaultPicture& fault = now.faults.front();
+    const cluster::FaultPicture& fault = now.faults.back();
     if (now.faults.size() > 1)
         return {MAQUETA_TEXT("Story", "{n} faults are left. One of them: {fault}."),
                 {number("n", now.faults.size())},
@@ -503,7 +523,13 @@ Conclusion wordsOf(const Verdict& verdict, const Picture& now) {
     if (Sentence rescue = adviceToRescue(verdict, now); !rescue.empty())
         out.why = std::move(rescue);
     if (verdict.finding == Finding::NoMember && now.etcdMembers == 1)
-        out.why = {MAQUETA_TEXT("Story", "No pod is replaced until its only member is back.")};
+        out.why = {MAQUETA_TEXT("Story", "No pod is replaced until etcd is back.")};
+    if (Sentence gone = whyNoMemberReturns(verdict, now); !gone.empty()) out.why = std::move(gone);
+    if (verdict.finding == Finding::NoServer) out.why = out.why + cutBehindServers(now);
+    if (verdict.finding == Finding::BudgetHolds && !anyNodeTakesPods(now))
+        out.why = {MAQUETA_TEXT("Story", "The PodDisruptionBudget {budget} allows no loss. Loosen "
+                                         "it, or run more pods on a new worker."),
+                   {{"budget", verdict.object}}};
     if (stopsControlPlane) out.why = podsRunOn(now) + lossOfDns(now) + out.why;
     if (Sentence dns = whyLookupsFail(verdict, now); !dns.empty()) out.why = std::move(dns);
     if (verdict.finding == Finding::NodeSilent) out.why = lossOfDns(now) + out.why;

@@ -68,9 +68,22 @@ Sentence membersLeft(const Story& story, const Picture& now) {
             {number("n", left), number("all", now.etcdMembers)}};
 }
 
+bool hasOneControlPlane(const Picture& now) {
+    return std::ranges::count(now.processes, ProcessKind::Scheduler,
+                              &cluster::ProcessPicture::kind) == 1;
+}
+
+Sentence leaseRegained(const Story& story) {
+    return since(story, MAQUETA_TEXT("Story", "The Lease was taken again after {span}."),
+                 std::max(story.tally.scheduler, story.tally.controllerManager));
+}
+
 // What the control plane went through, and how much more it can lose.
 Sentence costOf(const Story& story, const Picture& now) {
     const Tally& tally = story.tally;
+    if (hasOneControlPlane(now))
+        return electionsIn(story) + leaseRegained(story) + membersLeft(story, now);
+
     const Sentence takeover =
         tally.scheduler
             ? since(story, MAQUETA_TEXT("Story", "A Scheduler took over after {span}."),
@@ -100,6 +113,11 @@ Result afterReplacement(const Story& story, const Picture& now) {
     const Tally& tally = story.tally;
     const sim::Time end = std::max(tally.lastPodReady, tally.lastPodDeleted).value_or(now.now);
     const base::SentenceFields count{number("n", tally.owned)};
+    if (tally.created == 0)
+        return {{MAQUETA_TEXT("Story", "No pod was replaced, and none is missing any more.")},
+                {MAQUETA_TEXT("Story", "The desired state no longer asks for the lost pods.")},
+                {MAQUETA_TEXT("Story", "No longer needed")}};
+
     return {{MAQUETA_TEXT("Story", "{n} {n|pod was|pods were} replaced after {span}."),
              count,
              {{"span", spanOf(end - story.action->at)}}},
@@ -316,7 +334,10 @@ Result afterFault(const Story& story, const Picture& now) {
 
     Result out = afterHarmlessFault(story, now);
     const auto takenOver = std::max({tally.leader, tally.scheduler, tally.controllerManager});
-    out.brief = takenOver ? since(story, MAQUETA_TEXT("Story", "Taken over in {span}"), takenOver)
+    const bool hasNoStandby = hasOneControlPlane(now) && (!tally.leader || now.etcdMembers == 1);
+    const char* recovery = hasNoStandby ? MAQUETA_TEXT("Story", "Back after {span}")
+                                        : MAQUETA_TEXT("Story", "Taken over in {span}");
+    out.brief = takenOver ? since(story, recovery, takenOver)
                           : Sentence{MAQUETA_TEXT("Story", "The cluster goes on")};
     return out;
 }

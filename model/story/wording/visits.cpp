@@ -28,6 +28,23 @@ Sentence faultOfPort(const cluster::FlowStep<std::string_view>& step, const Pict
             {{"service", service->name}}};
 }
 
+// Null unless the caller or the called pod runs on a machine whose link loses packets.
+const cluster::MachinePicture* lossyMachineOn(const cluster::FlowStep<std::string_view>& step,
+                                              const Picture& now) {
+    if (step.end != FlowEnd::Lost && step.end != FlowEnd::AnswerLost) return nullptr;
+
+    for (const std::string_view end : {step.from, step.to}) {
+        const auto [ns, name] = base::cut(end, '/');
+        const cluster::PodPicture* pod = now.pod(ns, name);
+        const auto hitsIt = [&](const cluster::FaultPicture& fault) {
+            return fault.kind == cluster::FaultKind::Loss &&
+                   base::isAmong(std::uint32_t(pod->machine), fault.machines);
+        };
+        if (pod && std::ranges::any_of(now.faults, hitsIt)) return now.machineAt(pod->machine);
+    }
+    return nullptr;
+}
+
 // CoreDNS works and the network is whole, so only a policy can stop a lookup.
 bool isKeptFromDns(std::string_view caller, const Picture& now) {
     const auto [ns, name] = base::cut(caller, '/');
@@ -57,6 +74,9 @@ Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture&
         return {MAQUETA_TEXT("Story", "the NetworkPolicy {name} blocks them"),
                 {{"name", pod->policies.front()}}};
 
+    if (const cluster::MachinePicture* node = lossyMachineOn(step, now))
+        return {MAQUETA_TEXT("Story", "the link of {node} loses packets"),
+                {{"node", node->spec.name}}};
     if (Sentence port = faultOfPort(step, now); !port.empty()) return port;
     if (step.end == FlowEnd::NoDns && isKeptFromDns(step.from, now))
         return {MAQUETA_TEXT("Story", "a NetworkPolicy blocks the way to DNS")};

@@ -178,10 +178,10 @@ private Q_SLOTS:
             const QStringList words = drawn(stage.here()).words;
             return words.filter(QRegularExpression(pattern)).size() == 1;
         };
-        QVERIFY(says("lost: db is not found"));
+        QVERIFY(says("lost in 10 s · db is not found"));
         stage.act(served("db", 0));
         stage.run(sim::seconds(5));
-        QVERIFY(says("lost: the Service db has no pod"));
+        QVERIFY(says("lost in 10 s · the Service db has no pod"));
         const cluster::Picture picture = stage.story().picture();
         QCOMPARE(diagram::visitRatesOf(picture).losses.at(0).pod, -1);
     }
