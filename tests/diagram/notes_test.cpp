@@ -2,7 +2,7 @@
 #include "application/graph.h"
 #include "diagram/notes/hold_note.h"
 #include "diagram/notes/stand_ins.h"
-#include "diagram/notes/wrap_text.h"
+#include "diagram/text/wrap.h"
 #include "test_program.h"
 
 #include <QTest>
@@ -56,10 +56,13 @@ class NotesTest : public QObject {
 private Q_SLOTS:
     void aTextWrapsAtSpacesAndInsideAWordThatIsTooLong() {
         using Lines = std::vector<std::string>;
-        QVERIFY(diagram::wrapNoteText("one two\n\nthree", 13, 40) ==
-                Lines({"one", "two", "", "three"}));
-        QVERIFY(diagram::wrapNoteText("ññññññ", 13, 40) == Lines({"ññññ", "ññ"}));
-        QVERIFY(diagram::wrapNoteText("ab", 13, 0) == Lines({"a", "b"}));
+        QVERIFY(
+            diagram::wrapText("one two\n\nthree", {.width = 40, .px = 13, .splitsWords = true}) ==
+            Lines({"one", "two", "", "three"}));
+        QVERIFY(diagram::wrapText("ññññññ", {.width = 40, .px = 13, .splitsWords = true}) ==
+                Lines({"ñññññ", "ñ"}));
+        QVERIFY(diagram::wrapText("ab", {.width = 0, .px = 13, .splitsWords = true}) ==
+                Lines({"a", "b"}));
     }
 
     void aTextFollowsItsThingAndWaitsWhileItIsAway() {

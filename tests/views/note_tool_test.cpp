@@ -1,5 +1,5 @@
 // Notes, arrows and frames under a real pointer and real keys. Each gesture is one step.
-#include "diagram/notes/wrap_text.h"
+#include "diagram/text/wrap.h"
 #include "test_program.h"
 #include "tests/views/canvas_stage.h"
 #include "views/canvas/notes/note_field.h"
@@ -105,7 +105,7 @@ private Q_SLOTS:
         for (const char* line : {"a good dog and a bad dog pay double", "WWW.EXAMPLE.COM @ 100 %",
                                  "¿Qué pasó, señor Muñoz?", "10.244.0.0/16 -> db:5432", "QOGHNDU"})
             QVERIFY2(views::textWidth({}, QString::fromUtf8(line), {.px = diagram::noteWords}) <=
-                         diagram::noteTextWidth(line, diagram::noteWords) + diagram::notePadding,
+                         diagram::labelWidth(line, diagram::noteWords) + diagram::notePadding,
                      line);
     }
 

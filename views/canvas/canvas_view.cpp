@@ -195,9 +195,10 @@ void CanvasView::light(const QVector<Part>& parts) {
     showFrame();
 }
 
-void CanvasView::recordWords(std::vector<Written>* into) {
+void CanvasView::recordWords(std::vector<Written>* into, std::vector<PaintedShape>* shapes) {
     Look look = scene_->look();
     look.words = into;
+    look.shapes = shapes;
     scene_->setLook(look);
 }
 

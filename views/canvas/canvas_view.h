@@ -35,6 +35,7 @@ class RemedyTool;
 class SelectTool;
 class ZoomTool;
 struct EditAnswer;
+struct PaintedShape;
 struct Written;
 
 class CanvasView : public QGraphicsView {
@@ -126,7 +127,7 @@ public:
     QStringList labelKeys() const;
 
     // For tests: whatever is drawn from now on is also told there.
-    void recordWords(std::vector<Written>* into);
+    void recordWords(std::vector<Written>* into, std::vector<PaintedShape>* shapes = nullptr);
 
 public Q_SLOTS:
     void fit();

@@ -1,6 +1,8 @@
 #include "views/style/drawing.h"
 
 #include "diagram/export/outline.h"
+#include "diagram/text/label_width.h"
+#include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
 #include <QFontMetricsF>
@@ -37,16 +39,38 @@ Stock::ShapeKey keyOf(Kept kind, const QPainterPath& path, const QColor& ink, do
     return key;
 }
 
+// Layouts measure with labelWidth(). A font that is wider, as where Inter is missing or newer, is
+// narrowed to that measure. So is a text that rounding has made a little too wide for its box.
+void narrowToMeasure(Lettering& letters, const Words& words) {
+    using enum diagram::Typeface;
+    constexpr double tolerated = 1.02, rounding = 0.95;
+    constexpr int narrowest = 75; // percent
+    const diagram::Typeface face = words.mono ? Mono : words.weight > regular ? Bold : Regular;
+    const double measured =
+        diagram::labelWidth(letters.shown.toStdString(), letters.font.pixelSize(), face);
+
+    double width = letters.width > tolerated * measured ? measured : letters.width;
+    if (words.widest < width && words.widest >= rounding * width) width = words.widest;
+    if (width == letters.width) return;
+
+    const int stretch = static_cast<int>(100 * width / letters.width);
+    letters.font.setStretch(std::max(narrowest, stretch));
+    letters.width = QFontMetricsF(letters.font).horizontalAdvance(letters.shown);
+}
+
 Lettering letteringOf(const Look& look, const QString& text, const Words& words) {
     const double px = look.px(words.px);
     const Stock::TextKey key{text, qRound(px), words.weight, words.mono, words.widest};
     if (look.stock)
         if (const Lettering* kept = look.stock->lettering(key)) return *kept;
     const QFont font = words.mono ? monoFont(px, words.weight) : textFont(px, words.weight);
-    const QFontMetricsF metrics(font);
     // A control character has no glyph, and an SVG that holds one is no XML.
     const QString plain = toQString(diagram::plainText(text.toStdString()));
-    Lettering made{.shown = plain, .width = metrics.horizontalAdvance(plain), .font = font};
+    Lettering made{
+        .shown = plain, .width = QFontMetricsF(font).horizontalAdvance(plain), .font = font};
+    narrowToMeasure(made, words);
+
+    const QFontMetricsF metrics(made.font);
     if (words.widest > 0 && made.width > words.widest) {
         // Names often differ at their ends, and a sentence tells most at its beginning.
         const auto where = plain.contains(' ') ? Qt::ElideRight : Qt::ElideMiddle;
@@ -251,6 +275,12 @@ void Drawing::box(const QRectF& box, double radius, const QColor& fill, const QC
         const Faded faded(p_, fill);
         return this->box(box, radius, faded.solid);
     }
+    if (look_.shapes && fill.isValid()) {
+        QPainterPath outline;
+        outline.addRoundedRect(box, radius, radius);
+        record(PaintedShape::Kind::OpaqueBox, outline);
+    }
+
     const QRectF around(QPointF(), box.size());
     shape({qint64(Kept::Box), number(box.width()), number(box.height()), number(radius),
            number(fill), number(border), number(width), qint64(style)},
@@ -291,6 +321,18 @@ void Drawing::stroke(const QPainterPath& path, const QColor& ink, double width,
     p_.drawPath(path);
 }
 
+void Drawing::arrowhead(QPointF tip, QPointF direction, QSizeF size, const QColor& ink) {
+    const QPointF base = -direction * size.width();
+    const QPointF side = QPointF(direction.y(), -direction.x()) * size.height() / 2;
+    const QPainterPath head = polygon({{}, base + side, base - side});
+    fill(head.translated(tip), ink);
+}
+
+void Drawing::record(PaintedShape::Kind kind, const QPainterPath& outline) {
+    if (!look_.shapes || p_.opacity() < 1) return;
+    look_.shapes->push_back({kind, p_.combinedTransform().map(outline), look_.words->size()});
+}
+
 void Drawing::fillAt(QPointF at, const QPainterPath& glyph, const QColor& fill, double scale) {
     const QRectF around = glyph.boundingRect();
     shape(keyOf(Kept::Fill, glyph, fill, 0, scale), at,
@@ -312,6 +354,12 @@ void Drawing::strokeAt(QPointF at, const QPainterPath& glyph, const QColor& ink,
 
 void Drawing::dot(QPointF at, double radius, const QColor& fill, const QColor& border,
                   double width) {
+    if (look_.shapes && !fill.isValid()) {
+        QPainterPath ring;
+        ring.addEllipse(at, radius, radius);
+        record(PaintedShape::Kind::Ring, ring);
+    }
+
     const double r = radius + width;
     shape({qint64(Kept::Dot), number(radius), number(fill), number(border), number(width)}, at,
           {-r, -r, 2 * r, 2 * r}, [&](Drawing& d) {

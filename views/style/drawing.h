@@ -8,7 +8,7 @@
 // (diagram::Lettering).
 #pragma once
 
-#include "diagram/layout/word_width.h"
+#include "diagram/layout/machine_name.h"
 #include "diagram/layout/workers/card_words.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
@@ -33,6 +33,15 @@ struct Written {
     bool above = false;
 };
 
+// A shape that was drawn, for tests that look for what it covers or crosses.
+struct PaintedShape {
+    enum class Kind : quint8 { OpaqueBox, Pod, Ring, Arrow };
+
+    Kind kind = Kind::OpaqueBox;
+    QPainterPath outline;       // In pixels of the device. Of a ring or an arrow, its line.
+    std::size_t textsBelow = 0; // So many texts were written before it.
+};
+
 // What is drawn at a scale: everything; no second lines; names and shapes only.
 enum class Detail : quint8 { Full, Medium, Small };
 
@@ -45,7 +54,8 @@ struct Look {
     Stock* stock = nullptr;                // of the window; null = all is drawn anew
     bool paper = false;                    // A figure has a white ground and larger words.
     bool controls = true;                  // An animation has no switches, buttons or bars.
-    bool film = false;                     // It is one frame of many.
+    std::vector<PaintedShape>* shapes = nullptr; // Filled only together with `words`.
+    bool film = false;                           // It is one frame of many.
 
     QColor operator()(Tone tone) const {
         const bool white = paper && tone == Tone::Canvas && theme == Theme::Light;
@@ -154,6 +164,10 @@ public:
     void fill(const QPainterPath& path, const QColor& fill);
     void stroke(const QPainterPath& path, const QColor& ink, double width,
                 const QVector<double>& dashes = {});
+    // A filled triangle. Its width lies along `direction`, which is a unit vector.
+    void arrowhead(QPointF tip, QPointF direction, QSizeF size, const QColor& ink);
+    // Adds to Look::shapes. Opaque boxes and rings are added when they are drawn.
+    void record(PaintedShape::Kind kind, const QPainterPath& outline);
     // A glyph at a place.
     void fillAt(QPointF at, const QPainterPath& glyph, const QColor& fill, double scale = 1);
     void strokeAt(QPointF at, const QPainterPath& glyph, const QColor& ink, double width,

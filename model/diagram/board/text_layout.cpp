@@ -7,20 +7,6 @@ namespace {
 
 constexpr double betweenLabels = 5;
 
-// Advance widths of the printable ASCII characters, in hundredths of the font size.
-using Advances = std::array<std::uint8_t, 95>;
-constexpr Advances interRegular{
-    28, 28, 40, 63, 64, 81, 64, 22, 36, 36, 50, 66, 28, 46, 28, 36, 63, 47, 61, 64, 64, 61, 63, 57,
-    62, 63, 28, 28, 66, 66, 66, 51, 94, 68, 65, 73, 72, 60, 59, 74, 74, 27, 54, 65, 56, 89, 75, 76,
-    64, 76, 64, 64, 64, 74, 68, 95, 64, 67, 63, 36, 36, 36, 47, 45, 50, 57, 62, 56, 62, 58, 36, 61,
-    59, 24, 24, 55, 24, 87, 59, 60, 61, 61, 37, 52, 37, 58, 56, 81, 54, 56, 54, 36, 33, 36, 66};
-constexpr Advances interSemiBold{25,  31, 40, 64, 65, 85, 66, 21,  39, 39, 54, 67, 30, 47, 29, 38,
-                                 67,  48, 62, 65, 67, 63, 65, 59,  65, 65, 29, 30, 67, 67, 67, 55,
-                                 100, 73, 66, 75, 73, 61, 59, 76,  75, 28, 56, 68, 57, 91, 74, 78,
-                                 64,  78, 65, 65, 66, 74, 73, 101, 69, 71, 65, 39, 38, 39, 48, 47,
-                                 50,  58, 63, 58, 63, 59, 38, 63,  61, 26, 26, 57, 26, 90, 61, 61,
-                                 63,  63, 40, 55, 38, 61, 58, 84,  56, 58, 56, 39, 36, 39, 67};
-
 // Returns the length of the text up to the first place where a line may end. A number keeps its
 // unit, and a long name may also break at a dot or a colon.
 std::size_t firstBreak(std::string_view text, const Label::Style& style) {
@@ -40,21 +26,8 @@ std::string_view withoutLastSpace(std::string_view text) {
 } // namespace
 
 double labelWidth(std::string_view text, const Label::Style& style) {
-    const Advances& advances = style.weight > 400 ? interSemiBold : interRegular;
-    int sum = 0;
-    for (const char c : text) {
-        const auto byte = static_cast<unsigned char>(c);
-        if (byte >= 0x80 && byte < 0xC0) continue; // UTF-8 continuation byte.
-        if (byte > 0xE2)
-            sum += 100; // The scripts of East Asia are square.
-        else if (style.mono)
-            sum += 60;
-        else if (byte >= ' ' && byte <= '~')
-            sum += advances[byte - std::size_t{' '}];
-        else
-            sum += byte == 0xC2 ? 40 : 66;
-    }
-    return sum * style.px / 100;
+    const Typeface face = style.weight > 400 ? Typeface::Bold : Typeface::Regular;
+    return labelWidth(text, style.px, style.mono ? Typeface::Mono : face);
 }
 
 std::string capacityText(std::int64_t bytes) {

@@ -3,13 +3,12 @@
 #pragma once
 
 #include "diagram/board/board.h"
+#include "diagram/text/label_width.h"
 
 #include <string_view>
 
 namespace maqueta::diagram {
 
-// Returns the width of a text in Inter or JetBrains Mono, from a table of glyph widths. With real
-// fonts, the same manifests would give different files on different computers.
 double labelWidth(std::string_view text, const Label::Style& style);
 
 // Returns "1.5 GiB", or nothing for 0.

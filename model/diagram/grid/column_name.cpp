@@ -1,6 +1,6 @@
 #include "diagram/grid/column_name.h"
 
-#include "diagram/layout/word_width.h"
+#include "diagram/layout/machine_name.h"
 
 #include <algorithm>
 

@@ -5,8 +5,8 @@
 #include "diagram/grid/column_name.h"
 #include "diagram/layout/fleet/census.h"
 #include "diagram/layout/fleet/group_members.h"
+#include "diagram/layout/machine_name.h"
 #include "diagram/layout/named_parts.h"
-#include "diagram/layout/word_width.h"
 #include "diagram/layout/workers/card_content.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
@@ -112,12 +112,11 @@ std::vector<std::uint32_t> pickedWorkers(const cluster::Picture& picture,
 }
 
 void measureNames(const cluster::Picture& picture, GridColumns& columns) {
-    constexpr double bold = 1.06;
     for (const std::uint32_t worker : columns.workers) {
         const auto [above, last] = columnNameOf(picture.machines[worker].spec.name);
         columns.namesTakeTwoLines |= !above.empty();
         columns.longestName =
-            std::max({columns.longestName, wordWidth(above, 1, bold), wordWidth(last, 1, bold)});
+            std::max({columns.longestName, machineNameWidth(above, 1), machineNameWidth(last, 1)});
     }
 }
 

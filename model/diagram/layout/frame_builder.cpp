@@ -4,7 +4,6 @@
 #include "diagram/layout/fleet/what_if_marks.h"
 #include "diagram/layout/gaps.h"
 #include "diagram/layout/named_parts.h"
-#include "diagram/layout/word_width.h"
 #include "diagram/layout/workers/card_words.h"
 #include "diagram/layout/workers/tray.h"
 #include "diagram/traffic/service_band.h"

@@ -16,6 +16,9 @@ inline constexpr double smallWords = 12;
 // A layout without a Room leaves space for text of this size, as used on a projector.
 inline constexpr double unfoldedWords = 17;
 
+// Least enlargement of text on a projector.
+inline constexpr double projectorWords = 1.34;
+
 // How large text is drawn. Layouts and painters both use it, so they agree.
 struct Lettering {
     double smallest = 12; // Least text size, in pixels.

@@ -2,7 +2,7 @@
 
 #include "application/graph.h"
 #include "base/strings.h"
-#include "diagram/notes/wrap_text.h"
+#include "diagram/text/wrap.h"
 
 #include <algorithm>
 
@@ -93,9 +93,10 @@ private:
         if (page_) width = std::min(width, things_.room.w - 2 * notePadding);
         const double room = std::max(width - 2 * notePadding, leastLetters * px_);
         placed.remark = remarkOn(note);
-        placed.lines = wrapNoteText(note.text, px_, room);
+        placed.lines = wrapText(note.text, {.width = room, .px = px_, .splitsWords = true});
         placed.remarkFrom = placed.lines.size();
-        for (std::string& line : wrapNoteText(placed.remark, px_, room))
+        for (std::string& line :
+             wrapText(placed.remark, {.width = room, .px = px_, .splitsWords = true}))
             placed.lines.push_back(std::move(line));
         // Words keep their size on a screen, so in a small picture a text would cover too much.
         if (!paper_ && px_ > 2 * noteWords && placed.lines.size() > 1) {
@@ -105,7 +106,7 @@ private:
         if (placed.lines.empty() && note.kind != Note::Kind::Text) return;
         double needed = note.width > 0 || placed.lines.empty() ? room : px_;
         for (const std::string& line : placed.lines)
-            needed = std::max(needed, noteTextWidth(line, px_));
+            needed = std::max(needed, labelWidth(line, px_));
         const auto rows = static_cast<double>(std::max<std::size_t>(1, placed.lines.size()));
         placed.sheet = {0, 0, needed + 2 * notePadding, rows * px_ * noteLine + notePadding};
     }

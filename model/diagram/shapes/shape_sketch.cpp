@@ -1,24 +1,25 @@
 #include "diagram/shapes/shape_sketch.h"
 
-#include "base/strings.h"
-#include "diagram/layout/word_width.h"
+#include "diagram/text/wrap.h"
 
 #include <algorithm>
 
 namespace maqueta::diagram {
+namespace {
+
+Typeface faceOf(const DrawnText::Style& style) {
+    return style.bold ? Typeface::Bold : Typeface::Regular;
+}
+
+// Fonts come in whole units, so a text may be drawn a little larger than it is measured.
+double marginOf(const DrawnText::Style& style, double words) {
+    return 0.2 * words * style.size;
+}
+
+} // namespace
 
 double ShapeSketch::widthOf(std::string_view text, const DrawnText::Style& style) const {
-    constexpr double widerDigit = 0.03, rounding = 0.2;
-    const auto digits = static_cast<double>(std::ranges::count_if(text, base::isDigit));
-    // wordWidth() counts bytes, so it takes "×" for two letters.
-    constexpr double surplusOfByte = 0.38;
-    const auto continues = [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U; };
-    const double surplus =
-        surplusOfByte * static_cast<double>(std::ranges::count_if(text, continues));
-
-    return words_ * style.size *
-           (wordWidth(text, 1, style.bold ? 1.08 : 1.03) + widerDigit * digits + rounding -
-            surplus);
+    return labelWidth(text, words_ * style.size, faceOf(style)) + marginOf(style, words_);
 }
 
 std::size_t ShapeSketch::add(DrawnShape shape) {
@@ -34,19 +35,10 @@ std::size_t ShapeSketch::addLabel(DrawnShape shape, std::string text,
 
 std::vector<std::string> ShapeSketch::wrap(std::string_view text, const DrawnText::Style& style,
                                            double width, std::size_t most) const {
-    std::vector<std::string> lines;
-    while (!text.empty()) {
-        const auto [word, rest] = base::cut(text, ' ');
-        const std::string longer = lines.empty() ? "" : lines.back() + ' ' + std::string(word);
-        const bool continues =
-            !lines.empty() && (lines.size() >= most || widthOf(longer, style) <= width);
-        if (continues)
-            lines.back() = longer;
-        else
-            lines.emplace_back(word);
-        text = rest;
-    }
-    return lines;
+    return wrapText(text, {.width = width - marginOf(style, words_),
+                           .px = words_ * style.size,
+                           .face = faceOf(style),
+                           .mostLines = most});
 }
 
 void ShapeSketch::addParagraph(DrawnShape shape, const std::string& text,

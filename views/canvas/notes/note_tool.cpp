@@ -1,6 +1,6 @@
 #include "views/canvas/notes/note_tool.h"
 
-#include "diagram/notes/wrap_text.h"
+#include "diagram/text/wrap.h"
 #include "views/canvas/canvas_access.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
@@ -313,7 +313,8 @@ void NoteTool::follow() {
     const double px = scene().look().px(diagram::noteWords);
     const double room = typed.width * diagram::sheetGrowth(px) - 2 * diagram::notePadding;
     const std::string withCaret = field_->toPlainText().toStdString() + '|';
-    const std::size_t rows = diagram::wrapNoteText(withCaret, px, room).size();
+    const std::size_t rows =
+        diagram::wrapText(withCaret, {.width = room, .px = px, .splitsWords = true}).size();
     typed.text.assign(rows, '\n');
     if (std::ranges::find(notes(), typed) == notes().end()) show(withNote(notes(), typed));
     const auto note = placed(notePart(typed.id));

@@ -314,12 +314,8 @@ void WireTool::drawArrow(Drawing& d) const {
              refused ? QVector<double>{3, 2} : QVector<double>{});
     d.dot(start.at, pixels(handleRadius), ink);
     const QPointF tip = toQt(road.points.back());
-    const QLineF last = QLineF(tip, toQt(road.points[road.points.size() - 2])).unitVector();
-    const QPointF back = QPointF(last.dx(), last.dy()) * pixels(10);
-    const QPointF side(back.y() / 2, -back.x() / 2);
-    QPainterPath head;
-    head.addPolygon(QPolygonF({tip, tip + back + side, tip + back - side, tip}));
-    d.fill(head, ink);
+    const QLineF last = QLineF(toQt(road.points[road.points.size() - 2]), tip).unitVector();
+    d.arrowhead(tip, {last.dx(), last.dy()}, {pixels(10), pixels(10)}, ink);
 }
 
 void WireTool::drawView(Drawing& d) const {

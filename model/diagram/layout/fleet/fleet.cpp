@@ -2,7 +2,7 @@
 // a least size on screen. Only the result is turned into scene units.
 #include "diagram/layout/fleet/fleet.h"
 
-#include "diagram/layout/word_width.h"
+#include "diagram/text/label_width.h"
 
 #include <algorithm>
 #include <cmath>
@@ -47,9 +47,9 @@ class FleetPlacer {
 public:
     FleetPlacer(const FleetGroups& groups, const Band& band)
         : groups_(groups), band_(band), unit_(band.words / smallWords), width_(band.width / unit_) {
-        constexpr double leastSide = 112, mostOfWidth = 0.2, besideName = 14, bold = 1.06;
+        constexpr double leastSide = 112, mostOfWidth = 0.2, besideName = 14;
         for (const FleetGroup& pool : groups.pools.groups)
-            names_ = std::max(names_, wordWidth(pool.name, 15, bold) + besideName);
+            names_ = std::max(names_, labelWidth(pool.name, 15, Typeface::Bold) + besideName);
         names_ = std::max(leastSide, std::min(names_, mostOfWidth * width_));
         zones_ = groups.zones.atMost(
             static_cast<std::size_t>(std::max(1.0, (width_ - names_) / narrowestZone)));

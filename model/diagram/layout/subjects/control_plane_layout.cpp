@@ -2,7 +2,7 @@
 
 #include "base/strings.h"
 #include "diagram/layout/frame_builder.h"
-#include "diagram/layout/word_width.h"
+#include "diagram/layout/machine_name.h"
 #include "diagram/layout/workers/tray.h"
 
 #include <algorithm>
@@ -118,13 +118,14 @@ private:
         double plane = leastCard, store = leastCard;
         for (const std::uint32_t index : controlPlanes_) {
             const std::string& name = frame_.picture.machines[index].spec.name;
-            plane = std::max({plane, wordWidth(name, 15, 1.04) + besideName,
-                              wordWidth(name, 13, 1) + besideName + badge});
+            plane = std::max({plane, machineNameWidth(name, 15) + besideName,
+                              machineNameWidth(name, 13) + besideName + badge});
         }
         for (const std::uint32_t index : stores_)
-            store = std::max(store, (wordWidth(frame_.picture.machines[index].spec.name, 16, 1.06) +
-                                     besideName) /
-                                        storeNameShare);
+            store =
+                std::max(store, (machineNameWidth(frame_.picture.machines[index].spec.name, 16) +
+                                 besideName) /
+                                    storeNameShare);
         cpGrid_ = gridAcross(width(), controlPlanes_.size(), plane);
         cpGrid_.cellH = members_ == stores_.size() ? 123 : 150;
         cpGrid_.rowGap = 2 * cardGap;

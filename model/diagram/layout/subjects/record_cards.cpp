@@ -1,7 +1,7 @@
 #include "diagram/layout/subjects/record_cards.h"
 
 #include "base/strings.h"
-#include "diagram/layout/word_width.h"
+#include "diagram/text/label_width.h"
 #include "story/workload_pods.h"
 
 #include <algorithm>
@@ -63,8 +63,8 @@ void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& pic
     // The cards are equally wide, but for those with a long name. No name is cut for another card.
     const auto pitchOf = [&](const RecordCard& card, double usual) {
         const double beside = 14 + apart + (twoLines ? 0 : 2.5 * words);
-        return std::min(row.w,
-                        std::max(usual, wordWidth(card.workload.name, words, 1.06) + beside));
+        return std::min(
+            row.w, std::max(usual, labelWidth(card.workload.name, words, Typeface::Bold) + beside));
     };
     const auto fit = [&](double usual) {
         return std::accumulate(cards.begin(), cards.end(), 0.0, [&](double sum, const auto& card) {

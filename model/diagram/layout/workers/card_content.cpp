@@ -1,8 +1,9 @@
 #include "diagram/layout/workers/card_content.h"
 
 #include "base/strings.h"
-#include "diagram/layout/word_width.h"
+#include "diagram/layout/machine_name.h"
 #include "diagram/layout/workers/pod_cells.h"
+#include "diagram/text/label_width.h"
 #include "picture/pod_table.h"
 
 #include <algorithm>
@@ -139,7 +140,7 @@ CardContent contentOf(const Picture& picture, std::uint32_t machine, std::vector
     if (const base::Sentence why = picture.why(node, cluster::Wording::Plain); !why.empty())
         card.why = noteWidth({}, {"NotReady", why});
     card.notes = notesOf(picture, tenants);
-    card.name = smallWidth(hostOf(node.spec.name));
+    card.name = machineNameWidth(hostOf(node.spec.name), 1);
     card.cordoned = node.unschedulable;
     card.taints = ownTaintsOf(node);
     if (!daemons) return card;
@@ -168,13 +169,14 @@ std::string labelOf(const PodPicture& pod, const PodSlot& slot) {
 }
 
 double smallWidth(std::string_view text) {
-    constexpr double guessed = 1.08; // Letters may be wider than wordWidth() has them.
-    return wordWidth(text, 1, guessed);
+    constexpr double margin = 0.2;
+    return text.empty() ? 0 : labelWidth(text, 1) + margin;
 }
 
 double noteWidth(std::string_view who, const cluster::Trouble& trouble) {
     constexpr double signs = 2, longestWho = 12, otherLanguage = 1.2;
-    return std::min(smallWidth(who), longestWho) + signs + smallWidth(trouble.word) +
+    return std::min(labelWidth(who, 1, Typeface::Bold), longestWho) + signs +
+           labelWidth(trouble.word, 1, Typeface::Bold) +
            otherLanguage * smallWidth(trouble.plain.text());
 }
 

@@ -1,7 +1,8 @@
 #include "diagram/layout/workers/worker_grid.h"
 
 #include "diagram/layout/band.h"
-#include "diagram/layout/word_width.h"
+#include "diagram/layout/machine_name.h"
+#include "diagram/text/label_width.h"
 
 #include <algorithm>
 #include <cmath>
@@ -130,9 +131,8 @@ CardGrid workerGridOnPage(const cluster::Picture& picture,
         const cluster::MachinePicture& m = picture.machines[index];
         // A badge takes the place of the zone. The width depends on no state, so a failure moves no
         // card.
-        const double zone =
-            wordWidth(m.spec.zone.empty() ? "" : "zone " + m.spec.zone, pageWords, 1);
-        least = std::max(least, nameAt + wordWidth(m.spec.name, 15, 1) + 12 +
+        const double zone = labelWidth(m.spec.zone.empty() ? "" : "zone " + m.spec.zone, pageWords);
+        least = std::max(least, nameAt + machineNameWidth(m.spec.name, 15) + 12 +
                                     std::max(badge, zone + (extra.kubelet ? earInside : nameAt)));
     }
     CardGrid grid = gridAcross(band.width, workers.size(), least);
@@ -151,7 +151,8 @@ WorkerCard workerCardAt(const cluster::Picture& picture, std::uint32_t machine, 
     card.entry = {box.centre().x, box.y};
     // The ear does without its word where that would take the room of the name.
     const double word = std::max(earInside, 4.2 * band.words + 27);
-    const double name = titleWidth(hostOf(picture.machines[machine].spec.name), 12, band.words);
+    const double name = machineNameWidth(hostOf(picture.machines[machine].spec.name),
+                                         std::max(smallWords * projectorWords, band.words));
     const bool named = nameAt + switchRoom + name + band.words + word <= box.w;
     card.ear = {box.right() - (band.onPaper ? earInside : switchRoom + (named ? word : 22)),
                 box.y + cardEdge};

@@ -15,7 +15,7 @@ namespace {
 
 using BoardForm = diagram::Element::Form;
 
-constexpr double arrowheadLength = 8;
+constexpr QSizeF arrowheadSize(8, 8);
 constexpr double sheetCorner = 9;
 
 // The four radii go clockwise from the top left corner.
@@ -95,14 +95,6 @@ void paintLabel(Drawing& d, const diagram::Label& label) {
                      : label.align == Align::Right ? Qt::AlignRight
                                                    : Qt::AlignHCenter,
             .mono = label.style.mono});
-}
-
-void paintArrowhead(Drawing& d, QPointF tip, QPointF way, const QColor& ink) {
-    const QPointF base = -way * arrowheadLength, side(way.y() * 4, -way.x() * 4);
-    QPainterPath head;
-    head.addPolygon(QPolygonF({QPointF(), base + side, base - side}));
-    head.closeSubpath();
-    d.fillAt(tip, head, ink);
 }
 
 void paintFence(Drawing& d, const diagram::Element& fence, const QRectF& box) {
@@ -398,7 +390,7 @@ void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Conn
     const double length = diagram::distance(tip, last);
     const diagram::Point way = (tip - last) * (1 / length);
     const bool dangles = board.elements[connector.to].form == BoardForm::Dangling;
-    if (!dangles) road.points.back() = tip - way * std::min(length, arrowheadLength - 2);
+    if (!dangles) road.points.back() = tip - way * std::min(length, arrowheadSize.width() - 2);
 
     const auto [ink, width] = connectorPen(d, board, connector, marked);
     const bool dashed = connector.problem || connector.dashed;
@@ -411,7 +403,7 @@ void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Conn
     if (connector.problem && !dangles)
         drawNoEntry(d, toQt(tip - way * 5), 8.5);
     else if (!dangles)
-        paintArrowhead(d, toQt(tip), toQt(way), ink);
+        d.arrowhead(toQt(tip), toQt(way), arrowheadSize, ink);
     if (connector.label) paintLabel(d, *connector.label);
 }
 
@@ -494,7 +486,7 @@ void paintSign(Drawing& d, std::string_view sign, QPointF middle) {
         d.stroke(polyline({middle - QPointF(12, 0), middle + QPointF(7, 0)}), line,
                  sign == "Reference" ? 1.3 : 1.6,
                  sign == "Guess" ? QVector<double>{4, 3} : QVector<double>());
-        paintArrowhead(d, middle + QPointF(13, 0), {1, 0}, line);
+        d.arrowhead(middle + QPointF(13, 0), {1, 0}, arrowheadSize, line);
     } else {
         paintIcon(d, {std::string(sign), {middle.x(), middle.y()}, sign == "Problem" ? 18.0 : 16.0},
                   d(d.look().paper && sign == "PersistentVolumeClaim" ? Tone::InkSoft : Tone::Ink));

@@ -199,14 +199,13 @@ void drawListedLine(Drawing& d, const diagram::DrawnLine& line, const QColor& hu
     if (length < 1) return;
 
     const QColor ink = inkOfLine(d, line, hue);
-    d.stroke(toQt(line.road.upTo(1 - 0.8 * head / length), 0.6 * words), ink,
-             widthOfKind.at(std::size_t(line.kind)) * words);
+    const QPainterPath shaft = toQt(line.road.upTo(1 - 0.8 * head / length), 0.6 * words);
+    d.stroke(shaft, ink, widthOfKind.at(std::size_t(line.kind)) * words);
+    d.record(PaintedShape::Kind::Arrow, shaft);
     if (!line.head) return;
 
-    const QPointF tip = toQt(line.road.at(1)),
-                  along = (tip - toQt(line.road.at(1 - 1 / length))) * head;
-    const QPointF across = QPointF(-along.y(), along.x()) * 0.62;
-    d.fill(polygon({tip, tip - along + across, tip - along - across}), ink);
+    const QPointF tip = toQt(line.road.at(1));
+    d.arrowhead(tip, tip - toQt(line.road.at(1 - 1 / length)), {head, 1.24 * head}, ink);
 }
 
 void drawStreamDots(Drawing& d, const diagram::DrawnLine& line, const QColor& hue, double words,

@@ -8,16 +8,7 @@
 namespace maqueta::views {
 namespace {
 
-constexpr double lineWidth = 4, headLength = 13;
-
-void drawHead(Drawing& d, QPointF from, QPointF tip, const QColor& ink) {
-    const QLineF unit = QLineF(from, tip).unitVector();
-    const QPointF along(unit.dx(), unit.dy()), across(-unit.dy(), unit.dx());
-    QPainterPath head = polyline(
-        {tip, tip - headLength * along + 8.5 * across, tip - headLength * along - 8.5 * across});
-    head.closeSubpath();
-    d.fill(head, ink);
-}
+constexpr double lineWidth = 4, headLength = 13, headWidth = 17;
 
 } // namespace
 
@@ -32,14 +23,16 @@ void ArrowItem::draw(Drawing& d) {
         if (length <= headLength) continue;
         const diagram::Road shaft = road.upTo(1 - 0.8 * headLength / length);
         const QPainterPath path = toQt(shaft, 8);
+        d.record(PaintedShape::Kind::Arrow, path);
         // The rim keeps it visible on an actor, which has the same ink.
         d.stroke(path, d(Tone::Panel), lineWidth + 2.5);
         d.stroke(path, ink, lineWidth, missing ? QVector<double>{4, 8} : QVector<double>{});
-        const QPointF tip = toQt(road.points.back()), back = toQt(road.at(1 - 2 / length));
+        const QPointF tip = toQt(road.points.back());
+        const QLineF last = QLineF(toQt(road.at(1 - 2 / length)), tip).unitVector();
         if (missing)
             d.strokeAt(toQt(shaft.points.back()), crossGlyph(7), ink, lineWidth);
         else
-            drawHead(d, back, tip, ink);
+            d.arrowhead(tip, {last.dx(), last.dy()}, {headLength, headWidth}, ink);
     }
     if (arrow.drawn < 1) return;
     for (const diagram::Point stop : arrow.stops) d.dot(toQt(stop), 6, d(Tone::Panel), ink, 3);

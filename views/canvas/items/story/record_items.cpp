@@ -17,6 +17,7 @@ void drawRecord(Drawing& d, const QRectF& box, const QColor& border, double widt
     QPainterPath sheet = polyline({{0, 0}, {w - fold, 0}, {w, fold}, {w, h}, {0, h}});
     sheet.closeSubpath();
 
+    d.record(PaintedShape::Kind::OpaqueBox, sheet.translated(box.topLeft()));
     d.fillAt(box.topLeft(), sheet, d(Tone::Panel));
     d.strokeAt(box.topLeft(), sheet, border, width);
     d.strokeAt(box.topRight(), polyline({{-fold, 0}, {-fold, fold}, {0, fold}}), border, 1);

@@ -142,6 +142,7 @@ void PodItem::draw(Drawing& d) {
         d.dot(at, style.radius + 4.5, {}, d(Tone::Ink), d.look().stroke(2.8));
     else if (canvas().frame().focus.contains(part()) && !showsRequest)
         d.stroke(hexagon(at, style.radius + 4), d(Tone::Ink), d.look().stroke(1.4));
+    if (d.look().shapes) d.record(PaintedShape::Kind::Pod, hexagon(at, style.radius));
     drawStillPod(d, pod, style);
     if (traffic && (pod.look == PodLook::Running || pod.look == PodLook::Failed))
         drawNoEntry(d, at + QPointF(0.7 * r, -0.7 * r), std::max(4.0, 0.3 * r));
