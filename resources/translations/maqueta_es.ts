@@ -7096,6 +7096,38 @@
         <source>its last change ({metric}):</source>
         <translation>su último cambio ({metric}):</translation>
     </message>
+    <message>
+        <source>Cordoned</source>
+        <translation>Cordon</translation>
+    </message>
+    <message>
+        <source>All begin with</source>
+        <translation>Todos empiezan por</translation>
+    </message>
+    <message>
+        <source>{n} of {all} Ready</source>
+        <translation>{n} de {all} Ready</translation>
+    </message>
+    <message>
+        <source>had fewer copies</source>
+        <translation>tenía menos copias</translation>
+    </message>
+    <message>
+        <source>has {n} {n|copy|copies}</source>
+        <translation>tiene {n} {n|copia|copias}</translation>
+    </message>
+    <message>
+        <source>picked</source>
+        <translation>elegido</translation>
+    </message>
+    <message>
+        <source>unfit</source>
+        <translation>no sirve</translation>
+    </message>
+    <message>
+        <source>loses</source>
+        <translation>pierde</translation>
+    </message>
 </context>
 <context>
     <name>Import</name>
@@ -15791,10 +15823,6 @@
     <message>
         <source>no member of this cluster</source>
         <translation>no es miembro de este clúster</translation>
-    </message>
-    <message>
-        <source>Also {names}.</source>
-        <translation>También {names}.</translation>
     </message>
     <message>
         <source>has other data: a separate cluster</source>

@@ -329,7 +329,7 @@ void Drawing::arrowhead(QPointF tip, QPointF direction, QSizeF size, const QColo
 }
 
 void Drawing::record(PaintedShape::Kind kind, const QPainterPath& outline) {
-    if (!look_.shapes || p_.opacity() < 1) return;
+    if (!look_.shapes || !look_.words || p_.opacity() < 1) return;
     look_.shapes->push_back({kind, p_.combinedTransform().map(outline), look_.words->size()});
 }
 

@@ -2,6 +2,7 @@
 // pods, a Service and the tag of their images.
 #include "base/strings.h"
 #include "diagram/figure/parts.h"
+#include "diagram/text/short_names.h"
 
 namespace maqueta::diagram {
 namespace {
@@ -19,45 +20,12 @@ auto usualAmong(const Workloads& workloads, const ValueOf& valueOf) {
     return usual;
 }
 
-// Of the pieces that most names have, returns the one that saves the most letters.
-template <class PiecesOf>
-std::string sharedPiece(const Workloads& workloads, const PiecesOf& piecesOf) {
-    constexpr std::size_t leastNames = 3;
-    std::map<std::string, std::size_t> counts;
-    for (const FigurePart* part : workloads)
-        for (const std::string& piece : piecesOf(part->node->id.name)) ++counts[piece];
-    std::string best;
-    std::size_t saved = 0;
-    for (const auto& [piece, n] : counts) {
-        const bool isShared = n >= leastNames && 2 * n > workloads.size();
-        if (!isShared || n * piece.size() <= saved) continue;
-        best = piece;
-        saved = n * piece.size();
-    }
-    return best;
-}
-
-// Returns the prefixes that end in a hyphen, except before a digit: "db-0" must not become "0".
-std::vector<std::string> prefixesOf(const std::string& name) {
-    std::vector<std::string> prefixes;
-    for (std::size_t at = name.find('-', 2); at != std::string::npos; at = name.find('-', at + 1))
-        if (!base::isDigit(name[at + 1])) prefixes.push_back(name.substr(0, at + 1));
-    return prefixes;
-}
-
-// Returns the ending that may be dropped. "-v1" stays, or "reviews" would stand beside
-// "reviews-v2".
-std::vector<std::string> endingsOf(const std::string& name) {
-    const std::size_t at = name.rfind('-');
-    if (at != std::string::npos && name.size() - at > 3) return {name.substr(at)};
-    return name.ends_with("service") ? std::vector<std::string>{"service"}
-                                     : std::vector<std::string>();
-}
-
 // A name stays whole where its short form would be another part's, too.
 std::string shortenNames(const Survey& survey, FigureParts& figure, const Workloads& workloads) {
-    const std::string prefix = sharedPiece(workloads, prefixesOf);
-    const std::string ending = sharedPiece(workloads, endingsOf);
+    std::vector<std::string> names;
+    for (const FigurePart* part : workloads) names.push_back(part->node->id.name);
+
+    const std::string prefix = sharedPrefixOf(names), ending = sharedEndingOf(names);
     const auto shortOf = [&](std::string_view name) {
         if (name.starts_with(prefix) && name.size() > prefix.size() &&
             !base::isDigit(name[prefix.size()]))

@@ -8,6 +8,8 @@
 #include "diagram/layout/machine_name.h"
 #include "diagram/layout/named_parts.h"
 #include "diagram/layout/workers/card_content.h"
+#include "diagram/text/label_width.h"
+#include "diagram/text/short_names.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
 
@@ -19,28 +21,40 @@ namespace {
 
 // In small words.
 constexpr double columnGap = 0.45, addColumn = 2.4, headLine = 1.45, nameLine = 2.1;
-constexpr double leastRecords = 20, usualRecords = 26.7, leastNoNode = 4.6, usualNoNode = 6.5,
-                 leastColumn = 5.2, usualColumn = 9.2, widestColumn = 22;
+constexpr double leastRecords = 17, usualRecords = 26.7, leastNoNode = 4.6, usualNoNode = 6.5,
+                 narrowestColumn = 5.2, usualColumn = 9.2, widestColumn = 22;
+constexpr double columnMargins = 0.9, gridMargins = 1.8, badgeRow = 1.75;
 constexpr std::size_t mostZoneColumns = 5, mostPickedWorkers = 3, mostColumnsOnPage = 6;
 
 struct ColumnWidths {
     double records, noNode, worker; // In scene units.
+    bool hasAddButton;
 };
 
+// The button "Add a worker" becomes a link before a required fact gives way.
 ColumnWidths columnWidthsOf(const GridDraft& draft, double width) {
-    const auto workers = static_cast<double>(std::max<std::size_t>(1, draft.columns.count() - 1));
-    const double free = width / draft.em(1) - (workers + 1) * columnGap -
-                        (draft.options.room.addWorker ? addColumn + columnGap : 0);
-    const double least = leastRecords + leastNoNode + workers * leastColumn,
-                 usual =
-                     usualRecords + usualNoNode +
-                     workers * std::max(usualColumn, std::min(draft.columns.longestName, 12.0) + 1);
+    const GridColumns& columns = draft.columns;
+    const auto workers = static_cast<double>(std::max<std::size_t>(1, columns.count() - 1));
+    const double all = width / draft.em(1) - (workers + 1) * columnGap;
+    const double mostRecords = all - leastNoNode - workers * columns.leastColumn;
+    const bool takesOneLine = draft.isLow && draft.needs.inOneLine <= mostRecords;
+    const double needed = takesOneLine ? draft.needs.inOneLine : draft.needs.inTwoLines;
 
-    const double roomy = std::clamp((free - least) / (usual - least), -0.4, 1.7);
-    const double records = std::lerp(leastRecords, usualRecords, roomy),
-                 noNode = std::lerp(leastNoNode, usualNoNode, roomy);
+    const bool hasAddButton =
+        draft.options.room.addWorker && needed + addColumn + columnGap <= mostRecords;
+    const double button = hasAddButton ? addColumn + columnGap : 0, free = all - button;
+    const double least = leastRecords + leastNoNode + workers * columns.leastColumn;
+    const double usual = usualRecords + usualNoNode +
+                         workers * std::max(usualColumn, std::min(columns.longestName, 12.0) + 1);
+
+    const double roomy = std::clamp((free - least) / (usual - least), -0.4, 1.5);
+    const double records = std::max(std::lerp(leastRecords, usualRecords, roomy),
+                                    std::min(needed, mostRecords - button));
+    const double spare = std::max(0.0, mostRecords - button - records);
+    const double noNode =
+        std::min(std::lerp(leastNoNode, usualNoNode, roomy), leastNoNode + spare / (workers + 1));
     return {draft.em(records), draft.em(noNode),
-            draft.em(std::min(widestColumn, (free - records - noNode) / workers))};
+            draft.em(std::min(widestColumn, (free - records - noNode) / workers)), hasAddButton};
 }
 
 // A power switch has its size in scene units.
@@ -120,12 +134,28 @@ void measureNames(const cluster::Picture& picture, GridColumns& columns) {
     }
 }
 
-bool needsStateLine(const GridDraft& draft) {
-    const auto hasNews = [&](std::uint32_t worker) {
-        return cluster::stateOf(draft.picture.machines[worker]) != cluster::MachineState::Well;
+double leastColumnOf(const LayoutOptions& options) {
+    const std::string cordoned = localText({MAQUETA_TEXT("Grid", "Cordoned")}, options.local);
+    return std::max({narrowestColumn, labelWidth("NotReady", 1, Typeface::Bold) + columnMargins,
+                     labelWidth(cordoned, 1, Typeface::Bold) + columnMargins});
+}
+
+// A name wraps at a hyphen. Where that is not enough, it keeps what tells it from the others.
+void nameColumn(const GridDraft& draft, WorkerCard& card) {
+    const std::string& whole = draft.picture.machines[card.machine].spec.name;
+    const auto fits = [&](std::string_view line) {
+        return labelWidth(line, draft.em(1), Typeface::Bold) <= card.head.w;
     };
-    return draft.columns.zones > 0 || draft.options.compared ||
-           std::ranges::any_of(draft.columns.workers, hasNews);
+    if (const auto [above, last] = columnNameOf(whole); fits(above) && fits(last)) {
+        card.nameAbove = above;
+        card.name = last;
+        return;
+    }
+
+    std::vector<std::string> hosts;
+    for (const std::uint32_t worker : draft.columns.workers)
+        hosts.emplace_back(hostOf(draft.picture.machines[worker].spec.name));
+    card.name = distinctPartOf(std::string(hostOf(whole)), hosts, fits);
 }
 
 // The lines at the top of a column.
@@ -146,15 +176,9 @@ ColumnHead headOfColumn(const GridDraft& draft, const Box& column, bool hasSwitc
         head.name.w -= 39;
         head.power = {head.name.right(), head.name.y, 42, head.name.h};
     } else {
-        // The head keeps its height where it can, so that narrowing moves no row.
         head.name.h = draft.em(1.6);
-        head.power = {inside.x - 2, head.name.bottom(), 42,
-                      head.state.bottom() - head.name.bottom()};
-        if (needsStateLine(draft))
-            head.state.y = head.power.bottom();
-        else
-            head.state = {head.power.right(), head.state.y,
-                          std::max(1.0, inside.right() - head.power.right()), head.state.h};
+        head.power = {inside.x - 2, head.name.bottom(), 42, std::max(draft.em(1.5), 22.0)};
+        head.state.y = head.power.bottom();
     }
     if (!hasSwitch) head.power = {};
     return head;
@@ -173,6 +197,7 @@ WorkerCard workerColumnAt(const GridDraft& draft, std::uint32_t machine, const B
 
     const Box inside = inset(box, draft.em(0.4), 0);
     card.head = head.name;
+    nameColumn(draft, card);
     card.power = head.power;
     card.why = head.state;
     card.taints = ownTaintsOf(node);
@@ -237,10 +262,14 @@ bool takesWorkloads(const cluster::MachinePicture& machine) {
     return !machine.exists || machine.spec.servesPods();
 }
 
-double GridColumns::leastWidth() const {
-    constexpr double margins = 2;
-    return margins + leastRecords + leastNoNode + addColumn +
-           static_cast<double>(count()) * (leastColumn + columnGap) - leastColumn;
+double GridColumns::leastWidth(double records) const {
+    const auto others = static_cast<double>(count() - 1);
+    return gridMargins + records + leastNoNode + columnGap + others * (leastColumn + columnGap);
+}
+
+double GridColumns::widthWithWholeNames(double records) const {
+    const double more = std::max(0.0, longestName + columnMargins - leastColumn);
+    return leastWidth(records) + more * static_cast<double>(count() - 1);
 }
 
 double GridColumns::roomyWidth() const {
@@ -280,13 +309,43 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
     for (std::size_t i = 0; i < columns.workers.size(); ++i)
         columns.ofMachine[columns.workers[i]] = 1 + i;
     measureNames(picture, columns);
+    columns.leastColumn = leastColumnOf(options);
     return columns;
 }
 
+bool holdsRecordsInOneLine(const GridDraft& draft, double width) {
+    return columnWidthsOf(draft, width).records >= draft.em(draft.needs.inOneLine) - 0.01;
+}
+
+// A badge may be wider than its column. It then stands above those of its neighbours.
+double badgeHeightOf(const GridDraft& draft, double width) {
+    constexpr double usualBadge = 9, longBadge = 14;
+    const double pitch = columnWidthsOf(draft, width).worker / draft.em(1) + columnGap;
+    std::vector<Box> badges;
+    double rows = 1;
+    for (const cluster::FaultPicture& fault : draft.picture.faults) {
+        if (!fault.others.empty() || fault.machines.empty() ||
+            !draft.columns.isOwn(fault.machines.front()))
+            continue;
+
+        const double wide = fault.kind || fault.process.valid() ? longBadge : usualBadge;
+        const double middle = pitch * double(draft.columns.ofMachine[fault.machines.front()]);
+        Box badge{middle - wide / 2, 0, wide, 0.9};
+        while (
+            std::ranges::any_of(badges, [&](const Box& other) { return other.intersects(badge); }))
+            badge.y += 1;
+        badges.push_back(badge);
+        rows = std::max(rows, badge.y + 1);
+    }
+    return draft.em(badgeRow * rows);
+}
+
 double headHeightOf(const GridDraft& draft, double width) {
+    constexpr double headWithPrefix = 4.8;
     const Box column{0, 0, columnWidthsOf(draft, width).worker, draft.em(10)};
-    return headOfColumn(draft, column, true).state.bottom() +
-           draft.em(0.1 + headLine * taintLinesOf(draft));
+    const double ofColumns = headOfColumn(draft, column, true).state.bottom() +
+                             draft.em(0.1 + headLine * taintLinesOf(draft));
+    return std::max(ofColumns, draft.needs.allHavePrefix ? draft.em(headWithPrefix) : 0);
 }
 
 double footHeightOf(const GridDraft& draft, double height) {
@@ -325,7 +384,7 @@ void placeColumns(GridDraft& draft, const Box& room, double foot) {
         draft.grid.zones.corner = {draft.band.x + draft.em(1), room.bottom() - draft.em(2.6),
                                    draft.band.w / 2, draft.em(2.5)};
 
-    if (draft.options.room.addWorker) draft.layout.addWorker = next(draft.em(addColumn));
+    if (widths.hasAddButton) draft.layout.addWorker = next(draft.em(addColumn));
 }
 
 } // namespace maqueta::diagram

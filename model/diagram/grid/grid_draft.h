@@ -2,7 +2,7 @@
 // the small font size.
 #pragma once
 
-#include "diagram/grid/rows.h"
+#include "diagram/grid/record_needs.h"
 #include "diagram/shapes/shape_sketch.h"
 
 #include <algorithm>
@@ -15,6 +15,7 @@ struct GridColumns {
     std::size_t zones = 0;
     bool namesTakeTwoLines = false;
     double longestName = 0;             // The width of the longest name in `workers`, in ems.
+    double leastColumn = 0;             // It holds "NotReady" and "Cordoned", in ems.
     std::vector<std::size_t> ofMachine; // The column of each machine's pods.
     std::vector<Box> boxes;
 
@@ -24,7 +25,8 @@ struct GridColumns {
     }
     bool isOwn(std::uint32_t machine) const { return std::ranges::binary_search(workers, machine); }
     // Widths of the whole grid, in ems.
-    double leastWidth() const;
+    double leastWidth(double records) const;
+    double widthWithWholeNames(double records) const;
     double roomyWidth() const;
 };
 
@@ -35,6 +37,8 @@ struct GridDraft {
     WorkloadsLayout& grid;
     ShapeSketch sketch;
     GridColumns columns;
+    RecordNeeds needs;
+    bool isLow = false;                          // Not every owner has the height for two lines.
     Box band = {};                               // The background of the rows' records.
     std::map<std::uint32_t, PodSlot> slots = {}; // By the index of their pod.
 
@@ -67,6 +71,9 @@ inline std::string imageThatFits(const std::string& image, const TextRow& line,
 bool takesWorkloads(const cluster::MachinePicture& machine);
 GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& options,
                           WorkloadsLayout& grid);
+// Whether the records are wide enough for all their required facts in one line.
+bool holdsRecordsInOneLine(const GridDraft& draft, double width);
+double badgeHeightOf(const GridDraft& draft, double width);
 double headHeightOf(const GridDraft& draft, double width);
 double footHeightOf(const GridDraft& draft, double height);
 void placeColumns(GridDraft& draft, const Box& room, double foot);

@@ -3,6 +3,7 @@
 
 #include "application/object_id.h"
 #include "diagram/grid/record_words.h"
+#include "diagram/text/short_names.h"
 
 #include <algorithm>
 
@@ -10,7 +11,7 @@ namespace maqueta::diagram {
 namespace {
 
 // In small words.
-constexpr double bandInset = 0.7, partIndent = 2.2, leastRecordLine = 1.3;
+constexpr double bandInset = 0.7, partIndent = 2.2, leastRecordLine = 1.3, betweenWords = 0.45;
 
 void addHandle(GridDraft& draft, TextRow& line, const GridRow& row) {
     if (draft.options.onPaper || draft.options.pageWidth > 0) return;
@@ -29,7 +30,7 @@ void addHandle(GridDraft& draft, TextRow& line, const GridRow& row) {
          isRecord ? grown(box, draft.em(0.2)) : draft.cell(row, draft.band), isOpen});
 }
 
-// One record. It shows as many lines as its box holds.
+// One record. Its name, kind, count and state come first. Other words are whole, or left out.
 class GridRecord {
 public:
     GridRecord(GridDraft& draft, const GridRow& row, const Box& box)
@@ -46,27 +47,31 @@ public:
         // A pod is selected in its cell.
         const api::ObjectId& id = row_.object;
         const bool isPod = id.kind == "Pod";
-        shape_ = sketch_.add(DrawnShape{DrawnShape::Form::Record, box_, look(),
-                                        isPod && !draft_.picture.pod(id.ns, id.name)
-                                            ? api::ObjectId{}
-                                            : application::drawnId(id.kind, id.ns, id.name),
-                                        isPod ? "" : words_.spoken()});
+        shape_ = sketch_.add(
+            DrawnShape{DrawnShape::Form::Record, box_, look(),
+                       isPod && !draft_.picture.pod(id.ns, id.name)
+                           ? api::ObjectId{}
+                           : application::drawnId(id.kind, id.ns, id.name),
+                       isPod ? "" : words_.spoken(row_.autoscaler ? words_.name : id.name)});
 
-        const std::vector<RecordWords::Line> lines = linesThatFit();
+        const std::vector<Line> lines = linesThatFit();
         const std::size_t count = lines.size() + 1;
         const double pitch =
             std::min(draft_.em(2.2), (box_.h - draft_.em(0.15)) / static_cast<double>(count));
         const Box block = inset(inside_, 0, (box_.h - pitch * static_cast<double>(count)) / 2);
-        large_ = std::clamp(pitch / draft_.em(1.5), 1.0,
-                            box_.h > draft_.em(2.6) && box_.w > draft_.em(20) ? 1.42 : 1.17);
+        large_ = sizeOfName(pitch, lines.empty());
 
-        const bool stateIsBelow = !lines.empty() && !isTroubled();
-        addHead(lineOf(block, 0, count), !stateIsBelow);
-        for (std::size_t i = 0; i < lines.size(); ++i)
-            addLine(lines[i], lineOf(block, i + 1, count), stateIsBelow && i == 0);
+        addHead(lineOf(block, 0, count), lines.empty());
+        for (std::size_t i = 0; i < lines.size(); ++i) {
+            TextRow line(sketch_, shape_, lineOf(block, i + 1, count));
+            if (i == 0) addFacts(line, !words_.repeatsState(lines));
+            addLine(lines[i], line);
+        }
     }
 
 private:
+    using Line = RecordWords::Line;
+
     bool isTroubled() const { return words_.look != DrawnShape::Look::Plain; }
 
     DrawnShape::Look look() const {
@@ -78,30 +83,71 @@ private:
         return isTroubled() ? words_.look : usual;
     }
 
-    // The plain words of a trouble go on in the lines that are left.
-    std::vector<RecordWords::Line> linesThatFit() const {
+    bool isOwner() const { return row_.kind == GridRow::Kind::Owner; }
+    double widthOf(const std::string& text, const DrawnText::Style& style) const {
+        return text.empty() ? 0 : sketch_.widthOf(text, style) + draft_.em(betweenWords);
+    }
+    double widthOf(const Line& line) const {
+        return widthOf(line.lead, boldText) + widthOf(line.text, usualText);
+    }
+
+    // An owner's kind stands below its name, so that all rows have it in one place.
+    bool hasKindBelow() const {
+        return isOwner() ||
+               widthOf(words_.name, {1.25, true}) + widthOf(words_.kind, softText) > inside_.w;
+    }
+
+    // What the kind and the state leave of the second line.
+    double roomBesideFacts(std::span<const Line> lines) const {
+        return inside_.w - (hasKindBelow() ? widthOf(words_.kind, softText) : 0) -
+               (words_.repeatsState(lines) ? 0 : widthOf(words_.state, boldText));
+    }
+
+    // The first line is the one beside the kind and the state. It may be empty.
+    std::vector<Line> belowFacts(std::vector<Line> lines, std::size_t room) const {
+        const bool needsOwnLine = lines.empty() || widthOf(lines.front()) > roomBesideFacts(lines);
+        if (needsOwnLine && (lines.empty() || room > 1)) lines.insert(lines.begin(), Line{});
+        return lines;
+    }
+
+    // Kubernetes' word, and the plain words if all of them find room.
+    std::vector<Line> linesOfTrouble(std::size_t room) const {
+        const Line& trouble = words_.lines.front();
+        std::vector<Line> lines = belowFacts({trouble}, room);
+        if (widthOf(trouble) > (lines.size() > 1 ? inside_.w : roomBesideFacts(lines))) {
+            lines = belowFacts({{trouble.lead}}, room);
+            const std::vector<std::string> reason =
+                sketch_.wrap(trouble.text, usualText, inside_.w, SIZE_MAX);
+            if (lines.size() + reason.size() <= room)
+                for (const std::string& text : reason) lines.push_back({.text = text});
+        }
+
+        lines.insert(lines.end(), words_.lines.begin() + 1, words_.lines.end());
+        return lines;
+    }
+
+    std::vector<Line> linesThatFit() const {
         const std::size_t room =
             std::max<std::size_t>(1,
                                   std::size_t((box_.h / draft_.em(1) - 0.15) / leastRecordLine)) -
             1;
-        std::vector<RecordWords::Line> lines = words_.lines;
-        if (lines.size() > room && words_.inOneLine) lines = {*words_.inOneLine};
+        std::vector<Line> lines =
+            isTroubled() ? linesOfTrouble(room) : belowFacts(words_.lines, room);
+        if (lines.size() > room && words_.inOneLine) lines = belowFacts({*words_.inOneLine}, room);
 
-        if (isTroubled() && room > 1) {
-            const std::string whole = lines.front().text;
-            const double beside =
-                inside_.w - sketch_.widthOf(lines.front().lead, boldText) - draft_.em(0.5);
-            const std::vector<std::string> halves = sketch_.wrap(whole, usualText, beside, 2);
-            if (halves.size() == 2) {
-                lines.front().text = halves.front();
-                std::ptrdiff_t at = 0;
-                for (const std::string& more :
-                     sketch_.wrap(halves.back(), usualText, inside_.w, room - 1))
-                    lines.insert(lines.begin() + ++at, {.text = more});
-            }
-        }
         lines.resize(std::min(lines.size(), room));
         return lines;
+    }
+
+    // All owners have names of one size, which the longest decides.
+    double sizeOfName(double pitch, bool isOneLine) const {
+        const bool isRoomy = box_.h > draft_.em(2.6) && box_.w > draft_.em(20);
+        const double ofHeight = std::clamp(pitch / draft_.em(1.5), 1.0, isRoomy ? 1.42 : 1.17);
+        if (!isOwner()) return ofHeight;
+
+        const double needed = isOneLine ? draft_.needs.inOneLine : draft_.needs.inTwoLines;
+        const double spare = draft_.band.w / draft_.em(1) - needed;
+        return std::clamp(1 + spare / draft_.needs.growing, 1.0, ofHeight);
     }
 
     Box addButton(TextRow& line, DrawnShape::Form form) {
@@ -124,25 +170,47 @@ private:
         draft_.grid.scalable.push_back(std::move(card));
     }
 
-    void addHead(const Box& box, bool withState) {
+    void addName(TextRow& line, double spared) {
+        const DrawnText::Style least{1, true};
+        const double room = line.room() - spared;
+        const auto fits = [&](const std::string& name) {
+            return sketch_.widthOf(name, least) <= room;
+        };
+        const std::string name = distinctPartOf(words_.name, draft_.needs.names, fits);
+
+        const double largest = isOwner() ? large_ : std::min(large_, 1.25);
+        line.put(name, {std::clamp(room / sketch_.widthOf(name, least), 1.0, largest), true});
+    }
+
+    void addHead(const Box& box, bool isOnlyLine) {
         TextRow line(sketch_, shape_, box);
-        if (row_.kind == GridRow::Kind::Owner) {
+        if (isOwner()) {
             addHandle(draft_, line, row_);
             sketch_.addHexagon(DrawnShape::Form::Pod, line.take(draft_.em(1.5 * large_)).centre(),
                                draft_.em(0.58 * large_), draft_.lookOf(row_), hueOfRow(row_));
         }
         addCount(line);
 
-        const bool isOneLine = box.h > box_.h / 2;
-        const std::string& state =
-            isTroubled() && isOneLine && !row_.quota ? words_.lines.front().lead : words_.state;
-        if (withState)
-            line.putRight(state, stateStyle(1),
-                          std::min(sketch_.widthOf(words_.name, {1, true}), draft_.em(11)));
+        if (isOnlyLine) {
+            const bool namesTrouble = isTroubled() && !isOwner() && !row_.quota;
+            line.putRight(namesTrouble ? words_.lines.front().lead : words_.state, stateStyle(1),
+                          std::min(sketch_.widthOf(words_.name, boldText), draft_.em(8)));
+        }
 
-        const double size = row_.kind == GridRow::Kind::Owner ? large_ : std::min(large_, 1.25);
-        line.put(words_.name, {size, true});
+        addName(line, isOwner() && isOnlyLine ? widthOf(words_.kind, softText) : 0);
+        if (!isOnlyLine && hasKindBelow()) return;
+
         if (!line.putWhole(words_.kind, softText) && row_.budget) line.putWhole("PDB", softText);
+        if (isOwner() && isTroubled()) line.putWhole(words_.lines.front().lead, alarmStyle());
+    }
+
+    void addFacts(TextRow& line, bool withState) {
+        if (withState) line.putRight(words_.state, stateStyle(1));
+        if (hasKindBelow()) line.putWhole(words_.kind, softText);
+    }
+
+    DrawnText::Style alarmStyle() const {
+        return words_.look == DrawnShape::Look::Failed ? failedText : warningText;
     }
 
     DrawnText::Style stateStyle(double size) const {
@@ -152,23 +220,22 @@ private:
                          : DrawnText::Style{size};
     }
 
-    void addLine(const RecordWords::Line& says, const Box& box, bool withState) {
-        TextRow line(sketch_, shape_, box);
-        const double size = isTroubled() ? 1 : std::min(large_, 1.17);
-        if (withState) line.putRight(words_.state, stateStyle(size));
-
+    void addLine(const Line& says, TextRow& line) {
+        const double size = isTroubled() ? 1
+                                         : std::clamp(line.room() / std::max(1.0, widthOf(says)),
+                                                      1.0, std::min(large_, 1.17));
         const bool namesTrouble = isTroubled() && says.lead == words_.lines.front().lead;
-        const DrawnText::Style alarm =
-            words_.look == DrawnShape::Look::Failed ? failedText : warningText;
-        line.put(says.lead,
-                 namesTrouble ? alarm : DrawnText::Style{says.text.empty() ? 1.25 : size, true});
+        if (!says.lead.empty() &&
+            !line.putWhole(says.lead, namesTrouble ? alarmStyle() : DrawnText::Style{size, true}))
+            return;
 
         const bool isAside = says.lead.empty() && !isTroubled();
-        const double spared = sketch_.widthOf(says.text, usualText);
+        const DrawnText::Style style{size, false,
+                                     isAside ? DrawnText::Ink::Soft : DrawnText::Ink::Plain};
+        const double spared = sketch_.widthOf(says.text, style);
         if (!line.putRight(says.note, softText, spared))
             line.putRight(says.briefNote, softText, spared);
-        line.put(isAside ? imageThatFits(says.text, line, usualText) : says.text,
-                 {size, false, isAside ? DrawnText::Ink::Soft : DrawnText::Ink::Plain});
+        line.putWhole(says.text, style);
     }
 
     GridDraft& draft_;
@@ -181,6 +248,18 @@ private:
     double large_ = 1; // The size of the name, relative to small text.
 };
 
+void addSharedPrefix(GridDraft& draft, const Box& box) {
+    ShapeSketch& sketch = draft.sketch;
+    const std::string& prefix = draft.needs.prefix;
+    const std::string lead = sketch.say({MAQUETA_TEXT("Grid", "All begin with")});
+    TextRow line(sketch, sketch.add(DrawnShape{DrawnShape::Form::Words, box}), box);
+
+    const bool hasLead =
+        sketch.widthOf(lead + "  ", softText) + sketch.widthOf(prefix, boldText) <= box.w;
+    if (hasLead) line.put(lead, softText);
+    line.put(hasLead ? prefix : prefix + "…", boldText);
+}
+
 void addDesiredStateBand(GridDraft& draft) {
     ShapeSketch& sketch = draft.sketch;
     const Box inside = inset(draft.band, draft.em(0.9), draft.em(0.1));
@@ -190,6 +269,8 @@ void addDesiredStateBand(GridDraft& draft) {
     title.putWhole(sketch.say({MAQUETA_TEXT("Grid", "etcd's records")}), softText);
 
     Box below{inside.x, inside.y + draft.em(1.85), inside.w, draft.em(1.4)};
+    if (draft.needs.allHavePrefix) addSharedPrefix(draft, below.movedBy({0, below.h}));
+
     const GridFocus& focus = draft.options.grid;
     draft.grid.remark = below;
     if (focus.actorName.empty()) return;

@@ -1,6 +1,7 @@
 // The pods of a row, in the columns of their nodes. A cell that is full becomes a count.
 #include "diagram/grid/grid_draft.h"
 
+#include "base/strings.h"
 #include "diagram/grid/record_words.h"
 #include "picture/pod_table.h"
 
@@ -14,6 +15,24 @@ namespace {
 constexpr double leastPodRadius = 0.62, largestPodRadius = 3.2, podWordLine = 1.4;
 // In radii.
 constexpr double podPitchX = 2.05, podPitchY = 2.25;
+
+// The longest comes first. The row names the workload, so a reason can do without that name.
+std::vector<base::Sentence> waysToSay(const cluster::NodeChoice& verdict) {
+    using enum cluster::NodeChoice::Rank;
+    const base::SentenceFields& fields = verdict.reason.fields;
+
+    std::vector<base::Sentence> ways{verdict.reason};
+    if (verdict.rank != RuledOut && base::contains(verdict.reason.pattern, "{name}"))
+        ways.push_back({!base::contains(verdict.reason.pattern, "{n}")
+                            ? MAQUETA_TEXT("Grid", "had fewer copies")
+                            : MAQUETA_TEXT("Grid", "has {n} {n|copy|copies}"),
+                        fields});
+
+    ways.push_back({verdict.rank == Best       ? MAQUETA_TEXT("Grid", "picked")
+                    : verdict.rank == RuledOut ? MAQUETA_TEXT("Grid", "unfit")
+                                               : MAQUETA_TEXT("Grid", "loses")});
+    return ways;
+}
 
 class GridCell {
 public:
@@ -38,8 +57,11 @@ public:
         const DrawnShape shape{
             verdict.rank == Best || hasPods ? DrawnShape::Form::Box : DrawnShape::Form::Words, room,
             verdict.rank == Best ? DrawnShape::Look::Actor : DrawnShape::Look::Plain};
-        draft_.sketch.addParagraph(shape, draft_.sketch.say(verdict.reason),
-                                   verdict.rank == RuledOut ? warningText : usualText);
+        const DrawnText::Style style = verdict.rank == RuledOut ? warningText : usualText;
+        for (const base::Sentence& way : waysToSay(verdict))
+            if (const std::string text = draft_.sketch.say(way);
+                draft_.sketch.holdsParagraph(room, text, style))
+                return draft_.sketch.addParagraph(shape, text, style);
     }
 
     void addPods(std::vector<std::uint32_t> pods) {

@@ -27,7 +27,7 @@ public:
         : draft_(draft)
         , picture_(draft.picture)
         , row_(row)
-        , out_{row.object.name, row.object.kind} {}
+        , out_{draft.needs.shownName(row.object.name), row.object.kind} {}
 
     RecordWords take() {
         using enum GridRow::Kind;
@@ -41,7 +41,7 @@ public:
         case Namespace:
             out_.name = say(out_.name.empty() ? MAQUETA_TEXT("Grid", "in no namespace")
                                               : MAQUETA_TEXT("Grid", "namespace {name}"),
-                            {{"name", out_.name}});
+                            {{"name", row_.object.name}});
             break;
         case Rest: rest(); break;
         case Folded: folded(); break;
@@ -87,8 +87,8 @@ private:
     void withoutRecord(const cluster::PodPicture& pod) {
         out_.lines = {{.text = shortImage(pod.image)}};
         if (pod.workloadKind == "Pod")
-            out_.kind = say(pod.workload == out_.name ? MAQUETA_TEXT("Grid", "Pod, no owner")
-                                                      : MAQUETA_TEXT("Grid", "static pod"));
+            out_.kind = say(pod.workload == row_.object.name ? MAQUETA_TEXT("Grid", "Pod, no owner")
+                                                             : MAQUETA_TEXT("Grid", "static pod"));
         if (pod.onlyRunning || (pod.workloadKind != "Pod" && api::info(pod.workloadKind).hasPods()))
             out_.kind = say(MAQUETA_TEXT("Grid", "no record"));
         if (row_.owner->pods.size() == 1 && !pod.trouble)
@@ -100,6 +100,7 @@ private:
         if (cluster::runsOnce(its.kind)) return job(its);
 
         out_.count = "×" + std::to_string(its.wanted);
+        out_.state = draft_.sketch.say(readyCountOf(row_.owner->ready, its.wanted));
         out_.lines = {{.text = shortImage(its.image)}};
         // The arrow of an autoscaler must point at the number.
         if (picture_.autoscalerOf(row_.object.kind, its.ns, its.name)) out_.lines.clear();
@@ -131,7 +132,7 @@ private:
             awaitsMinReady
                 ? say(MAQUETA_TEXT("Grid", "{n} available"), {number("n", deployment.available)})
                 : say(MAQUETA_TEXT("Grid", "{n} Ready"), {number("n", ready)});
-        out_.state.clear();
+        out_.state = serving;
         if (deployment.maxSurge.empty()) {
             out_.lines = {{serving, say(MAQUETA_TEXT("Grid", "Recreate: the old pods go first"))}};
             return;
@@ -289,11 +290,15 @@ private:
 
 } // namespace
 
-std::string RecordWords::spoken() const {
-    std::vector<std::string> parts{count, state};
+bool RecordWords::repeatsState(std::span<const Line> shown) const {
+    return !state.empty() && std::ranges::count(shown, state, &Line::lead) > 0;
+}
+
+std::string RecordWords::spoken(const std::string& wholeName) const {
+    std::vector<std::string> parts{count, repeatsState(lines) ? "" : state};
     for (const Line& line : lines) parts.insert(parts.end(), {line.lead, line.text, line.note});
     std::erase(parts, "");
-    return kind + ' ' + name + ": " + base::joined(parts, ", ");
+    return kind + ' ' + wholeName + ": " + base::joined(parts, ", ");
 }
 
 RecordWords recordWordsOf(const GridDraft& draft, const GridRow& row) {

@@ -22,7 +22,8 @@ struct RecordWords {
     // Not Plain if `lines` describe a problem.
     DrawnShape::Look look = DrawnShape::Look::Plain;
 
-    std::string spoken() const; // For a screen reader.
+    bool repeatsState(std::span<const Line> shown) const;
+    std::string spoken(const std::string& wholeName) const; // For a screen reader.
 };
 
 RecordWords recordWordsOf(const GridDraft& draft, const GridRow& row);

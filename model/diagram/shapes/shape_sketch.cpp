@@ -7,6 +7,8 @@
 namespace maqueta::diagram {
 namespace {
 
+constexpr double paragraphPitch = 1.2, paragraphMargin = 0.15; // In font sizes.
+
 Typeface faceOf(const DrawnText::Style& style) {
     return style.bold ? Typeface::Bold : Typeface::Regular;
 }
@@ -43,8 +45,8 @@ std::vector<std::string> ShapeSketch::wrap(std::string_view text, const DrawnTex
 
 void ShapeSketch::addParagraph(DrawnShape shape, const std::string& text,
                                const DrawnText::Style& style) {
-    const double pitch = 1.2 * words_ * style.size;
-    const Box room = inset(shape.box, 0.15 * words_, 0);
+    const double pitch = paragraphPitch * words_ * style.size;
+    const Box room = inset(shape.box, paragraphMargin * words_, 0);
     const std::vector<std::string> lines = wrap(text, style, room.w, std::size_t(room.h / pitch));
 
     double y = room.centre().y - pitch * static_cast<double>(lines.size()) / 2;
@@ -53,6 +55,15 @@ void ShapeSketch::addParagraph(DrawnShape shape, const std::string& text,
         y += pitch;
     }
     add(std::move(shape));
+}
+
+bool ShapeSketch::holdsParagraph(const Box& box, const std::string& text,
+                                 const DrawnText::Style& style) const {
+    const Box room = inset(box, paragraphMargin * words_, 0);
+    const auto most = std::size_t(room.h / (paragraphPitch * words_ * style.size));
+    return std::ranges::all_of(wrap(text, style, room.w, most), [&](const std::string& line) {
+        return widthOf(line, style) <= room.w + marginOf(style, words_);
+    });
 }
 
 void ShapeSketch::addHexagon(DrawnShape::Form form, Point at, double radius, DrawnShape::Look look,

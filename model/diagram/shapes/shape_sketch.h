@@ -33,6 +33,8 @@ public:
     std::size_t addLabel(DrawnShape shape, std::string text, const DrawnText::Style& style);
     // Like addLabel(), but wraps the text into as many lines as the shape can hold.
     void addParagraph(DrawnShape shape, const std::string& text, const DrawnText::Style& style);
+    bool holdsParagraph(const Box& box, const std::string& text,
+                        const DrawnText::Style& style) const;
     void addHexagon(DrawnShape::Form form, Point at, double radius, DrawnShape::Look look,
                     ShapeHue hue);
     void leaveOut(std::size_t records) { out_.recordsLeftOut += records; }

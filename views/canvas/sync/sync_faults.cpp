@@ -65,6 +65,21 @@ diagram::Box homeOfBadge(const CanvasScene& scene, std::size_t index) {
     return isTile ? diagram::Box{} : layout.boxOf(machine);
 }
 
+// A column may be narrower than its badge, which then stands above those of its neighbours.
+diagram::Box badgeAboveColumn(const CanvasScene& scene, std::size_t index,
+                              const diagram::Box& column, const std::vector<diagram::Box>& others) {
+    const Look& look = scene.look();
+    const double width =
+        FaultItem::width(look, FaultItem::words(scene.picture().faults[index], scene.picture()));
+    const double x =
+        std::min(column.centre().x - width / 2, scene.layout().bounds.right() - width - 1);
+
+    diagram::Box badge{x, FaultItem::top(toQt(column), look), width, FaultItem::height(look)};
+    while (std::ranges::any_of(others, [&](const auto& other) { return other.intersects(badge); }))
+        badge.y -= badge.h + 2;
+    return badge;
+}
+
 struct BadgeRows {
     double taken = 0; // The width that is used in the last row.
     int full = 0;
@@ -77,7 +92,7 @@ diagram::Box nextBadge(const CanvasScene& scene, std::size_t index, const diagra
     const cluster::FaultPicture& fault = scene.picture().faults[index];
     const bool cut = fault.isCut();
     const bool inStore = scene.layout().as<diagram::StoreLayout>() != nullptr;
-    const double inset = scene.layout().grid() || inStore ? -2 : FaultItem::inset(toQt(home));
+    const double inset = inStore ? -2 : FaultItem::inset(toQt(home));
     const double edge = cut ? 46 : inset;
     const double height = FaultItem::height(scene.look());
     const double width =
@@ -115,7 +130,9 @@ void syncFaults(SceneSync& sync) {
         if (home.empty()) continue;
 
         BadgeRows& its = rows[all[i].isCut() ? ofNetwork : std::int64_t{all[i].machines[0]}];
-        badges.push_back(nextBadge(sync.scene, i, home, its));
+        const bool isOfColumn = sync.scene.layout().grid() && !all[i].isCut();
+        badges.push_back(isOfColumn ? badgeAboveColumn(sync.scene, i, home, badges)
+                                    : nextBadge(sync.scene, i, home, its));
         faultItem(sync, i, badges.back());
     }
 

@@ -12,37 +12,29 @@ namespace maqueta::diagram {
 namespace {
 
 // In small words.
-constexpr double gridMargin = 0.9, usualGridWidth = 76, usualGridHeight = 39, gridLegend = 3.6,
-                 badgeRow = 1.75;
+constexpr double gridMargin = 0.9, usualGridWidth = 76, usualGridHeight = 39, gridLegend = 3.6;
+constexpr double narrowRecords = 22, narrowestRecords = 17, networkRow = 3;
 
-// Rows fold and columns narrow before text gets smaller than a class can read.
-Fit gridFitOf(const LayoutOptions& options, double narrowest, double height) {
+// Text is as large as whole names allow, down to what a class can read. Below that it shrinks only
+// for the required facts.
+Fit gridFitOf(const LayoutOptions& options, const GridColumns& columns, const RecordNeeds& needs,
+              double height) {
     const Room& room = options.room;
     if (options.pageWidth > 0) return {.words = pageWords};
     if (room.empty()) return {.words = unfoldedWords};
 
     const double readable = options.onPaper ? 0 : 15 * room.lettering.letters;
-    const double wanted =
-        std::max(readable, std::min(room.h / height, room.w / (0.75 * usualGridWidth)));
+    const double whole =
+        std::max(0.75 * usualGridWidth, columns.widthWithWholeNames(needs.inTwoLines));
+    const double wanted = std::max(readable, std::min(room.h / height, room.w / whole));
+    const double least = columns.leastWidth(std::min(needs.inTwoLines, narrowRecords));
     return fitOfText(room.lettering,
-                     std::max(room.lettering.smallest, std::min(wanted, room.w / narrowest)));
+                     std::max(room.lettering.smallest, std::min(wanted, room.w / least)));
 }
 
 bool hasFaultOfNetwork(const cluster::Picture& picture) {
     return std::ranges::any_of(picture.faults,
                                [](const auto& fault) { return !fault.others.empty(); });
-}
-
-// The badges of faults stand above the columns, and a broken network above those.
-double roomAboveColumns(const GridDraft& draft) {
-    std::map<std::uint32_t, int> badges;
-    int most = 1;
-    for (const cluster::FaultPicture& fault : draft.picture.faults) {
-        const bool hasBadge = fault.others.empty() && !fault.machines.empty() &&
-                              draft.columns.isOwn(fault.machines.front());
-        if (hasBadge) most = std::max(most, ++badges[fault.machines.front()]);
-    }
-    return draft.em(badgeRow * most + (draft.grid.showsNetwork ? 3 : 0));
 }
 
 // It has a place even while it is not drawn, so that a cut can be dropped there.
@@ -60,6 +52,19 @@ void placeGridNetwork(GridDraft& draft) {
     layout.gaps = gapsOf(draft.picture, layout);
 }
 
+void giveOwnersTwoLines(std::vector<RowGroup>& groups) {
+    for (RowGroup& group : groups)
+        if (!group.rows.empty() && group.rows.front().kind == GridRow::Kind::Owner)
+            group.rows.front().least = std::max(group.rows.front().least, twoLineRow);
+}
+
+// It keeps room for one open record, so that an update moves no column.
+bool isTooLowForTwoLines(const GridDraft& draft, const GridOwners& owners, const Box& room) {
+    constexpr double headAndFoot = 8, openRecord = 4;
+    const double needed = headAndFoot + openRecord + twoLineRow * double(owners.owners.size());
+    return room.h > 0 && room.h < draft.em(needed);
+}
+
 // Places the rows and the columns in `room`, which may have no height. Returns the y below them.
 double placeGrid(GridDraft& draft, const GridOwners& owners, Box room) {
     const double head = headHeightOf(draft, room.w), foot = footHeightOf(draft, room.h);
@@ -67,6 +72,7 @@ double placeGrid(GridDraft& draft, const GridOwners& owners, Box room) {
     std::vector<RowGroup> groups = rowGroupsOf(draft.picture, owners, draft.options);
     if (const auto& other = draft.options.compared)
         alignRows(groups, rowGroupsOf(*other, gridOwnersOf(*other, draft.options), draft.options));
+    if (!holdsRecordsInOneLine(draft, room.w)) giveOwnersTwoLines(groups);
     std::vector<GridRow> rows =
         fittedRows(std::move(groups), free, draft.options, draft.grid.folded);
 
@@ -110,6 +116,8 @@ Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& option
     grid.showsNetwork =
         hasFaultOfNetwork(picture) || (options.compared && hasFaultOfNetwork(*options.compared));
     GridColumns columns = chooseColumns(picture, options, grid);
+    const GridOwners owners = gridOwnersOf(picture, options);
+    RecordNeeds needs = recordNeedsOf(owners, options);
 
     // Paper has no tabs, so the Services stand below the grid.
     const bool onPage = options.pageWidth > 0;
@@ -121,23 +129,31 @@ Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& option
     const double legend = options.drawsLegend() ? gridLegend : 0,
                  buttons = options.room.buttons ? 1.3 : 0.4;
 
-    layout.fit = gridFitOf(options, columns.leastWidth(),
+    layout.fit = gridFitOf(options, columns, needs,
                            usualGridHeight + legend + heightOfServices(usualGridWidth));
     layout.fit.legend = false;
     const double words = layout.fit.words, pixels = words * layout.fit.scale;
     double width = options.room.empty()
-                       ? std::max(usualGridWidth, columns.roomyWidth())
-                       : std::max(0.8 * columns.leastWidth(), options.room.w / pixels);
+                       ? std::max({usualGridWidth, columns.roomyWidth(),
+                                   columns.widthWithWholeNames(needs.inTwoLines)})
+                       : std::max(columns.leastWidth(narrowestRecords), options.room.w / pixels);
     if (onPage) width = options.pageWidth / words + 2 * gridMargin;
 
-    GridDraft draft{picture,           options, layout, grid, {layout.shapes, words, options.local},
-                    std::move(columns)};
-    Box room{gridMargin * words, roomAboveColumns(draft), (width - 2 * gridMargin) * words, 0};
+    GridDraft draft{picture,
+                    options,
+                    layout,
+                    grid,
+                    {layout.shapes, words, options.local},
+                    std::move(columns),
+                    std::move(needs)};
+    Box room{gridMargin * words, 0, (width - 2 * gridMargin) * words, 0};
+    room.y = badgeHeightOf(draft, room.w) + (grid.showsNetwork ? draft.em(networkRow) : 0);
     if (!options.room.empty())
         room.h = std::max(
             1.0, (options.room.h / pixels - buttons - legend - heightOfServices(width)) * words -
                      room.y);
-    double y = placeGrid(draft, gridOwnersOf(picture, options), room);
+    draft.isLow = isTooLowForTwoLines(draft, owners, room);
+    double y = placeGrid(draft, owners, room);
     placeGridNetwork(draft);
 
     if (!services.empty())

@@ -21,6 +21,8 @@ struct WorkerCard {
     WorkerLook look = WorkerLook::Cards;
     WorkerRows rows;
     bool onPage = false;
+    // It lies in the card of its control plane, which has the frame, name, switch and cable.
+    bool isInside = false;
     Point entry; // Where the link from the network ends.
     Road ramp;   // From `entry` to the network.
     Point ear;   // Messages for the kubelet arrive here, above its symbol.
@@ -28,6 +30,7 @@ struct WorkerCard {
     // The small font size for which the parts below are placed. A missing part has an empty box.
     double words = smallWords;
     Box head;
+    std::string nameAbove, name; // In the grid: the two lines of its name. The first may be empty.
     Box power;
     Box kubelet; // Its own line below the head, in the window's Control plane view.
     Box proxy;   // kube-proxy's rules, in the Traffic view.

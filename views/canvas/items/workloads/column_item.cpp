@@ -47,32 +47,31 @@ bool ColumnItem::inFocus() const {
     return !canvas().frame().teaches || MachineItem::inFocus();
 }
 
-// A name becomes smaller before it is shortened.
-void ColumnItem::drawName(Drawing& d, const QRectF& line) {
-    const diagram::ColumnName name = diagram::columnNameOf(machine().spec.name);
-    const QString last = toQString(name.last);
-    Words words{.px = name.above.empty() ? 15.0 : 12.0, .weight = semiBold, .ink = d(Tone::Ink)};
+// The layout has fitted the name at the smallest size. It grows where there is room.
+void ColumnItem::drawName(Drawing& d, const diagram::WorkerCard& card) {
+    const QRectF line = toQt(card.head);
+    const QString last = toQString(card.name);
+    Words words{
+        .px = card.nameAbove.empty() ? 15.0 : 12.0, .weight = semiBold, .ink = d(Tone::Ink)};
     while (words.px > 12 && !d.fits(withWideDigits(last), words, line.width())) words.px -= 1;
 
     words.widest = line.width();
     const QPointF start(line.x(), line.center().y());
-    if (!name.above.empty())
-        d.label(start - QPointF(0, diagram::upperNameLine * d.look().px(12)), toQString(name.above),
-                words);
+    if (!card.nameAbove.empty())
+        d.label(start - QPointF(0, diagram::upperNameLine * d.look().px(12)),
+                toQString(card.nameAbove), words);
     d.label(start, last, words);
 }
 
-// What matters most: that its kubelet acts, what the API says, or else its zone.
-void ColumnItem::drawState(Drawing& d, const QRectF& line) {
-    if (canvas().spotlight().actor ==
-        Part{.kind = Part::Kind::Process, .machine = part().machine}) {
-        const QRectF across(box().x() + 3, line.y(), box().width() - 6, line.height());
-        d.box(across, 5, d(Tone::Ink));
-        d.label(across.center(), QStringLiteral("kubelet"),
-                {.px = 12, .weight = semiBold, .ink = d(Tone::Panel), .align = Qt::AlignHCenter});
-        return;
-    }
+void ColumnItem::drawActingKubelet(Drawing& d, const QRectF& line) {
+    const QRectF across(box().x() + 3, line.y(), box().width() - 6, line.height());
+    d.box(across, 5, d(Tone::Ink));
+    d.label(across.center(), QStringLiteral("kubelet"),
+            {.px = 12, .weight = semiBold, .ink = d(Tone::Panel), .align = Qt::AlignHCenter});
+}
 
+// What the API says, or else its zone.
+void ColumnItem::drawState(Drawing& d, const QRectF& line) {
     Tone tone = Tone::InkSoft;
     QStringList ways{badge(tone), badge(tone, true)};
     Words words = boldWords(d);
@@ -128,10 +127,17 @@ void ColumnItem::draw(Drawing& d) {
     if (!card->power.empty()) drawSwitch(d, toQt(card->power).center());
     if (d.look().px(12) > card->why.h) return;
 
-    drawName(d, toQt(card->head));
-    drawState(d, toQt(card->why));
+    // The kubelet that acts stands in the line of the state, unless that has news.
+    const bool acts =
+        canvas().spotlight().actor == Part{.kind = Part::Kind::Process, .machine = part().machine};
+    const bool hasNews = !machine().ready || machine().unschedulable;
+    drawName(d, *card);
+    acts && !hasNews ? drawActingKubelet(d, toQt(card->why)) : drawState(d, toQt(card->why));
     drawTaints(d, toQt(card->taintBox), card->taints, selectedPodOf(canvas()));
-    if (card->load.empty() || drawCountdown(d, toQt(card->load)) || !machine().on) return;
+
+    if (card->load.empty()) return;
+    if (acts && hasNews) return drawActingKubelet(d, toQt(card->load));
+    if (drawCountdown(d, toQt(card->load)) || !machine().on) return;
     drawLoad(d, toQt(card->load));
 }
 

@@ -23,7 +23,8 @@ protected:
     double corner() const override { return 9; }
 
 private:
-    void drawName(Drawing& d, const QRectF& line);
+    void drawName(Drawing& d, const diagram::WorkerCard& card);
+    void drawActingKubelet(Drawing& d, const QRectF& line);
     void drawState(Drawing& d, const QRectF& line);
     void drawLoad(Drawing& d, const QRectF& line);
     bool drawCountdown(Drawing& d, const QRectF& line);

@@ -1,0 +1,104 @@
+#include "diagram/text/short_names.h"
+
+#include "base/strings.h"
+
+#include <algorithm>
+#include <map>
+
+namespace maqueta::diagram {
+namespace {
+
+// Of the pieces that most names have, returns the one that saves the most letters.
+template <class PiecesOf>
+std::string sharedPiece(std::span<const std::string> names, const PiecesOf& piecesOf) {
+    constexpr std::size_t leastNames = 3;
+    std::map<std::string, std::size_t> counts;
+    for (const std::string& name : names)
+        for (const std::string& piece : piecesOf(name)) ++counts[piece];
+    std::string best;
+    std::size_t saved = 0;
+    for (const auto& [piece, n] : counts) {
+        const bool isShared = n >= leastNames && 2 * n > names.size();
+        if (!isShared || n * piece.size() <= saved) continue;
+        best = piece;
+        saved = n * piece.size();
+    }
+    return best;
+}
+
+// Returns the prefixes that end in a hyphen, except before a digit: "db-0" must not become "0".
+std::vector<std::string> prefixesOf(const std::string& name) {
+    std::vector<std::string> prefixes;
+    for (std::size_t at = name.find('-', 2); at != std::string::npos; at = name.find('-', at + 1))
+        if (!base::isDigit(name[at + 1])) prefixes.push_back(name.substr(0, at + 1));
+    return prefixes;
+}
+
+// Returns the ending that may be dropped. "-v1" stays, or "reviews" would stand beside
+// "reviews-v2".
+std::vector<std::string> endingsOf(const std::string& name) {
+    const std::size_t at = name.rfind('-');
+    if (at != std::string::npos && name.size() - at > 3) return {name.substr(at)};
+    return name.ends_with("service") ? std::vector<std::string>{"service"}
+                                     : std::vector<std::string>();
+}
+
+// Returns `kept` letters from the two ends, or nothing if no such choice tells the name apart.
+std::string distinctEndsOf(const std::string& name, std::span<const std::string> all,
+                           std::size_t kept) {
+    const auto endsWith = [&](std::size_t headLength) -> std::string {
+        const std::string head = name.substr(0, headLength),
+                          tail = name.substr(name.size() - (kept - headLength));
+        const auto readsAlike = [&](const std::string& other) {
+            return other != name && other.starts_with(head) && other.ends_with(tail);
+        };
+        return std::ranges::any_of(all, readsAlike) ? "" : head + "…" + tail;
+    };
+
+    for (std::size_t off = 0; off <= kept / 2; ++off)
+        for (const std::size_t head : {kept / 2 - off, kept - (kept / 2 - off)})
+            if (std::string ends = endsWith(head); !ends.empty()) return ends;
+    return {};
+}
+
+// Returns `kept` letters from where the name begins to differ from the one that is most like it.
+std::string distinctMiddleOf(const std::string& name, std::span<const std::string> all,
+                             std::size_t kept) {
+    std::size_t shared = 0;
+    for (const std::string& other : all)
+        if (other != name)
+            shared = std::max(shared,
+                              std::size_t(std::ranges::mismatch(name, other).in1 - name.begin()));
+
+    const std::size_t hyphen = name.rfind('-', shared);
+    const bool hasWordStart = hyphen != std::string::npos && shared - hyphen < kept;
+    return "…" +
+           name.substr(hasWordStart ? hyphen + 1 : std::min(shared, name.size() - kept), kept) +
+           "…";
+}
+
+} // namespace
+
+std::string sharedPrefixOf(std::span<const std::string> names) {
+    return sharedPiece(names, prefixesOf);
+}
+
+std::string sharedEndingOf(std::span<const std::string> names) {
+    return sharedPiece(names, endingsOf);
+}
+
+std::string distinctPartOf(const std::string& name, std::span<const std::string> all,
+                           const std::function<bool(const std::string&)>& fits) {
+    constexpr std::size_t leastKept = 4;
+    if (name.size() <= leastKept + 1 || fits(name)) return name;
+
+    std::string part;
+    for (std::size_t kept = name.size() - 2; kept >= leastKept; --kept) {
+        part = distinctEndsOf(name, all, kept);
+        if (part.empty()) part = distinctMiddleOf(name, all, kept);
+        if (fits(part)) break;
+    }
+    return part;
+}
+
+} // namespace maqueta::diagram

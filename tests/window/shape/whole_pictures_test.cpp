@@ -1,0 +1,260 @@
+// At each step of the usual stories, the window shows the required facts, and cuts or covers
+// nothing. MAQUETA_VIEWS=135 names the views by their keys, MAQUETA_SEED chooses the combinations
+// of the long test, and MAQUETA_PICTURES names a folder for the pictures that have a flaw.
+#include "stories/story.h"
+#include "test_program.h"
+#include "window/shape/painting_judge.h"
+#include "window/shape/picture_choices.h"
+#include "window/window_stage.h"
+
+using namespace maqueta;
+
+namespace whole_pictures_test {
+
+using tests::PictureChoices;
+
+// The keys of the views that are laid out from their facts.
+constexpr const char* judgedViews = "2";
+
+std::vector<std::string> workloadNames(const QString& names) {
+    if (names == "short") return {"web", "api", "cart", "mail", "search", "db"};
+
+    std::vector<std::string> all{"order-service",  "supplier-service", "customer-service",
+                                 "search-service", "delivery-service", "postgresql"};
+    for (std::string& name : all) name.insert(0, names == "helm" ? "bookstore-staging-" : "");
+    return all;
+}
+
+cluster::Topology topologyOf(const QString& workers, const QString& names) {
+    if (workers == "minikube") return cluster::minikubeTopology();
+
+    cluster::Topology topology = cluster::makeTopology(3, workers.toInt());
+    int number = 0;
+    for (cluster::MachineSpec& machine : topology.machines)
+        if (machine.role == cluster::Role::Worker && names == "cloud")
+            machine.name = "gke-prod-pool-1-9f3b2c4d-x7k" + std::to_string(++number);
+    return topology;
+}
+
+// The last is a StatefulSet. Each has a Service.
+std::vector<base::Json> objectsOf(const std::vector<std::string>& names) {
+    std::vector<base::Json> objects;
+    for (const std::string& name : names) {
+        base::Json workload = tests::Story::deployment(name, 2, "50m", "64Mi");
+        workload["spec"]["template"]["spec"]["containers"][0]["image"] = "nginx:1.27";
+        if (name == names.back()) workload["kind"] = "StatefulSet";
+        objects.push_back(workload);
+
+        objects.push_back(
+            {{"apiVersion", "v1"},
+             {"kind", "Service"},
+             {"metadata", {{"name", name}}},
+             {"spec",
+              {{"selector", {{"app", name}}}, {"ports", base::Json::array({{{"port", 80}}})}}}});
+    }
+    return objects;
+}
+
+} // namespace whole_pictures_test
+
+class WholePicturesTest : public QObject {
+    Q_OBJECT
+
+    using Choices = tests::PictureChoices;
+
+    tests::WindowStage stage_;
+    QSize size_;
+    double smallest_ = 12;
+    std::vector<std::string> names_;
+    std::vector<std::string> nodes_;
+    QStringList flaws_;
+    int pictures_ = 0;
+
+    void wait(int seconds) { stage_.goTo(stage_.picture().now + sim::seconds(seconds)); }
+
+    void act(const cluster::Intervention& what) {
+        stage_.session().act(what);
+        stage_.session().pause();
+        stage_.settle();
+    }
+
+    void openCluster(const QStringList& chosen) {
+        using namespace whole_pictures_test;
+        const cluster::Topology topology =
+            topologyOf(chosen[Choices::Workers], chosen[Choices::Names]);
+        names_ = workloadNames(chosen[Choices::Names]);
+        nodes_.clear();
+        for (const cluster::MachineSpec& machine : topology.machines)
+            if (machine.servesPods()) nodes_.push_back(machine.name);
+
+        stage_.session().openMachines(topology);
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.picture().workloads.empty(), tests::waitMs);
+        act(cluster::ApplyObjects{objectsOf(names_), "application"});
+        wait(60);
+    }
+
+    void openWindow(const QStringList& chosen) {
+        const bool presents = chosen[Choices::Screen] == "presenting";
+        const QStringList lengths = (presents ? "1280x720" : chosen[Choices::Screen]).split('x');
+        size_ = {lengths[0].toInt(), lengths[1].toInt()};
+        smallest_ = presents ? 16 : 12;
+        stage_.open({.size = size_, .language = chosen[Choices::Language]});
+        openCluster(chosen);
+
+        if (presents) stage_.key(Qt::Key_F11);
+        stage_.window().showNormal(); // The screen of a test has another size.
+        stage_.window().resize(size_);
+
+        auto* dock = stage_.window().findChild<app::DockPages*>();
+        const QString& panel = chosen[Choices::Panel];
+        if (panel == "terminal") dock->togglePage(app::DockPages::Page::Terminal);
+        if (panel == "charts") dock->togglePage(app::DockPages::Page::Charts);
+        if (panel == "details") stage_.key(Qt::Key_I, Qt::ControlModifier);
+        stage_.key(Qt::Key_2);
+        stage_.settle();
+    }
+
+    QStringList flawsNow() const {
+        const tests::Painting painting = tests::paintingOf(*stage_.canvas());
+        return tests::PaintingJudge(painting, tests::drawnObjectsOf(*stage_.canvas()))
+            .flaws(smallest_);
+    }
+
+    void look(const QString& moment) {
+        for (const QChar view :
+             qEnvironmentVariable("MAQUETA_VIEWS", whole_pictures_test::judgedViews)) {
+            stage_.key(Qt::Key(view.unicode()));
+            stage_.settle();
+            ++pictures_;
+            const QStringList found = flawsNow();
+            if (found.isEmpty()) continue;
+
+            const QString which =
+                QString("%1, view %2, %3").arg(QTest::currentDataTag(), view, moment);
+            qWarning("%s: %s", qPrintable(which), qPrintable(found.join("; ")));
+            flaws_ += found;
+            if (const QString folder = qEnvironmentVariable("MAQUETA_PICTURES"); !folder.isEmpty())
+                stage_.window().grab().save(folder + '/' + which + ".png");
+        }
+    }
+
+    // Looks at each step of the action's story, and at its end.
+    void tell(const QString& title, const cluster::Intervention& what, int seconds) {
+        act(what);
+        wait(seconds);
+        const sim::Time end = stage_.picture().now;
+        const auto story = stage_.now().story;
+        QVERIFY(story);
+
+        for (std::size_t i = 0; i < story->steps.size(); ++i) {
+            stage_.goTo(story->steps[i]->beat->at);
+            look(QString("%1 %2").arg(title).arg(i + 1));
+        }
+        stage_.goTo(end);
+        look(title);
+    }
+
+private Q_SLOTS:
+    void initTestCase() {
+        QApplication::setStyle("Fusion");
+        QApplication::setFont(views::textFont(13)); // as the program does at its start
+    }
+    void cleanup() {
+        stage_.preferences().settings().clear();
+        stage_.close();
+    }
+
+    void everyStepIsWhole_data() {
+        QTest::addColumn<QStringList>("chosen");
+        QList<QStringList> all = Choices::allPairs();
+
+        const int seed = std::max(1, qEnvironmentVariableIntValue("MAQUETA_SEED"));
+        qInfo("seed %d", seed);
+        QRandomGenerator chance{quint32(seed)};
+        for (int i = 0; i < tests::quickOrLong(0, 40); ++i) all << Choices::random(chance);
+
+        for (qsizetype i = 0; i < all.size(); ++i)
+            QTest::addRow("%d %s", int(i), qPrintable(all[i].join(' '))) << all[i];
+    }
+    void everyStepIsWhole() {
+        QFETCH(QStringList, chosen);
+        flaws_.clear();
+        pictures_ = 0;
+        openWindow(chosen);
+
+        tell("deployment", cluster::ScaleObject{.name = names_[1], .replicas = 3}, 30);
+        act(cluster::SaveSnapshot{});
+        wait(5);
+        tell("update", cluster::SetImage{.name = names_[0], .container = {}, .image = "nginx:1.28"},
+             60);
+        tell("request",
+             cluster::SendRequest{.pod = {}, .workload = names_[0], .to = "http://" + names_[1]},
+             10);
+        tell("restore", cluster::RestoreSnapshot{1}, 120);
+        act(cluster::Cordon{nodes_.front()});
+        wait(5);
+        tell("power cut", cluster::PowerOff{nodes_.back()}, 420);
+
+        QVERIFY(pictures_ > 20);
+        QCOMPARE(flaws_.size(), 0);
+    }
+
+    void sixWorkersAndSixHelmWorkloadsStayUnfoldedBesideDetails_data() {
+        QTest::addColumn<QString>("language");
+        for (const char* language : {"en", "es"}) QTest::newRow(language) << language;
+    }
+    void sixWorkersAndSixHelmWorkloadsStayUnfoldedBesideDetails() {
+        QFETCH(QString, language);
+        openWindow({"1366x768", "details", language, "6", "helm"});
+
+        QCOMPARE(tests::drawnObjectsOf(*stage_.canvas()).size(), 12);
+        QCOMPARE(flawsNow(), QStringList());
+    }
+
+    void erasingAnyRequiredWordIsFoundOut() {
+        openWindow({"1366x768", "none", "en", "2", "short"});
+        act(cluster::Cordon{"worker-1"});
+        act(cluster::PowerOff{"worker-2"});
+        wait(90);
+
+        const tests::Painting whole = tests::paintingOf(*stage_.canvas());
+        const QList<tests::DrawnObject> objects = tests::drawnObjectsOf(*stage_.canvas());
+        const QRegularExpression required(
+            "^(worker-\\d|web|db|Deployment|StatefulSet|×2|NotReady|Cordoned|\\d of 2 Ready)$");
+        int erased = 0;
+        for (std::size_t i = 0; i < whole.texts.size(); ++i) {
+            if (!whole.texts[i].shown.contains(required)) continue;
+
+            tests::Painting without = whole;
+            without.texts[i].shown = without.texts[i].wanted = "";
+            QVERIFY2(!tests::PaintingJudge(without, objects).flaws(12).isEmpty(),
+                     qPrintable(whole.texts[i].shown));
+            ++erased;
+        }
+        QCOMPARE(erased, 24);
+    }
+
+    void aBoxOnAWordAndALineThroughOneAreFoundOut() {
+        using enum views::PaintedShape::Kind;
+        openWindow({"1366x768", "none", "en", "2", "short"});
+        const tests::Painting whole = tests::paintingOf(*stage_.canvas());
+        const auto word = std::ranges::find(whole.texts, QString("web"), &views::Written::shown);
+        QVERIFY(word != whole.texts.end());
+
+        QPainterPath box, line(word->ink.topLeft());
+        box.addRect(word->ink);
+        line.lineTo(word->ink.bottomRight());
+        const auto flawsWith = [&](views::PaintedShape shape) {
+            tests::Painting with = whole;
+            with.shapes.push_back(std::move(shape));
+            return tests::PaintingJudge(with, {}).flaws(12);
+        };
+        QCOMPARE(flawsWith({OpaqueBox, box, whole.texts.size()}),
+                 QStringList{"a box lies on \"web\""});
+        QCOMPARE(flawsWith({Arrow, line, whole.texts.size()}),
+                 QStringList{"an arrow lies on \"web\""});
+    }
+};
+
+MAQUETA_TEST(WholePicturesTest)
+#include "whole_pictures_test.moc"
