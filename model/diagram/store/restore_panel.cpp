@@ -52,6 +52,10 @@ std::pair<Box, Box> recordAndPodsIn(const Box& group) {
             {group.x, group.y + restoredRecordHeight + 0.2, group.w, restoredPodsHeight}};
 }
 
+bool hasRoomForPods(const Box& group) {
+    return group.h >= restoredPitch;
+}
+
 void addKeysBefore(StoreDraft& draft, const RestoredObject& object, const Box& group) {
     const auto add = [&](KeyRow row, const Box& box, double size) {
         if (!object.before)
@@ -67,7 +71,7 @@ void addKeysBefore(StoreDraft& draft, const RestoredObject& object, const Box& g
     const auto [record, pods] = recordAndPodsIn(group);
     const RestoredObject::Side& side = object.either();
     add(side.record, record, 1.34);
-    if (side.pods) add(*side.pods, pods, 1);
+    if (side.pods && hasRoomForPods(group)) add(*side.pods, pods, 1);
 }
 
 void addKeysInSnapshot(StoreDraft& draft, const RestoredObject& object, const Box& group) {
@@ -77,7 +81,7 @@ void addKeysInSnapshot(StoreDraft& draft, const RestoredObject& object, const Bo
     if (!object.after)
         return sketch.addParagraph(
             {.form = Form::Box,
-             .box = object.either().pods ? united(record, pods) : record,
+             .box = object.either().pods && hasRoomForPods(group) ? united(record, pods) : record,
              .dashed = true},
             sketch.say({MAQUETA_TEXT("Store", "no {name} yet"), {{"name", name}}}), softText);
 
@@ -93,7 +97,8 @@ void addKeysInSnapshot(StoreDraft& draft, const RestoredObject& object, const Bo
     add(object.after->record,
         std::string(base::trimmed(name + ' ' + sketch.say(object.after->record.change))), record,
         {1.34, true});
-    if (const auto& its = object.after->pods) add(*its, sketch.say(its->change), pods, softText);
+    if (const auto& its = object.after->pods; its && hasRoomForPods(group))
+        add(*its, sketch.say(its->change), pods, softText);
 }
 
 void addFate(StoreDraft& draft, const RestoredObject& object, const Box& between) {
@@ -129,34 +134,32 @@ void addSnapshotCard(StoreDraft& draft, const RestorePicture& restore, const Box
                         boldText);
 }
 
-std::vector<std::string> namesWithoutRow(const RestorePicture& restore, std::size_t firstRow,
+// A name alone would seem to share the fate of the row above it.
+std::vector<std::string> fatesWithoutRow(const StoreDraft& draft, std::size_t firstRow,
                                          std::size_t rows) {
-    std::vector<std::string> names;
+    const RestorePicture& restore = *draft.store.restore;
+    std::vector<std::string> fates;
     for (std::size_t i = 0; i < restore.objects.size(); ++i)
         if (i < firstRow || i >= firstRow + rows)
-            names.push_back(restore.objects[i].either().record.object.name);
-    return names;
+            fates.push_back(
+                draft.sketch.say(fateOf(restore.objects[i], restore.replacedAt.has_value()).says));
+    return fates;
 }
 
 void addRestoreSum(StoreDraft& draft, const RestorePicture& restore, const Box& band,
                    const std::vector<std::string>& others) {
-    constexpr std::size_t mostNamed = 6;
-    const base::SentenceFields fields{number("n", others.size()),
-                                      {"names", base::joined(others, ", ")},
-                                      number("lost", restore.lostKeys),
+    const base::SentenceFields fields{number("n", others.size()), number("lost", restore.lostKeys),
                                       number("old", restore.changedKeys),
                                       number("back", restore.returningKeys)};
     TextRow line = draft.wordsIn(
         {band.x + 0.7, band.bottom() - restoreSumHeight, band.w - 1.4, restoreSumHeight});
-    const std::string named = draft.sketch.say({MAQUETA_TEXT("Store", "Also {names}."), fields});
-    const bool areNamed =
-        others.empty() || (others.size() <= mostNamed && line.putWhole(named, boldText));
-    if (!areNamed)
+    if (!others.empty() && !line.putWhole(base::joined(others, "; ") + '.', boldText))
         line.put(draft.sketch.say({MAQUETA_TEXT("Store", "+{n} more."), fields}), boldText);
-    if (!restore.replacedAt)
-        return line.put(
-            draft.sketch.say({MAQUETA_TEXT("Store", "No record has been replaced yet.")}),
-            softText);
+    if (!restore.replacedAt) {
+        line.putWhole(draft.sketch.say({MAQUETA_TEXT("Store", "No record has been replaced yet.")}),
+                      softText);
+        return;
+    }
 
     const char* whole = MAQUETA_TEXT(
         "Store",
@@ -169,15 +172,23 @@ void addRestoreSum(StoreDraft& draft, const RestorePicture& restore, const Box& 
             softText);
 }
 
-// Returns how many there is room for.
+double pitchOf(const RestoredObject& object, bool showsPods) {
+    const bool hasPods = object.either().pods || (object.after && object.after->pods);
+    return hasPods && showsPods ? restoredPitch : restoredPitch - restoredPodsHeight;
+}
+
+// Returns how many there is room for. The rows of pods give way before an object does.
 std::size_t addRestoredObjects(StoreDraft& draft, std::span<const RestoredObject> objects,
                                const Box& band, const Box& snapshot) {
     double y = band.y + restoreTitleHeight + 0.2;
+    const double lowest = band.bottom() - restoreSumHeight + 0.3;
+    double endWithPods = y;
+    for (const RestoredObject& object : objects) endWithPods += pitchOf(object, true);
+
     std::size_t shown = 0;
     for (const RestoredObject& object : objects) {
-        const bool hasPods = object.either().pods || (object.after && object.after->pods);
-        const double pitch = hasPods ? restoredPitch : restoredPitch - restoredPodsHeight;
-        if (shown > 0 && y + pitch > band.bottom() - restoreSumHeight + 0.3) break;
+        const double pitch = pitchOf(object, endWithPods <= lowest);
+        if (shown > 0 && y + pitch > lowest) break;
 
         addKeysBefore(draft, object, {band.x + 0.65, y, band.w - 1.3, pitch});
         addKeysInSnapshot(draft, object, {snapshot.x + 0.6, y, snapshot.w - 1.2, pitch});
@@ -278,7 +289,7 @@ void addRestore(StoreDraft& draft, const Box& top, const Box& members) {
         draft.out.rowsShown =
             addRestoredObjects(draft, std::span(restore.objects).subspan(first), band, snapshot);
     draft.out.rowCount = all;
-    addRestoreSum(draft, restore, band, namesWithoutRow(restore, first, draft.out.rowsShown));
+    addRestoreSum(draft, restore, band, fatesWithoutRow(draft, first, draft.out.rowsShown));
 
     addRestoredMembers(draft, members, {snapshot.centre().x, snapshot.bottom()});
     addKeyOfPods(draft);

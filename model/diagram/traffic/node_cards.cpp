@@ -15,7 +15,7 @@ using Look = DrawnShape::Look;
 using cluster::MachinePicture;
 
 constexpr std::size_t mostNodeCards = 5;
-constexpr double nodeGap = 0.7, widestNode = 26, foldedWidth = 7.5, addButtonWidth = 3;
+constexpr double nodeGap = 0.7, namedNode = 26, foldedWidth = 7.5, addButtonWidth = 3;
 constexpr double wayRoom = 1.7; // At the right of a card, where ways pass its name and its switch.
 
 bool isInTrouble(const MachinePicture& machine) {
@@ -165,7 +165,7 @@ void addCardsInRow(TrafficDraft& draft, const std::vector<std::uint32_t>& machin
                    const Box& row) {
     const double words = draft.sketch.words(), gap = nodeGap * words;
     const auto count = static_cast<double>(machines.size());
-    const double pitch = std::min((row.w + gap) / count, widestNode * words);
+    const double pitch = (row.w + gap) / count;
 
     Box box{row.centre().x - (count * pitch - gap) / 2, row.y, pitch - gap, row.h};
     for (const CardContent& content : contentsOf(draft.picture, machines).cards) {
@@ -180,7 +180,7 @@ void addNamedCards(TrafficDraft& draft, Box row) {
     std::erase_if(nodes, [&](std::uint32_t i) { return !draft.picture.machines[i].spec.isNode(); });
     if (nodes.empty()) return;
 
-    row.w = static_cast<double>(nodes.size()) * widestNode * draft.sketch.words();
+    row.w = static_cast<double>(nodes.size()) * namedNode * draft.sketch.words();
     addCardsInRow(draft, nodes, row);
 }
 

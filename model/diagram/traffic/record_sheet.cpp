@@ -257,7 +257,7 @@ std::size_t addClosedRecord(ShapeSketch& sketch, const TrafficRecord& record, co
 
     TextRow title(sketch, shape, lineOf(inside, 0, lines));
     if (record.service) putHexagon(sketch, title, record, Form::Pod, look);
-    title.put(record.title, usualText);
+    title.put(record.closedTitle(), usualText);
     if (lines == 1 && !record.service) title.putWhole(sketch.say(kindOf(record)), softText);
     if (lines > 1)
         TextRow(sketch, shape, lineOf(inside, 1, lines))
@@ -267,8 +267,8 @@ std::size_t addClosedRecord(ShapeSketch& sketch, const TrafficRecord& record, co
 
 double closedWidthOf(const ShapeSketch& sketch, const TrafficRecord& record, bool twoLines) {
     const double words = sketch.words();
-    double width =
-        sketch.widthOf(record.title, usualText) + (record.service ? beforeTitle * words : 0);
+    double width = sketch.widthOf(record.closedTitle(), usualText) +
+                   (record.service ? beforeTitle * words : 0);
     if (twoLines)
         width = std::max(width, sketch.widthOf(sketch.say(summaryOf(record)), boldText));
     else if (!record.service)

@@ -2,6 +2,7 @@
 
 #include "application/graph.h"
 #include "base/strings.h"
+#include "diagram/text/short_names.h"
 #include "picture/pod_table.h"
 #include "picture/words/workload_trouble.h"
 
@@ -139,6 +140,20 @@ private:
     std::map<ObjectId, std::vector<ObjectId>> selected_;
 };
 
+// Helm begins each name with that of its release. "…" stands for it in long names.
+void dropSharedPrefix(TrafficRecords& records) {
+    constexpr std::size_t longTitle = 20;
+    std::vector<std::string> titles;
+    for (const TrafficRecord& record : records) titles.push_back(record.title);
+    if (std::ranges::all_of(titles, [](const auto& title) { return title.size() < longTitle; }))
+        return;
+
+    const std::string prefix = sharedPrefixOf(titles);
+    for (TrafficRecord& record : records)
+        if (!prefix.empty() && record.title.starts_with(prefix))
+            record.shortTitle = "…" + record.title.substr(prefix.size());
+}
+
 } // namespace
 
 TrafficRecords trafficRecordsOf(const cluster::Picture& picture, const application::Graph* graph) {
@@ -160,6 +175,7 @@ TrafficRecords trafficRecordsOf(const cluster::Picture& picture, const applicati
     for (TrafficRecord& record : records)
         record.title =
             (homes[record.id.name].size() > 1 ? record.id.ns + '/' : "") + record.id.name;
+    dropSharedPrefix(records);
     return records;
 }
 
