@@ -238,6 +238,7 @@ private:
         if (!wanted(machineAt(card.machine).spec.name)) return;
         const std::string& name = machineAt(card.machine).spec.name;
         const std::size_t at = add(machineShape(card.machine, card.box));
+        planes_[card.machine] = at;
         constexpr const char* names[chipCount] = {"API server", "etcd", "Scheduler",
                                                   "Controller Manager"};
         for (std::size_t i = 0; i < chipCount; ++i)
@@ -307,9 +308,11 @@ private:
     void worker(const WorkerCard& card) {
         const MachinePicture& m = machineAt(card.machine);
         std::optional<std::size_t> at;
-        // A control plane that takes workloads has a second card.
+        // Among many workers, a control plane that takes workloads has a second card.
         const std::string second = layout_.controlPlane(card.machine) ? "/workloads" : "";
-        if (wanted(m.spec.name)) {
+        if (wanted(m.spec.name) && card.isInside) {
+            at = planes_.at(card.machine);
+        } else if (wanted(m.spec.name)) {
             auto shape = machineShape(card.machine, card.box);
             shape.id += second;
             at = add(std::move(shape));
@@ -324,7 +327,7 @@ private:
         } else {
             counted(card, *at);
         }
-        if (at && m.exists)
+        if (at && m.exists && !card.isInside)
             line("ramp/" + m.spec.name + second, network_, at, card.ramp, cutOff(card.machine));
     }
     // Of many workers: how many pods of which workload, as one note.
@@ -349,6 +352,7 @@ private:
     const Picture& picture_;
     const Layout& layout_;
     const OutlineOptions& options_;
+    std::map<std::uint32_t, std::size_t> planes_; // The shapes of control planes, by machine.
     std::set<std::string> only_;
     std::shared_ptr<const cluster::PodTable> pods_ = cluster::podTableOf(picture_);
     std::optional<std::size_t> network_;

@@ -4,6 +4,7 @@
 #include "diagram/layout/fleet/what_if_marks.h"
 #include "diagram/layout/gaps.h"
 #include "diagram/layout/named_parts.h"
+#include "diagram/layout/workers/card_plan.h"
 #include "diagram/layout/workers/card_words.h"
 #include "diagram/layout/workers/tray.h"
 #include "diagram/traffic/service_band.h"
@@ -20,7 +21,8 @@ constexpr double frameTop = 8;
 constexpr double rampHeight = 24;
 constexpr double frameMargin = 12;
 constexpr double belowLegend = 3;
-constexpr double buttonWords = 24; // the width of the buttons in the lower right corner
+constexpr std::size_t alwaysCards = 8; // So many workers never become tiles.
+constexpr double buttonWords = 24;     // the width of the buttons in the lower right corner
 
 void addGutters(const Box& box, std::vector<double>& out) {
     out.push_back(box.x - cardGap / 2);
@@ -57,8 +59,8 @@ double addButtonColumn(std::size_t cards, const Band& band) {
 // A Node object without a machine gets a card, too. That card has no switch and no ramp.
 bool hasWorkerCard(const cluster::MachinePicture& node, WorkerRows rows) {
     if (!node.exists || node.spec.role == cluster::Role::Worker) return true;
-    // Beside its card as a control plane it needs a second one only where its taints let any pod
-    // in. Those that Kubernetes sets for a while do not count.
+    // A control plane needs room for pods only where its taints let any pod in. Those that
+    // Kubernetes sets for a while do not count.
     const auto letsIn = [](std::string_view taint) {
         return taint.starts_with("node.kubernetes.io/") || taint.ends_with(":PreferNoSchedule");
     };
@@ -72,7 +74,9 @@ std::vector<std::uint32_t> machinesWithCards(const cluster::Picture& picture, Wo
     return all;
 }
 
-struct ComparedContents : CardContents {}; // Counted keeps one value of each type.
+// Counted keeps one value of each type.
+struct ComparedContents : CardContents {};
+struct InsideContents : CardContents {};
 
 } // namespace
 
@@ -127,7 +131,6 @@ bool FrameBuilder::manyWorkers() const {
 }
 
 bool FrameBuilder::asTiles() const {
-    constexpr std::size_t alwaysCards = 8;
     return manyWorkers() || (layout.fit.workers == Fold::Least && workers_.size() > alwaysCards);
 }
 
@@ -142,9 +145,41 @@ void FrameBuilder::sizeWorkers(WorkerRows rows) {
                       [&](std::uint32_t i) { return !std::ranges::binary_search(named, i); });
     }
 
+    if (rows.kubelet && workers_.size() <= alwaysCards) {
+        const auto isPlane = [&](std::uint32_t i) {
+            return picture.machines[i].exists &&
+                   picture.machines[i].spec.role == cluster::Role::ControlPlane;
+        };
+        std::ranges::copy_if(workers_, std::back_inserter(inside_), isPlane);
+        std::erase_if(workers_, isPlane);
+    }
+
     if (workers_.empty() || asTiles() || onPage() || !options.room.empty()) return;
     const CardGrid usual = workerGridOf(contents(), rows, {left, 0, baseWidth, words});
     widenTo(usual.width(std::min(workers_.size(), usual.columns)));
+}
+
+bool FrameBuilder::hasCardInside(std::uint32_t machine) const {
+    return std::ranges::binary_search(inside_, machine);
+}
+
+double FrameBuilder::heightOfCardsInside(double width) const {
+    if (inside_.empty()) return 0;
+
+    const auto& contents = counted.once<InsideContents>(
+        [&] { return InsideContents{contentsOf(picture, inside_, options.hueOf)}; });
+    WorkerCard like = workerCardAt(picture, inside_.front(), {0, 0, width, 0}, rows_, bandAt(0));
+    like.isInside = true;
+    like.onPage = onPage();
+    like.words = words;
+    return CardPlan(contents, like, layout.fit.workers).leastHeight();
+}
+
+void FrameBuilder::addCardInside(std::uint32_t machine, const Box& box) {
+    WorkerCard& card =
+        cardsInside_.emplace_back(workerCardAt(picture, machine, box, rows_, bandAt(box.y)));
+    card.isInside = true;
+    card.onPage = onPage();
 }
 
 double FrameBuilder::placeTray(Tray& tray, double y) const {
@@ -187,7 +222,7 @@ Box FrameBuilder::placed(Box box, std::uint32_t machine) const {
 // Both sides of a comparison take the grid of the side that needs more.
 CardGrid FrameBuilder::gridIn(const Band& band) const {
     const CardGrid own = workerGridOf(contents(), rows_, band);
-    if (!options.compared) return own;
+    if (!options.compared || !inside_.empty()) return own;
 
     const std::vector<std::uint32_t> others = machinesWithCards(*options.compared, rows_);
     if (others.size() > mostCards) return own;
@@ -219,7 +254,8 @@ double FrameBuilder::placeCards(const Band& band) {
         onPage() ? workerGridOnPage(picture, workers_, rows_, band) : gridBeside(button, band);
     cards_ = grid.fitting;
     measured.pitch = {grid.cellW + grid.columnGap, grid.cellH + grid.rowGap};
-    const double bottom = band.y + std::max(grid.height(workers_.size()), 40.0);
+    const double bottom =
+        band.y + std::max(grid.height(workers_.size()), inside_.empty() ? 40.0 : 0.0);
     if (measuring) return bottom;
     // On a page the last row keeps to the columns, so that its ramps find their gutters.
     const std::size_t full = grid.rows(workers_.size()) * grid.columns;
@@ -232,7 +268,7 @@ double FrameBuilder::placeCards(const Band& band) {
         layout.addWorker = {last.right() + cardGap, last.y, button - cardGap, last.h};
     }
     for (std::size_t i = 0; i < workers_.size(); ++i) {
-        // A control plane that has two cards is moved by its upper one.
+        // Among many workers a control plane has a second card, and is moved by its upper one.
         const Box box = layout.controlPlane(workers_[i]) ? boxes[i] : placed(boxes[i], workers_[i]);
         layout.workers.push_back(workerCardAt(picture, workers_[i], box, rows_, band));
     }
@@ -337,6 +373,8 @@ Road FrameBuilder::vertical(Point from, double toY, const Box& own) const {
 
 void FrameBuilder::finish() {
     if (measuring) return;
+    layout.workers.insert(layout.workers.end(), cardsInside_.begin(), cardsInside_.end());
+    std::ranges::sort(layout.workers, {}, &WorkerCard::machine);
     if (!layout.fleetAlone()) layout.gaps = gapsOf(picture, layout);
     placeCardsFor(picture, words, layout, options.hueOf);
     if (!workers_.empty() && !layout.fleet) layout.zones = areasOf(picture, layout);

@@ -39,6 +39,10 @@ public:
     void sizeWorkers(WorkerRows rows);
     // Returns whether the workers are drawn as tiles even at Fold::None.
     bool manyWorkers() const;
+    // A control plane that takes pods has them inside its own card, unless the workers are tiles.
+    bool hasCardInside(std::uint32_t machine) const;
+    double heightOfCardsInside(double width) const; // 0 if there are none.
+    void addCardInside(std::uint32_t machine, const Box& box);
     // Does nothing if a page or a Room fixes the width.
     void widenTo(double least);
     // Reserves width beside the cards, for a page, which cannot grow.
@@ -103,6 +107,8 @@ private:
     bool free(double x, double y0, double y1, const Box& own) const;
 
     std::vector<std::uint32_t> workers_;
+    std::vector<std::uint32_t> inside_; // Not among `workers_`.
+    std::vector<WorkerCard> cardsInside_;
     WorkerRows rows_;
     double width_;
     double recordsHeight_ = 0; // Height of the Services below the workers.

@@ -15,6 +15,16 @@ constexpr double besideLane = 4;
 constexpr double alongEdge = 5;  // of a card, inside: no words stand there
 constexpr double beforeGap = 16; // of a cut: a token's half, and the teeth of its edge
 
+// From the kubelet's word to the inner road of the card that it shares with a control plane.
+Road doorOfKubelet(const ControlPlaneCard& plane, const WorkerCard& inside) {
+    const double y = inside.kubelet.centre().y;
+    if (inside.box.x < plane.innerRoad)
+        return {{{inside.kubelet.right(), y}, {plane.innerRoad, y}}};
+
+    const double x = inside.box.x - alongEdge + 1, apiY = plane.chip(Chip::ApiServer).centre().y;
+    return {{{inside.kubelet.x, y}, {x, y}, {x, apiY}, {plane.innerRoad, apiY}}};
+}
+
 // From a chip to its card's inner road. A controller's way leads into the API server's chip.
 Road doorOf(const ControlPlaneCard& card, ProcessKind kind, const Box& chip) {
     // The kubelet has no chip: it is at the road's lower end.
@@ -76,9 +86,15 @@ Box Router::chipOf(const ProcessPicture& process) const {
     return {};
 }
 
+Road Router::door(const ControlPlaneCard& card, const ProcessPicture& process) const {
+    const WorkerCard* inside = layout_.worker(process.machine);
+    const bool isDrawnKubelet = process.kind == ProcessKind::Kubelet && inside && inside->isInside;
+    return isDrawnKubelet ? doorOfKubelet(card, *inside)
+                          : doorOf(card, process.kind, chipOf(process));
+}
+
 Road Router::wayOut(const ProcessPicture& process) const {
     Road road;
-    // A control plane that takes workloads has two cards, and its processes are on the upper one.
     if (const WorkerCard* card = layout_.worker(process.machine);
         card && !layout_.controlPlane(process.machine)) {
         road.to(card->ear);
@@ -92,7 +108,7 @@ Road Router::wayOut(const ProcessPicture& process) const {
         }
         road.to(card->entry);
     } else if (const ControlPlaneCard* plane = layout_.controlPlane(process.machine)) {
-        road = doorOf(*plane, process.kind, chipOf(process));
+        road = door(*plane, process);
         road.to(plane->ramp.points.front());
     } else if (const Box pill = layout_.boxOf(process.machine); !pill.empty()) {
         road.to(pill.centre()); // It stands on the network.
@@ -103,8 +119,8 @@ Road Router::wayOut(const ProcessPicture& process) const {
 Road Router::inner(const ProcessPicture& from, const ProcessPicture& to) const {
     const ControlPlaneCard* card = layout_.controlPlane(from.machine);
     if (!card) return {};
-    Road road = doorOf(*card, from.kind, chipOf(from));
-    road.to(doorOf(*card, to.kind, chipOf(to)).reversed());
+    Road road = door(*card, from);
+    road.to(door(*card, to).reversed());
     return road;
 }
 

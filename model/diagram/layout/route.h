@@ -40,6 +40,7 @@ public:
 
 private:
     // From the process to the edge of its machine, towards the highway.
+    Road door(const ControlPlaneCard& card, const cluster::ProcessPicture& process) const;
     Road wayOut(const cluster::ProcessPicture& process) const;
     Road inner(const cluster::ProcessPicture& from, const cluster::ProcessPicture& to) const;
 

@@ -32,7 +32,7 @@ public:
                 stops.push_back(leg.points.back());
         }
         if (road.points.size() < 2) return;
-        if (out_.roads.empty()) placeLabel(road, way.back().process == ProcessKind::Kubelet);
+        if (out_.roads.empty()) placeLabel(road, way);
         out_.roads.push_back(std::move(road));
         out_.stops.insert(out_.stops.end(), stops.begin(), stops.end());
     }
@@ -112,7 +112,16 @@ private:
     }
 
     // Near the kubelet that hears, and else below the records.
-    void placeLabel(const Road& road, bool toKubelet) {
+    void placeLabel(const Road& road, const story::Way& way) {
+        const bool toKubelet = way.back().process == ProcessKind::Kubelet;
+        const WorkerCard* card =
+            toKubelet ? layout_.workerOrNone(picture_.machineIndex(way.back().machine)) : nullptr;
+        if (card && card->isInside) {
+            out_.labelFrom = {card->kubelet.right(), card->kubelet.centre().y};
+            out_.labelTo = {card->box.right(), out_.labelFrom.y};
+            return;
+        }
+
         const std::vector<Point>& points = road.points;
         for (std::size_t i = 1; i < points.size(); ++i) {
             const Point a = points[i - 1], b = points[i];

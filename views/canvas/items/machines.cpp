@@ -203,8 +203,8 @@ void ControlPlaneItem::draw(Drawing& d) {
     drawGround(d);
     const Look& look = d.look();
     const cluster::MachinePicture& m = machine();
-    const QRectF b = box();
     const auto* card = canvas().layout().controlPlane(index());
+    const QRectF b = card ? toQt(card->plane) : box();
     if (card && card->store) return drawStore(d, *card);
     if (look.paper) {
         double right = b.right() - 12;
@@ -233,7 +233,7 @@ void ControlPlaneItem::draw(Drawing& d) {
             drawNodeBadge(d, {right, power.y()}, says, tone);
             right -= wide;
         } else if (m.on) { // The card says it by its outline, as a small one among many does.
-            d.box(b, corner(), {}, look(tone), look.stroke(2.4));
+            d.box(box(), corner(), {}, look(tone), look.stroke(2.4));
         }
     }
     const cluster::PodPicture* pod = selectedPodOf(canvas());
@@ -249,7 +249,7 @@ void ControlPlaneItem::draw(Drawing& d) {
                    taints, pod);
     drawSwitch(d, power);
     if (m.unschedulable)
-        drawCordonTape(d, {b.x() + corner(), b.y() + 1, b.width() - 2 * corner(), 5});
+        drawCordonTape(d, {b.x() + corner(), b.y() + 1, box().width() - 2 * corner(), 5});
 }
 
 // A machine of external etcd: its name, its one chip and its switch on one line.

@@ -281,14 +281,34 @@ void WorkerItem::drawFloor(Drawing& d, const QRectF& floor) {
     d.stroke(polyline({b.topLeft(), b.topRight()}), d(Tone::InkFaint), 1.2);
 }
 
-void WorkerItem::draw(Drawing& d) {
-    drawGround(d);
+bool WorkerItem::isInside() const {
     const diagram::WorkerCard* card = canvas().layout().worker(index());
-    if (!card) return;
-    if (!card->floor.empty()) drawFloor(d, toQt(card->floor));
+    return card && card->isInside;
+}
+
+QPainterPath WorkerItem::outline(const QRectF& box, double round) const {
+    return isInside() ? QPainterPath() : MachineItem::outline(box, round);
+}
+
+void WorkerItem::drawFrame(Drawing& d, const diagram::WorkerCard& card) {
+    if (!card.isInside) drawGround(d);
+    if (!card.floor.empty()) drawFloor(d, toQt(card.floor));
+    if (card.isInside) {
+        const auto* kubelet = findKubelet();
+        loadCovered_ = false;
+        return drawKubeletLine(d, toQt(card.kubelet), kubelet && kubelet->running);
+    }
+
     if (machine().unschedulable)
         drawCordonTape(d, {box().x() + corner(), box().y() + 1, box().width() - 2 * corner(), 5});
-    d.look().paper ? drawHeaderOnPage(d, *card) : drawHeader(d, *card);
+    d.look().paper ? drawHeaderOnPage(d, card) : drawHeader(d, card);
+}
+
+void WorkerItem::draw(Drawing& d) {
+    const diagram::WorkerCard* card = canvas().layout().worker(index());
+    if (!card) return drawGround(d);
+
+    drawFrame(d, *card);
     const double px = d.look().px(12);
     if (!card->load.empty() && !loadCovered_) {
         Drawing undimmed(d.painter(), d.look());

@@ -9,10 +9,17 @@ class WorkerItem final : public MachineItem {
 public:
     using MachineItem::MachineItem;
 
+    // Inside a control plane's card, that card is what people select.
+    bool walkable() const override { return !isInside(); }
+    bool hits(QPointF at) const override { return !isInside() && MachineItem::hits(at); }
+
 protected:
     void draw(Drawing& d) override;
+    QPainterPath outline(const QRectF& box, double round) const override;
 
 private:
+    bool isInside() const;
+    void drawFrame(Drawing& d, const diagram::WorkerCard& card);
     void drawHeader(Drawing& d, const diagram::WorkerCard& card);
     void drawKubeletLine(Drawing& d, const QRectF& line, bool hears);
     void drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool hears);

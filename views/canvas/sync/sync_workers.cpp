@@ -8,8 +8,9 @@ void syncWorkers(SceneSync& sync) {
     const diagram::Layout& layout = sync.scene.layout();
     if (!layout.fleet)
         for (const diagram::WorkerCard& card : layout.workers) {
-            // A control plane that takes workloads has a card of each sort.
-            sync.machine<WorkerItem>(card.machine, card.box, "worker:");
+            // A control plane that takes workloads has an item of each sort.
+            auto* item = sync.machine<WorkerItem>(card.machine, card.box, "worker:");
+            if (card.isInside) sync.stack(item, Level::Chip, card.machine);
             for (const diagram::PodSlot& slot : card.pods) sync.pod(slot, false);
         }
     if (const diagram::Tray* tray = layout.tray()) {

@@ -22,6 +22,7 @@ constexpr double chipsAt = 38;     // from a slim card's top edge to its chips
 constexpr double betweenChips = 6;
 constexpr double slimPlane = 300; // Fits the name beside the API's status.
 constexpr double slimStore = 260;
+constexpr double leastPlaneBesidePods = 340;
 // A card of external etcd is this high: it has one chip on one line.
 constexpr double storeHeight = 46;
 constexpr double storeNameShare = 0.4; // The name takes this part of such a card's width.
@@ -42,6 +43,7 @@ public:
         side_ =
             frame_.onPage() && frame_.picture.snapshots.empty() ? 0 : 11 * frame_.words + cardGap;
         frame_.onPage() ? chooseGridsOfPage() : chooseGrids();
+        makeRoomForPods();
         const double top = frame_.onPage() ? topOfPage() : records();
         const double bottom = controlPlanes(stores(top));
         shelf(top, bottom);
@@ -133,6 +135,27 @@ private:
         storeGrid_.cellH = storeHeight;
     }
 
+    // The pods of a single control plane stand beside its chips, and those of several below them.
+    void makeRoomForPods() {
+        planeSize_ = {cpGrid_.cellW, cpGrid_.cellH};
+        if (frame_.heightOfCardsInside(cpGrid_.cellW) == 0) return;
+
+        if (controlPlanes_.size() > 1) {
+            cpGrid_.cellH += frame_.heightOfCardsInside(cpGrid_.cellW - innerRoadRoom);
+            return;
+        }
+
+        planeSize_.x = std::min(planeSize_.x, std::max(leastPlaneBesidePods, 0.42 * width()));
+        cpGrid_.cellW = width();
+        cpGrid_.cellH = std::max(planeSize_.y, frame_.heightOfCardsInside(width() - planeSize_.x));
+    }
+
+    Box roomForPodsIn(const ControlPlaneCard& card) const {
+        const Box &all = card.box, &plane = card.plane;
+        if (plane.w < all.w) return {plane.right(), all.y, all.w - plane.w, all.h};
+        return {all.x, plane.bottom(), all.w - innerRoadRoom, all.h - plane.h};
+    }
+
     double railWidth() const {
         return 17.5 * frame_.words +
                lampRoom * static_cast<double>(std::clamp<std::size_t>(members_, 3, 7) - 3);
@@ -210,13 +233,14 @@ private:
     }
 
     // A card that was put on the records, when those had no place, stands below them.
-    ControlPlaneCard cardAt(Box box, std::uint32_t machine) const {
+    ControlPlaneCard cardAt(Box box, std::uint32_t machine, Point size) const {
         ControlPlaneCard card;
         card.machine = machine;
         card.box = frame_.placed(box.movedBy({side_ / 2, 0}), machine);
         if (const Box& band = out_.records.box; !band.empty() && card.box.intersects(band))
             card.box.y = band.bottom() + cardGap;
-        card.innerRoad = card.box.right() - cardPad - innerRoadRoom / 2;
+        card.plane = {card.box.x, card.box.y, size.x, size.y};
+        card.innerRoad = card.plane.right() - cardPad - innerRoadRoom / 2;
         return card;
     }
 
@@ -225,11 +249,13 @@ private:
         const auto boxes = frame_.block(cpGrid_, controlPlanes_.size(), y);
         std::vector<ControlPlaneCard> cards;
         for (std::size_t i = 0; i < boxes.size(); ++i) {
-            ControlPlaneCard card = cardAt(boxes[i], controlPlanes_[i]);
+            ControlPlaneCard card = cardAt(boxes[i], controlPlanes_[i], planeSize_);
             card.slim = slim_ || frame_.onPage();
             card.low = folded() && !card.slim;
             card.slim ? placeInColumn(card) : placeInRows(card);
             cards.push_back(card);
+            if (frame_.hasCardInside(card.machine))
+                frame_.addCardInside(card.machine, roomForPodsIn(card));
         }
         out_.cards.insert(out_.cards.begin(), cards.begin(), cards.end());
         return y + cpGrid_.height(controlPlanes_.size());
@@ -237,7 +263,7 @@ private:
     double stores(double y) {
         const auto boxes = frame_.block(storeGrid_, stores_.size(), y);
         for (std::size_t i = 0; i < boxes.size(); ++i) {
-            ControlPlaneCard card = cardAt(boxes[i], stores_[i]);
+            ControlPlaneCard card = cardAt(boxes[i], stores_[i], {boxes[i].w, boxes[i].h});
             card.slim = card.store = true;
             const Box& b = card.box;
             const double nameEnd = b.x + storeNameShare * b.w;
@@ -254,7 +280,7 @@ private:
 
     // etcd faces the records, and the API server the network.
     void placeInColumn(ControlPlaneCard& card) const {
-        const Box& b = card.box;
+        const Box& b = card.plane;
         card.power = {b.right() - innerRoadRoom - 56, b.y + 4, 52, 32};
         const double high = frame_.onPage() ? 24 : oneLine() - 2;
         double y = b.y + chipsAt;
@@ -269,7 +295,7 @@ private:
     }
     void placeInRows(ControlPlaneCard& card) const {
         constexpr double managersShare = 0.58;
-        const Box inside = grown(card.box, -cardPad);
+        const Box inside = grown(card.plane, -cardPad);
         const double high = twoLines(), pitch = high + betweenChips;
         const double store = (card.low ? 0.38 : 0.52) * inside.w;
         if (hostsMember(card.machine))
@@ -341,6 +367,7 @@ private:
     std::vector<std::uint32_t> stores_;
     std::size_t members_ = 0;
     CardGrid cpGrid_;
+    Point planeSize_; // Of ControlPlaneCard::plane.
     CardGrid storeGrid_;
     bool slim_ = false;
     double side_ = 0; // The width of the snapshot's column.

@@ -26,6 +26,7 @@ inline constexpr double innerRoadRoom = 26;
 struct ControlPlaneCard {
     std::uint32_t machine = 0; // index into Picture::machines
     Box box;
+    Box plane; // The part with the name and the chips. The rest has the kubelet and its pods.
     bool slim = false;  // Chips stand in one column, a line each.
     bool low = false;   // The picture is folded, so each chip has room for its name alone.
     bool store = false; // A machine of external etcd, with a single chip.

@@ -67,6 +67,7 @@ CardPlan::CardPlan(const CardContents& contents, const WorkerCard& like, Fold fo
     like_.box = {0, 0, like.box.w, 0};
     like_.rows = like.rows;
     like_.onPage = like.onPage;
+    like_.isInside = like.isInside;
     like_.words = like.words;
     measures_ = {like.words};
     if (contents.daemons && !like.onPage && fold < Fold::Line) {
@@ -161,8 +162,14 @@ void CardPlan::divide(const CardContent& content, WorkerCard& card) const {
                        ? Box{x, card.head.bottom() - 5, 4.2 * words + 22, roomy ? line : words + 1}
                        : Box{};
     card.power = card.onPage ? Box{} : Box{b.right() - 50, card.head.centre().y - 16, 44, 32};
+    if (card.isInside) {
+        card.kubelet = {x, b.y + 8, 4.2 * words + 22, line};
+        card.head.h = line + 16;
+        card.power = {};
+    }
+
     card.floor = {b.x, b.bottom() - floor_, b.w, floor_};
-    const double top = kubelet ? card.kubelet.bottom() + 1 : card.head.bottom();
+    const double top = kubelet && !card.isInside ? card.kubelet.bottom() + 1 : card.head.bottom();
     double bottom = card.floor.y - (roomy ? 6 : 4);
     card.bars = fold_ == Fold::None && !card.onPage;
     card.load = card.why = card.taintBox = card.more = {};

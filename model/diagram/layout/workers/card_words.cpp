@@ -5,26 +5,38 @@
 
 namespace maqueta::diagram {
 
+namespace {
+
+// The cards fold only as far as their own size asks, whatever the picture had to do.
+void fillAlike(const cluster::Picture& picture, std::span<WorkerCard* const> cards,
+               const HueOf& hueOf) {
+    if (cards.empty()) return;
+
+    std::vector<std::uint32_t> machines;
+    for (const WorkerCard* card : cards) machines.push_back(card->machine);
+    const CardContents contents = contentsOf(picture, machines, hueOf);
+    for (const Fold fold : {Fold::None, Fold::Low, Fold::Line, Fold::Least}) {
+        const CardPlan plan(contents, *cards.front(), fold);
+        if (fold == Fold::Least || plan.holds(cards.front()->box.h)) return plan.fill(cards);
+    }
+}
+
+} // namespace
+
 void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout,
                    const HueOf& hueOf) {
     if (layout.grid() || layout.as<StoreLayout>()) return;
     if (Tray* tray = layout.tray()) fillTray(waitingPodsOf(picture), words, *tray);
-    if (layout.fleet || layout.workers.empty() || layout.as<TrafficLayout>()) return;
-    std::vector<WorkerCard*> cards;
-    std::vector<std::uint32_t> machines;
+    if (layout.fleet || layout.as<TrafficLayout>()) return;
+
+    std::vector<WorkerCard*> apart, inside;
     for (WorkerCard& card : layout.workers) {
         card.words = words;
-        cards.push_back(&card);
-        machines.push_back(card.machine);
+        (card.isInside ? inside : apart).push_back(&card);
     }
-    // The cards fold only as far as their own size asks, whatever the picture had to do.
-    const CardContents contents = contentsOf(picture, machines, hueOf);
-    for (const Fold fold : {Fold::None, Fold::Low, Fold::Line, Fold::Least}) {
-        const CardPlan plan(contents, *cards.front(), fold);
-        if (fold != Fold::Least && !plan.holds(cards.front()->box.h)) continue;
-        plan.fill(cards);
-        break;
-    }
+    fillAlike(picture, apart, hueOf);
+    fillAlike(picture, inside, hueOf);
+
     for (WorkerCard& card : layout.workers)
         if (!picture.machines[card.machine].exists) card.power = {};
 }
