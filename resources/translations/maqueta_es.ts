@@ -15829,10 +15829,6 @@
         <translation>tiene otros datos: un clúster aparte</translation>
     </message>
     <message>
-        <source>the pod</source>
-        <translation>el pod</translation>
-    </message>
-    <message>
         <source>the {kind}</source>
         <translation>{kind}</translation>
     </message>
@@ -15846,7 +15842,11 @@
     </message>
     <message>
         <source>writes count</source>
-        <translation>se puede escribir</translation>
+        <translation>se escribe</translation>
+    </message>
+    <message>
+        <source>this write</source>
+        <translation>la escritura</translation>
     </message>
 </context>
 <context>
@@ -20275,6 +20275,10 @@
     <message>
         <source>the link of {node} loses packets</source>
         <translation>el enlace de {node} pierde paquetes</translation>
+    </message>
+    <message>
+        <source>Too many nodes are silent, so its pods are not evicted. Bring it back.</source>
+        <translation>Hay demasiados nodos en silencio, así que sus pods no se desalojan. Recupéralo.</translation>
     </message>
 </context>
 <context>

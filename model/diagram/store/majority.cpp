@@ -103,21 +103,33 @@ bool leaderHasMajority(const cluster::Picture& picture) {
                                   picture.etcdQuorum);
 }
 
-// A pod's own name is too long for the box.
-base::Sentence nameOfWrite(const LogCell& entry) {
-    const api::ObjectId& object = entry.object;
-    if (object.kind == "Pod") return {MAQUETA_TEXT("Store", "the pod")};
-    if (object.kind.empty() || api::info(object.kind).workload.scales()) return entry.detail;
-    return {MAQUETA_TEXT("Store", "the {kind}"), {{"kind", object.kind}}};
+// The change itself, such as "web ×5", or else the kind of its object.
+base::Sentence whoHasWrite(const StoreDraft& draft, const LogCell& entry, std::size_t voters,
+                           double room) {
+    const auto withWrite = [&](const base::Sentence& write) {
+        return base::Sentence{MAQUETA_TEXT("Store", "{n|has|have} {write}:"),
+                              {number("n", voters)},
+                              {{"write", write}}};
+    };
+    const auto fits = [&](const base::Sentence& says) {
+        return draft.sketch.widthOf(draft.sketch.say(says), softText) <= room;
+    };
+
+    const std::string& kind = entry.object.kind;
+    if (kind.empty() || api::info(kind).workload.scales())
+        if (base::Sentence change = withWrite(entry.detail); fits(change)) return change;
+    if (base::Sentence ofKind = withWrite({MAQUETA_TEXT("Store", "the {kind}"), {{"kind", kind}}});
+        !kind.empty() && fits(ofKind))
+        return ofKind;
+    return withWrite({MAQUETA_TEXT("Store", "this write")});
 }
 
-MajorityWords wordsOfEntry(const StoreDraft& draft, const LogCell& entry, std::size_t voters) {
+MajorityWords wordsOfEntry(const StoreDraft& draft, const LogCell& entry, std::size_t voters,
+                           double room) {
     const bool isMajority = voters >= draft.picture.etcdQuorum;
     const bool isOnItsWay =
         leaderHasMajority(draft.picture) && entry.term == draft.picture.etcdTerm;
-    const base::Sentence what{MAQUETA_TEXT("Store", "{n|has|have} {write}:"),
-                              {number("n", voters)},
-                              {{"write", nameOfWrite(entry)}}};
+    const base::Sentence what = whoHasWrite(draft, entry, voters, room);
     if (entry.state == EntryState::Committed)
         return {voters,
                 what,
@@ -349,7 +361,7 @@ void addMajority(StoreDraft& draft, const Box& side) {
     }
 
     const std::vector<std::size_t> voters = votersWith(draft, *entry);
-    const MajorityWords words = wordsOfEntry(draft, *entry, voters.size());
+    const MajorityWords words = wordsOfEntry(draft, *entry, voters.size(), tally.w - 0.4);
     addTally(draft, tally, words);
     addConfirmations(draft, voters, tally, words.look);
     addWayToKey(draft, side, tally, words, entry->key);

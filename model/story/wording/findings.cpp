@@ -86,6 +86,10 @@ Sentence whyLookupsFail(const Verdict& verdict, const Picture& now) {
         return {MAQUETA_TEXT("Story",
                              "That node stays Ready, so nothing is replaced. Repair the network.")};
 
+    if (verdict.finding == Finding::DnsLost && now.machine(verdict.machine)->health.evictionsHeld)
+        return {MAQUETA_TEXT(
+            "Story", "Too many nodes are silent, so its pods are not evicted. Bring it back.")};
+
     const bool isStillListed =
         verdict.finding == Finding::AwaitsDns && now.health.lookups == cluster::Lookups::SomeFail;
     return {isStillListed ? MAQUETA_TEXT("Story", "It is asked until its node is marked NotReady.")

@@ -18,8 +18,8 @@ inline Clicks repairs(const cluster::Picture& now) {
     return clicks;
 }
 
-inline Clicks newWorker(const cluster::Picture&) {
-    return {cluster::AddMachine{{.name = "advised", .zone = "a"}}};
+inline Clicks newWorker(const cluster::Picture& now) {
+    return {cluster::AddMachine{now.another(cluster::Role::Worker)}};
 }
 
 inline Clicks uncordons(const cluster::Picture& now) {

@@ -42,6 +42,11 @@ QRectF placeOfChoice(const Drawing& d, const CanvasScene& scene, const diagram::
     for (const double height : {twoChoiceLines(d.look()), oneLine})
         if (const QRectF strip = freeStripOf(card, height); strip.width() >= needed) return strip;
 
+    if (card.isInside) {
+        const double left = card.kubelet.right() + oneLine;
+        return {left, card.kubelet.centre().y - oneLine / 2, card.podArea.right() - left, oneLine};
+    }
+
     const QRectF edge = scene.upperEdgeOf(card.machine);
     return {edge.x() + 4, edge.y() + 5 - oneLine, edge.width() - 8, oneLine};
 }
