@@ -161,9 +161,10 @@ Theme CanvasView::theme() const {
     return scene_->look().theme;
 }
 
-void CanvasView::setPresenting(bool presenting) {
+void CanvasView::setPresenting(bool presenting, double slide) {
     Look look = scene_->look();
     look.presenting = presenting;
+    look.slide = slide;
     scene_->setLook(look);
 }
 

@@ -51,7 +51,7 @@ public:
     void setTheme(Theme theme);
     Theme theme() const;
     // Text and strokes x1.5 for a projector.
-    void setPresenting(bool presenting);
+    void setPresenting(bool presenting, double slide = 1); // See Look::slide.
 
     // What the band above the network shows.
     void setSubject(cluster::Subject subject);

@@ -55,7 +55,8 @@ struct Look {
     bool paper = false;                    // A figure has a white ground and larger words.
     bool controls = true;                  // An animation has no switches, buttons or bars.
     std::vector<PaintedShape>* shapes = nullptr; // Filled only together with `words`.
-    bool film = false;                           // It is one frame of many.
+    double slide = 1;  // While presenting, so many times larger than the usual projector.
+    bool film = false; // It is one frame of many.
 
     QColor operator()(Tone tone) const {
         const bool white = paper && tone == Tone::Canvas && theme == Theme::Light;
@@ -66,7 +67,7 @@ struct Look {
         c.setAlphaF(static_cast<float>(alpha));
         return c;
     }
-    double smallestText() const { return presenting ? 16 : paper ? 13 : 12; }
+    double smallestText() const { return presenting ? 16 * slide : paper ? 13 : 12; }
     diagram::Lettering lettering() const {
         return {smallestText(), presenting ? diagram::projectorWords : 1, letters};
     }

@@ -123,12 +123,21 @@ void Appearance::prepare(const Moment&, Display& display) {
     display.frame.reducedMotion = display.frame.reducedMotion || reducedMotion_;
 }
 
+// A projector with more pixels shows the same slide, so that captions keep their size on the wall.
+double Appearance::slideScale() const {
+    constexpr QSizeF usualSlide(1366, 768);
+    const QSizeF screen = workspace_.window->screen()->size();
+    const double scale =
+        std::min(screen.width() / usualSlide.width(), screen.height() / usualSlide.height());
+    return presenting_ ? std::max(1.0, scale) : 1;
+}
+
 void Appearance::applyTheme() {
     const Workspace& w = workspace_;
     DesktopTheme::request(presenting_ ? w.preferences->presentingTheme() : w.preferences->theme());
     const views::Theme theme =
         presenting_ ? w.preferences->presentingThemeNow() : w.preferences->themeNow();
-    views::applyPanelLook(theme, w.preferences->textSize() / 100.0, presenting_);
+    views::applyPanelLook(theme, slideScale() * w.preferences->textSize() / 100.0, presenting_);
     w.canvas->setTheme(theme);
     w.compare->setTheme(theme);
     w.top->fit();
@@ -165,8 +174,8 @@ void Appearance::showPreferences() {
 void Appearance::setPresenting(bool presenting) {
     const Workspace& w = workspace_;
     presenting_ = presenting;
-    w.canvas->setPresenting(presenting);
-    w.compare->canvas()->setPresenting(presenting);
+    w.canvas->setPresenting(presenting, slideScale());
+    w.compare->canvas()->setPresenting(presenting, slideScale());
     w.top->setPresenting(presenting);
     w.caption->setPresenting(presenting);
     if (presenting) {

@@ -17,6 +17,7 @@ public:
 
 private:
     std::vector<Action> panelActions();
+    double slideScale() const;
     void applyTheme();
     void applyMotion();
     void applyPreferences();

@@ -40,7 +40,8 @@ void ZoomTool::show(double scale, const QRectF& seen) {
 void ZoomTool::fit() {
     fitted_ = true;
     if (scene().empty()) return;
-    const CanvasScene::Fit fit = scene().fitInto(view().viewport()->size(), largestFitted);
+    const double largest = largestFitted * scene().look().slide;
+    const CanvasScene::Fit fit = scene().fitInto(view().viewport()->size(), largest);
     show(fit.scale, fit.seen);
     if (const diagram::Board* board = scene().board()) {
         fittedShare_ = shareOfRoom();
