@@ -2924,6 +2924,22 @@
         <source>spreading copies over zones</source>
         <translation>repartir las copias entre zonas</translation>
     </message>
+    <message>
+        <source>had fewer copies</source>
+        <translation>tenía menos copias</translation>
+    </message>
+    <message>
+        <source>has {n} {n|copy|copies}</source>
+        <translation>tiene {n} {n|copia|copias}</translation>
+    </message>
+    <message>
+        <source>unfit</source>
+        <translation>no sirve</translation>
+    </message>
+    <message>
+        <source>loses</source>
+        <translation>pierde</translation>
+    </message>
 </context>
 <context>
     <name>ComparisonText</name>
@@ -7107,26 +7123,6 @@
     <message>
         <source>{n} of {all} Ready</source>
         <translation>{n} de {all} Ready</translation>
-    </message>
-    <message>
-        <source>had fewer copies</source>
-        <translation>tenía menos copias</translation>
-    </message>
-    <message>
-        <source>has {n} {n|copy|copies}</source>
-        <translation>tiene {n} {n|copia|copias}</translation>
-    </message>
-    <message>
-        <source>picked</source>
-        <translation>elegido</translation>
-    </message>
-    <message>
-        <source>unfit</source>
-        <translation>no sirve</translation>
-    </message>
-    <message>
-        <source>loses</source>
-        <translation>pierde</translation>
     </message>
 </context>
 <context>

@@ -1,9 +1,9 @@
 // The pods of a row, in the columns of their nodes. A cell that is full becomes a count.
 #include "diagram/grid/grid_draft.h"
 
-#include "base/strings.h"
 #include "diagram/grid/record_words.h"
 #include "picture/pod_table.h"
+#include "picture/words/brief_choice.h"
 
 #include <algorithm>
 #include <cmath>
@@ -15,24 +15,6 @@ namespace {
 constexpr double leastPodRadius = 0.62, largestPodRadius = 3.2, podWordLine = 1.4;
 // In radii.
 constexpr double podPitchX = 2.05, podPitchY = 2.25;
-
-// The longest comes first. The row names the workload, so a reason can do without that name.
-std::vector<base::Sentence> waysToSay(const cluster::NodeChoice& verdict) {
-    using enum cluster::NodeChoice::Rank;
-    const base::SentenceFields& fields = verdict.reason.fields;
-
-    std::vector<base::Sentence> ways{verdict.reason};
-    if (verdict.rank != RuledOut && base::contains(verdict.reason.pattern, "{name}"))
-        ways.push_back({!base::contains(verdict.reason.pattern, "{n}")
-                            ? MAQUETA_TEXT("Grid", "had fewer copies")
-                            : MAQUETA_TEXT("Grid", "has {n} {n|copy|copies}"),
-                        fields});
-
-    ways.push_back({verdict.rank == Best       ? MAQUETA_TEXT("Grid", "picked")
-                    : verdict.rank == RuledOut ? MAQUETA_TEXT("Grid", "unfit")
-                                               : MAQUETA_TEXT("Grid", "loses")});
-    return ways;
-}
 
 class GridCell {
 public:

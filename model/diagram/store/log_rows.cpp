@@ -1,6 +1,7 @@
 // One row for each member of etcd: its machine, its role, and the end of its log.
 #include "base/strings.h"
 #include "diagram/store/store_draft.h"
+#include "diagram/text/short_names.h"
 #include "picture/machine_state.h"
 #include "story/words.h"
 
@@ -124,7 +125,10 @@ void addLogCell(StoreDraft& draft, const PlacedColumn& placed, const LogCell& ce
     const bool keepsOnlyName = !cell.object.empty() &&
                                sketch.widthOf(words.detail, usualText) > 1.1 * line.room() &&
                                cell.workload.empty();
-    line.put(keepsOnlyName ? cell.object.name : words.detail,
+    const auto fits = [&](const std::string& text) { return line.fits(text, boldText); };
+    line.put(keepsOnlyName
+                 ? cell.object.name
+                 : withShorterName(words.detail, cell.workload, draft.workloadNames, fits),
              placed.column->isFolded
                  ? softText
                  : DrawnText::Style{placed.isTold ? std::min(1.25, inner.h / 2.1) : 1, true});

@@ -136,7 +136,7 @@ void addStripCard(StoreDraft& draft, const cluster::PodTable& table, std::uint32
 
     TextRow line = draft.wordsIn(lineOf(head, 1, 2));
     if (!card.why.empty())
-        line.take(9);
+        line.take(card.why.w); // The badge may be as wide as the card.
     else if (isOutOfReach(machine) || (machine.registered && !machine.ready))
         line.put(draft.sketch.say(shortWordsFor(stateOf(machine))), failedText);
     else if (!machine.spec.servesPods())

@@ -22,8 +22,9 @@ struct StoreDraft {
     ShapeSketch sketch;
     Box foot = {};
     bool tellsOfRestore = false;
-    std::map<std::string, Box> keyRows = {}; // By key.
-    std::vector<LogRow> logRows = {};        // One for each member.
+    std::vector<std::string> workloadNames = {}; // A shortened name has to differ from these.
+    std::map<std::string, Box> keyRows = {};     // By key.
+    std::vector<LogRow> logRows = {};            // One for each member.
 
     bool isInWindow() const { return options.room.buttons; }
     const cluster::ProcessPicture& processOf(std::size_t member) const {

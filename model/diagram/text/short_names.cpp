@@ -92,6 +92,9 @@ std::string distinctPartOf(const std::string& name, std::span<const std::string>
     constexpr std::size_t leastKept = 4;
     if (name.size() <= leastKept + 1 || fits(name)) return name;
 
+    if (const std::string prefix = sharedPrefixOf(all); !prefix.empty() && name.starts_with(prefix))
+        if (std::string rest = "…" + name.substr(prefix.size()); fits(rest)) return rest;
+
     std::string part;
     for (std::size_t kept = name.size() - 2; kept >= leastKept; --kept) {
         part = distinctEndsOf(name, all, kept);
@@ -99,6 +102,16 @@ std::string distinctPartOf(const std::string& name, std::span<const std::string>
         if (fits(part)) break;
     }
     return part;
+}
+
+std::string withShorterName(const std::string& text, const std::string& name,
+                            std::span<const std::string> all,
+                            const std::function<bool(const std::string&)>& fits) {
+    if (name.empty() || !base::contains(text, name)) return text;
+
+    const auto textWith = [&](const std::string& part) { return base::replaced(text, name, part); };
+    return textWith(
+        distinctPartOf(name, all, [&](const std::string& part) { return fits(textWith(part)); }));
 }
 
 } // namespace maqueta::diagram

@@ -17,5 +17,9 @@ std::string sharedEndingOf(std::span<const std::string> names);
 // is kept tells it from each of `all`, where any choice does.
 std::string distinctPartOf(const std::string& name, std::span<const std::string> all,
                            const std::function<bool(const std::string&)>& fits);
+// Shortens the name inside a text, such as "web ×5", so that the other words stay whole.
+std::string withShorterName(const std::string& text, const std::string& name,
+                            std::span<const std::string> all,
+                            const std::function<bool(const std::string&)>& fits);
 
 } // namespace maqueta::diagram

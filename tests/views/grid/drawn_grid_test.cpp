@@ -114,7 +114,7 @@ class DrawnGridTest : public QObject {
                 const api::PodCounts stored = api::countsOf(*object);
                 QVERIFY2(text.contains(QStringLiteral("×%1 ").arg(stored.wanted)),
                          qPrintable(text));
-                static const QRegularExpression ready("(\\d+) Ready");
+                static const QRegularExpression ready("(\\d+)(?: of \\d+)? Ready");
                 if (const auto drawn = ready.match(text); drawn.hasMatch())
                     QCOMPARE(drawn.captured(1).toInt(),
                              record->spoken.find("at least") == std::string::npos

@@ -149,7 +149,7 @@ private Q_SLOTS:
         stage_->act(cluster::UndoRollout{.name = "web"});
         stage_->run(sim::seconds(60));
         showGrid();
-        expectOn(web_, {"web", "Deployment", "×2", "2 Ready"});
+        expectOn(web_, {"web", "Deployment", "×2", "2 of 2 Ready"});
         QVERIFY(canvas_->boxOf(replicaSet(0)).isNull());
 
         click(grid().handles.at(0).box);
@@ -182,7 +182,7 @@ private Q_SLOTS:
         QCOMPARE(troubleOf("Job", "class", "import"), refused);
         showGrid();
         expectOn(views::objectPart("Deployment", "class", "hello"),
-                 {"1 Ready", "×3", "FailedCreate", "exceeded quota"});
+                 {"1 of 3 Ready", "×3", "FailedCreate", "exceeded quota"});
         expectOn(views::objectPart("ResourceQuota", "class", "limits"),
                  {"quota is full", "pods", "1 of 1"});
         expectOn(views::objectPart("ResourceQuota", "idle", "limits"), {"requests.cpu", "0 of 2"});

@@ -18,7 +18,7 @@ struct DrawnObject {
 };
 
 inline QRegularExpression wholeWord(const QString& text) {
-    return QRegularExpression("(^| )" + QRegularExpression::escape(text) + "( |$)");
+    return QRegularExpression("(^| )" + QRegularExpression::escape(text) + "( |:|$)");
 }
 
 inline DrawnObject drawnMachine(const cluster::MachinePicture& machine, const QRectF& box) {

@@ -1,5 +1,6 @@
 #include "views/canvas/items/shelf_item.h"
 
+#include "diagram/text/short_names.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/words.h"
 #include "views/style/drawing.h"
@@ -32,6 +33,8 @@ void drawSnapshotWorkloads(Drawing& d, const CanvasScene& scene,
         shown.emplace_back(scene.hueOf(workload.ns, workload.name), &workload);
     }
     std::ranges::sort(shown);
+    std::vector<std::string> names;
+    for (const auto& [hue, workload] : shown) names.push_back(workload->name);
     shown.resize(std::min(rows, shown.size()));
 
     for (std::size_t i = 0; i < shown.size(); ++i) {
@@ -41,17 +44,24 @@ void drawSnapshotWorkloads(Drawing& d, const CanvasScene& scene,
         const QPointF at(card.x() + 0.8 * px, card.center().y());
         d.box(card, 2, d(Tone::Panel), d(Tone::RecordLine), 0.8);
 
+        const Words words{.px = 12, .ink = d(Tone::Ink), .widest = card.width() - 1.8 * px};
+        const auto fits = [&](const std::string& text) {
+            return d.fits(toQString(text), words, words.widest);
+        };
         QString text;
         if (i + 1 == rows && all > rows) {
-            text = CanvasText::tr("%1 workloads")
-                       .arg(i == 0 ? QString::number(all) : QStringLiteral("+%1").arg(all - i));
+            const QString count =
+                i == 0 ? QString::number(all) : QStringLiteral("+%1").arg(all - i);
+            text = d.firstThatFits({CanvasText::tr("%1 workloads").arg(count), count}, words,
+                                   words.widest);
         } else {
             d.stroke(hexagon(at, 0.42 * px), workloadHue(hue, d.look().theme), 1.5);
-            text = toQString(workload->name);
-            if (workload->lasts()) text += QStringLiteral(" ×%1").arg(workload->wanted);
+            const std::string wanted =
+                workload->lasts() ? " ×" + std::to_string(workload->wanted) : "";
+            text = toQString(
+                diagram::withShorterName(workload->name + wanted, workload->name, names, fits));
         }
-        d.label(at + QPointF(0.8 * px, 0), text,
-                {.px = 12, .ink = d(Tone::Ink), .widest = card.width() - 1.8 * px});
+        d.label(at + QPointF(0.8 * px, 0), text, words);
     }
 }
 

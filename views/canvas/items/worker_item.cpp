@@ -71,6 +71,21 @@ void WorkerItem::drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool h
         d.label(at + QPointF(15, 0), name, words);
 }
 
+// The Scheduler's reason takes the same place, and says the same.
+void WorkerItem::drawBadgeOnEdge(Drawing& d, const QString& says, Tone tone) {
+    const QRectF edge = canvas().upperEdgeOf(index());
+    const double width = d.width(says, boldWords(d)) + nodeBadgeRoom, height = d.look().px(12) + 10;
+    if (shownChoice(canvas()) || width > edge.width() - corner()) return;
+
+    const QRectF pill(edge.x() + corner(), edge.y() + 3 - height, width, height);
+    d.pill(pill, d(Tone::Panel));
+    drawNodeBadge(d, {pill.right(), pill.center().y()}, says, tone);
+}
+
+QRectF WorkerItem::boundingRect() const {
+    return MachineItem::boundingRect().adjusted(0, -2 * canvas().look().px(12), 0, 0);
+}
+
 // The name comes first, then the badge or the kubelet, and the zone gets what is left.
 void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     const Look& look = d.look();
@@ -101,6 +116,7 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
         right -= badge;
     } else if (!says.isEmpty()) { // The outline says it, as that of a small control plane does.
         d.box(box(), corner(), {}, look(tone), look.stroke(2.4));
+        if (!card.proxy.empty() && m.ready && m.unschedulable) drawBadgeOnEdge(d, says, tone);
     } else if (card.kubelet.empty() && m.on && !hears) {
         // In other views only a kubelet that is ill is shown.
         drawKubelet(d, card, hears);
@@ -210,7 +226,8 @@ void WorkerItem::drawBars(Drawing& d, const diagram::WorkerCard& card) {
 
     QRectF line = toQt(card.load);
     line.setHeight(line.height() / 2);
-    if (hasHeading && d.look().px(12) <= line.height())
+    // While the Scheduler decides, its reason has that place, and the key explains the bars.
+    if (hasHeading && !shownChoice(canvas()) && d.look().px(12) <= line.height())
         d.label({line.right(), line.y() - card.words / 2}, heading, soft);
 
     const auto [cpu, memory] = cpuAndMemory();

@@ -12,6 +12,7 @@ public:
     // Inside a control plane's card, that card is what people select.
     bool walkable() const override { return !isInside(); }
     bool hits(QPointF at) const override { return !isInside() && MachineItem::hits(at); }
+    QRectF boundingRect() const override;
 
 protected:
     void draw(Drawing& d) override;
@@ -19,6 +20,7 @@ protected:
 
 private:
     bool isInside() const;
+    void drawBadgeOnEdge(Drawing& d, const QString& says, Tone tone);
     void drawFrame(Drawing& d, const diagram::WorkerCard& card);
     void drawHeader(Drawing& d, const diagram::WorkerCard& card);
     void drawKubeletLine(Drawing& d, const QRectF& line, bool hears);

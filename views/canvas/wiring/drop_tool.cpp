@@ -3,6 +3,7 @@
 #include "application/graph_maker.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/items/workers/choice_signs.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/tools/cut_tool.h"
 #include "views/canvas/wiring/board_edits.h"
@@ -237,7 +238,13 @@ void DropTool::drawView(Drawing& d) const {
     // The whole picture takes what is dragged.
     if (!reservation_.isActive() && scene().verdictFor({}).ground)
         d.box(view().viewport()->rect().adjusted(2, 2, -2, -2), 6, {}, d(Tone::Leader), 2);
-    drawLabel(d, label_);
+
+    // The Scheduler's reasons stand on the workers and on their upper edges.
+    QRectF reasons;
+    if (shownChoice(scene()))
+        for (const diagram::WorkerCard& card : scene().layout().workers)
+            reasons |= toQt(card.box).adjusted(0, -2 * scene().look().px(12), 0, 0);
+    drawLabel(d, label_, reasons);
 }
 
 } // namespace maqueta::views

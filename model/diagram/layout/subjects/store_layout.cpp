@@ -155,6 +155,11 @@ Layout storeLayoutOf(const cluster::Picture& picture, const LayoutOptions& optio
     draft.foot.w -= draft.isInWindow() ? 20 : 0; // for the buttons in the corner
     draft.out.body = free;
     addCuts(draft);
+
+    constexpr std::size_t mostNames = 64;
+    for (std::size_t i = 0; i < std::min(mostNames, picture.workloads.size()); ++i)
+        draft.workloadNames.push_back(picture.workloads[i].name);
+
     draft.tellsOfRestore = isRestoreTold(picture, options.store);
     draft.out.showsRestore = draft.tellsOfRestore && !draft.store.query.prefersLogs;
     if (draft.out.showsRestore)

@@ -1,5 +1,6 @@
 #include "views/canvas/items/workers/choice_signs.h"
 
+#include "picture/words/brief_choice.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -31,6 +32,12 @@ QRectF freeStripOf(const diagram::WorkerCard& card, double height) {
             strip.setLeft(std::max(strip.left(), taken.right() + gap));
     }
     return strip;
+}
+
+QString reasonThatFits(const Drawing& d, const cluster::NodeChoice& choice, double room) {
+    QStringList ways;
+    for (const base::Sentence& way : cluster::waysToSay(choice)) ways << sentenceText(way);
+    return d.firstThatFits(ways, boldWords(d), room);
 }
 
 // Behind the pods if there is room, and else on the card's upper edge.
@@ -82,7 +89,8 @@ void drawNodeChoice(Drawing& d, const QRectF& box, const cluster::NodeChoice& ch
     d.box(box, 7, d(isBest ? Tone::Ink : Tone::Hover), d(isOut ? Tone::Pending : Tone::Border),
           d.look().stroke(isOut ? 2 : 1));
 
-    const QString lead = sentenceText(choice.lead), reason = sentenceText(choice.reason);
+    const QString lead = sentenceText(choice.lead),
+                  reason = reasonThatFits(d, choice, box.width() - 8);
     Words words{.px = 12,
                 .weight = semiBold,
                 .ink = d(isBest ? Tone::Panel : Tone::Ink),
