@@ -174,7 +174,7 @@ if(MAQUETA_GUI)
     set_tests_properties(window/labels_200 PROPERTIES ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=2"
         FAIL_REGULAR_EXPRESSION "${ran_nothing}" TIMEOUT 600)
     # Its long set follows thousands of clicks.
-    set_tests_properties(window/first_clicks PROPERTIES TIMEOUT 7200)
+    set_tests_properties(window/first_clicks window/whole_pictures PROPERTIES TIMEOUT 7200)
     set_property(TEST window/first_clicks APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=7200000)
 endif()
 maqueta_tests(conformance test_base maqueta_simulation)

@@ -21,13 +21,15 @@ class StoreTest : public QObject {
     }
 
     // Every text of the diagram, and then the conclusion.
-    static std::string shown(const tests::Story& run, std::int64_t revision = 0) {
+    static std::string shown(const tests::Story& run, std::int64_t revision = 0,
+                             const diagram::Room& room = {}) {
         const story::Teller teller = tellerOf(run);
         cluster::Picture picture = run.picture();
         picture.store = cluster::StorePictureMaker().make(
             run.world(), picture, {}, {{"Deployment", "default", "web"}, revision});
         diagram::LayoutOptions options;
         options.subject = cluster::Subject::Store;
+        options.room = room;
         options.store = {.story = teller.story(), .latest = teller.stories().back()};
 
         const diagram::Layout layout = diagram::layoutOf(picture, options);
@@ -106,6 +108,16 @@ private Q_SLOTS:
         run.run(sim::minutes(2));
 
         has(shown(run), {"3 of 3", "etcd is external and has lost no member"});
+    }
+
+    void aLowRoomNamesNoObjectWithoutItsFate() {
+        tests::Administrator run(3);
+        changeAfterSnapshot(run);
+        run.act(cluster::RestoreSnapshot{1});
+        run.run(sim::seconds(40));
+
+        has(shown(run, 0, {.w = 1166, .h = 330}),
+            {"hello is lost", "mail comes back", "web is ×2 again"});
     }
 
     void aControlPlaneThatRunsPodsShowsThem() {

@@ -12,6 +12,7 @@ namespace {
 
 // In small words.
 constexpr double bandInset = 0.7, partIndent = 2.2, leastRecordLine = 1.3, betweenWords = 0.45;
+constexpr double roomyThreeLines = 5;
 
 void addHandle(GridDraft& draft, TextRow& line, const GridRow& row) {
     if (draft.options.onPaper || draft.options.pageWidth > 0) return;
@@ -135,7 +136,10 @@ private:
             isTroubled() ? linesOfTrouble(room) : belowFacts(words_.lines, room);
         if (lines.size() > room && words_.inOneLine) lines = belowFacts({*words_.inOneLine}, room);
 
-        lines.resize(std::min(lines.size(), room));
+        // An image is not worth a third line that would crowd the other two.
+        const bool isCrowded =
+            isOwner() && !isTroubled() && !row_.isOpen && box_.h < draft_.em(roomyThreeLines);
+        lines.resize(std::min({lines.size(), room, isCrowded ? std::size_t{1} : room}));
         return lines;
     }
 

@@ -2,12 +2,33 @@
 
 #include "base/strings.h"
 #include "diagram/text/label_width.h"
+#include "diagram/text/short_names.h"
 #include "story/workload_pods.h"
 
 #include <algorithm>
 #include <numeric>
 
 namespace maqueta::diagram {
+
+namespace {
+
+void nameRecordCards(std::vector<RecordCard>& cards) {
+    constexpr double usualName = 9; // In small words.
+    std::vector<std::string> names;
+    for (const RecordCard& card : cards) names.push_back(card.workload.name);
+
+    const auto isLong = [](const std::string& name) {
+        return labelWidth(name, 1, Typeface::Bold) > usualName;
+    };
+    const std::string prefix = std::ranges::any_of(names, isLong) ? sharedPrefixOf(names) : "";
+    for (RecordCard& card : cards) {
+        const std::string& name = card.workload.name;
+        card.shownName =
+            !prefix.empty() && name.starts_with(prefix) ? "…" + name.substr(prefix.size()) : name;
+    }
+}
+
+} // namespace
 
 StoryParts partsOf(const story::Story* story) {
     StoryParts out;
@@ -60,11 +81,13 @@ void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& pic
                       const Box& row, double words, RecordBand& band) {
     constexpr double apart = 6;
     const bool twoLines = row.h > 3 * words;
+    nameRecordCards(cards);
+
     // The cards are equally wide, but for those with a long name. No name is cut for another card.
     const auto pitchOf = [&](const RecordCard& card, double usual) {
         const double beside = 14 + apart + (twoLines ? 0 : 2.5 * words);
         return std::min(
-            row.w, std::max(usual, labelWidth(card.workload.name, words, Typeface::Bold) + beside));
+            row.w, std::max(usual, labelWidth(card.shownName, words, Typeface::Bold) + beside));
     };
     const auto fit = [&](double usual) {
         return std::accumulate(cards.begin(), cards.end(), 0.0, [&](double sum, const auto& card) {

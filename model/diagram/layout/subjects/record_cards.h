@@ -28,7 +28,8 @@ struct RecordCard {
     std::size_t rank = 0;  // When space is short, the highest ranks are left out first.
     Box box = {};
     Box count = {};
-    Box fewer = {}, more = {}; // The − and + buttons. Empty if not scalable, or without room.
+    Box fewer = {}, more = {};  // The − and + buttons. Empty if not scalable, or without room.
+    std::string shownName = {}; // In the band. "…" stands for a prefix that long names share.
 };
 
 struct RecordBand {

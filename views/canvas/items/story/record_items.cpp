@@ -176,7 +176,7 @@ void RecordItem::drawButtons(Drawing& d) {
 void RecordItem::drawWords(Drawing& d, bool besideButtons) {
     const QRectF b = box();
     const cluster::WorkloadPicture* known = workload();
-    const QString name = toQString(card_.workload.name);
+    const QString name = toQString(card_.shownName);
     const QString wanted = !known ? CanvasText::tr("no record")
                            : cluster::runsOnSchedule(known->kind)
                                ? toQString(card_.kind)
