@@ -55,6 +55,23 @@ views::Caption firstSentenceOf(const story::Story& story) {
     return caption;
 }
 
+// Steps that were shown before going back stay in the list.
+std::shared_ptr<const story::Story> furthestShownOf(const Moment& moment,
+                                                    const diagram::Director& director) {
+    const views::Frame& frame = moment.frame;
+    std::shared_ptr<const story::Story> furthest = frame.story;
+    if (!furthest) return furthest;
+
+    for (auto told = director.told().rbegin();
+         told != director.told().rend() && told->movie > frame.movieMs; ++told) {
+        const bool isOfSameAction = told->story && told->story->action == furthest->action;
+        if (isOfSameAction && told->movie <= moment.shown &&
+            told->story->steps.size() > furthest->steps.size())
+            furthest = told->story;
+    }
+    return furthest;
+}
+
 bool givesACauseAway(const story::Step& step) {
     using enum story::Milestone;
     return step.milestone == Unfit || step.milestone == Failed || step.milestone == Blocked ||
@@ -142,18 +159,12 @@ void Narrator::tell(Moment& moment, const diagram::Director& director, Says says
     const bool hasSteps = frame.story && !frame.story->steps.empty();
     bool tells = hasSteps && isBeingTold(moment, director);
     if (says == Says::All) {
-        moment.story = frame.story;
-        // Steps that were shown before going back stay in the list.
-        for (auto told = director.told().rbegin();
-             frame.story && told != director.told().rend() && told->movie > frame.movieMs; ++told)
-            if (told->movie <= moment.shown && told->story &&
-                told->story->action == frame.story->action &&
-                told->story->steps.size() > moment.story->steps.size())
-                moment.story = told->story;
+        moment.story = furthestShownOf(moment, director);
         judge(moment);
         frame.caption = moment.conclusion = conclusion_;
         moment.actions = actions_;
         markWorkloads(moment);
+
         // Steps are about the control plane, which people do not see while they build.
         const bool hasNoVerdict = frame.caption.bold.isEmpty();
         if (moment.building && hasSteps && frame.story->goal != story::Goal::Follow) {

@@ -121,6 +121,17 @@ Conclusion ofStoppedRemoval(const Story& story, const Verdict& verdict, const Pi
     return out;
 }
 
+// Empty unless the story knows more than the finding does.
+Sentence whyOfThisStory(const Story& story, const Verdict& verdict, const Picture& now) {
+    if (Sentence loss = lossWithoutControlPlane(story, now); !loss.empty()) return loss;
+    if (verdict.finding == Finding::RecordsLost) return whyItBeganEmpty(*story.tally.emptied);
+
+    const bool isAtKubectl = verdict.finding == Finding::FaultLeft && story.goal == Goal::Fault;
+    return {isAtKubectl
+                ? MAQUETA_TEXT("Story", "The fault at kubectl affects only your own requests.")
+                : ""};
+}
+
 Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now) {
     if (removesWorker(story) && !hasRemovedWorker(story) && verdict.isBlocked())
         return ofStoppedRemoval(story, verdict, now);
@@ -132,6 +143,7 @@ Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now
         return completed(out, {{MAQUETA_TEXT("Story", "You did this: {act}."),
                                 {},
                                 {{"act", sentenceIn(*story.action)}}}});
+
     if (verdict.finding == Finding::Superseded && story.goal == Goal::Fault)
         out.says = {MAQUETA_TEXT("Story", "A later action on that machine has taken its place.")};
     if (out.outcome == Outcome::Open) out.why = out.why + nodeThatStays(story, now);
@@ -141,11 +153,7 @@ Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now
     if (out.says.empty() || out.why.empty()) out = completed(out, resultOf(story, now));
     if (verdict.finding == Finding::Shortage || verdict.finding == Finding::NoPodRuns)
         out.says = withWhatWasAchieved(story, now, verdict, out.says) + otherShortages(story, now);
-    if (verdict.finding == Finding::FaultLeft && story.goal == Goal::Fault) // It is at kubectl.
-        out.why = {MAQUETA_TEXT("Story", "The fault at kubectl affects only your own requests.")};
-    if (verdict.finding == Finding::RecordsLost) out.why = whyItBeganEmpty(*story.tally.emptied);
-    if (Sentence loss = lossWithoutControlPlane(story, now); !loss.empty())
-        out.why = std::move(loss);
+    if (Sentence own = whyOfThisStory(story, verdict, now); !own.empty()) out.why = std::move(own);
 
     out.why = out.why + nodeThatStays(story, now) + whatVisitorsSaw(story, now);
     return out;

@@ -44,7 +44,9 @@ private Q_SLOTS:
 
         for (const diagram::ControlPlaneCard& plane : layout.controlPlanes()) {
             const diagram::WorkerCard* inside = layout.worker(plane.machine);
-            QVERIFY(inside && inside->power.empty() && inside->ramp.points.empty());
+            if (!inside) QFAIL("The control plane has no room for pods.");
+
+            QVERIFY(inside->power.empty() && inside->ramp.points.empty());
             QVERIFY(!inside->pods.empty() && inside->podsUnseen == 0);
             for (const diagram::PodSlot& pod : inside->pods)
                 QVERIFY(plane.box.contains(pod.at) && !plane.plane.contains(pod.at));

@@ -26,7 +26,9 @@ void chooseNames(const GridOwners& owners, RecordNeeds& needs) {
     for (const PodOwner& owner : owners.owners) needs.names.push_back(owner.id.name);
     if (widestOf(needs.names) <= nameWithPrefix) return;
 
-    needs.prefix = sharedPrefixOf(needs.names);
+    constexpr std::size_t shortestPrefix = 5; // A shorter one is not worth a "…".
+    if (std::string prefix = sharedPrefixOf(needs.names); prefix.size() >= shortestPrefix)
+        needs.prefix = std::move(prefix);
     needs.allHavePrefix =
         !needs.prefix.empty() && std::ranges::all_of(needs.names, [&](const std::string& name) {
             return name.starts_with(needs.prefix);

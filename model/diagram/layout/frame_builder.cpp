@@ -272,6 +272,11 @@ double FrameBuilder::placeCards(const Band& band) {
         const Box box = layout.controlPlane(workers_[i]) ? boxes[i] : placed(boxes[i], workers_[i]);
         layout.workers.push_back(workerCardAt(picture, workers_[i], box, rows_, band));
     }
+    placeRamps();
+    return bottom;
+}
+
+void FrameBuilder::placeRamps() {
     for (WorkerCard& card : layout.workers) {
         if (!picture.machines[card.machine].exists) continue;
         const bool above = card.box.bottom() <= layout.highway.y;
@@ -283,7 +288,6 @@ double FrameBuilder::placeCards(const Band& band) {
         card.ramp =
             vertical(card.entry, above ? layout.highway.y : layout.highway.bottom(), card.box);
     }
-    return bottom;
 }
 
 // Paper has no tabs, so it shows all. A window shows only what belongs to a Gateway.

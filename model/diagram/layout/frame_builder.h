@@ -104,6 +104,7 @@ private:
     CardGrid gridIn(const Band& band) const;
     CardGrid gridBeside(double button, const Band& band) const;
     double placeCards(const Band& band);
+    void placeRamps();
     bool free(double x, double y0, double y1, const Box& own) const;
 
     std::vector<std::uint32_t> workers_;

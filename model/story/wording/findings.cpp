@@ -497,6 +497,42 @@ Sentence filledWith(const char* pattern, const Verdict& verdict, const Picture& 
     return out;
 }
 
+// Empty where the finding's own explanation fits.
+Sentence particularWhy(const Verdict& verdict, const Picture& now) {
+    using enum Finding;
+    for (const auto whyOf : {whyNoMemberReturns, adviceToRescue, whyLookupsFail})
+        if (Sentence why = whyOf(verdict, now); !why.empty()) return why;
+
+    if (verdict.finding == NoMember && now.etcdMembers == 1)
+        return {MAQUETA_TEXT("Story", "No pod is replaced until etcd is back.")};
+    if (verdict.finding == NoNodeForPods && now.health.kubectlCutOff)
+        return {findingWords[std::size_t(KubectlCutOff)].why};
+    if (verdict.finding == BudgetHolds && !anyNodeTakesPods(now))
+        return {MAQUETA_TEXT("Story", "The PodDisruptionBudget {budget} allows no loss. Loosen "
+                                      "it, or run more pods on a new worker."),
+                {{"budget", verdict.object}}};
+    return {};
+}
+
+Sentence effectOnPods(const Verdict& verdict, const Picture& now) {
+    using enum Finding;
+    const bool stopsControlPlane =
+        verdict.finding >= Split && verdict.finding <= NoControllerManager;
+    if (stopsControlPlane) return podsRunOn(now) + lossOfDns(now);
+    return verdict.finding == NodeSilent ? lossOfDns(now) : Sentence{};
+}
+
+Sentence lastRemark(const Verdict& verdict, const Picture& now, const Pods& pods) {
+    using enum Finding;
+    if (verdict.finding == NoServer) return cutBehindServers(now);
+    if (verdict.finding == NoBalancer && visitorsAreShutOut(now))
+        return {MAQUETA_TEXT("Story", "Visitors cannot get in either.")};
+
+    const bool canUndo =
+        verdict.finding == UpdateStuck && !pods.ending && pods.workload->isDeployment();
+    return {canUndo ? MAQUETA_TEXT("Story", "You can undo the rollout.") : ""};
+}
+
 } // namespace
 
 Sentence firstFault(const Picture& now) {
@@ -522,27 +558,9 @@ Conclusion wordsOf(const Verdict& verdict, const Picture& now) {
     };
     Conclusion out{verdict.outcome(), filled(words.says), filled(words.why), filled(words.brief)};
 
-    const bool stopsControlPlane =
-        verdict.finding >= Finding::Split && verdict.finding <= Finding::NoControllerManager;
-    if (Sentence rescue = adviceToRescue(verdict, now); !rescue.empty())
-        out.why = std::move(rescue);
-    if (verdict.finding == Finding::NoMember && now.etcdMembers == 1)
-        out.why = {MAQUETA_TEXT("Story", "No pod is replaced until etcd is back.")};
-    if (Sentence gone = whyNoMemberReturns(verdict, now); !gone.empty()) out.why = std::move(gone);
-    if (verdict.finding == Finding::NoServer) out.why = out.why + cutBehindServers(now);
-    if (verdict.finding == Finding::BudgetHolds && !anyNodeTakesPods(now))
-        out.why = {MAQUETA_TEXT("Story", "The PodDisruptionBudget {budget} allows no loss. Loosen "
-                                         "it, or run more pods on a new worker."),
-                   {{"budget", verdict.object}}};
-    if (stopsControlPlane) out.why = podsRunOn(now) + lossOfDns(now) + out.why;
-    if (Sentence dns = whyLookupsFail(verdict, now); !dns.empty()) out.why = std::move(dns);
-    if (verdict.finding == Finding::NodeSilent) out.why = lossOfDns(now) + out.why;
-    if (verdict.finding == Finding::NoNodeForPods && now.health.kubectlCutOff)
-        out.why = wordsOf({Finding::KubectlCutOff}, now).why;
-    if (verdict.finding == Finding::NoBalancer && visitorsAreShutOut(now))
-        out.why = out.why + Sentence{MAQUETA_TEXT("Story", "Visitors cannot get in either.")};
-    if (verdict.finding == Finding::UpdateStuck && !pods.ending && pods.workload->isDeployment())
-        out.why = out.why + Sentence{MAQUETA_TEXT("Story", "You can undo the rollout.")};
+    if (Sentence particular = particularWhy(verdict, now); !particular.empty())
+        out.why = std::move(particular);
+    out.why = effectOnPods(verdict, now) + out.why + lastRemark(verdict, now, pods);
     return out;
 }
 

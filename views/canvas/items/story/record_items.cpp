@@ -8,6 +8,7 @@
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
+#include "views/style/trace_words.h"
 
 namespace maqueta::views {
 
