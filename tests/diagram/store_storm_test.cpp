@@ -74,12 +74,20 @@ class StoreStormTest : public QObject {
                          last->request->as<store::TxnRequest>().success.front().key.str()));
     }
 
+    // Only the write that a step tells of has ticks.
+    static cluster::Picture withLastEntryTold(cluster::Picture picture) {
+        auto store = std::make_shared<cluster::StorePicture>(*picture.store);
+        store->endsAtToldEntry = true;
+        picture.store = std::move(store);
+        return picture;
+    }
+
     // A tick in a member's row says that a power cut would leave the last entry on its disk.
     void checkDrawing(const cluster::World& world, const cluster::Picture& picture) {
         diagram::LayoutOptions options;
         options.subject = cluster::Subject::Store;
         options.room = {.w = 1166, .h = 600, .buttons = true};
-        const diagram::Layout layout = diagram::layoutOf(picture, options);
+        const diagram::Layout layout = diagram::layoutOf(withLastEntryTold(picture), options);
 
         for (const diagram::DrawnShape& shape : layout.shapes.shapes) {
             QVERIFY(liesWhollyIn(shape.box, grown(layout.bounds, 1)));

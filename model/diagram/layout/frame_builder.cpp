@@ -1,5 +1,6 @@
 #include "diagram/layout/frame_builder.h"
 
+#include "base/strings.h"
 #include "diagram/layout/areas.h"
 #include "diagram/layout/fleet/what_if_marks.h"
 #include "diagram/layout/gaps.h"

@@ -1,6 +1,7 @@
 // Fields that say why a controller has changed a number of pods.
 #pragma once
 
+#include "api/kinds/deployment.h"
 #include "api/view/cluster_view.h"
 #include "controllers/autoscaling/scale_memory.h"
 #include "trace/beat_field.h"
