@@ -17,13 +17,8 @@ using cluster::FlowEnd;
 Sentence faultOfPort(const cluster::FlowStep<std::string_view>& step, const Picture& now) {
     const auto [ns, name] = base::cut(step.service, '/');
     const cluster::ServicePicture* service = now.service(ns, name);
-    if (!service) return {};
+    if (!service || service->closedPort == 0) return {};
 
-    // A named port that no container has leaves Ready endpoints without a port.
-    const bool lacksNamedPort = step.end == FlowEnd::NoEndpoints && service->ready > 0 &&
-                                service->ready == service->all && !service->localOutside &&
-                                now.faults.empty() && now.visits().lately.answered == 0;
-    if (service->closedPort == 0 && !lacksNamedPort) return {};
     return {MAQUETA_TEXT("Story", "the Service {service} has a wrong targetPort"),
             {{"service", service->name}}};
 }
