@@ -11,6 +11,8 @@ using cluster::ProcessKind;
 using cluster::ProcessPicture;
 using story::DiagramPart;
 
+constexpr double labelRoom = 17; // Beside a kubelet, in small words.
+
 class ArrowMaker {
 public:
     ArrowMaker(const cluster::Picture& picture, const Layout& layout,
@@ -118,7 +120,7 @@ private:
             toKubelet ? layout_.workerOrNone(picture_.machineIndex(way.back().machine)) : nullptr;
         if (card && card->isInside) {
             out_.labelFrom = {card->kubelet.right(), card->kubelet.centre().y};
-            out_.labelTo = {card->box.right(), out_.labelFrom.y};
+            out_.labelTo = out_.labelFrom + Point{labelRoom * card->words, 0};
             return;
         }
 
