@@ -171,11 +171,14 @@ if(MAQUETA_GUI)
         add_dependencies(${program} maqueta)
     endforeach()
     add_test(NAME window/labels_200 COMMAND window_tests labels)
-    set_tests_properties(window/labels_200 PROPERTIES ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=2"
+    add_test(NAME window/whole_pictures_200 COMMAND window_tests whole_pictures everyTextStandsOutInBothThemes)
+    set_tests_properties(window/labels_200 window/whole_pictures_200 PROPERTIES
+        ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=2"
         FAIL_REGULAR_EXPRESSION "${ran_nothing}" TIMEOUT 600)
     # Its long set follows thousands of clicks.
     set_tests_properties(window/first_clicks window/whole_pictures PROPERTIES TIMEOUT 7200)
-    set_property(TEST window/first_clicks APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=7200000)
+    set_property(TEST window/first_clicks window/whole_pictures APPEND PROPERTY
+        ENVIRONMENT QTEST_FUNCTION_TIMEOUT=7200000)
 endif()
 maqueta_tests(conformance test_base maqueta_simulation)
 # Of what real clients meet, from the socket on.

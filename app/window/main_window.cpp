@@ -82,11 +82,14 @@ void MainWindow::compose() {
     w.inspector = new views::Inspector(centre);
     w.dock = new DockPages(session_, centre);
     w.caption = new views::CaptionStrip(centre);
+    connect(w.canvas, &views::CanvasView::dragExplained, w.caption,
+            &views::CaptionStrip::setDragLabel);
     running_ = new views::RunStrip(w.caption);
     w.timeline = new views::TimelineBar(centre);
     w.question = new views::QuestionBar(w.timeline);
     w.layout = new WindowLayout(
-        centre, {recovery, w.canvas, w.compare, w.caption, w.timeline, w.palette, w.dock},
+        centre,
+        {recovery, w.canvas, w.compare, w.caption, w.timeline, w.question, w.palette, w.dock},
         w.preferences->settings());
     w.files = new DocumentFiles(w, recovery);
     w.pictures = new PictureSaver(w);

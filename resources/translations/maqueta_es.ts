@@ -1413,6 +1413,26 @@
         <source>all fail</source>
         <translation>fallan todas</translation>
     </message>
+    <message>
+        <source>leaving</source>
+        <translation>saliendo</translation>
+    </message>
+    <message>
+        <source>a guess</source>
+        <translation>supuesto</translation>
+    </message>
+    <message>
+        <source>no Node</source>
+        <translation>sin Node</translation>
+    </message>
+    <message>
+        <source>NotReady</source>
+        <translation>NotReady</translation>
+    </message>
+    <message>
+        <source>Cordoned</source>
+        <translation>Cordon</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>
@@ -1475,10 +1495,6 @@
     <message>
         <source>NotReady</source>
         <translation>NotReady</translation>
-    </message>
-    <message>
-        <source>Cordoned</source>
-        <translation>Cordon</translation>
     </message>
     <message>
         <source>Ready</source>
@@ -1647,10 +1663,6 @@
     <message>
         <source>its etcd member leaves first</source>
         <translation>primero sale su miembro de etcd</translation>
-    </message>
-    <message>
-        <source>leaving</source>
-        <translation>saliendo</translation>
     </message>
     <message>
         <source>learner: no vote yet</source>
@@ -2447,6 +2459,10 @@
         <source>%1 in %2 s</source>
         <translation>%1 en %2 s</translation>
     </message>
+    <message>
+        <source>… stands for %1</source>
+        <translation>… abrevia %1</translation>
+    </message>
 </context>
 <context>
     <name>ChangeText</name>
@@ -3115,10 +3131,6 @@
         <translation>Una máquina nueva se une al control plane</translation>
     </message>
     <message>
-        <source>kubectl asks the API; the Scheduler chooses the worker</source>
-        <translation>kubectl pide a la API; el Scheduler elige el worker</translation>
-    </message>
-    <message>
         <source>This cannot be dropped here</source>
         <translation>Esto no se puede soltar aquí</translation>
     </message>
@@ -3395,10 +3407,6 @@
         <translation>Pulsa una máquina para cambiarla de lado (Tab, S).</translation>
     </message>
     <message>
-        <source>The Scheduler decides. %1 · %2 %3</source>
-        <translation>Decide el Scheduler. %1 · %2 %3</translation>
-    </message>
-    <message>
         <source>Both sides keep the control plane.</source>
         <translation>Ambos lados conservan el control plane.</translation>
     </message>
@@ -3413,6 +3421,10 @@
     <message>
         <source>%1 is not renamed: %2</source>
         <translation>No se cambia el nombre de %1: %2</translation>
+    </message>
+    <message>
+        <source>Drop it anywhere. The Scheduler picks the workers.</source>
+        <translation>Suéltalo donde quieras. El Scheduler elige los workers.</translation>
     </message>
 </context>
 <context>
@@ -7111,10 +7123,6 @@
     <message>
         <source>its last change ({metric}):</source>
         <translation>su último cambio ({metric}):</translation>
-    </message>
-    <message>
-        <source>Cordoned</source>
-        <translation>Cordon</translation>
     </message>
     <message>
         <source>All begin with</source>
@@ -22956,10 +22964,6 @@
         <translation>Panel anterior</translation>
     </message>
     <message>
-        <source>Page Down and Page Up go step by step; Escape ends.</source>
-        <translation>Av Pág y Re Pág van paso a paso; Escape termina.</translation>
-    </message>
-    <message>
         <source>System default</source>
         <translation>Según el sistema</translation>
     </message>
@@ -22970,6 +22974,10 @@
     <message>
         <source>Shell on your real computer</source>
         <translation>Shell en tu ordenador real</translation>
+    </message>
+    <message>
+        <source>Page Down and Page Up go step by step; Escape ends. Tabs and timeline wait at the edges.</source>
+        <translation>Av Pág y Re Pág van paso a paso; Escape termina. Pestañas y línea de tiempo esperan en los bordes.</translation>
     </message>
 </context>
 <context>

@@ -154,7 +154,9 @@ private Q_SLOTS:
         auto* marks = stage.canvas()->findChild<views::GoalMarks*>();
         stage.canvas()->viewport()->repaint();
         for (const QRectF& words :
-             static_cast<views::CanvasScene*>(stage.canvas()->QGraphicsView::scene())->wordBoxes())
+             static_cast<views::CanvasScene*>(stage.canvas()->QGraphicsView::scene())
+                 ->placer()
+                 .words())
             QVERIFY(
                 !stage.canvas()->viewportTransform().mapRect(words).intersects(marks->boxOf(0)));
         QTest::mouseClick(stage.canvas()->viewport(), Qt::LeftButton, {},

@@ -198,8 +198,7 @@ private Q_SLOTS:
             yard.place(2300, fold == Fold::Least ? 300 : 1, 24, fold);
             const WorkerCard& card = yard.layout.workers[0];
             QVERIFY(!card.why.empty() && !card.taintBox.empty() && isTidy(card));
-            QCOMPARE(card.taints, std::vector<std::string>(
-                                      {std::string(diagram::cordonTaint), "gpu=true:NoSchedule"}));
+            QCOMPARE(card.taints, std::vector<std::string>{"gpu=true:NoSchedule"});
             QCOMPARE(yard.namesOn(0), Names({"web", "api"}));
         }
     }

@@ -36,6 +36,16 @@ private Q_SLOTS:
         QCOMPARE(diagram::withShorterName(all[1] + " ×12", all[1], all, within(8)), "…search ×12");
     }
 
+    void onlyTheNamesInATextGiveWay() {
+        const std::vector<std::string> all{"gke-prod-pool-x7k1", "gke-prod-pool-x7k2",
+                                           "gke-prod-pool-x7k3", "postgresql"};
+        const std::string text = "gke-prod-pool-x7k2: NotReady";
+        QCOMPARE(diagram::withShorterNames(text, all, within(30)), text);
+        QCOMPARE(diagram::withShorterNames(text, all, within(10)), "…x7k2: NotReady");
+        QCOMPARE(diagram::withShorterNames(text, all, within(4)), "");
+        QCOMPARE(diagram::withShorterNames("it runs without a record", all, within(8)), "");
+    }
+
     void shortenedNamesDifferAtEveryWidth_data() {
         QTest::addColumn<QStringList>("names");
         QTest::newRow("in the middle") << QStringList{"company-platform-order-service-backend",

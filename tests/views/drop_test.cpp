@@ -128,20 +128,24 @@ private Q_SLOTS:
                               {{{"worker-1", Best, {"the best, because it"}, {"has the most room"}},
                                 {"worker-2", Fits, {"fits, but"}, {"has less room"}},
                                 {"worker-3", RuledOut, {"ruled out:"}, {"lacks CPU"}}}}});
+        QSignalSpy explained(canvas_.get(), &CanvasView::dragExplained);
         drag.over(bareSpotOf("worker-3"));
         const std::vector<views::Written> all = words();
-        for (const char* text :
-             {"has the most room", "has less room", "worker-3 · ruled out: lacks CPU"})
+        for (const char* text : {"has the most room", "has less room", "lacks CPU"})
             QVERIFY2(wordsThatSay(all, text), text);
+        QCOMPARE(explained.last()[0].value<views::Caption>().rest,
+                 "worker-3 · ruled out: lacks CPU");
+
+        drag.leave();
+        QCOMPARE(explained.last()[0].value<views::Caption>().bold, "");
     }
 
     void aControlPlaneMachineSaysWhatItMeansForEtcd() {
         Drag drag(surface(), "control-plane");
+        QSignalSpy explained(canvas_.get(), &CanvasView::dragExplained);
         QVERIFY(drag.over({600, 60}));
-        const auto all = words();
-        const views::Written* label = wordsThatSay(all, "4 members are no safer than 3");
-        QVERIFY(label);
-        QCOMPARE(label->shown, label->wanted);
+        QVERIFY(explained.last()[0].value<views::Caption>().bold.contains(
+            "4 members are no safer than 3"));
     }
 
     void whatIsTooSmallIsHitFromBesideIt() {

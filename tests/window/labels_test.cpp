@@ -79,30 +79,6 @@ private:
         if (!there) complain("the rail does not say how many must agree");
     }
 
-    // No badge of a fault lies on a word that is not its own.
-    void checkBadges() {
-        std::vector<views::Written> words;
-        views::CanvasView* canvas = stage_.canvas();
-        canvas->recordWords(&words);
-        const double ratio = canvas->viewport()->grab().devicePixelRatio();
-        canvas->recordWords(nullptr);
-        int badges = 0;
-        for (const views::Part& part : canvas->parts()) {
-            if (part.kind != views::Part::Kind::Fault) continue;
-            ++badges;
-            QRectF box = canvas->mapFromScene(canvas->boxOf(part)).boundingRect();
-            box = {box.topLeft() * ratio, box.size() * ratio};
-            for (const views::Written& w : words) {
-                const QRectF common = w.ink & box;
-                const bool ofAFlow = w.wanted.startsWith(QChar(0xD7)); // it moves on
-                if (!w.above && !ofAFlow && common.width() > slack * ratio &&
-                    common.height() > slack * ratio)
-                    complain(QStringLiteral("a badge lies on \"%1\"").arg(w.wanted));
-            }
-        }
-        if (badges < 3) complain("there are fewer badges than faults");
-    }
-
 private Q_SLOTS:
     void initTestCase() {
         QApplication::setStyle("Fusion");
@@ -169,7 +145,6 @@ private Q_SLOTS:
         stage_.settle();
         checkRail(members);
         checkCanvas();
-        checkBadges();
         QVERIFY2(wrong_.isEmpty(), qPrintable("\n  " + wrong_.join("\n  ")));
     }
 

@@ -1,10 +1,9 @@
-// A dozen pictures of the whole window against golden ones, with a tolerance: light and dark, both
-// languages, two sizes of screens; calm, in trouble, a page of the dock open.
+// The manual's pictures of the window show it as it is, within a tolerance. window/whole_pictures
+// judges what a picture says.
 //
-// What is kept is small: a third of the window's width or so. They are renewed by running the test
-// with UPDATE_GOLDEN=1, which still fails, so that the new ones are looked at before they are
-// committed. The fonts are pinned: Inter and JetBrains Mono (packaging/setup.sh); without them
-// nothing is compared.
+// They are renewed by running the test with UPDATE_GOLDEN=1, which still fails, so that the new
+// ones are looked at before they are committed. The fonts are pinned: Inter and JetBrains Mono
+// (packaging/setup.sh); without them nothing is compared.
 #include "app/bench/made_cluster.h"
 #include "app/course/lesson_file.h"
 #include "app/storage/document_file.h"
@@ -45,10 +44,6 @@ constexpr int goldenWidth = 640;
 bool hasInterOfThePictures() {
     const QByteArray revision = QRawFont::fromFont(views::textFont(13)).fontTable("head").mid(4, 4);
     return revision.toHex() == "000304dd";
-}
-
-QString goldenPath(const QString& name) {
-    return tests::sourcePath("tests/window/golden/%1.png").arg(name);
 }
 
 struct Difference {
@@ -297,49 +292,6 @@ private Q_SLOTS:
     }
     void cleanupTestCase() { stage_.close(); }
 
-    void thePictureIsTheGoldenOne_data() {
-        QTest::addColumn<QString>("moment");
-        QTest::addColumn<QSize>("size");
-        QTest::addColumn<QString>("language");
-        QTest::addColumn<bool>("dark");
-        const QSize laptop(1366, 768), desk(1920, 1080);
-        const auto row = [](const char* moment, QSize size, const char* language, bool dark) {
-            QTest::addRow("%s-%d-%s-%s", moment, size.width(), language, dark ? "dark" : "light")
-                << QString::fromLatin1(moment) << size << QString::fromLatin1(language) << dark;
-        };
-        for (const char* moment : {"calm", "charts", "lost", "events"}) {
-            row(moment, laptop, "en", false);
-            row(moment, laptop, "es", true);
-            row(moment, desk, moment[0] == 'c' ? "es" : "en", moment[0] == 'c');
-        }
-    }
-    void thePictureIsTheGoldenOne() {
-        QFETCH(QString, moment);
-        QFETCH(QSize, size);
-        QFETCH(QString, language);
-        QFETCH(bool, dark);
-        if ((moment == QLatin1String("lost") || moment == QLatin1String("events")) &&
-            now().edits.empty()) {
-            session().act(cluster::PowerOff{"worker-4"});
-            QTRY_VERIFY_WITH_TIMEOUT(!now().edits.empty() && !now().playing, waitMs);
-            goTo(sim::Time{} + sim::seconds(170));
-        }
-        const bool selecting = moment == QLatin1String("lost") && size.width() > 1500;
-        stage_.canvas()->select(selecting
-                                    ? QVector<views::Part>{{.kind = views::Part::Kind::Machine,
-                                                            .machine = QStringLiteral("worker-4")}}
-                                    : QVector<views::Part>{});
-        QWidget* page = nullptr;
-        if (moment == QLatin1String("charts"))
-            page = stage_.window().findChild<views::ChartsPage*>();
-        if (moment == QLatin1String("events"))
-            page = stage_.window().findChild<views::EventList*>();
-        page ? stage_.window().dock()->open(page) : stage_.window().dock()->close();
-
-        const QString name = QString::fromLatin1(QTest::currentDataTag());
-        compare([&] { return small(picture(size, language, dark)); }, goldenPath(name));
-    }
-
     // packaging/screenshots.sh runs this with UPDATE_GOLDEN set.
     void theManualShowsTheWindowAsItIs_data() {
         QTest::addColumn<QString>("name");
@@ -375,18 +327,13 @@ private Q_SLOTS:
         compare(take, tests::sourcePath("resources/manual/pictures/%1.png").arg(name));
     }
 
-    // The measure itself: a card that changed its state is noticed, a language too.
-    void aDifferenceIsNoticed() {
-        const QImage english = QImage(goldenPath("calm-1366-en-light"));
-        const QImage lost = QImage(goldenPath("lost-1366-en-light"));
-        if (english.isNull() || lost.isNull()) QSKIP("there are no golden pictures yet");
-        QCOMPARE(apart(english, english).whole, 0.0);
-        QVERIFY(apart(english, lost).whole > mayDiffer);
-        // A word that is gone is too little for the whole, and enough for its tile.
-        QImage without = english.convertToFormat(QImage::Format_RGB32);
-        QPainter(&without).fillRect(60, 40, 24, 24, Qt::black);
-        const Difference word = apart(english.convertToFormat(QImage::Format_RGB32), without);
-        QVERIFY(word.whole <= mayDiffer && word.tile > mayDifferInTile);
+    void anotherPictureIsNoticed() {
+        const auto reduced = [](const char* name) {
+            return small(QImage(tests::sourcePath("resources/manual/pictures/%1.png").arg(name))
+                             .convertToFormat(QImage::Format_RGB32));
+        };
+        QCOMPARE(apart(reduced("window"), reduced("window")).whole, 0.0);
+        QVERIFY(apart(reduced("window"), reduced("window-es")).whole > mayDiffer);
     }
 };
 

@@ -1,4 +1,4 @@
-// While a class watches, somebody opens a panel. The picture keeps its least size and its tabs,
+// While a class watches, somebody opens a panel. The picture keeps its least size,
 // folds for the room that is left, and still names every machine and workload.
 #include "test_program.h"
 #include "views/style/drawing.h"
@@ -61,7 +61,6 @@ class PresentingTest : public QObject {
         const auto check = [&](const char* panel) {
             stage_.settle();
             QVERIFY2(stage_.canvas()->height() >= 400, panel);
-            QVERIFY2(stage_.window().findChild<views::SubjectTabs*>()->isVisible(), panel);
             QVERIFY2(count(pattern) >= least, qPrintable(panel + (" hides " + pattern)));
         };
         check("no panel");
@@ -82,7 +81,6 @@ class PresentingTest : public QObject {
         check("the inspector");
         stage_.key(Qt::Key_I, Qt::ControlModifier);
         QTRY_COMPARE_WITH_TIMEOUT(written(), before, waitMs);
-        QVERIFY(stage_.window().timeline()->isVisible());
     }
     void addWorkersUpTo(int last) {
         for (int i = count("worker-\\d+"); i < last; ++i)
@@ -106,8 +104,29 @@ private Q_SLOTS:
             auto* panel = stage_.window().findChild<QWidget*>(name);
             QVERIFY2(panel, name);
             panel->ensurePolished();
-            QCOMPARE(panel->font().pixelSize(), 17);
+            QCOMPARE(panel->font().pixelSize(), 21);
         }
+    }
+
+    void tabsAndTimelineAppearAtTheEdgesAndMoveNothing() {
+        const QWidget* tabs = stage_.window().findChild<views::SubjectTabs*>();
+        const QWidget* timeline = stage_.window().timeline();
+        const auto shownWithPointerAt = [&](int y) {
+            QTest::mouseMove(stage_.window().windowHandle(), {40, y});
+            stage_.settle();
+            return std::pair(tabs->isVisible(), timeline->isVisible());
+        };
+        const QSize canvas = stage_.canvas()->size();
+
+        QCOMPARE(shownWithPointerAt(300), std::pair(false, false));
+        QCOMPARE(shownWithPointerAt(1), std::pair(true, false));
+        QCOMPARE(shownWithPointerAt(30), std::pair(true, false));
+        QCOMPARE(stage_.canvas()->size(), canvas);
+
+        QCOMPARE(shownWithPointerAt(766), std::pair(false, true));
+        QCOMPARE(shownWithPointerAt(timeline->y() + 10), std::pair(false, true));
+        QCOMPARE(stage_.canvas()->size(), canvas);
+        QCOMPARE(shownWithPointerAt(300), std::pair(false, false));
     }
 
     void theShopStaysNamed() {

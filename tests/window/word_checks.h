@@ -1,7 +1,7 @@
 // For tests that look for words which are cut, covered or too small, in panels and on the canvas.
 #pragma once
 
-#include "views/style/drawing.h"
+#include "window/shape/painting_judge.h"
 #include "window/window_stage.h"
 
 #include <QAbstractButton>
@@ -15,7 +15,6 @@ namespace maqueta::tests {
 
 class WordChecks : public QObject {
 protected:
-    static constexpr double slack = 1.5;     // of a pixel's rounding
     static constexpr int tabMargins = 14;    // beside its text, as the sheet of styles has them
     static constexpr int editTabMargins = 9; // The Edit panel sets its many tabs closer.
 
@@ -119,52 +118,11 @@ protected:
 
     // The least number of words shows that some were recorded at all.
     void checkCanvas(std::size_t leastWords = 25) {
-        std::vector<views::Written> words;
-        views::CanvasView* canvas = stage_.canvas();
-        canvas->recordWords(&words);
-        const QPixmap seen = canvas->viewport()->grab();
-        canvas->recordWords(nullptr);
-        QVERIFY(words.size() > leastWords);
-        std::erase_if(words, [](const views::Written& w) { // glyphs of pods are no words
-            return w.ink.isEmpty() || w.wanted == "?" || w.wanted == "!";
-        });
-        const double ratio = seen.devicePixelRatio();
-        const QRectF all({0, 0}, QSizeF(seen.size()));
-        for (std::size_t i = 0; i < words.size(); ++i) {
-            const views::Written& w = words[i];
-            if (w.shown != w.wanted)
-                complain(QStringLiteral("\"%1\" is cut: \"%2\"").arg(w.wanted, w.shown));
-            if (w.px < 11.5 * ratio)
-                complain(QStringLiteral("\"%1\" has %2 px").arg(w.wanted).arg(w.px / ratio));
-            if (!all.adjusted(-slack, -slack, slack, slack).contains(w.ink))
-                complain(QStringLiteral("\"%1\" leaves the canvas").arg(w.wanted));
-            for (std::size_t k = i + 1; k < words.size(); ++k) {
-                const QRectF common = w.ink & words[k].ink;
-                if (w.above == words[k].above && common.width() > slack * ratio &&
-                    common.height() > slack * ratio)
-                    complain(
-                        QStringLiteral("\"%1\" lies on \"%2\"").arg(w.wanted, words[k].wanted));
-            }
-        }
-        staysOnItsCard(words, ratio);
-    }
-
-    // What begins on a card or chip ends on it, unless it has a ground of its own above all.
-    void staysOnItsCard(const std::vector<views::Written>& words, double ratio) {
-        const views::CanvasView* canvas = stage_.canvas();
-        for (const views::Part& part : canvas->parts()) {
-            if (part.kind != views::Part::Kind::Machine && part.kind != views::Part::Kind::Process)
-                continue;
-            QRectF box = canvas->mapFromScene(canvas->boxOf(part)).boundingRect();
-            box = {box.topLeft() * ratio, box.size() * ratio};
-            for (const views::Written& w : words) {
-                const QPointF begin(w.ink.left() + 1, w.ink.center().y());
-                const bool ofAFlow = w.wanted.startsWith(QChar(0xD7)); // on its way out
-                if (!w.above && !ofAFlow && box.adjusted(4, 4, -4, -4).contains(begin) &&
-                    w.ink.right() > box.right() + slack)
-                    complain(QStringLiteral("\"%1\" leaves its card").arg(w.wanted));
-            }
-        }
+        const Painting painting = paintingOf(*stage_.canvas());
+        QVERIFY(painting.texts.size() > leastWords);
+        for (const QString& flaw :
+             PaintingJudge(painting, drawnObjectsOf(*stage_.canvas())).flaws())
+            complain(flaw);
     }
 
     WindowStage stage_;

@@ -2,8 +2,10 @@
 
 #include "diagram/board/board.h"
 #include "diagram/layout/workers/card_words.h"
+#include "diagram/text/picture_names.h"
 #include "views/canvas/grid_focus.h"
 #include "views/canvas/hues.h"
+#include "views/canvas/items/motion.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/sync/scene_sync.h"
 #include "views/canvas/traffic_focus.h"
@@ -20,6 +22,7 @@ namespace maqueta::views {
 
 CanvasScene::CanvasScene(QObject* parent) : QGraphicsScene(parent) {
     setItemIndexMethod(QGraphicsScene::NoIndex);
+    look_.names = &names_;
 }
 
 void CanvasScene::setFrame(const Frame& frame) {
@@ -143,7 +146,13 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
     return options;
 }
 
+void CanvasScene::learnNames() {
+    names_.all = diagram::machineAndWorkloadNamesOf(picture());
+    names_.hash = qHashRange(names_.all.begin(), names_.all.end());
+}
+
 void CanvasScene::relayout() {
+    learnNames();
     newcomer_ = {};
     const bool ofApplication = frame_.options().subject == cluster::Subject::Application;
     if (ofApplication != (board() != nullptr)) boardZoom_.resetWidth();
@@ -238,6 +247,7 @@ int CanvasScene::hueOf(const std::string& ns, const std::string& workload) const
 void CanvasScene::setLook(const Look& look) {
     const bool larger = look.px(12) != look_.px(12);
     look_ = look;
+    look_.names = &names_;
     if (!empty() && board()) {
         boardZoom_.follow();
     } else if (larger && !empty()) { // Cards and badges make room for their words.
@@ -345,11 +355,22 @@ QRectF CanvasScene::extent() const {
 bool CanvasScene::keepsItsShapeIn(QSizeF room) const {
     if (board()) return layout_.bounds.w * look_.scale <= room.width();
     diagram::LayoutOptions options = layoutOptions();
-    options.room.w = room.width();
-    options.room.h = room.height();
+    options.room.w = roomIn(room, 1).w;
+    options.room.h = roomIn(room, 1).h;
     const diagram::Fit then = diagram::layoutOf(picture(), options, frame_.application).fit;
     return then.band == layout_.fit.band && then.workers == layout_.fit.workers &&
            then.legend == layout_.fit.legend && then.scale >= layout_.fit.scale;
+}
+
+// A slide is laid out for one size, and then only scaled.
+diagram::Room CanvasScene::roomIn(QSizeF pixels, double largest) const {
+    constexpr QSizeF slideAboveCaption(1280, 618);
+    QSizeF size = pixels / look_.slide;
+    if (look_.presenting) size = QSizeF(size.toSize()).boundedTo(slideAboveCaption);
+
+    Look unscaled = look_;
+    unscaled.slide = 1;
+    return {size.width(), size.height(), largest / look_.slide, unscaled.lettering()};
 }
 
 CanvasScene::Fit CanvasScene::fitInto(QSizeF room, double largest) {
@@ -358,13 +379,13 @@ CanvasScene::Fit CanvasScene::fitInto(QSizeF room, double largest) {
         update();
         return {look_.scale, seen_};
     }
-    const diagram::Room wanted{room.width(), room.height(), largest, look_.lettering()};
+    const diagram::Room wanted = roomIn(room, largest);
     if (std::exchange(room_, wanted) != wanted) {
         relayout();
         takePose();
     }
     Look look = look_;
-    look.scale = layout_.fit.scale;
+    look.scale = layout_.fit.scale * look_.slide;
     setLook(look);
     // What a person has put beyond the room makes the picture smaller, as far as cards keep their
     // words. What is still too large for a window scrolls.
@@ -385,8 +406,12 @@ CanvasScene::Fit CanvasScene::fitInto(QSizeF room, double largest) {
             QRectF({all.center().x() - shown.width() / 2, all.y() - spare * 0.35}, shown)};
 }
 
+void CanvasScene::beginPainting() {
+    if (!empty()) placer_.begin(shapesToKeepFree(*this) << cornerButtons_);
+}
+
 void CanvasScene::drawBackground(QPainter* painter, const QRectF& rect) {
-    wordBoxes_.clear();
+    beginPainting();
     background_.drawCached(*painter, rect, look_);
 }
 
@@ -413,7 +438,7 @@ bool CanvasScene::shows(const Part& part) const {
 
 bool CanvasScene::paintInto(QPainter& painter, const QRectF& source, bool ground,
                             const Progress& progress) {
-    wordBoxes_.clear();
+    beginPainting();
     if (ground) SceneBackground::draw(painter, source, look_);
     QList<QGraphicsItem*> all = items();
     std::stable_sort(all.begin(), all.end(), [](const QGraphicsItem* a, const QGraphicsItem* b) {

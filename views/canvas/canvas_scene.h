@@ -10,6 +10,7 @@
 #include "views/canvas/drag/drop.h"
 #include "views/canvas/frame.h"
 #include "views/canvas/items/application/worker_line.h"
+#include "views/canvas/placer.h"
 #include "views/canvas/progress.h"
 #include "views/canvas/scene_background.h"
 #include "views/canvas/scene_items.h"
@@ -59,6 +60,7 @@ public:
     bool hasControls() const { return hasControls_; }
     // PictureButtons lie over this scene, and show its legend.
     void leaveRoomForButtons() { hasButtons_ = true; }
+    void setCornerButtons(const QRectF& box) { cornerButtons_ = box; }
     bool hasButtons() const { return hasButtons_; }
     const WorkerLine& workerLine() const { return workerLine_; }
     // Call it after the selection has changed: the board shows its calls, and lights its pods.
@@ -134,8 +136,9 @@ public:
     int hueOf(const std::string& ns, const std::string& workload) const;
     // A card, or of one with badges of faults what is right of them.
     QRectF upperEdgeOf(std::uint32_t machine) const { return items_.upperEdgeOf(machine); }
-    // Where the words of this drawing stand, of all that lies below the tokens.
-    QVector<QRectF>& wordBoxes() const { return wordBoxes_; }
+    // It knows what this painting has so far, in units of the scene.
+    Placer& placer() const { return placer_; }
+    void beginPainting();
 
 protected:
     void drawBackground(QPainter* painter, const QRectF& rect) override;
@@ -158,6 +161,8 @@ private:
     std::optional<cluster::Role> arriving(const DragItem& item) const;
     void makeRoomFor(cluster::Role role);
     diagram::LayoutOptions layoutOptions() const;
+    diagram::Room roomIn(QSizeF pixels, double largest) const;
+    void learnNames();
 
     Frame frame_;
     diagram::Layout layout_;
@@ -183,7 +188,9 @@ private:
     std::map<application::ObjectId, bool> lit_;
     BoardZoom boardZoom_{*this};
     SceneBackground background_;
-    mutable QVector<QRectF> wordBoxes_; // filled anew by every drawing, from the ground up
+    QRectF cornerButtons_;
+    KnownNames names_;
+    mutable Placer placer_;
 };
 
 } // namespace maqueta::views

@@ -149,6 +149,8 @@ Q_SIGNALS:
     void contextMenuWanted(const maqueta::views::Part& part, const QPoint& globalPosition);
     void deleteWanted(const maqueta::views::Part& part);
     void dragBegan(const maqueta::views::DragItem& item);
+    // What a drop would do, or why it cannot. The caption is empty when the drag is over.
+    void dragExplained(const maqueta::views::Caption& caption, const QString& keys);
     void placed();                    // the armed item was used
     void refused(const QString& why); // it cannot be there
     // `pinned`: Shift was held; the pod goes to that node without the Scheduler.

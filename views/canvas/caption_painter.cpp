@@ -1,7 +1,10 @@
 #include "views/canvas/caption_painter.h"
 
+#include "diagram/text/wrap.h"
 #include "views/style/glyphs.h"
-#include "views/style/text_wrap.h"
+#include "views/style/texts.h"
+
+#include <cmath>
 
 namespace maqueta::views {
 namespace {
@@ -66,7 +69,11 @@ bool drawFlowing(Drawing& d, const Caption& caption, const QRectF& room) {
     while (!whole && words.px >= leastPx + 0.5) {
         words.px -= 0.5;
         const int most = std::max(1, int(room.height() / (1.25 * words.px)));
-        lines = wrapText(text, textFont(words.px, medium), room.width() - 4, most);
+        lines.clear();
+        for (const std::string& line : diagram::wrapText(
+                 text.toStdString(), {room.width() - 4, std::round(words.px),
+                                      diagram::Typeface::Bold, std::size_t(most), true}))
+            lines << toQString(line);
         whole = lines.isEmpty() || d.fits(lines.last(), words, room.width());
     }
     words.widest = room.width();

@@ -95,26 +95,24 @@ void drawHands(Drawing& d, const CanvasScene& scene) {
     }
 }
 
-// The words stand beside the pod or below its name, wherever its machine's box is empty.
+// The words stand beside the pod or below its name, where there is room.
 void drawPodThatWouldStop(Drawing& d, const CanvasScene& scene, const QRectF& box) {
-    constexpr double wordsWidth = 84;
     const double radius = box.width() / 2 + 3;
     const QPointF centre(box.center().x(), box.y() + box.width() / 2);
     QPainterPath ring;
     ring.addEllipse(centre, radius, radius);
     d.stroke(ring, d(Tone::Leader), d.look().stroke(2.4));
 
-    const auto isFree = [&](QPointF start) {
-        const Part machine = scene.partAt(start);
-        for (double x = 0; x <= wordsWidth; x += 6)
-            if (scene.partAt(start + QPointF(x, 0)) != machine) return false;
-        return machine.kind == Part::Kind::Machine;
-    };
-    const QPointF beside = centre + QPointF(radius + 6, 0);
-    const QPointF below(box.left(), centre.y() + radius + 30);
-    if (!isFree(beside) && !isFree(below)) return;
-    d.text(isFree(beside) ? beside : below, DropText::tr("would stop"),
-           {.px = 13, .weight = semiBold, .ink = d(Tone::Ink), .widest = wordsWidth});
+    const QString text = DropText::tr("would stop");
+    const Words words{.px = 13, .weight = semiBold, .ink = d(Tone::Ink)};
+    const QSizeF size(d.width(text, words), d.look().px(13));
+    const QRectF beside(centre + QPointF(radius + 6, -size.height() / 2), size);
+    const QRectF below(QPointF(box.left(), box.bottom() + 4), size);
+
+    const QRectF place = scene.placer().bestOf({beside, below});
+    if (!scene.placer().isFree(place)) return d.drop(text);
+    scene.placer().take(place);
+    d.label({place.x(), place.center().y()}, text, words);
 }
 
 } // namespace

@@ -86,6 +86,17 @@ void CaptionStrip::setPrompt(const Caption& prompt, const QString& keys) {
     update();
 }
 
+void CaptionStrip::setDragLabel(const Caption& label, const QString& keys) {
+    if (label == dragLabel_ && keys == dragKeys_) return;
+    if (!label.bold.isEmpty()) notice_.clear();
+
+    dragLabel_ = label;
+    dragKeys_ = keys;
+    announceText();
+    placeButtons();
+    update();
+}
+
 void CaptionStrip::setField(QWidget* field) {
     if (field == field_) return;
     if (field_) field_->hide();
@@ -95,7 +106,7 @@ void CaptionStrip::setField(QWidget* field) {
 }
 
 int CaptionStrip::numberWidth() const {
-    if (!keys_.isEmpty()) return QFontMetrics(panelFont(12)).size(0, keys_).width() + 2 * margin;
+    if (!keys().isEmpty()) return QFontMetrics(panelFont(12)).size(0, keys()).width() + 2 * margin;
     if (!field_ && keptFree_ == 0 && caption_.of == 0) return margin;
     return counterWidth() + (counts_ == Counts::Problems ? scaled(92) : 0);
 }
@@ -117,7 +128,7 @@ void CaptionStrip::setCompared(const Caption& caption) {
 }
 
 bool CaptionStrip::showsBoth() const {
-    const bool showsCaption = notice_.isEmpty() && prompt_.bold.isEmpty() && !field_;
+    const bool showsCaption = notice_.isEmpty() && prompt().bold.isEmpty() && !field_;
     return showsCaption && !compared_.bold.isEmpty();
 }
 
@@ -164,9 +175,9 @@ void CaptionStrip::placeButtons() {
     next_->setGeometry(width() - 44, y, 30, 30);
     previous_->setGeometry(width() - 76, y, 30, 30);
     for (QToolButton* arrow : {previous_, next_})
-        arrow->setVisible(keys_.isEmpty() && counts_ == Counts::Problems);
+        arrow->setVisible(keys().isEmpty() && counts_ == Counts::Problems);
     // The offer belongs to the caption, and gives way with it.
-    offer_->setVisible(!offer_->text().isEmpty() && !field_ && prompt_.bold.isEmpty());
+    offer_->setVisible(!offer_->text().isEmpty() && !field_ && prompt().bold.isEmpty());
     if (!field_) return;
     const int wide = width() - margin - numberWidth();
     const int high = std::min(field_->heightForWidth(wide), height() - 2);
@@ -206,11 +217,12 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
     }
     whole_ = drawCaption(d, said, box) && otherIsWhole;
 
-    if (!keys_.isEmpty()) {
+    if (!keys().isEmpty()) {
         p.setFont(panelFont(12));
         p.setPen(panelColour(Tone::InkSoft));
-        p.drawText(rect().adjusted(0, 0, -margin, 0), Qt::AlignVCenter | Qt::AlignRight, keys_);
-    } else if (caption_.beat > 0 && caption_.of > 0 && offer_->isHidden()) {
+        p.drawText(rect().adjusted(0, 0, -margin, 0), Qt::AlignVCenter | Qt::AlignRight, keys());
+    } else if (dragLabel_.bold.isEmpty() && caption_.beat > 0 && caption_.of > 0 &&
+               offer_->isHidden()) {
         const bool problems = counts_ == Counts::Problems;
         p.setFont(panelFont(12));
         p.setPen(panelColour(Tone::InkSoft));

@@ -27,6 +27,8 @@ public:
     void setOffer(const QString& text);
     // It takes the place of the caption until it is empty, and `keys` that of the beat's number.
     void setPrompt(const Caption& prompt, const QString& keys = {});
+    // The same for what a drop would do, which also takes the place of a prompt and of a notice.
+    void setDragLabel(const Caption& label, const QString& keys);
     // A sentence is typed in this field in the place of the caption, until it is null.
     void setField(QWidget* field);
     void setPresenting(bool presenting); // The caption grows more than the panels do.
@@ -38,7 +40,9 @@ public:
     QString text() const; // as it stands there, for whoever listens instead of looking
     bool shownWhole() const { return whole_; } // when it was drawn last
 
-    QSize sizeHint() const override { return {600, scaled(presenting_ ? 49 : 44) + 19}; }
+    QSize sizeHint() const override {
+        return {600, presenting_ ? qRound(100 * panelScale() / 1.5) : scaled(44) + 19};
+    }
 
 Q_SIGNALS:
     void problemWanted(int step);
@@ -59,11 +63,13 @@ private:
     int numberWidth() const;
     bool showsBoth() const;
     void placeButtons();
-    const Caption& shown() const { return prompt_.bold.isEmpty() ? caption_ : prompt_; }
+    const Caption& prompt() const { return dragLabel_.bold.isEmpty() ? prompt_ : dragLabel_; }
+    const QString& keys() const { return dragLabel_.bold.isEmpty() ? keys_ : dragKeys_; }
+    const Caption& shown() const { return prompt().bold.isEmpty() ? caption_ : prompt(); }
 
-    Caption caption_, prompt_;
+    Caption caption_, prompt_, dragLabel_;
     Caption compared_;
-    QString keys_;
+    QString keys_, dragKeys_;
     QWidget* field_ = nullptr;
     Counts counts_ = Counts::Beats;
     bool presenting_ = false;

@@ -16,7 +16,7 @@
 namespace maqueta::views {
 namespace {
 
-constexpr double presentingScale = 4.0 / 3; // 12 px become 16.
+constexpr double presentingScale = 1.5; // 12 px become 18.
 
 QString chromeStyleSheet(Theme theme) {
     QString sheet = QStringLiteral(R"(

@@ -7,8 +7,6 @@
 
 #include <QMouseEvent>
 
-#include <limits>
-
 namespace maqueta::views {
 
 void drawGoalSign(Drawing& d, QPointF centre, double radius, const GoalSign& sign) {
@@ -79,19 +77,7 @@ QRectF GoalMarks::boxOf(int id) const {
 // comes first, from the right; then come the sides and the lower edge.
 QRectF GoalMarks::placeOfRow(const QRectF& card, QSizeF size) const {
     const double radius = size.height() / 2;
-    const QRectF around = card.adjusted(-size.width(), -size.height(), size.width(), size.height());
-    const QTransform toView = view().viewportTransform();
-    QVector<QRectF> taken;
-    for (const QRectF& words : std::as_const(scene().wordBoxes()))
-        if (const QRectF box = toView.mapRect(words); box.intersects(around)) taken << box;
-    // A mark above or below a snapshot would seem to point at it.
-    if (const auto* plane = scene().layout().as<diagram::ControlPlaneLayout>();
-        plane && !plane->photo.empty())
-        taken << toView.mapRect(toQt(plane->photo)).adjusted(0, -radius, 0, radius);
-    // Legend and Fit stand along the lower edge.
     const QSizeF viewport = view().viewport()->size();
-    taken << QRectF(0, viewport.height() - size.height(), viewport.width(), 2 * size.height());
-
     QVector<QPointF> corners;
     const auto along = [&](double y) {
         double x = card.right() - size.width() + (card.width() > 8 * radius ? -1.2 : 1) * radius;
@@ -105,28 +91,20 @@ QRectF GoalMarks::placeOfRow(const QRectF& card, QSizeF size) const {
             << QPointF(card.left() + radius / 2 - size.width(), beside);
     along(card.bottom() - 0.75 * radius);
 
-    QRectF best;
-    double least = std::numeric_limits<double>::max();
-    for (const QPointF& corner : std::as_const(corners)) {
-        const QRectF row(corner, size);
-        double covered = 0;
-        if (row.left() < 0 || row.right() > view().viewport()->width())
-            covered += size.width() * size.height();
-        for (const QRectF& box : std::as_const(taken)) {
-            const QRectF both = box & row.adjusted(-3, -2, 3, 2);
-            covered += both.width() * both.height();
-        }
-        for (const double x : {row.left(), row.center().x(), row.right()})
-            if (!scene()
-                     .powerSwitchAt(view().mapToScene(QPointF(x, row.bottom()).toPoint()))
-                     .isEmpty())
-                covered += radius;
-        if (covered <= 0) return row;
-        if (covered >= least) continue;
-        least = covered;
-        best = row;
-    }
-    return best;
+    constexpr QMarginsF clearance(3, 2, 3, 2);
+    const QTransform toView = view().viewportTransform(), toScene = toView.inverted();
+    QList<QRectF> places;
+    for (const QPointF& corner : std::as_const(corners))
+        if (const QRectF row(corner, size); row.left() >= 0 && row.right() <= viewport.width())
+            places << toScene.mapRect(row + clearance);
+    if (places.isEmpty()) return {corners.first(), size};
+
+    // A mark above or below a snapshot would seem to point at it.
+    Placer placer = scene().placer();
+    if (const auto* plane = scene().layout().as<diagram::ControlPlaneLayout>())
+        placer.take(toQt(plane->photo).adjusted(0, -radius, 0, radius));
+    placer.take(toScene.mapRect(QRectF(QPointF(0, viewport.height()), viewport)));
+    return toView.mapRect(placer.bestOf(places)) - clearance;
 }
 
 const GoalMark* GoalMarks::markAt(QPoint at) const {

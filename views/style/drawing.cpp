@@ -2,6 +2,7 @@
 
 #include "diagram/export/outline.h"
 #include "diagram/text/label_width.h"
+#include "diagram/text/short_names.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -58,9 +59,26 @@ void narrowToMeasure(Lettering& letters, const Words& words) {
     letters.width = QFontMetricsF(letters.font).horizontalAdvance(letters.shown);
 }
 
+void shortenToWidest(Lettering& letters, const Look& look, double widest) {
+    const QFontMetricsF metrics(letters.font);
+    const auto fits = [&](const std::string& text) {
+        return metrics.horizontalAdvance(toQString(text)) <= widest;
+    };
+    const auto names = look.names ? std::span(look.names->all) : std::span<const std::string>();
+    const std::string shorter = diagram::withShorterNames(letters.shown.toStdString(), names, fits);
+
+    // Names often differ at their ends, and a sentence tells most at its beginning.
+    const auto where = letters.shown.contains(' ') ? Qt::ElideRight : Qt::ElideMiddle;
+    letters.isCut = shorter.empty();
+    letters.shown =
+        letters.isCut ? metrics.elidedText(letters.shown, where, widest) : toQString(shorter);
+    letters.width = metrics.horizontalAdvance(letters.shown);
+}
+
 Lettering letteringOf(const Look& look, const QString& text, const Words& words) {
     const double px = look.px(words.px);
-    const Stock::TextKey key{text, qRound(px), words.weight, words.mono, words.widest};
+    const size_t names = look.names && words.widest > 0 ? look.names->hash : 0;
+    const Stock::TextKey key{text, qRound(px), words.weight, words.mono, words.widest, names};
     if (look.stock)
         if (const Lettering* kept = look.stock->lettering(key)) return *kept;
     const QFont font = words.mono ? monoFont(px, words.weight) : textFont(px, words.weight);
@@ -70,15 +88,10 @@ Lettering letteringOf(const Look& look, const QString& text, const Words& words)
         .shown = plain, .width = QFontMetricsF(font).horizontalAdvance(plain), .font = font};
     narrowToMeasure(made, words);
 
-    const QFontMetricsF metrics(made.font);
-    if (words.widest > 0 && made.width > words.widest) {
-        // Names often differ at their ends, and a sentence tells most at its beginning.
-        const auto where = plain.contains(' ') ? Qt::ElideRight : Qt::ElideMiddle;
-        made.shown = metrics.elidedText(plain, where, words.widest);
-        made.width = metrics.horizontalAdvance(made.shown);
-    }
+    if (words.widest > 0 && made.width > words.widest) shortenToWidest(made, look, words.widest);
     if (!look.stock) return made;
-    made.ink = metrics.tightBoundingRect(made.shown).adjusted(-1, -1, 1, 1);
+
+    made.ink = QFontMetricsF(made.font).tightBoundingRect(made.shown).adjusted(-1, -1, 1, 1);
     return look.stock->add(key, made);
 }
 
@@ -224,10 +237,25 @@ void Drawing::shape(const Stock::ShapeKey& key, QPointF at, const QRectF& extent
 QString Drawing::firstThatFits(const QStringList& ways, const Words& words, double room) const {
     for (const QString& way : ways)
         if (fits(way, words, room)) return way;
+
+    drop(ways.value(0));
     return {};
 }
 
+QString Drawing::shortened(const QString& text, Words words, double room) const {
+    words.widest = std::max(1.0, room);
+    const Lettering letters = letteringOf(look_, text, words);
+    if (letters.isCut) drop(text);
+    return letters.isCut ? QString() : letters.shown;
+}
+
+void Drawing::drop(const QString& text) const {
+    if (look_.words && !text.isEmpty()) look_.words->push_back({text, {}, {}});
+}
+
 double Drawing::text(QPointF baseline, const QString& text, const Words& given) {
+    if (text.isEmpty()) return 0;
+
     Words words = given;
     if (strength_ <= paleStrength &&
         (words.ink == look_(Tone::Ink) || words.ink == look_(Tone::InkSoft)))

@@ -19,12 +19,14 @@
 #include <QString>
 #include <QStringList>
 
+#include <cmath>
 #include <functional>
 #include <vector>
 
 namespace maqueta::views {
 
-// A text that was drawn, for tests that look for words that are cut or lie on one another.
+// A text that was drawn, for tests that look for words that are cut or lie on one another. One
+// that found no room has only `wanted`.
 struct Written {
     QString wanted;
     QString shown;
@@ -42,6 +44,12 @@ struct PaintedShape {
     std::size_t textsBelow = 0; // So many texts were written before it.
 };
 
+// A name that is shortened still differs from these.
+struct KnownNames {
+    std::vector<std::string> all;
+    size_t hash = 0;
+};
+
 // What is drawn at a scale: everything; no second lines; names and shapes only.
 enum class Detail : quint8 { Full, Medium, Small };
 
@@ -55,8 +63,9 @@ struct Look {
     bool paper = false;                    // A figure has a white ground and larger words.
     bool controls = true;                  // An animation has no switches, buttons or bars.
     std::vector<PaintedShape>* shapes = nullptr; // Filled only together with `words`.
-    double slide = 1;  // While presenting, so many times larger than the usual projector.
+    double slide = 1;  // While presenting, the pixels of the screen for each one of the slide.
     bool film = false; // It is one frame of many.
+    const KnownNames* names = nullptr;
 
     QColor operator()(Tone tone) const {
         const bool white = paper && tone == Tone::Canvas && theme == Theme::Light;
@@ -67,12 +76,13 @@ struct Look {
         c.setAlphaF(static_cast<float>(alpha));
         return c;
     }
-    double smallestText() const { return presenting ? 16 * slide : paper ? 13 : 12; }
+    double smallestText() const { return presenting ? 18 * slide : paper ? 13 : 12; }
     diagram::Lettering lettering() const {
         return {smallestText(), presenting ? diagram::projectorWords : 1, letters};
     }
     double lettersThatFit() const { return lettering().lettersThatFit(scale); }
-    double px(double wanted) const { return lettering().px(wanted, scale); }
+    // Rounded, so that a slide has the same sizes at every scale.
+    double px(double wanted) const { return std::round(lettering().px(wanted, scale) * 1e6) / 1e6; }
     double stroke(double width) const { return presenting ? width * 1.5 : width; }
     // Whether worker cards have room for their small words, which they make for larger ones.
     bool smallWordsFit() const { return px(diagram::smallWords) <= diagram::largestCardWords; }
@@ -115,7 +125,7 @@ struct Words {
     QColor ink = {};
     Qt::AlignmentFlag align = Qt::AlignLeft;
     bool mono = false;
-    double widest = 0;  // Longer text is cut, and a name in its middle. 0 allows any width.
+    double widest = 0;  // A longer text gets shorter names, or else is cut. 0 allows any width.
     bool above = false; // passes over the rest, on a ground of its own
 };
 
@@ -157,6 +167,10 @@ public:
     // The longest of several texts that fits; they are ordered from the longest on. Empty when none
     // does.
     QString firstThatFits(const QStringList& ways, const Words& words, double room) const;
+    // Returns the text, with shorter names if it needs them. Empty when they are not enough.
+    QString shortened(const QString& text, Words words, double room) const;
+    // Adds a text that has no room to Look::words.
+    void drop(const QString& text) const;
     void box(const QRectF& box, double radius, const QColor& fill, const QColor& border = {},
              double width = 1, Qt::PenStyle style = Qt::SolidLine);
     void pill(const QRectF& box, const QColor& fill, const QColor& border = {}, double width = 1) {

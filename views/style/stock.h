@@ -21,8 +21,9 @@ struct Lettering {
     QString shown;
     double width = 0;
     QFont font;
-    QRectF ink = {};   // It lies around the beginning of the baseline.
-    qint64 number = 0; // The stock gives no two texts the same.
+    QRectF ink = {};    // It lies around the beginning of the baseline.
+    bool isCut = false; // Shorter names were not enough.
+    qint64 number = 0;  // The stock gives no two texts the same.
 };
 
 class Stock {
@@ -34,10 +35,11 @@ public:
         int weight = 0;
         bool mono = false;
         double widest = 0;
+        size_t names = 0; // KnownNames::hash, if the text may be shortened.
 
         friend bool operator==(const TextKey&, const TextKey&) = default;
         friend size_t qHash(const TextKey& key, size_t seed) {
-            return qHashMulti(seed, key.text, key.px, key.weight, key.mono, key.widest);
+            return qHashMulti(seed, key.text, key.px, key.weight, key.mono, key.widest, key.names);
         }
     };
     // Everything on which the look of a shape depends, as numbers.

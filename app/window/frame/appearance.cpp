@@ -12,11 +12,15 @@
 #include "views/style/system_keys.h"
 #include "views/timeline/timeline_bar.h"
 
+#include <QEvent>
 #include <QScreen>
 
 namespace maqueta::app {
 
-Appearance::Appearance(Workspace& workspace) : Feature(workspace) {
+Appearance::Appearance(Workspace& workspace)
+    : Feature(workspace)
+    , edgeBars_(*workspace.window, *workspace.top, *workspace.timeline, *workspace.layout) {
+    workspace.window->installEventFilter(this);
     for (QToolButton* opener : workspace.dock->openers()) workspace.timeline->addOpener(opener);
     workspace.palette->setOpen(
         workspace.preferences->settings().value("paletteNames", true).toBool());
@@ -123,13 +127,26 @@ void Appearance::prepare(const Moment&, Display& display) {
     display.frame.reducedMotion = display.frame.reducedMotion || reducedMotion_;
 }
 
-// A projector with more pixels shows the same slide, so that captions keep their size on the wall.
+// Every projector shows the same slide, so that text keeps its size on the wall.
 double Appearance::slideScale() const {
-    constexpr QSizeF usualSlide(1366, 768);
-    const QSizeF screen = workspace_.window->screen()->size();
-    const double scale =
-        std::min(screen.width() / usualSlide.width(), screen.height() / usualSlide.height());
-    return presenting_ ? std::max(1.0, scale) : 1;
+    constexpr QSizeF slide(1280, 720);
+    const QSizeF window = workspace_.window->size();
+    return presenting_ ? std::min(window.width() / slide.width(), window.height() / slide.height())
+                       : 1;
+}
+
+bool Appearance::eventFilter(QObject*, QEvent* event) {
+    if (event->type() == QEvent::Resize && slideScale() != slide_) applySlide();
+    return false;
+}
+
+void Appearance::applySlide() {
+    slide_ = slideScale();
+    for (views::CanvasView* canvas : {workspace_.canvas, workspace_.compare->canvas()}) {
+        canvas->setPresenting(presenting_, slide_);
+        canvas->refit();
+    }
+    applyTheme();
 }
 
 void Appearance::applyTheme() {
@@ -137,11 +154,11 @@ void Appearance::applyTheme() {
     DesktopTheme::request(presenting_ ? w.preferences->presentingTheme() : w.preferences->theme());
     const views::Theme theme =
         presenting_ ? w.preferences->presentingThemeNow() : w.preferences->themeNow();
-    views::applyPanelLook(theme, slideScale() * w.preferences->textSize() / 100.0, presenting_);
+    views::applyPanelLook(theme, slide_ * w.preferences->textSize() / 100.0, presenting_);
     w.canvas->setTheme(theme);
     w.compare->setTheme(theme);
     w.top->fit();
-    w.layout->setPresenting(presenting_);
+    w.layout->setPresenting(presenting_, slide_);
 }
 
 void Appearance::applyMotion() {
@@ -174,8 +191,7 @@ void Appearance::showPreferences() {
 void Appearance::setPresenting(bool presenting) {
     const Workspace& w = workspace_;
     presenting_ = presenting;
-    w.canvas->setPresenting(presenting, slideScale());
-    w.compare->canvas()->setPresenting(presenting, slideScale());
+    edgeBars_.setPresenting(presenting);
     w.top->setPresenting(presenting);
     w.caption->setPresenting(presenting);
     if (presenting) {
@@ -183,13 +199,14 @@ void Appearance::setPresenting(bool presenting) {
         w.dock->close();
         wasMaximized_ = w.window->isMaximized();
         w.window->showFullScreen();
-        notify(tr("Page Down and Page Up go step by step; Escape ends."));
+        notify(tr("Page Down and Page Up go step by step; Escape ends. Tabs and timeline wait at "
+                  "the edges."));
     } else if (wasMaximized_) {
         w.window->showMaximized();
     } else {
         w.window->showNormal();
     }
-    applyTheme();
+    applySlide();
     if (!w.layout->shownPage()) w.canvas->setFocus();
 }
 

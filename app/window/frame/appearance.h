@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/window/feature.h"
+#include "app/window/frame/edge_bars.h"
 #include "views/chrome/focus_ring.h"
 
 namespace maqueta::app {
@@ -15,9 +16,13 @@ public:
     std::vector<Action> actions() override;
     void prepare(const Moment& moment, Display& display) override;
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     std::vector<Action> panelActions();
     double slideScale() const;
+    void applySlide();
     void applyTheme();
     void applyMotion();
     void applyPreferences();
@@ -27,6 +32,8 @@ private:
     void focusPanel(bool next);
 
     views::FocusRing focusRing_;
+    EdgeBars edgeBars_;
+    double slide_ = 1;
     bool reducedMotion_ = false;
     bool presenting_ = false;
     bool wasMaximized_ = false; // before presenting

@@ -12,7 +12,7 @@ namespace {
 
 constexpr QSize leastCanvas(560, 280);
 constexpr QSize leastBoard(420, leastCanvas.height());
-constexpr QSize leastPresentedCanvas(760, 400);
+constexpr QSize leastPresentedCanvas(760, 420);
 constexpr int usualDockHeight = 264; // Twelve lines of a terminal.
 constexpr int usualFormHeight = 224; // A heading and three rows of fields.
 constexpr int lowPageHeight = 174;   // A heading, three table rows and a footer.
@@ -64,6 +64,8 @@ WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& setti
     connect(views.dock, &views::Dock::besideWanted, this, &WindowLayout::setDockBeside);
     centre->installEventFilter(this);
     board_->installEventFilter(this);
+    views.question->installEventFilter(this);
+    views.timeline->setAutoFillBackground(true);
 }
 
 // Qt asks for a layout whenever a view comes, goes or wants another size.
@@ -73,6 +75,8 @@ bool WindowLayout::eventFilter(QObject* watched, QEvent* event) {
     if (pages_.contains(widget)) return filterPage(widget, event);
     if (widget == centre_ || widget == board_) {
         if (type == QEvent::Resize || type == QEvent::LayoutRequest) share();
+    } else if (widget == views_.question) {
+        if (type == QEvent::ShowToParent || type == QEvent::HideToParent) share();
     } else if (type == QEvent::ShowToParent) {
         showSidePanel(widget);
     } else if (type == QEvent::HideToParent) {
@@ -176,11 +180,30 @@ bool WindowLayout::showsSidePanel() const {
     return !std::ranges::all_of(sidePanels_, &QWidget::isHidden);
 }
 
-void WindowLayout::setPresenting(bool presenting) {
+void WindowLayout::setPresenting(bool presenting, double slide) {
+    slide_ = slide;
     presenting_ = presenting;
     views_.palette->setHidden(hidesPalette());
     Q_EMIT lookChanged();
     share();
+}
+
+void WindowLayout::revealTimeline(bool revealed) {
+    if (std::exchange(isTimelineRevealed_, revealed) != revealed) share();
+}
+
+void WindowLayout::placeTimeline(bool isHidden) {
+    QWidget* timeline = views_.timeline;
+    const bool isInLayout = right_->indexOf(timeline) >= 0;
+    if (timelineFloats() && isInLayout) right_->removeWidget(timeline);
+    if (!timelineFloats() && !isInLayout) right_->addWidget(timeline);
+
+    timeline->setHidden(timelineFloats() ? !isTimelineRevealed_ : isHidden);
+    if (!timelineFloats()) return;
+
+    const int height = roomOf(timeline).height();
+    timeline->setGeometry(0, views_.caption->y() - height, board_->width(), height);
+    timeline->raise();
 }
 
 bool WindowLayout::dockWantedBeside() const {
@@ -203,7 +226,7 @@ void WindowLayout::dragDock(int length) {
 }
 
 void WindowLayout::share() {
-    const QSize least = presenting_ ? leastPresentedCanvas : leastCanvas;
+    const QSize least = presenting_ ? leastPresentedCanvas * slide_ : leastCanvas;
     for (QWidget* page : std::as_const(pages_)) page->setGeometry(centre_->rect());
     views_.palette->setHidden(hidesPalette());
     shareWidth(least.width());
@@ -245,14 +268,14 @@ void WindowLayout::shareHeight(int leastHeight) {
     const int chosen = settings_.value(dockHeightKey).toInt();
     const int wanted = chosen > 0 ? chosen : views::scaled(usual);
     const int bottom = roomTakenBy(bottomPanels_).height();
-    const int timeline = bottom > 0 ? 0 : roomOf(views_.timeline).height();
+    const int timeline = bottom > 0 || timelineFloats() ? 0 : roomOf(views_.timeline).height();
     int height = centre_->height() - timeline - bottom; // The canvas and the dock share it.
     for (const QWidget* bar : {views_.recovery, views_.caption})
         height -= roomTakenBy(bar).height();
     height -= roomTakenBy(bars_).height();
 
     const bool crowded = below && height - leastHeight < views::scaled(usefulDockHeight);
-    views_.timeline->setHidden(crowded || bottom > 0);
+    placeTimeline(crowded || bottom > 0);
     if (crowded) height += timeline;
     if (below) dock->setLength(std::min(wanted, height - leastHeight));
 }

@@ -3,7 +3,7 @@
 // size. In height the dock gives way first, and then the timeline. In width the palette's names
 // give way, and then a dock at the side.
 //
-// The minimum is 560 x 280 pixels, or 760 x 400 while presenting. A QSplitter would need a hard
+// The minimum is 560 x 280 pixels, or 760 x 420 of a slide. A QSplitter would need a hard
 // minimum, which a small screen could not provide. No panel makes the window higher. The Edit panel
 // is always below, because its form and YAML need the width.
 #pragma once
@@ -23,7 +23,8 @@ public:
     // All of these are placed in the central widget. The layout shows and hides the palette and the
     // timeline, and leaves that to their owners for the others.
     struct Views {
-        QWidget *recovery, *canvas, *compare, *caption, *timeline;
+        QWidget *recovery, *canvas, *compare, *caption, *timeline,
+            *question; // The question lies on the timeline.
         views::PaletteView* palette;
         views::Dock* dock;
     };
@@ -48,7 +49,9 @@ public:
     bool showsSidePanel() const;
     QList<QWidget*> panels() const; // In the order in which F6 goes through them.
 
-    void setPresenting(bool presenting);
+    void setPresenting(bool presenting, double slide); // See views::Look::slide.
+    // While presenting, it lies over what is above the caption. Only a question gives it room.
+    void revealTimeline(bool revealed);
     bool isPresenting() const { return presenting_; }
     bool dockWantedBeside() const;
     void setDockBeside(bool beside);
@@ -68,6 +71,8 @@ private:
     void share();
     void shareWidth(int canvasWidth);
     void shareHeight(int leastHeight);
+    bool timelineFloats() const { return presenting_ && views_.question->isHidden(); }
+    void placeTimeline(bool isHidden);
     void dragDock(int length);
 
     QWidget* centre_;
@@ -83,7 +88,9 @@ private:
     QList<QWidget*> bottomPanels_, bars_, pages_;
     const QWidget* lowPage_ = nullptr;
     const QWidget* highPage_ = nullptr;
+    double slide_ = 1;
     bool presenting_ = false;
+    bool isTimelineRevealed_ = false;
 };
 
 } // namespace maqueta::app

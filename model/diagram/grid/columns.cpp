@@ -10,6 +10,7 @@
 #include "diagram/layout/workers/card_content.h"
 #include "diagram/text/label_width.h"
 #include "diagram/text/short_names.h"
+#include "picture/machine_marks.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
 
@@ -135,9 +136,12 @@ void measureNames(const cluster::Picture& picture, GridColumns& columns) {
 }
 
 double leastColumnOf(const LayoutOptions& options) {
-    const std::string cordoned = localText({MAQUETA_TEXT("Grid", "Cordoned")}, options.local);
-    return std::max({narrowestColumn, labelWidth("NotReady", 1, Typeface::Bold) + columnMargins,
-                     labelWidth(cordoned, 1, Typeface::Bold) + columnMargins});
+    double least = narrowestColumn;
+    for (const cluster::MachineMark& mark : cluster::allMachineMarks())
+        least =
+            std::max(least, labelWidth(localText({mark.says}, options.local), 1, Typeface::Bold) +
+                                columnMargins);
+    return least;
 }
 
 // A name wraps at a hyphen. Where that is not enough, it keeps what tells it from the others.

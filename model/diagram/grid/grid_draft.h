@@ -15,7 +15,7 @@ struct GridColumns {
     std::size_t zones = 0;
     bool namesTakeTwoLines = false;
     double longestName = 0;             // The width of the longest name in `workers`, in ems.
-    double leastColumn = 0;             // It holds "NotReady" and "Cordoned", in ems.
+    double leastColumn = 0;             // It holds any mark of a machine, in ems.
     std::vector<std::size_t> ofMachine; // The column of each machine's pods.
     std::vector<Box> boxes;
 

@@ -8,6 +8,7 @@
 #include "diagram/layout/workers/card_plan.h"
 #include "diagram/layout/workers/card_words.h"
 #include "diagram/layout/workers/tray.h"
+#include "diagram/text/picture_names.h"
 #include "diagram/traffic/service_band.h"
 
 #include <algorithm>
@@ -78,6 +79,9 @@ std::vector<std::uint32_t> machinesWithCards(const cluster::Picture& picture, Wo
 // Counted keeps one value of each type.
 struct ComparedContents : CardContents {};
 struct InsideContents : CardContents {};
+struct NamePrefix {
+    std::string text;
+};
 
 } // namespace
 
@@ -85,6 +89,9 @@ FrameBuilder::FrameBuilder(const cluster::Picture& of, const LayoutOptions& with
                            Counted& kept)
     : picture(of), options(with), words(fit.words), counted(kept), width_(baseWidth) {
     layout.fit = fit;
+    if (!onPage() && !with.onPaper)
+        layout.namePrefix =
+            counted.once<NamePrefix>([&] { return NamePrefix{namePrefixOf(of)}; }).text;
     if (onPage())
         width_ = with.pageWidth;
     else if (!with.room.empty())
@@ -124,7 +131,8 @@ Band FrameBuilder::bandAt(double y) const {
 }
 
 const CardContents& FrameBuilder::contents() const {
-    return counted.once<CardContents>([&] { return contentsOf(picture, workers_, options.hueOf); });
+    return counted.once<CardContents>(
+        [&] { return contentsOf(picture, workers_, options.hueOf, layout.namePrefix); });
 }
 
 bool FrameBuilder::manyWorkers() const {
@@ -167,8 +175,9 @@ bool FrameBuilder::hasCardInside(std::uint32_t machine) const {
 double FrameBuilder::heightOfCardsInside(double width) const {
     if (inside_.empty()) return 0;
 
-    const auto& contents = counted.once<InsideContents>(
-        [&] { return InsideContents{contentsOf(picture, inside_, options.hueOf)}; });
+    const auto& contents = counted.once<InsideContents>([&] {
+        return InsideContents{contentsOf(picture, inside_, options.hueOf, layout.namePrefix)};
+    });
     WorkerCard like = workerCardAt(picture, inside_.front(), {0, 0, width, 0}, rows_, bandAt(0));
     like.isInside = true;
     like.onPage = onPage();
@@ -227,8 +236,10 @@ CardGrid FrameBuilder::gridIn(const Band& band) const {
 
     const std::vector<std::uint32_t> others = machinesWithCards(*options.compared, rows_);
     if (others.size() > mostCards) return own;
-    const auto& otherContents = counted.once<ComparedContents>(
-        [&] { return ComparedContents{contentsOf(*options.compared, others, options.hueOf)}; });
+    const auto& otherContents = counted.once<ComparedContents>([&] {
+        return ComparedContents{
+            contentsOf(*options.compared, others, options.hueOf, layout.namePrefix)};
+    });
     const CardGrid other = workerGridOf(otherContents, rows_, band);
 
     const auto need = [](const CardGrid& grid, std::size_t cards) {

@@ -121,7 +121,8 @@ struct Layout {
 
     Fit fit;
     Stretch stretch;
-    Box bounds; // Holds everything, with a margin.
+    std::string namePrefix; // Records and pods are named without it. Paper has whole names.
+    Box bounds;             // Holds everything, with a margin.
     // Tells a note which drawn thing is nearest to its object. It may be null.
     std::shared_ptr<const application::Graph> graph;
     Box boundsWithoutNotes; // Empty unless notes have widened them.

@@ -75,23 +75,29 @@ private:
         return {{{x, box.bottom()}, {x, lane}}};
     }
 
-    // Messages end at a card's upper edge. An arrow goes on to the kubelet's word.
-    Road fromKubelet(const ProcessPicture& process) const {
+    // Messages end at a card's upper edge. An arrow goes around the name to the kubelet's word.
+    Road ledToKubelet(Road road, const ProcessPicture& process) const {
+        constexpr double besideCard = 6;
         const WorkerCard* card = layout_.worker(process.machine);
-        if (!card || card->kubelet.empty() || layout_.controlPlane(process.machine)) return {};
+        if (!card || card->kubelet.empty() || layout_.controlPlane(process.machine)) return road;
+
+        const Box around = grown(card->box, besideCard);
+        const double edge = card->entry.y > card->box.y ? around.bottom() : around.y;
+        while (road.points.size() > 1 && around.contains(road.points.back()))
+            road.points.pop_back();
 
         const double y = card->kubelet.centre().y;
-        return {{{std::min(card->kubelet.right(), card->ear.x), y}, {card->ear.x, y}}};
+        for (const Point point : {Point{road.points.back().x, edge}, Point{around.x, edge},
+                                  Point{around.x, y}, Point{card->kubelet.x, y}})
+            road.to(point);
+        return road;
     }
 
     Road overNetwork(const ProcessPicture& sender, const ProcessPicture& receiver) const {
         const Road route = Router(picture_, layout_).route(sender.id, receiver.id).road;
         if (route.points.empty()) return {};
 
-        Road road = fromKubelet(sender);
-        road.to(route);
-        road.to(fromKubelet(receiver).reversed());
-        return road;
+        return ledToKubelet(ledToKubelet(route.reversed(), sender).reversed(), receiver);
     }
 
     Road between(const DiagramPart& from, const DiagramPart& to) const {

@@ -103,7 +103,9 @@ bool TextRow::putRight(const std::string& text, const DrawnText::Style& style, d
 
 void TextRow::put(const std::string& text, DrawnText::Style style) {
     constexpr double shortest = 3, apart = 0.45;
-    if (text.empty() || (!fits(text, style) && free_.w < shortest * sketch_.words())) return;
+    if (text.empty()) return;
+    if (!fits(text, style) && free_.w < shortest * sketch_.words())
+        return sketch_.drop(shape_, text);
 
     if (!fits(text, style))
         style.size = std::max(1.0, style.size * free_.w / sketch_.widthOf(text, style));

@@ -37,6 +37,9 @@ public:
                         const DrawnText::Style& style) const;
     void addHexagon(DrawnShape::Form form, Point at, double radius, DrawnShape::Look look,
                     ShapeHue hue);
+    void drop(std::size_t shape, const std::string& text) {
+        out_.shapes[shape].dropped.push_back(text);
+    }
     void leaveOut(std::size_t records) { out_.recordsLeftOut += records; }
     // Adds a symbol of failure, such as a cross, on top of the lines.
     void addEnd(DrawnShape::Form form, Point at);
@@ -59,7 +62,8 @@ public:
     }
     Box take(double width);
     Box takeRight(double width);
-    // A text that is too long is first shrunk, then cut. Without any room it is left out.
+    // A text that is too long is first shrunk, and then its names are shortened. Without any room
+    // it is left out.
     void put(const std::string& text, DrawnText::Style style);
     // Adds the text only if it fits unchanged, and returns whether it did.
     bool putWhole(const std::string& text, const DrawnText::Style& style);

@@ -75,6 +75,7 @@ struct DrawnShape {
     bool aboveLines = false;
     double share = 0;    // How full a bar is.
     bool dashed = false; // Marks a record that is not in effect, or a placeholder.
+    std::vector<std::string> dropped = {}; // Texts that found no room.
 };
 
 struct DrawnLine {

@@ -1,6 +1,7 @@
 // etcd's keys as rows of a band, the latest change first. The key that is told of stays in sight.
 #include "base/strings.h"
 #include "diagram/store/store_draft.h"
+#include "diagram/text/short_names.h"
 #include "story/words.h"
 
 #include <algorithm>
@@ -28,6 +29,18 @@ std::vector<std::size_t> stressesOfKey(std::string_view key) {
     const std::size_t end = key.find('/', resource);
     if (end == std::string_view::npos) return {};
     return {resource, end, key.rfind('/') + 1};
+}
+
+// The object's name gives way before its resource does.
+std::string keyThatFits(const StoreDraft& draft, const KeyRow& row, const TextRow& line) {
+    const std::string key = row.key + (row.folded > 0 ? "…" : "");
+    const std::size_t nameAt = key.rfind('/') + 1;
+    const auto fits = [&](const std::string& name) {
+        return line.fits(key.substr(0, nameAt) + name, boldText);
+    };
+
+    const std::string name = withShorterNames(key.substr(nameAt), draft.workloadNames, fits);
+    return name.empty() ? key : key.substr(0, nameAt) + name;
 }
 
 bool canBeScaled(const StoreDraft& draft, const KeyRow& row) {
@@ -162,13 +175,15 @@ void addKeyRow(StoreDraft& draft, const KeyRow& row, const Box& box, const KeyRo
     TextRow last(sketch, shape, line.takeRight(look.changeWidth));
     last.takeRight(0.5); // the folded corner
     line.takeRight(0.5);
-    line.put(key, {look.size, true});
-    if (!sketch[shape].texts.empty() && sketch[shape].texts.back().text == key)
-        sketch[shape].texts.back().stresses = stressesOfKey(key);
+    const std::string shownKey = keyThatFits(draft, row, line);
+    line.put(shownKey, {look.size, true});
+    if (!sketch[shape].texts.empty() && sketch[shape].texts.back().text == shownKey)
+        sketch[shape].texts.back().stresses = stressesOfKey(shownKey);
 
     if (row.folded == 0) sketch[shape].object = row.object;
     if (canBeScaled(draft, row)) addScaleSigns(draft, row, last);
-    last.put(change, style);
+    if (sketch.widthOf(change, usualText) <= last.room() || change.find(' ') == std::string::npos)
+        last.put(change, style);
     draft.keyRows[row.key] = box;
     if (!draft.isInWindow() || draft.out.showsRestore || row.isDeleted) return;
 

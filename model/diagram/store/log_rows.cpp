@@ -1,7 +1,6 @@
 // One row for each member of etcd: its machine, its role, and the end of its log.
 #include "base/strings.h"
 #include "diagram/store/store_draft.h"
-#include "diagram/text/short_names.h"
 #include "picture/machine_state.h"
 #include "story/words.h"
 
@@ -125,10 +124,7 @@ void addLogCell(StoreDraft& draft, const PlacedColumn& placed, const LogCell& ce
     const bool keepsOnlyName = !cell.object.empty() &&
                                sketch.widthOf(words.detail, usualText) > 1.1 * line.room() &&
                                cell.workload.empty();
-    const auto fits = [&](const std::string& text) { return line.fits(text, boldText); };
-    line.put(keepsOnlyName
-                 ? cell.object.name
-                 : withShorterName(words.detail, cell.workload, draft.workloadNames, fits),
+    line.put(keepsOnlyName ? cell.object.name : words.detail,
              placed.column->isFolded
                  ? softText
                  : DrawnText::Style{placed.isTold ? std::min(1.25, inner.h / 2.1) : 1, true});

@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "diagram/layout/machine_name.h"
 #include "diagram/store/store_draft.h"
+#include "picture/machine_marks.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
 #include "story/words.h"
@@ -19,6 +20,7 @@ using story::number;
 using cluster::MachinePicture;
 
 constexpr double stripGap = 0.6, stripCardHeight = 4, stripPodPitch = 1.8, otherMachinesWidth = 6.5;
+constexpr double faultBadgeWidth = 12, podCountWidth = 2.8;
 
 enum class Mismatch : std::uint8_t { None, NoRecord, NoContainer };
 
@@ -36,10 +38,30 @@ bool standsInStrip(const StoreDraft& draft, const MachinePicture& machine) {
     return machine.exists && isOfCluster && !hasOnlyLog;
 }
 
+// Returns what is wrong with the machine itself, and then what the API says.
+std::vector<DrawnText> stripMarksOf(const StoreDraft& draft, std::uint32_t index) {
+    const MachinePicture& machine = draft.picture.machines[index];
+    std::vector<DrawnText> words;
+    if (isOutOfReach(machine) && !draft.hasBadge(index))
+        words.push_back({draft.sketch.say(shortWordsFor(stateOf(machine))), {}, failedText});
+
+    for (const cluster::MachineMark& mark : marksOf(machine)) {
+        const bool isFailure = mark.severity == cluster::MachineMark::Severity::Failure;
+        words.push_back({draft.sketch.say({mark.says}), {}, isFailure ? failedText : warningText});
+    }
+    return words;
+}
+
 double stripWidthOf(const StoreDraft& draft, std::uint32_t machine, bool unfolds) {
     const cluster::MachineSpec& spec = draft.picture.machines[machine].spec;
     const double name = std::min(draft.sketch.widthOf(hostOf(spec.name), boldText), 12.0);
-    return std::max(name + 4.5, unfolds && spec.servesPods() ? 16.0 : 9.0) + stripGap;
+
+    double marks = 1.1 + (draft.hasBadge(machine) ? faultBadgeWidth : 0);
+    for (const DrawnText& mark : stripMarksOf(draft, machine))
+        marks += draft.sketch.widthOf(mark.text, mark.style) + 0.45;
+    return std::max(
+               {name + 4.5, marks + podCountWidth, unfolds && spec.servesPods() ? 16.0 : 9.0}) +
+           stripGap;
 }
 
 // The most telling come first.
@@ -56,7 +78,8 @@ std::vector<std::uint32_t> machinesOfStrip(const StoreDraft& draft, const cluste
 
         if (step && step->actor.machine == machine.spec.name)
             telling.insert(telling.begin(), i);
-        else if (isOutOfReach(machine) || (unfolds && std::ranges::any_of(pods.on(i), differs)))
+        else if (isOutOfReach(machine) || !marksOf(machine).empty() ||
+                 (unfolds && std::ranges::any_of(pods.on(i), differs)))
             telling.push_back(i);
         else
             others.push_back(i);
@@ -75,7 +98,8 @@ void addStripPods(StoreDraft& draft, WorkerCard& card, std::vector<std::uint32_t
 
     const bool allFit = double(pods.size()) * stripPodPitch <= line.room();
     const std::size_t shown =
-        allFit ? pods.size() : std::size_t(std::max(0.0, line.room() - 2.8) / stripPodPitch);
+        allFit ? pods.size()
+               : std::size_t(std::max(0.0, line.room() - podCountWidth) / stripPodPitch);
     const double pitch = std::clamp(line.room() / double(pods.size() + 1), stripPodPitch, 2.1);
     for (const std::uint32_t pod : std::span(pods).first(shown))
         card.pods.push_back({pod, line.take(pitch).centre(), 0.82});
@@ -135,13 +159,17 @@ void addStripCard(StoreDraft& draft, const cluster::PodTable& table, std::uint32
     WorkerCard& card = addStripFrame(draft, index, box, lineOf(head, 0, 2));
 
     TextRow line = draft.wordsIn(lineOf(head, 1, 2));
-    if (!card.why.empty())
-        line.take(card.why.w); // The badge may be as wide as the card.
-    else if (isOutOfReach(machine) || (machine.registered && !machine.ready))
-        line.put(draft.sketch.say(shortWordsFor(stateOf(machine))), failedText);
-    else if (!machine.spec.servesPods())
+    const bool hasBadge =
+        draft.hasBadge(index) && !machine.spec.hostsMember(draft.picture.etcdRole);
+    if (hasBadge) card.why = line.take(faultBadgeWidth);
+
+    const std::vector<DrawnText> marks = stripMarksOf(draft, index);
+    for (const DrawnText& mark : marks) line.put(mark.text, mark.style);
+
+    const bool isPlain = !hasBadge && marks.empty();
+    if (isPlain && !machine.spec.servesPods())
         line.put(draft.sketch.say({MAQUETA_TEXT("Store", "API server")}), softText);
-    else if (box.w > 13)
+    else if (isPlain && box.w > 13)
         line.put("kubelet", softText);
 
     std::map<Mismatch, std::vector<std::uint32_t>> pods;

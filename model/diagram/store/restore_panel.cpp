@@ -92,7 +92,8 @@ void addKeysInSnapshot(StoreDraft& draft, const RestoredObject& object, const Bo
         if (!row.workload.empty())
             sketch.addHexagon(Form::Container, line.take(1.6).centre(), 0.55, Look::Plain,
                               {row.object.ns, row.workload});
-        line.put(text, style);
+        const bool hasRoom = line.fits(text, {.bold = style.bold}) || row.change.empty();
+        line.put(hasRoom ? text : sketch.say(row.change), style); // The row's key has the name.
     };
     add(object.after->record,
         std::string(base::trimmed(name + ' ' + sketch.say(object.after->record.change))), record,
@@ -274,7 +275,7 @@ void addRestore(StoreDraft& draft, const Box& top, const Box& members) {
         restore.replacedAt ? MAQUETA_TEXT("Store", "before: revision {revision}, {n} keys")
                            : MAQUETA_TEXT("Store", "revision {revision}, {n} keys"),
         {number("revision", restore.revisionBefore), number("n", restore.keysBefore)}};
-    addBandOfKeys(draft, band).put(draft.sketch.say(size), softText);
+    addBandOfKeys(draft, band).putWhole(draft.sketch.say(size), softText);
     addSnapshotCard(draft, restore, snapshot);
 
     const std::size_t all = restore.objects.size(),

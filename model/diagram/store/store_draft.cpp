@@ -18,17 +18,19 @@ WorkerCard& StoreDraft::cardOf(std::uint32_t machine) {
     return layout.workers.back();
 }
 
+bool StoreDraft::hasBadge(std::uint32_t machine) const {
+    return std::ranges::any_of(picture.faults, [&](const cluster::FaultPicture& fault) {
+        return fault.others.empty() && fault.machines.front() == machine &&
+               !std::holds_alternative<cluster::PowerOn>(fault.heal);
+    });
+}
+
 WorkerCard& StoreDraft::addMachine(std::uint32_t machine, const Box& box, const Box& head) {
     constexpr double switchWidth = 40; // scene units
     WorkerCard& card = cardOf(machine);
     card.box = box;
 
-    const auto hasBadgeHere = [&](const cluster::FaultPicture& fault) {
-        return fault.others.empty() && fault.machines.front() == machine &&
-               !std::holds_alternative<cluster::PowerOn>(fault.heal);
-    };
-    if (std::ranges::any_of(picture.faults, hasBadgeHere))
-        card.why = {head.x, head.bottom(), box.w - 1, head.h};
+    if (hasBadge(machine)) card.why = {head.x, head.bottom(), box.w - 1, head.h};
 
     TextRow line = wordsIn(head);
     if (isInWindow() && picture.machines[machine].exists)

@@ -38,6 +38,8 @@ struct StoreDraft {
     TextRow wordsIn(const Box& line);
     // A machine has one card, even if it has both a log and pods. The first call adds it.
     WorkerCard& cardOf(std::uint32_t machine);
+    // A power cut needs no badge, because the switch shows it.
+    bool hasBadge(std::uint32_t machine) const;
     // Adds a card with the machine's name and power switch in `head`. If the machine has a fault
     // with a badge, WorkerCard::why is the line below.
     WorkerCard& addMachine(std::uint32_t machine, const Box& box, const Box& head);

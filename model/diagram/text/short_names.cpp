@@ -1,6 +1,7 @@
 #include "diagram/text/short_names.h"
 
 #include "base/strings.h"
+#include "diagram/text/label_width.h"
 
 #include <algorithm>
 #include <map>
@@ -77,6 +78,68 @@ std::string distinctMiddleOf(const std::string& name, std::span<const std::strin
            "…";
 }
 
+// Machines and workloads may be among `all`, so only names with the same first word count.
+std::string droppablePrefixOf(const std::string& name, std::span<const std::string> all) {
+    const std::string firstWord = name.substr(0, name.find('-')) + '-';
+    std::vector<std::string> relatives;
+    std::ranges::copy_if(all, std::back_inserter(relatives),
+                         [&](const std::string& other) { return other.starts_with(firstWord); });
+
+    const std::string prefix = sharedPiece(relatives, prefixesOf);
+    return name.starts_with(prefix) ? prefix : "";
+}
+
+std::string withoutMiddle(const std::string& name, std::span<const std::string> all,
+                          const std::function<bool(const std::string&)>& fits) {
+    constexpr std::size_t leastKept = 3, longestWhole = 5;
+    if (name.size() <= longestWhole) return name;
+
+    std::string part;
+    for (std::size_t kept = name.size() - 2; kept >= leastKept; --kept) {
+        part = distinctEndsOf(name, all, kept);
+        if (part.empty()) part = distinctMiddleOf(name, all, kept);
+        if (fits(part)) break;
+    }
+    return part;
+}
+
+// A word of a text. `name` is empty if it is none.
+struct NamedWord {
+    std::string word, name, punctuation;
+};
+
+NamedWord namedWordOf(const std::string& word, std::span<const std::string> all) {
+    constexpr std::string_view ellipsis = "…",
+                               letters = "abcdefghijklmnopqrstuvwxyz0123456789-./:_";
+    std::string name = word.substr(0, word.find_last_not_of(":,;.") + 1);
+    if (name.ends_with(ellipsis)) name.resize(name.size() - ellipsis.size());
+    const std::string punctuation = word.substr(name.size());
+
+    // It has lost its prefix already.
+    if (name.starts_with(ellipsis)) {
+        name.erase(0, ellipsis.size());
+        const auto isWhole = [&](const std::string& each) { return each.ends_with('-' + name); };
+        if (const auto whole = std::ranges::find_if(all, isWhole); whole != all.end())
+            name = *whole;
+    }
+
+    const bool isName = name.find_first_not_of(letters) == std::string::npos &&
+                        (name.find_first_of("-/") != std::string::npos || base::isAmong(name, all));
+    return {word, isName ? name : "", punctuation};
+}
+
+// `widest` is in font sizes.
+std::string textWithNamesUpTo(double widest, std::span<const NamedWord> words,
+                              std::span<const std::string> all) {
+    const auto fits = [&](const std::string& part) { return labelWidth(part, 1) <= widest; };
+    std::vector<std::string> shown;
+    for (const NamedWord& each : words)
+        shown.push_back(each.name.empty() || fits(each.word)
+                            ? each.word
+                            : distinctPartOf(each.name, all, fits) + each.punctuation);
+    return base::joined(shown, " ");
+}
+
 } // namespace
 
 std::string sharedPrefixOf(std::span<const std::string> names) {
@@ -89,19 +152,18 @@ std::string sharedEndingOf(std::span<const std::string> names) {
 
 std::string distinctPartOf(const std::string& name, std::span<const std::string> all,
                            const std::function<bool(const std::string&)>& fits) {
-    constexpr std::size_t leastKept = 4;
-    if (name.size() <= leastKept + 1 || fits(name)) return name;
+    if (fits(name)) return name;
 
-    if (const std::string prefix = sharedPrefixOf(all); !prefix.empty() && name.starts_with(prefix))
-        if (std::string rest = "…" + name.substr(prefix.size()); fits(rest)) return rest;
+    const std::string prefix = droppablePrefixOf(name, all);
+    if (prefix.empty()) return withoutMiddle(name, all, fits);
 
-    std::string part;
-    for (std::size_t kept = name.size() - 2; kept >= leastKept; --kept) {
-        part = distinctEndsOf(name, all, kept);
-        if (part.empty()) part = distinctMiddleOf(name, all, kept);
-        if (fits(part)) break;
-    }
-    return part;
+    const std::string rest = name.substr(prefix.size());
+    if (fits("…" + rest)) return "…" + rest;
+
+    std::vector<std::string> rests;
+    for (const std::string& other : all)
+        rests.push_back(other.starts_with(prefix) ? other.substr(prefix.size()) : other);
+    return withoutMiddle(rest, rests, fits);
 }
 
 std::string withShorterName(const std::string& text, const std::string& name,
@@ -112,6 +174,30 @@ std::string withShorterName(const std::string& text, const std::string& name,
     const auto textWith = [&](const std::string& part) { return base::replaced(text, name, part); };
     return textWith(
         distinctPartOf(name, all, [&](const std::string& part) { return fits(textWith(part)); }));
+}
+
+std::string withShorterNames(const std::string& text, std::span<const std::string> all,
+                             const std::function<bool(const std::string&)>& fits) {
+    constexpr double precision = 0.3;
+    if (fits(text)) return text;
+
+    std::vector<NamedWord> words;
+    for (std::size_t begin = 0, end = 0; end != std::string::npos; begin = end + 1) {
+        end = text.find(' ', begin);
+        words.push_back(namedWordOf(text.substr(begin, end - begin), all));
+    }
+
+    std::string best = textWithNamesUpTo(0, words, all);
+    if (!fits(best)) return {};
+
+    for (double low = 0, high = labelWidth(text, 1); high - low > precision;) {
+        const double middle = (low + high) / 2;
+        std::string tried = textWithNamesUpTo(middle, words, all);
+        const bool isShortEnough = fits(tried);
+        if (isShortEnough) best = std::move(tried);
+        (isShortEnough ? low : high) = middle;
+    }
+    return best;
 }
 
 } // namespace maqueta::diagram

@@ -107,7 +107,7 @@ WorkerCard nodeCardAt(const TrafficDraft& draft, std::uint32_t machine, const Bo
 }
 
 void addDnsCard(TrafficDraft& draft, std::uint32_t machine) {
-    const double words = draft.sketch.words(), width = 16 * words, height = draft.size(4.5, 6.4);
+    const double words = draft.sketch.words(), width = 16 * words, height = draft.size(4.3, 6.4);
     const Box box{draft.middle.x, draft.middle.bottom() - height, width, height};
     draft.middle.x += width + nodeGap * words;
     draft.middle.w -= width + nodeGap * words;
@@ -168,7 +168,8 @@ void addCardsInRow(TrafficDraft& draft, const std::vector<std::uint32_t>& machin
     const double pitch = (row.w + gap) / count;
 
     Box box{row.centre().x - (count * pitch - gap) / 2, row.y, pitch - gap, row.h};
-    for (const CardContent& content : contentsOf(draft.picture, machines).cards) {
+    for (const CardContent& content :
+         contentsOf(draft.picture, machines, {}, draft.layout.namePrefix).cards) {
         addWorkerCard(draft, content, box);
         box.x += pitch;
     }

@@ -151,8 +151,9 @@ void addHiddenDns(TrafficDraft& draft, const WorkerCard& card, Box& room) {
 
 // They take the room of the ways, so they wait while anything moves.
 void addTroubleNote(const TrafficDraft& draft, const CardContent& content, WorkerCard& card) {
-    const Box lane{card.podArea.x + 4, card.proxy.bottom() + 1, card.podArea.w - 8,
-                   card.podArea.y - card.proxy.bottom() - 2};
+    constexpr double ring = 3.5; // The ring of a story's pod reaches so far above it.
+    const Box lane{card.podArea.x + 4, card.proxy.bottom() + 0.5, card.podArea.w - 8,
+                   card.podArea.y - card.proxy.bottom() - 0.5 - ring};
     const bool isOn = draft.picture.machines[card.machine].on;
     if (isOn && (draft.request || !draft.picture.visitors.empty())) return;
 

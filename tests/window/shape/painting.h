@@ -1,4 +1,4 @@
-// What a canvas has painted, in the order of painting.
+// What a canvas has painted, in the order of painting. Lengths are in pixels of the viewport.
 #pragma once
 
 #include "views/canvas/canvas_scene.h"
@@ -10,13 +10,37 @@ struct Painting {
     std::vector<views::Written> texts;
     std::vector<views::PaintedShape> shapes;
     QRectF area;
+    QStringList names;     // Of machines and workloads.
+    double smallest = 0;   // No text may be smaller.
+    bool isFitted = false; // Otherwise the view scrolls, and what is out of sight is not judged.
 };
 
-inline Painting paintingOf(views::CanvasView& canvas) {
-    Painting painting;
+// Without `pixels` it paints into one pixel, which records the same in less time.
+inline Painting paintingOf(views::CanvasView& canvas, QImage* pixels = nullptr) {
+    const auto& scene = *static_cast<const views::CanvasScene*>(canvas.scene());
+    Painting painting{{}, {}, canvas.viewport()->rect(), {}, scene.look().smallestText()};
+    painting.isFitted = canvas.seen().adjusted(-2, -2, 2, 2).contains(scene.extent());
+    for (const cluster::WorkloadPicture& workload : scene.picture().workloads)
+        painting.names << QString::fromStdString(workload.name);
+    for (const cluster::MachinePicture& machine : scene.picture().machines)
+        painting.names << QString::fromStdString(machine.spec.name);
+
+    QImage onePixel(1, 1, QImage::Format_RGB32);
     canvas.recordWords(&painting.texts, &painting.shapes);
-    painting.area = canvas.viewport()->grab().rect();
+    if (pixels)
+        *pixels = canvas.viewport()->grab().toImage();
+    else
+        canvas.viewport()->render(&onePixel, {}, canvas.viewport()->rect());
     canvas.recordWords(nullptr);
+
+    const double shrunk = pixels ? 1 / pixels->devicePixelRatio() : 1;
+    const QTransform toViewport = QTransform::fromScale(shrunk, shrunk);
+    for (views::Written& text : painting.texts) {
+        text.ink = toViewport.mapRect(text.ink);
+        text.px *= shrunk;
+    }
+    for (views::PaintedShape& shape : painting.shapes)
+        shape.outline = toViewport.map(shape.outline);
     return painting;
 }
 

@@ -12,9 +12,9 @@ public:
     PaintingJudge(const Painting& painting, const QList<DrawnObject>& objects)
         : painting_(painting), objects_(objects) {}
 
-    // Returns a sentence for each flaw. `smallest` is in pixels.
-    QStringList flaws(double smallest) {
-        for (std::size_t i = 0; i < painting_.texts.size(); ++i) judgeText(i, smallest);
+    // Returns a sentence for each flaw.
+    QStringList flaws() {
+        for (std::size_t i = 0; i < painting_.texts.size(); ++i) judgeText(i);
         for (std::size_t i = 0; i < painting_.shapes.size(); ++i) judgePod(i);
         judgeObjects();
 
@@ -30,21 +30,49 @@ private:
     static QRectF inside(const QRectF& box) { return box.adjusted(slack, slack, -slack, -slack); }
     static QString quoted(const views::Written& text) { return '"' + text.wanted + '"'; }
 
-    // A name may lose its middle. Any other word may not.
-    static bool mayBeCut(const views::Written& text) {
-        static const QRegularExpression longName("^[a-z0-9.-]{13,}$");
-        return longName.match(text.wanted).hasMatch();
+    // A slash may reach over the first letter of the piece that follows it.
+    static QRectF withoutOverhang(const views::Written& text) {
+        const double overhang = std::max(slack, text.px / 8);
+        return text.ink.adjusted(overhang, slack, -overhang, -slack);
     }
 
-    void judgeText(std::size_t index, double smallest) {
+    static bool isPartOf(const QString& text, const QString& name) {
+        const auto isPiece = [&](const QString& piece) { return name.contains(piece); };
+        return text.size() > 1 && std::ranges::all_of(text.split(ellipsis), isPiece);
+    }
+
+    bool isName(QString word) const {
+        static const QRegularExpression around("^…|[:,;.…]+$"),
+            hasParts("^[a-z0-9.:_]*[-/][-a-z0-9./:_…]+$");
+        word.remove(around);
+        const auto endsWithIt = [&](const QString& name) { return name.endsWith(word); };
+        return word.contains(hasParts) || std::ranges::any_of(painting_.names, endsWithIt);
+    }
+
+    // A name may lose its prefix or its middle, and still differs from others. No other word may.
+    void judgeShortened(const views::Written& text) {
+        const QStringList wanted = text.wanted.split(' '), shown = text.shown.split(' ');
+        bool isCut = wanted.size() != shown.size();
+        for (qsizetype i = 0; i < wanted.size() && !isCut; ++i)
+            isCut = wanted[i] != shown[i] && (!isName(wanted[i]) || shown[i].size() < 4);
+        if (isCut) flaws_ << quoted(text) + " is cut";
+
+        if (wantedOfShown_.value(text.shown, text.wanted) != text.wanted)
+            flaws_ << "two read " + text.shown;
+        wantedOfShown_[text.shown] = text.wanted;
+    }
+
+    void judgeText(std::size_t index) {
         const views::Written& text = painting_.texts[index];
         const QRectF ink = inside(text.ink);
-        if (ink.isEmpty() || !painting_.area.intersects(ink)) return;
+        if (ink.isEmpty() || (!painting_.isFitted && !painting_.area.intersects(ink))) return;
 
-        if (text.shown != text.wanted && !mayBeCut(text)) flaws_ << quoted(text) + " is cut";
-        if (text.px < smallest - 0.01) flaws_ << quoted(text) + " is too small";
+        if (painting_.isFitted && !painting_.area.contains(ink))
+            flaws_ << quoted(text) + " leaves the picture";
+        if (text.shown != text.wanted) judgeShortened(text);
+        if (text.px < painting_.smallest - 0.01) flaws_ << quoted(text) + " is too small";
         for (std::size_t later = index + 1; later < painting_.texts.size(); ++later)
-            if (painting_.texts[later].ink.intersects(ink))
+            if (painting_.texts[later].ink.intersects(withoutOverhang(text)))
                 flaws_ << quoted(painting_.texts[later]) + " lies on " + quoted(text);
 
         if (const QString what = shapeOver(index); !what.isEmpty())
@@ -86,35 +114,65 @@ private:
         }
     }
 
-    QStringList textsOn(const DrawnObject& object) const {
+    QStringList textsIn(const QRectF& box) const {
         QStringList texts;
         for (const views::Written& text : painting_.texts)
-            if (object.box.contains(text.ink.center())) texts << text.shown;
+            if (!text.shown.isEmpty() && box.contains(text.ink.center())) texts << text.shown;
         return texts;
     }
 
     // The name comes first on its object, and may take two lines.
     QString nameOn(const DrawnObject& object) const {
-        const auto isPiece = [&](const QString& piece) { return object.name.contains(piece); };
         QString name;
-        for (const QString& text : textsOn(object)) {
-            const bool isOfName =
-                text.size() > 1 && std::ranges::all_of(text.split(ellipsis), isPiece);
+        for (const QString& text : textsIn(object.box)) {
+            const bool isOfName = isPartOf(text, object.name);
             if (isOfName) name += text;
             if (!isOfName && !name.isEmpty()) break;
         }
         return name;
     }
 
+    void judgeOwners(const DrawnObject& machine) {
+        static const QRegularExpression behindName("( v\\d+| × \\d+| ↻\\d+)+$");
+        QStringList texts = textsIn(machine.box);
+        texts.replaceInStrings(behindName, "");
+        for (const QString& owner : machine.owners)
+            if (std::ranges::none_of(texts,
+                                     [&](const QString& text) { return isPartOf(text, owner); }))
+                flaws_ << owner.section(' ', 0, 0) + " has no name on " + machine.name;
+    }
+
+    // What begins on an object ends on it, unless it floats on a ground of its own.
+    void judgeEdge(const DrawnObject& object) {
+        const QRectF inner = object.box.adjusted(4, 4, -4, -4);
+        for (const views::Written& text : painting_.texts)
+            if (!text.above && inner.contains(text.ink.left(), text.ink.center().y()) &&
+                text.ink.right() > object.box.right() + slack)
+                flaws_ << quoted(text) + " leaves " + object.name;
+    }
+
+    void judgeRing(const DrawnObject& pod) {
+        const auto isAround = [&](const views::PaintedShape& shape) {
+            return shape.kind == Kind::Ring && shape.outline.contains(pod.box.center());
+        };
+        if (std::ranges::none_of(painting_.shapes, isAround))
+            flaws_ << "the step's pod has no ring";
+    }
+
     void judgeObjects() {
         QSet<QString> names;
         for (const DrawnObject& object : objects_) {
+            if (object.hasRing) judgeRing(object);
+            if (object.name.isEmpty()) continue;
+
             const QString name = nameOn(object);
             if (name.isEmpty() || name.endsWith('-')) flaws_ << object.name + " has no name";
             if (!name.isEmpty() && names.contains(object.kind + name)) flaws_ << "two read " + name;
             names << object.kind + name;
 
-            const QString all = textsOn(object).join(' ');
+            judgeOwners(object);
+            judgeEdge(object);
+            const QString all = textsIn(object.around).join(' ');
             for (const QRegularExpression& word : object.words)
                 if (!all.contains(word)) flaws_ << object.name + " lacks " + word.pattern();
         }
@@ -123,6 +181,12 @@ private:
     const Painting& painting_;
     const QList<DrawnObject>& objects_;
     QStringList flaws_;
+    QHash<QString, QString> wantedOfShown_;
 };
+
+inline QStringList flawsOf(views::CanvasView& canvas) {
+    const Painting painting = paintingOf(canvas);
+    return PaintingJudge(painting, drawnObjectsOf(canvas)).flaws();
+}
 
 } // namespace maqueta::tests

@@ -1,10 +1,14 @@
-// The facts that never go while their object is drawn. They are read from the cluster's picture,
-// and not from the layout that is judged.
+// The facts that never go while their object is drawn. They are read from the cluster's picture.
+// The layout that is judged only says where to look for them.
 #pragma once
 
+#include "diagram/board/board.h"
+#include "picture/words/brief_choice.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/items/workers/choice_signs.h"
 #include "views/canvas/words.h"
+#include "views/style/trace_words.h"
 
 #include <QRegularExpression>
 
@@ -12,55 +16,158 @@ namespace maqueta::tests {
 
 struct DrawnObject {
     QString kind;
-    QString name;
-    QRectF box; // In pixels.
+    QString name;       // Empty for a pod, whose owner is named on its machine or row.
+    QRectF box;         // In pixels, as is the next.
+    QRectF around = {}; // The box, and the edges on which its badges stand.
     QList<QRegularExpression> words = {};
+    QStringList owners = {}; // Of the pods on a machine.
+    bool hasRing = false;
 };
 
-inline QRegularExpression wholeWord(const QString& text) {
-    return QRegularExpression("(^| )" + QRegularExpression::escape(text) + "( |:|$)");
-}
+class RequiredFacts {
+public:
+    explicit RequiredFacts(const views::CanvasView& canvas)
+        : canvas_(canvas)
+        , scene_(*static_cast<const views::CanvasScene*>(canvas.scene()))
+        , picture_(scene_.picture())
+        , layout_(scene_.layout()) {}
 
-inline DrawnObject drawnMachine(const cluster::MachinePicture& machine, const QRectF& box) {
-    DrawnObject drawn{"machine", QString::fromStdString(machine.spec.name), box};
-    if (machine.registered && !machine.ready)
-        drawn.words << wholeWord(views::CanvasText::tr("NotReady"));
-    else if (machine.unschedulable)
-        drawn.words << wholeWord(views::CanvasText::tr("Cordoned"));
-    return drawn;
-}
+    // Those that are folded, or scrolled out of sight, are left out.
+    QList<DrawnObject> objects() {
+        addMachines();
+        addRecords();
+        addPodOfStep();
 
-inline DrawnObject drawnRecord(const cluster::WorkloadPicture& workload, const QRectF& box) {
-    const QString kind = QString::fromStdString(std::string(workload.kindName()));
-    return {"record",
-            QString::fromStdString(workload.name),
-            box,
-            {wholeWord(kind), wholeWord(QString("×%1").arg(workload.wanted)),
-             QRegularExpression("\\d (Ready|available|disponible)")}};
-}
-
-// Those that are folded, or scrolled out of sight, are left out.
-inline QList<DrawnObject> drawnObjectsOf(const views::CanvasView& canvas) {
-    const auto& scene = *static_cast<const views::CanvasScene*>(canvas.scene());
-    const cluster::Picture& picture = scene.picture();
-    const auto inPixels = [&](const QRectF& box) {
-        return QRectF(canvas.mapFromScene(box).boundingRect());
-    };
-
-    QList<DrawnObject> all;
-    for (const diagram::WorkerCard& card : scene.layout().workers)
-        all << drawnMachine(picture.machines[card.machine],
-                            inPixels(views::toQt(scene.layout().boxOf(card.machine))));
-    for (const diagram::DrawnShape& shape : scene.layout().shapes.shapes) {
-        const api::ObjectId& id = shape.object;
-        const cluster::WorkloadPicture* workload = picture.workload({id.kind, id.ns, id.name});
-        if (workload && shape.form == diagram::DrawnShape::Form::Record && scene.layout().grid())
-            all << drawnRecord(*workload, inPixels(views::toQt(shape.box)));
+        const QRectF seen = canvas_.viewport()->rect();
+        all_.removeIf([&](const DrawnObject& each) { return !seen.contains(each.box); });
+        return all_;
     }
 
-    const QRectF seen = canvas.viewport()->rect();
-    all.removeIf([&](const DrawnObject& each) { return !seen.contains(each.box); });
-    return all;
+private:
+    static QRegularExpression wholeWord(const QString& text) {
+        return QRegularExpression("(^| )" + QRegularExpression::escape(text) + "( |:|$)");
+    }
+
+    DrawnObject& add(const char* kind, const std::string& name, const diagram::Box& box) {
+        const QRectF pixels = canvas_.mapFromScene(views::toQt(box)).boundingRect();
+        const double badge = 2.6 * scene_.look().px(12) * canvas_.zoom();
+        all_.append(
+            {kind, QString::fromStdString(name), pixels, pixels.adjusted(0, -badge, 0, badge)});
+        return all_.last();
+    }
+
+    DrawnObject& addMachine(std::uint32_t index, const diagram::Box& box) {
+        const cluster::MachinePicture& machine = picture_.machines[index];
+        DrawnObject& drawn = add("machine", machine.spec.name, box);
+        // The store's row of a member is about etcd, and not about the Node.
+        if (layout_.as<diagram::StoreLayout>() && machine.spec.hostsMember(picture_.etcdRole))
+            return drawn;
+
+        if (machine.registered && !machine.ready && !machine.leaving)
+            drawn.words << wholeWord("NotReady");
+        else if (machine.unschedulable && !machine.leaving)
+            drawn.words << wholeWord(views::sentenceText({"Cordoned"}));
+        return drawn;
+    }
+
+    void addPartInStory(DrawnObject& drawn, std::uint32_t machine) const {
+        const cluster::SchedulerChoice* choice = views::shownChoice(scene_);
+        const auto* own = choice ? choice->of(picture_.machines[machine].spec.name) : nullptr;
+        if (own && picture_.machines[machine].on) {
+            QStringList ways;
+            for (const base::Sentence& way : cluster::waysToSay(*own))
+                ways << QRegularExpression::escape(views::sentenceText(way));
+            drawn.words << QRegularExpression(ways.join('|'));
+        }
+
+        if (std::ranges::count(scene_.pose().rings, machine, &diagram::Ring::machine) > 0)
+            drawn.words << QRegularExpression("\\d:\\d\\d|\\d s");
+    }
+
+    void addMachines() {
+        for (const diagram::WorkerCard& card : layout_.workers) {
+            if (card.look == diagram::WorkerLook::Tiles || card.box.empty()) continue;
+
+            DrawnObject& drawn = addMachine(card.machine, layout_.boxOf(card.machine));
+            const bool isOfPlane = layout_.as<diagram::ControlPlaneLayout>();
+            if (isOfPlane || !card.proxy.empty()) addPartInStory(drawn, card.machine);
+            if (!isOfPlane) continue;
+
+            for (const diagram::PodSlot& slot : card.pods) {
+                const cluster::PodPicture& pod = picture_.pods[slot.pod];
+                drawn.owners << QString::fromStdString(pod.ns + '/' + pod.workload + ' ' +
+                                                       pod.name);
+            }
+        }
+
+        for (const diagram::ControlPlaneCard& card : layout_.controlPlanes())
+            if (!layout_.worker(card.machine)) addMachine(card.machine, card.box);
+        for (const views::WorkerLine::Pill& pill : scene_.workerLine().pills)
+            addMachine(pill.machine, pill.box);
+    }
+
+    void addRecord(const api::ObjectId& id, const diagram::Box& box, const char* running) {
+        const cluster::WorkloadPicture* workload = picture_.workload({id.kind, id.ns, id.name});
+        if (!workload) return;
+
+        DrawnObject& drawn = add("record", id.name, box);
+        drawn.kind += QString::fromStdString(id.ns + id.kind);
+        drawn.words << wholeWord(QString::fromStdString(id.kind));
+        if (!workload->lasts() || scene_.frame().asks) return;
+
+        drawn.words << QRegularExpression(running);
+        if (api::info(id.kind).workload.scales())
+            drawn.words << wholeWord(QString("×%1").arg(workload->wanted));
+    }
+
+    // In the application, the sign of its Service may have a workload's name.
+    void addUnit(const cluster::WorkloadPicture& workload) {
+        const QRectF card =
+            scene_.boxOf(views::objectPart(workload.kindName(), workload.ns, workload.name));
+        for (const diagram::Unit& unit : scene_.board()->units) {
+            if (!views::toQt(unit.box).contains(card.center()) || card.isEmpty()) continue;
+
+            DrawnObject& drawn = add("unit", workload.name, unit.box);
+            drawn.kind += QString::fromStdString(workload.ns + workload.kindName());
+            if (workload.lasts())
+                drawn.words << QRegularExpression(QString("\\b%1( of | de |/| → )%2\\b")
+                                                      .arg(workload.ready)
+                                                      .arg(workload.wanted));
+        }
+    }
+
+    void addRecords() {
+        if (const auto* plane = layout_.as<diagram::ControlPlaneLayout>())
+            for (const diagram::RecordCard& card : plane->records.cards)
+                addRecord({card.kind, card.workload.ns, card.workload.name}, card.box,
+                          "(^| )\\d+( run| activo| [^d]|$)");
+
+        for (const diagram::DrawnShape& shape : layout_.shapes.shapes)
+            if (shape.form == diagram::DrawnShape::Form::Record && layout_.grid())
+                addRecord(shape.object, shape.box, "\\d (Ready|available|disponible)");
+
+        for (const cluster::WorkloadPicture& workload : picture_.workloads)
+            if (scene_.board()) addUnit(workload);
+    }
+
+    void addPodOfStep() {
+        const story::Step* step = scene_.frame().step.get();
+        for (const diagram::WorkerCard& card : layout_.workers)
+            for (const diagram::PodSlot& slot : card.pods)
+                if (const auto& pod = picture_.pods[slot.pod];
+                    step && step->pod == story::Named{pod.ns, pod.name})
+                    add("pod", {}, diagram::squareAround(slot.at, slot.radius)).hasRing = true;
+    }
+
+    const views::CanvasView& canvas_;
+    const views::CanvasScene& scene_;
+    const cluster::Picture& picture_;
+    const diagram::Layout& layout_;
+    QList<DrawnObject> all_;
+};
+
+inline QList<DrawnObject> drawnObjectsOf(const views::CanvasView& canvas) {
+    return RequiredFacts(canvas).objects();
 }
 
 } // namespace maqueta::tests

@@ -5,6 +5,7 @@
 #include "test_program.h"
 #include "window/shape/painting_judge.h"
 #include "window/shape/picture_choices.h"
+#include "window/shape/random_cluster.h"
 #include "window/window_stage.h"
 
 using namespace maqueta;
@@ -12,9 +13,6 @@ using namespace maqueta;
 namespace whole_pictures_test {
 
 using tests::PictureChoices;
-
-// The keys of the views that are laid out from their facts.
-constexpr const char* judgedViews = "2";
 
 std::vector<std::string> workloadNames(const QString& names) {
     if (names == "short") return {"web", "api", "cart", "mail", "search", "db"};
@@ -55,6 +53,26 @@ std::vector<base::Json> objectsOf(const std::vector<std::string>& names) {
     return objects;
 }
 
+// Those whose lightest and darkest pixels differ by less than a quarter of the range.
+QStringList faintTextsOf(const tests::Painting& painting, const QImage& pixels) {
+    const double ratio = pixels.devicePixelRatio();
+    QStringList faint;
+    for (const views::Written& text : painting.texts) {
+        if (text.shown.size() < 2 || !painting.area.contains(text.ink)) continue;
+
+        const QImage ink =
+            pixels.copy(QTransform::fromScale(ratio, ratio).mapRect(text.ink).toRect());
+        int darkest = 255, lightest = 0;
+        for (int i = 0; i < ink.width() * ink.height(); ++i) {
+            const int grey = qGray(ink.pixel(i % ink.width(), i / ink.width()));
+            darkest = std::min(darkest, grey);
+            lightest = std::max(lightest, grey);
+        }
+        if (lightest - darkest < 64) faint << text.shown;
+    }
+    return faint;
+}
+
 } // namespace whole_pictures_test
 
 class WholePicturesTest : public QObject {
@@ -64,7 +82,6 @@ class WholePicturesTest : public QObject {
 
     tests::WindowStage stage_;
     QSize size_;
-    double smallest_ = 12;
     std::vector<std::string> names_;
     std::vector<std::string> nodes_;
     QStringList flaws_;
@@ -93,11 +110,17 @@ class WholePicturesTest : public QObject {
         wait(60);
     }
 
+    void togglePanel(const QString& panel) {
+        auto* dock = stage_.window().findChild<app::DockPages*>();
+        if (panel == "terminal") dock->togglePage(app::DockPages::Page::Terminal);
+        if (panel == "charts") dock->togglePage(app::DockPages::Page::Charts);
+        if (panel == "details") stage_.key(Qt::Key_I, Qt::ControlModifier);
+    }
+
     void openWindow(const QStringList& chosen) {
         const bool presents = chosen[Choices::Screen] == "presenting";
         const QStringList lengths = (presents ? "1280x720" : chosen[Choices::Screen]).split('x');
         size_ = {lengths[0].toInt(), lengths[1].toInt()};
-        smallest_ = presents ? 16 : 12;
         stage_.open({.size = size_, .language = chosen[Choices::Language]});
         openCluster(chosen);
 
@@ -105,26 +128,19 @@ class WholePicturesTest : public QObject {
         stage_.window().showNormal(); // The screen of a test has another size.
         stage_.window().resize(size_);
 
-        auto* dock = stage_.window().findChild<app::DockPages*>();
-        const QString& panel = chosen[Choices::Panel];
-        if (panel == "terminal") dock->togglePage(app::DockPages::Page::Terminal);
-        if (panel == "charts") dock->togglePage(app::DockPages::Page::Charts);
-        if (panel == "details") stage_.key(Qt::Key_I, Qt::ControlModifier);
+        togglePanel(chosen[Choices::Panel]);
         stage_.key(Qt::Key_2);
         stage_.settle();
     }
 
-    QStringList flawsNow() const {
-        const tests::Painting painting = tests::paintingOf(*stage_.canvas());
-        return tests::PaintingJudge(painting, tests::drawnObjectsOf(*stage_.canvas()))
-            .flaws(smallest_);
-    }
+    QStringList flawsNow() const { return tests::flawsOf(*stage_.canvas()); }
 
-    void look(const QString& moment) {
-        for (const QChar view :
-             qEnvironmentVariable("MAQUETA_VIEWS", whole_pictures_test::judgedViews)) {
+    void look(
+        const QString& moment, const std::function<void()>& inEachView = [] {}) {
+        for (const QChar view : qEnvironmentVariable("MAQUETA_VIEWS", "12345")) {
             stage_.key(Qt::Key(view.unicode()));
             stage_.settle();
+            inEachView();
             ++pictures_;
             const QStringList found = flawsNow();
             if (found.isEmpty()) continue;
@@ -154,6 +170,40 @@ class WholePicturesTest : public QObject {
         look(title);
     }
 
+    // A Deployment from the palette is held over the middle of the picture.
+    void lookAtDrag() {
+        QWidget* surface = stage_.canvas()->viewport();
+        const std::unique_ptr<QMimeData> mime(views::dragOf("deployment"));
+        look("drag", [&] {
+            QDragEnterEvent enter({2, 2}, Qt::CopyAction, mime.get(), Qt::LeftButton, {});
+            QApplication::sendEvent(surface, &enter);
+            stage_.settle();
+
+            QDragMoveEvent move(surface->rect().center(), Qt::CopyAction, mime.get(),
+                                Qt::LeftButton, {});
+            QApplication::sendEvent(surface, &move);
+            QVERIFY(move.isAccepted());
+        });
+
+        QDragLeaveEvent leave;
+        QApplication::sendEvent(surface, &leave);
+    }
+
+    // Each drawn object, and the plain facts on it that a layout may leave out.
+    QSet<QString> factsNow() const {
+        static const QRegularExpression plain("zone|%|kubelet|nginx|Ready|Cordoned");
+        const tests::Painting painting = tests::paintingOf(*stage_.canvas());
+        QSet<QString> facts;
+        for (const tests::DrawnObject& object : tests::drawnObjectsOf(*stage_.canvas())) {
+            facts << object.kind + object.name;
+            for (const views::Written& text : painting.texts)
+                if (const auto match = plain.match(text.shown);
+                    match.hasMatch() && object.around.contains(text.ink.center()))
+                    facts << object.kind + object.name + ": " + match.captured();
+        }
+        return facts;
+    }
+
 private Q_SLOTS:
     void initTestCase() {
         QApplication::setStyle("Fusion");
@@ -181,8 +231,10 @@ private Q_SLOTS:
         flaws_.clear();
         pictures_ = 0;
         openWindow(chosen);
+        stage_.window().setUpdatesEnabled(false); // Only the judged pictures are painted.
 
         tell("deployment", cluster::ScaleObject{.name = names_[1], .replicas = 3}, 30);
+        lookAtDrag();
         act(cluster::SaveSnapshot{});
         wait(5);
         tell("update", cluster::SetImage{.name = names_[0], .container = {}, .image = "nginx:1.28"},
@@ -196,6 +248,116 @@ private Q_SLOTS:
         tell("power cut", cluster::PowerOff{nodes_.back()}, 420);
 
         QVERIFY(pictures_ > 20);
+        QCOMPARE(flaws_.size(), 0);
+    }
+
+    void aLargerWindowShowsNoFewerFacts_data() {
+        QTest::addColumn<QStringList>("chosen");
+        for (const char* row : {"none 6 short", "none 8 helm", "details 6 cloud", "terminal 2 helm",
+                                "charts 8 short", "details minikube helm"}) {
+            const QStringList parts = QString(row).split(' ');
+            QTest::newRow(row) << QStringList{"1280x720", parts[0], "en", parts[1], parts[2]};
+        }
+    }
+    void aLargerWindowShowsNoFewerFacts() {
+        QFETCH(QStringList, chosen);
+        openWindow(chosen);
+        act(cluster::Cordon{nodes_.front()});
+        if (nodes_.size() > 1) act(cluster::PowerOff{nodes_.back()});
+        wait(90);
+
+        QStringList lost;
+        for (const Qt::Key view : {Qt::Key_1, Qt::Key_2, Qt::Key_3, Qt::Key_4, Qt::Key_5}) {
+            QSet<QString> before;
+            for (const QSize size : {QSize(1280, 720), QSize(1366, 768), QSize(1920, 1080)}) {
+                stage_.window().resize(size);
+                stage_.key(view);
+                stage_.settle();
+
+                const QSet<QString> now = factsNow();
+                QVERIFY(!now.isEmpty());
+                if (now.size() < before.size())
+                    lost << QString("view %1 at %2: %3")
+                                .arg(QChar(view))
+                                .arg(size.width())
+                                .arg((before - now).values().join(", "));
+                before = now;
+            }
+        }
+        QVERIFY2(lost.isEmpty(), qPrintable(lost.join('\n')));
+    }
+
+    void aSlideIsOnlyScaled() {
+        openWindow({"presenting", "none", "en", "6", "helm"});
+        for (const Qt::Key view : {Qt::Key_1, Qt::Key_2, Qt::Key_3, Qt::Key_5}) {
+            QSet<QStringList> texts;
+            for (const QSize size :
+                 {QSize(1280, 720), QSize(1366, 768), QSize(1920, 1200), QSize(1024, 768)}) {
+                stage_.window().resize(size);
+                stage_.key(view);
+                stage_.settle();
+
+                QStringList shown;
+                for (const views::Written& text : tests::paintingOf(*stage_.canvas()).texts)
+                    shown << text.shown;
+                shown.sort();
+                texts << shown;
+            }
+            QCOMPARE(texts.size(), 1);
+        }
+    }
+
+    void aRandomClusterIsWhole_data() {
+        QTest::addColumn<int>("seed");
+        const int first = std::max(1, qEnvironmentVariableIntValue("MAQUETA_SEED"));
+        for (int seed = first; seed < first + tests::quickOrLong(4, 20); ++seed)
+            QTest::addRow("seed %d", seed) << seed;
+    }
+    void aRandomClusterIsWhole() {
+        QFETCH(int, seed);
+        QRandomGenerator chance{quint32(seed)};
+        const bool isOfClass = seed % 2 == 1;
+        const int workers = chance.bounded(1, (isOfClass ? 8 : 60) + 1);
+        const int workloads = chance.bounded((isOfClass ? 12 : 40) + 1);
+        const int textSize = isOfClass ? 100 : 10 * chance.bounded(8, 21);
+        stage_.open({.language = chance.bounded(2) == 0 ? "en" : "es", .textSize = textSize});
+
+        const tests::RandomCluster made(chance, workers, workloads);
+        stage_.session().openMachines(made.topology);
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.picture().workloads.empty(), tests::waitMs);
+        if (!made.objects.empty()) act(cluster::ApplyObjects{made.objects, "random"});
+        wait(90);
+
+        flaws_.clear();
+        for (const QString& panel : Choices::choicesOf(Choices::Panel)) {
+            togglePanel(panel);
+            look(panel);
+            togglePanel(panel);
+        }
+        QCOMPARE(flaws_.size(), 0);
+    }
+
+    // ctest also runs it with twice as many pixels, as window/whole_pictures_200.
+    void everyTextStandsOutInBothThemes_data() {
+        QTest::addColumn<QString>("theme");
+        for (const char* theme : {"lightTheme", "darkTheme"}) QTest::newRow(theme) << theme;
+    }
+    void everyTextStandsOutInBothThemes() {
+        QFETCH(QString, theme);
+        openWindow({"1366x768", "none", "es", "6", "short"});
+        stage_.trigger(theme.toStdString());
+        act(cluster::PowerOff{nodes_.back()});
+        wait(90);
+
+        flaws_.clear();
+        look("in trouble", [&] {
+            QImage pixels;
+            const tests::Painting painting = tests::paintingOf(*stage_.canvas(), &pixels);
+            QCOMPARE(pixels.pixelColor(1, 1).lightness() < 128, theme == "darkTheme");
+            QVERIFY(painting.texts.size() > 20);
+            QCOMPARE(tests::PaintingJudge(painting, {}).flaws(), QStringList());
+            QCOMPARE(whole_pictures_test::faintTextsOf(painting, pixels), QStringList());
+        });
         QCOMPARE(flaws_.size(), 0);
     }
 
@@ -227,7 +389,7 @@ private Q_SLOTS:
 
             tests::Painting without = whole;
             without.texts[i].shown = without.texts[i].wanted = "";
-            QVERIFY2(!tests::PaintingJudge(without, objects).flaws(12).isEmpty(),
+            QVERIFY2(!tests::PaintingJudge(without, objects).flaws().isEmpty(),
                      qPrintable(whole.texts[i].shown));
             ++erased;
         }
@@ -247,7 +409,7 @@ private Q_SLOTS:
         const auto flawsWith = [&](views::PaintedShape shape) {
             tests::Painting with = whole;
             with.shapes.push_back(std::move(shape));
-            return tests::PaintingJudge(with, {}).flaws(12);
+            return tests::PaintingJudge(with, {}).flaws();
         };
         QCOMPARE(flawsWith({OpaqueBox, box, whole.texts.size()}),
                  QStringList{"a box lies on \"web\""});

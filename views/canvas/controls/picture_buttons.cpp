@@ -201,6 +201,9 @@ void PictureButtons::follow() {
         placeInCorner(*add_, tr("Add a worker"));
     else
         placeButton(*add_, inView(card), tr("Add a worker"));
+
+    scene().setCornerButtons(
+        view().mapToScene(QRect(corner, fit_->geometry().bottomRight())).boundingRect());
 }
 
 void PictureButtons::drawAddCard(Drawing& d) const {

@@ -164,11 +164,13 @@ DropVerdict workload(const Part& target, const cluster::Picture& picture,
         return {true, DropText::tr("Pinned to %1 (nodeName): the Scheduler is not asked")
                           .arg(target.machine)};
     }
-    if (const auto* choice = node ? context.choice.of(machine->spec.name) : nullptr)
-        return {true,
-                DropText::tr("The Scheduler decides. %1 · %2 %3")
-                    .arg(target.machine, sentenceText(choice->lead), sentenceText(choice->reason))};
-    return {true, DropText::tr("kubectl asks the API; the Scheduler chooses the worker"), true};
+
+    const QString says = DropText::tr("Drop it anywhere. The Scheduler picks the workers.");
+    const auto* choice = node ? context.choice.of(machine->spec.name) : nullptr;
+    if (!choice) return {true, says, true};
+    return {true, says, false,
+            QStringLiteral("%1 · %2 %3")
+                .arg(target.machine, sentenceText(choice->lead), sentenceText(choice->reason))};
 }
 
 // A machine of the control plane, or of external etcd: what its member would mean for the others.

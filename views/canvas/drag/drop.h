@@ -15,6 +15,7 @@ struct DropVerdict {
     bool accepted = false;
     QString says;        // what will happen, or why it cannot
     bool ground = false; // it is not meant for one part: the whole picture takes it
+    QString detail = {};
 };
 
 // What the drop of a workload would bring.

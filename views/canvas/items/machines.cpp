@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "diagram/layout/workers/card_content.h"
 #include "diagram/layout/workers/worker_grid.h"
+#include "picture/machine_marks.h"
 #include "picture/machine_state.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/motion.h"
@@ -75,12 +76,6 @@ bool MachineItem::inFocus() const {
                                [&](const Part& each) { return each.machine == part().machine; });
 }
 
-bool MachineItem::isStarting() const {
-    const cluster::MachinePicture& m = machine();
-    return !m.registered || (!m.ready && m.on && m.plugged &&
-                             m.readyMessage.find("NetworkPluginNotReady") != std::string::npos);
-}
-
 QString MachineItem::saysReady() const {
     const auto silence = silenceOf(canvas().picture(), machine());
     if (!silence || *silence < cluster::heartbeatLate) return CanvasText::tr("the API says Ready");
@@ -136,29 +131,38 @@ void drawPowerSwitch(Drawing& d, QPointF at, bool on) {
     d.strokeAt(at - 0.9 * toKnob, powerGlyph(), ink, 2, 0.66);
 }
 
+QList<MachineItem::Badge> MachineItem::markBadges() const {
+    constexpr std::array toneOfSeverity{Tone::InkSoft, Tone::Pending, Tone::NotReady};
+    QList<Badge> badges;
+    for (const cluster::MachineMark& mark : marksOf(machine()))
+        badges.append({sentenceText({mark.says}), toneOfSeverity.at(std::size_t(mark.severity))});
+    return badges;
+}
+
+// It stands beside the badges of faults, or above them.
+void MachineItem::drawBadgeOnEdge(Drawing& d, const Badge& badge) {
+    const double width = d.width(badge.says, boldWords(d)) + nodeBadgeRoom;
+    const double height = std::max(23.0, d.look().px(12) + 10);
+    const QRectF wanted(box().x() + corner(), box().y() + 3 - height, width, height);
+    const QRectF near(box().x() - 6, wanted.y() - height - 4, box().width() + 12, 2 * height + 4);
+
+    const QRectF pill = canvas().placer().takeNear(part().machine + badge.says, wanted, near);
+    d.pill(pill, d(Tone::Panel));
+    drawNodeBadge(d, {pill.right(), pill.center().y()}, badge.says, badge.tone);
+}
+
+QRectF MachineItem::boundingRect() const {
+    return PartItem::boundingRect().adjusted(0, -4 * canvas().look().px(12), 0, 0);
+}
+
 QString MachineItem::badge(Tone& tone, bool brief) const {
     const cluster::MachinePicture& m = machine();
-    if (m.leaving) {
-        tone = Tone::Pending;
-        return CanvasText::tr("leaving");
+    if (const QList<Badge> all = markBadges(); !all.isEmpty()) {
+        tone = all.first().tone;
+        return all.first().says;
     }
-    if (m.spec.role == cluster::Role::Etcd) return {};
-    if (m.spec.managed) {
-        tone = Tone::InkSoft;
-        return CanvasText::tr("a guess");
-    }
-    if (!m.registered) {
-        tone = Tone::Pending;
-        return m.on ? CanvasText::tr("no Node") : QString();
-    }
-    if (!m.ready) {
-        tone = isStarting() ? Tone::Pending : Tone::NotReady;
-        return CanvasText::tr("NotReady");
-    }
-    if (m.unschedulable) {
-        tone = Tone::Pending;
-        return CanvasText::tr("Cordoned");
-    }
+    if (m.spec.role == cluster::Role::Etcd || !m.registered) return {};
+
     const std::optional<sim::Duration> silence = silenceOf(canvas().picture(), m);
     tone = Tone::InkSoft; // what the API still says, and how old that is
     if (m.on && m.plugged && silence.value_or(sim::Duration{}) < cluster::heartbeatLate) return {};
@@ -222,8 +226,8 @@ void ControlPlaneItem::draw(Drawing& d) {
     while (name.px > 12 && !d.fits(withWideDigits(toQString(m.spec.name)), name, end - nameX))
         name.px -= 0.5;
     const double line = oneLine ? power.y() : (b.y() + 6 + power.y() - 10) / 2;
-    const double w =
-        d.label({nameX, line}, nameThatFits(d, toQString(m.spec.name), name, end - nameX), name);
+    name.widest = end - nameX;
+    const double w = d.label({nameX, line}, toQString(diagram::hostOf(m.spec.name)), name);
     const double from = oneLine ? nameX + w + 6 : power.x() + 24;
     double right = end + 4;
     Tone tone = Tone::Running;
@@ -232,8 +236,9 @@ void ControlPlaneItem::draw(Drawing& d) {
         if (wide <= right - from && look.smallWordsFit()) {
             drawNodeBadge(d, {right, power.y()}, says, tone);
             right -= wide;
-        } else if (m.on) { // The card says it by its outline, as a small one among many does.
-            d.box(box(), corner(), {}, look(tone), look.stroke(2.4));
+        } else {
+            if (m.on) d.box(box(), corner(), {}, look(tone), look.stroke(2.4));
+            if (!markBadges().isEmpty() && look.smallWordsFit()) drawBadgeOnEdge(d, {says, tone});
         }
     }
     const cluster::PodPicture* pod = selectedPodOf(canvas());

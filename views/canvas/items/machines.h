@@ -22,8 +22,14 @@ public:
     void setMachine(std::uint32_t index) { machine_ = index; }
     QString spoken() const override;
     bool inFocus() const override; // A fault is never pale.
+    QRectF boundingRect() const override;
 
 protected:
+    struct Badge {
+        QString says;
+        Tone tone;
+    };
+
     const cluster::MachinePicture& machine() const;
     std::uint32_t index() const { return machine_; }
     const cluster::ProcessPicture* findKubelet() const;
@@ -31,13 +37,14 @@ protected:
     // The colour of its side, while the network is cut and it is on one.
     std::optional<Tone> sideOfCut() const;
     void drawSwitch(Drawing& d, QPointF at);
-    // What the API says, when it differs from an ordinary, Ready node; empty otherwise.
+    QList<Badge> markBadges() const;
+    void drawBadgeOnEdge(Drawing& d, const Badge& badge);
+    // The first mark, or else that the machine is silent. It is empty for one that is well.
     // `brief`: without the age of old news.
     QString badge(Tone& tone, bool brief = false) const;
     // The longer one that leaves room for so much of the width.
     QString badgeBeside(Drawing& d, double room, Tone& tone) const;
     QString saysReady() const;
-    bool isStarting() const; // A new node is not Ready yet, and not broken.
     // A card on paper has its whole name at this baseline, and its badge at `right`, which then
     // moves left of it. Returns where the name ends.
     double drawPageHead(Drawing& d, double line, double& right);

@@ -11,15 +11,12 @@
 #include "views/style/texts.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 namespace maqueta::views {
 namespace {
 
-constexpr double smallestRinged = 200; // a card's width that has room for a wait
-
-// A named wait at the foot of its machine's card: one left of the other.
+// A named wait at the foot of its machine's card.
 struct RingPill {
     const diagram::Ring* ring = nullptr;
     QRectF box;
@@ -27,7 +24,7 @@ struct RingPill {
 };
 
 Words ringWords(const Look& look) {
-    return {.px = 12, .weight = semiBold, .ink = look(Tone::Ink)};
+    return {.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .above = true};
 }
 
 // A machine shows all its labels only while the pointer is on it.
@@ -42,41 +39,43 @@ bool endsFirst(const diagram::Ring& ring, const std::vector<diagram::Ring>& all)
     });
 }
 
+// Only the time is left where the card is too narrow for the words.
+QString textOfWait(const Drawing& d, const diagram::Ring& ring, bool saysSilent, double room) {
+    const QString text = ringText(ring), both = CanvasText::tr("silent") + " · " + text;
+    const auto fits = [&](const QString& way) {
+        return d.fits(withWideDigits(way), ringWords(d.look()), room);
+    };
+    if (saysSilent && fits(both)) return both;
+    return fits(text) ? text : ringTime(ring);
+}
+
 std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
-    constexpr double overlap = 5; // of the card: below what stands on it
-    const Look& look = d.look();
-    const double h = std::max(23.0, look.px(12) + 9);
-    std::map<std::uint32_t, double> taken;                        // up to where a card's foot is
+    constexpr double overlap = 5, aroundText = 38;
+    const double h = std::max(23.0, d.look().px(12) + 9);
     std::set<std::pair<std::uint32_t, diagram::Wait::Kind>> said; // two Leases, one wait
     std::vector<RingPill> pills;
     for (const diagram::Ring& ring : canvas.pose().rings) {
         const QRectF card = toQt(canvas.layout().boxOf(ring.machine));
-        const bool tile = canvas.layout().fleet && canvas.layout().worker(ring.machine);
-        if (tile || canvas.layout().grid() || card.width() < smallestRinged) continue;
+        const diagram::WorkerCard* node = canvas.layout().worker(ring.machine);
+        if ((canvas.layout().fleet && node) || canvas.layout().grid() || card.isEmpty()) continue;
+
         const bool all = saysAll(canvas, ring.machine);
         if (!all && !endsFirst(ring, canvas.pose().rings)) continue;
         if (!said.insert({ring.machine, ring.kind}).second) continue;
-        const auto right = taken.try_emplace(ring.machine, card.right() - 10).first;
-        constexpr double aroundText = 38;
-        QString text = ringText(ring);
-        if (const QString both = CanvasText::tr("silent") + " · " + text;
-            !all && ring.kind == diagram::Wait::Kind::NodeGrace &&
-            d.fits(withWideDigits(both), ringWords(look), card.width() + 12 - aroundText))
-            text = both;
-        const double w = d.width(text, ringWords(look)) + aroundText;
-        if (!all) right->second = std::max(right->second, card.center().x() + w / 2);
-        // While presenting, the legend's button stands right below the workers. One without
-        // power has room where its bars were, until its pods get their reasons.
-        const bool inside = look.presenting && canvas.layout().worker(ring.machine) &&
-                            !canvas.picture().machines[ring.machine].on &&
-                            ring.kind == diagram::Wait::Kind::NodeGrace;
-        double top = card.bottom() - overlap - (inside ? h : 0);
-        // In Traffic it has no rules then, which leaves their line free.
-        if (const diagram::WorkerCard* node = canvas.layout().worker(ring.machine);
-            node && !node->proxy.empty() && !canvas.picture().machines[ring.machine].on)
-            top = node->proxy.bottom() - h;
-        pills.push_back({&ring, QRectF(right->second - w, top, w, h), text});
-        right->second -= w + 6;
+
+        const bool saysSilent = !all && ring.kind == diagram::Wait::Kind::NodeGrace;
+        const QString text = textOfWait(d, ring, saysSilent, card.width() + 12 - aroundText);
+        const double w = d.width(withWideDigits(text), ringWords(d.look())) + aroundText;
+        QRectF wanted(std::max(card.right() - 10 - w, card.center().x() - w / 2),
+                      card.bottom() - overlap, w, h);
+
+        // In Traffic a machine without power has no rules, which leaves their line free.
+        if (node && !node->proxy.empty() && !canvas.picture().machines[ring.machine].on)
+            wanted.moveBottom(node->proxy.bottom());
+
+        const QString name = QStringLiteral("wait %1 %2").arg(ring.machine).arg(int(ring.kind));
+        pills.push_back(
+            {&ring, canvas.placer().takeNear(name, wanted, card.adjusted(-8, -h, 8, h)), text});
     }
     return pills;
 }
@@ -140,13 +139,13 @@ void TokensItem::drawLabel(Drawing& d, QPointF at, const QString& text) {
     if (!best) return;
     d.pill(*best, look(Tone::Panel), look(Tone::Border));
     d.label(best->center(), text, words);
-    labels_.append(*best);
+    canvas().placer().take(*best);
 }
 
 // How many it stands for, right or left of it, where that covers no other word.
 void TokensItem::drawCount(Drawing& d, QPointF at, const QString& text, double scale) {
     const Look& look = d.look();
-    const Words words = boldWords(d);
+    const Words words = ringWords(look);
     const double w = d.width(text, words);
     const double h = look.px(12);
     for (const bool apart : {true, false})
@@ -156,7 +155,7 @@ void TokensItem::drawCount(Drawing& d, QPointF at, const QString& text, double s
             // It has a ground of its own, because it travels along the lines of roads.
             d.pill(place.adjusted(-3, -1, 3, 1), look(Tone::Panel), look(Tone::Line));
             d.text({left, at.y() + h * 0.36}, text, words);
-            labels_.append(place.adjusted(-3, -2, 3, 2));
+            canvas().placer().take(place.adjusted(-3, -2, 3, 2));
             return;
         }
 }
@@ -174,10 +173,10 @@ bool TokensItem::isFree(const QRectF& place) const {
     };
     for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
         if (across(card.box) || std::ranges::any_of(card.chips, across)) return false;
+    if (layout.tray() && toQt(layout.tray()->box).intersects(place)) return false;
     return std::ranges::none_of(
                layout.workers, [&](const diagram::WorkerCard& card) { return across(card.box); }) &&
-           box().contains(place) && !meets(place, labels_) &&
-           !meets(place.adjusted(-3, 0, 3, 0), canvas().wordBoxes()) && !meets(place, glyphs_);
+           box().contains(place) && canvas().placer().isFree(place.adjusted(-3, 0, 3, 0));
 }
 
 void TokensItem::drawToken(Drawing& d, const diagram::Token& token) {
@@ -221,22 +220,9 @@ void TokensItem::drawWords(Drawing& d, const diagram::Token& token) {
 
 void TokensItem::draw(Drawing& d) {
     const diagram::Pose& pose = canvas().pose();
-    labels_.clear();
     tokens_.clear();
-    glyphs_.clear();
-    for (const diagram::HeadGlyph& glyph : pose.glyphs) {
-        const QPointF half(11, 8), at = toQt(glyph.at);
-        glyphs_.append({at - half, at + half});
-    }
-    for (const RingPill& pill : ringPills(d, canvas())) glyphs_.append(pill.box);
+    ringPills(d, canvas()); // They get their places before any label of a message.
     const QVector<QRectF> badges = badgesOf(canvas());
-    glyphs_ += badges;
-    const diagram::Layout& layout = canvas().layout();
-    if (const diagram::Tray* tray = layout.tray()) glyphs_ << toQt(tray->box);
-    if (const auto* plane = layout.as<diagram::ControlPlaneLayout>()) {
-        glyphs_ << toQt(plane->client) << toQt(plane->loadBalancer);
-    }
-    if (const NetworkSign sign = networkSign(canvas(), d.look()); sign.onRoad) glyphs_ << sign.box;
     for (const diagram::Token& token : pose.tokens) {
         drawToken(d, token);
         const double r = token.quiet ? 6 : 9;
@@ -316,6 +302,29 @@ QVector<QRectF> badgesOf(const CanvasScene& scene) {
     QVector<QRectF> boxes;
     for (std::size_t i = 0; i < scene.picture().faults.size(); ++i)
         boxes.append(scene.boxOf({.kind = Part::Kind::Fault, .fault = static_cast<quint32>(i)}));
+    return boxes;
+}
+
+QVector<QRectF> shapesToKeepFree(const CanvasScene& scene) {
+    const diagram::Layout& layout = scene.layout();
+    QVector<QRectF> boxes = badgesOf(scene);
+    const auto addSwitch = [&](const diagram::Box& power) {
+        if (!power.empty()) boxes << QRectF(toQt(power.centre()) - QPointF(19, 10), QSizeF(38, 20));
+    };
+
+    for (const diagram::WorkerCard& card : layout.workers) {
+        addSwitch(card.power);
+        for (const diagram::PodSlot& slot : card.pods)
+            boxes << squareAround(toQt(slot.at), slot.radius);
+    }
+    for (const diagram::ControlPlaneCard& card : layout.controlPlanes()) addSwitch(card.power);
+    for (const diagram::HeadGlyph& glyph : scene.pose().glyphs)
+        boxes << QRectF(toQt(glyph.at) - QPointF(11, 8), QSizeF(22, 16));
+
+    if (const auto* plane = layout.as<diagram::ControlPlaneLayout>()) {
+        boxes << toQt(plane->client) << networkSign(scene, scene.look()).box;
+        if (plane->loadBalancerMachine >= 0) boxes << toQt(plane->loadBalancer);
+    }
     return boxes;
 }
 

@@ -28,8 +28,6 @@ private:
     bool onOther(QPointF own, const QRectF& place) const; // another token
 
     QVector<QRectF> tokens_; // of this drawing
-    QVector<QRectF> glyphs_; // crowns, keys and whatever else lies above tokens
-    QVector<QRectF> labels_; // of this drawing, so that none covers another
 };
 
 class GlyphsItem final : public DecorationItem {
@@ -51,6 +49,8 @@ QPointF missedPlace(const CanvasScene& scene, const diagram::MissedHeartbeats& m
                     const QVector<QRectF>& badges);
 // Of the faults, as they stand on the picture.
 QVector<QRectF> badgesOf(const CanvasScene& scene);
+// What the Placer has to know before anything is painted.
+QVector<QRectF> shapesToKeepFree(const CanvasScene& scene);
 
 // The wait at the foot of a silent machine says "silent", so its card needs no badge for that.
 bool waitStandsForBadge(const CanvasScene& scene, std::uint32_t machine);

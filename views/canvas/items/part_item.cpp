@@ -68,7 +68,7 @@ void PartItem::paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWidget
     if (!shown()) return;
     const double dimmed = scene_.spotlight().lit.isEmpty() ? dimmedStrength() : paleStrength;
     Drawing d(*painter, scene_.look(), inFocus() ? 1 : dimmed);
-    if (zValue() < static_cast<double>(Level::Token)) d.tellWords(&scene_.wordBoxes());
+    d.tellWords(&scene_.placer().words());
     painter->save();
     draw(d);
     drawMarks(d);

@@ -62,10 +62,12 @@ void TrayItem::drawAsRecord(Drawing& d, const QString& record) const {
     Words words{.px = 17, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignRight};
     if (!d.fits(record, words, room)) words.px = 12;
 
-    if (d.fits(record, words, room))
-        d.label({b.right() - 14, b.center().y()}, record, words);
-    else if (tray.notes.empty() && tray.unseen == 0 && d.fits(record, words, tray.title.w))
-        d.label({b.x() + 8, b.center().y()}, record, boldWords(d));
+    const bool isTitleWider = tray.notes.empty() && tray.unseen == 0 && tray.title.w > room;
+    if (isTitleWider && !d.fits(record, words, room))
+        d.label({b.x() + 8, b.center().y()}, d.shortened(record, words, tray.title.w),
+                boldWords(d));
+    else
+        d.label({b.right() - 14, b.center().y()}, d.shortened(record, words, room), words);
 }
 
 void TrayItem::drawLabels(Drawing& d, bool withTitle) const {

@@ -203,7 +203,7 @@ void VisitsItem::drawEntrance(Drawing& d) {
     const QRectF pill(layout.highway.x, layout.podLane - h / 2, d.width(text, words) + h, h);
     d.pill(pill, d(Tone::Panel), d(Tone::InkSoft), 1.2);
     d.label({pill.x() + h / 2, layout.podLane}, text, words);
-    canvas().wordBoxes().append(pill);
+    canvas().placer().words().append(pill);
 }
 
 // The road's right end tells how many visits are lost in all, and the largest of these losses. Or
@@ -249,7 +249,7 @@ void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>&
     d.pill(pill, d(Tone::Panel), d(Tone::Failed), 1.4);
     drawLostVisit(d, {pill.x() + h / 2, y});
     d.label({pill.x() + h + 0.2 * px, y}, text, words);
-    canvas().wordBoxes().append(pill);
+    canvas().placer().words().append(pill);
 }
 
 void VisitsItem::drawDots(Drawing& d) {
@@ -257,7 +257,7 @@ void VisitsItem::drawDots(Drawing& d) {
     const cluster::Picture& picture = canvas().picture();
     const Look& look = d.look();
     // Dots pass below words, and below whatever else is read.
-    QVector<QRectF> covered = canvas().wordBoxes();
+    QVector<QRectF> covered = canvas().placer().words();
     for (const diagram::WorkerCard& card : canvas().layout().workers)
         if (card.look == diagram::WorkerLook::Cards && card.bars)
             covered << toQt(card.load).adjusted(0, 4, 0, -4);

@@ -2,6 +2,7 @@
 
 #include "diagram/layout/workers/card_content.h"
 #include "diagram/layout/workers/card_plan.h"
+#include "picture/machine_marks.h"
 #include "picture/words/workload_trouble.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/workers/choice_signs.h"
@@ -45,21 +46,40 @@ bool hasRoomAboveBars(const diagram::WorkerCard& card, double width) {
 
 } // namespace
 
-void WorkerItem::drawKubeletLine(Drawing& d, const QRectF& line, bool hears) {
-    if (d.look().px(12) > line.height()) return;
+// Marks that the head has no room for stand at the right, and may take the place of the word.
+// Returns those that have no room here either.
+QList<MachineItem::Badge> WorkerItem::drawKubeletLine(Drawing& d, const diagram::WorkerCard& card,
+                                                      QList<Badge> marks) {
+    constexpr double ear = 21, aroundMark = 12;
+    const QRectF line = toQt(card.kubelet);
+    if (d.look().px(12) > line.height()) return marks;
+
+    const Part kubelet{.kind = Part::Kind::Process, .machine = part().machine};
+    const bool acts = canvas().spotlight().actor == kubelet;
+    double right = card.podArea.right();
+    for (; !marks.isEmpty(); marks.removeFirst()) {
+        const double width = d.width(marks.first().says, boldWords(d)) + aroundMark;
+        if (right - width < (acts ? line.right() : line.x() + ear)) break;
+
+        const QRectF pill(right - width, line.y() - 1, width, line.height() + 2);
+        d.pill(pill, {}, d(marks.first().tone), 1.6);
+        d.label(pill.center(), marks.first().says, boldWords(d, Qt::AlignHCenter));
+        right = pill.left() - 3;
+    }
 
     const QString name = QStringLiteral("kubelet");
-    const Part kubelet{.kind = Part::Kind::Process, .machine = part().machine};
-    if (canvas().spotlight().actor == kubelet) {
+    if (acts) {
         d.box(line.adjusted(0, -1, 0, 1), 6, d(Tone::Ink));
         d.label(line.center(), name,
                 {.px = 14, .weight = semiBold, .ink = d(Tone::Panel), .align = Qt::AlignHCenter});
-        return;
+        return marks;
     }
 
-    const QPointF at(line.x() + 6, line.center().y());
-    drawEar(d, at, hears);
-    d.label(at + QPointF(15, 0), name, {.px = 12, .weight = medium, .ink = d(Tone::Ink)});
+    const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink)};
+    drawEar(d, {line.x() + 6, line.center().y()}, findKubelet() && findKubelet()->running);
+    d.label({line.x() + ear, line.center().y()},
+            d.firstThatFits({name}, words, right - line.x() - ear), words);
+    return marks;
 }
 
 void WorkerItem::drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool hears) {
@@ -71,57 +91,58 @@ void WorkerItem::drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool h
         d.label(at + QPointF(15, 0), name, words);
 }
 
-// The Scheduler's reason takes the same place, and says the same.
-void WorkerItem::drawBadgeOnEdge(Drawing& d, const QString& says, Tone tone) {
-    const QRectF edge = canvas().upperEdgeOf(index());
-    const double width = d.width(says, boldWords(d)) + nodeBadgeRoom, height = d.look().px(12) + 10;
-    if (shownChoice(canvas()) || width > edge.width() - corner()) return;
-
-    const QRectF pill(edge.x() + corner(), edge.y() + 3 - height, width, height);
-    d.pill(pill, d(Tone::Panel));
-    drawNodeBadge(d, {pill.right(), pill.center().y()}, says, tone);
-}
-
-QRectF WorkerItem::boundingRect() const {
-    return MachineItem::boundingRect().adjusted(0, -2 * canvas().look().px(12), 0, 0);
-}
-
-// The name comes first, then the badge or the kubelet, and the zone gets what is left.
-void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
+// Each mark takes the first place that has room: the head, the kubelet's line, or the upper edge.
+// Returns where the room that is left in the head ends.
+double WorkerItem::drawStatus(Drawing& d, const diagram::WorkerCard& card, double nameEnd) {
     const Look& look = d.look();
     const cluster::MachinePicture& m = machine();
-    const double middle = card.head.centre().y;
-    if (m.exists) drawSwitch(d, toQt(card.power).center());
-    const double nameX = box().x() + diagram::nameAt;
-    const QString host = toQString(diagram::hostOf(m.spec.name)), wide = withWideDigits(host);
-    Words name = boldWords(d);
-    const double leastName = std::min(d.width(wide, name), 7 * look.px(12));
     double right = card.head.right() - 10 - (m.exists ? diagram::switchRoom : 0);
+    QList<Badge> marks = markBadges();
+
     Tone tone = Tone::Running;
-    const QString says = badgeBeside(d, right - nameX - leastName - 6, tone);
-    const double badge = d.width(says, {.px = 12, .weight = semiBold}) + 28;
-    const bool badged =
-        !says.isEmpty() && look.px(12) + 10 <= card.head.h && nameX + leastName + badge <= right;
-    const auto* kubelet = findKubelet();
-    const bool hears = kubelet && kubelet->running;
+    const QString says = badgeBeside(d, right - nameEnd - 6, tone);
+    const double width = d.width(says, boldWords(d)) + 28;
+    const bool fitsHead = look.px(12) + 10 <= card.head.h && nameEnd + width <= right;
+    const bool isSilent = marks.isEmpty() && !says.isEmpty();
+    const bool hears = findKubelet() && findKubelet()->running;
+
     // Where the head is too narrow, a silence takes the place of the load, which is old news.
-    loadCovered_ = tone == Tone::InkSoft && !says.isEmpty() && look.px(12) + 10 <= card.load.h &&
-                   (!badged || says != this->badge(tone));
-    if (m.exists && !card.kubelet.empty()) drawKubeletLine(d, toQt(card.kubelet), hears);
+    loadCovered_ =
+        isSilent && look.px(12) + 10 <= card.load.h && (!fitsHead || says != badge(tone));
     if (loadCovered_) {
         drawNodeBadge(d, {card.load.right(), card.load.centre().y},
                       badgeBeside(d, card.load.w, tone), tone);
-    } else if (badged) {
-        drawNodeBadge(d, {right, middle}, says, tone);
-        right -= badge;
-    } else if (!says.isEmpty()) { // The outline says it, as that of a small control plane does.
+    } else if (!says.isEmpty() && fitsHead) {
+        drawNodeBadge(d, {right, card.head.centre().y}, says, tone);
+        right -= width;
+        marks = marks.mid(1);
+    } else if (!says.isEmpty()) {
         d.box(box(), corner(), {}, look(tone), look.stroke(2.4));
-        if (!card.proxy.empty() && m.ready && m.unschedulable) drawBadgeOnEdge(d, says, tone);
     } else if (card.kubelet.empty() && m.on && !hears) {
         // In other views only a kubelet that is ill is shown.
         drawKubelet(d, card, hears);
         right = card.ear.x - 8;
     }
+
+    if (m.exists && !card.kubelet.empty()) marks = drawKubeletLine(d, card, marks);
+    if (look.smallWordsFit())
+        for (const Badge& mark : std::as_const(marks)) drawBadgeOnEdge(d, mark);
+    return right;
+}
+
+// The name comes first, then the status, and the zone gets what is left.
+void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
+    const Look& look = d.look();
+    const cluster::MachinePicture& m = machine();
+    const double middle = card.head.centre().y;
+    if (m.exists) drawSwitch(d, toQt(card.power).center());
+
+    const double nameX = box().x() + diagram::nameAt;
+    const QString host = toQString(diagram::hostOf(m.spec.name)), wide = withWideDigits(host);
+    Words name = boldWords(d);
+    const double leastName = std::min(d.width(wide, name), 7 * look.px(12));
+    double right =
+        drawStatus(d, card, nameX + (card.kubelet.empty() ? leastName : d.width(wide, name)));
     if (look.px(12) > card.head.h) return;
     const Words soft = softWords(d, Qt::AlignRight);
     const QStringList& zones = canvas().zones();
@@ -274,7 +295,7 @@ void WorkerItem::drawNotes(Drawing& d, const diagram::WorkerCard& card) {
     };
     const bool joins = !machine().registered;
     draw(card.why, {}, {joins ? "" : "NotReady", picture.why(machine(), cluster::Wording::Plain)},
-         isStarting() ? Tone::Pending : Tone::Failed);
+         isStarting(machine()) ? Tone::Pending : Tone::Failed);
     for (const diagram::TroubleNote& note : card.notes) {
         const cluster::PodPicture& pod = picture.pods[note.pod];
         const cluster::Trouble trouble = picture.troubleOf(pod);
@@ -311,9 +332,9 @@ void WorkerItem::drawFrame(Drawing& d, const diagram::WorkerCard& card) {
     if (!card.isInside) drawGround(d);
     if (!card.floor.empty()) drawFloor(d, toQt(card.floor));
     if (card.isInside) {
-        const auto* kubelet = findKubelet();
         loadCovered_ = false;
-        return drawKubeletLine(d, toQt(card.kubelet), kubelet && kubelet->running);
+        drawKubeletLine(d, card, markBadges().mid(1)); // The control plane's card has the first.
+        return;
     }
 
     if (machine().unschedulable)
@@ -334,7 +355,8 @@ void WorkerItem::draw(Drawing& d) {
         else if (d.look().controls)
             drawRequests(d, *card);
     }
-    if (d.look().podNamesFit()) drawNotes(d, *card);
+    const bool choiceHasLane = !card->proxy.empty() && shownChoice(canvas());
+    if (d.look().podNamesFit() && !choiceHasLane) drawNotes(d, *card);
     drawTaints(d, toQt(card->taintBox), card->taints, selectedPodOf(canvas()));
     if (px <= card->more.h)
         d.label({card->more.x + 2, card->more.centre().y},

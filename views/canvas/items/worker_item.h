@@ -12,7 +12,6 @@ public:
     // Inside a control plane's card, that card is what people select.
     bool walkable() const override { return !isInside(); }
     bool hits(QPointF at) const override { return !isInside() && MachineItem::hits(at); }
-    QRectF boundingRect() const override;
 
 protected:
     void draw(Drawing& d) override;
@@ -20,10 +19,10 @@ protected:
 
 private:
     bool isInside() const;
-    void drawBadgeOnEdge(Drawing& d, const QString& says, Tone tone);
     void drawFrame(Drawing& d, const diagram::WorkerCard& card);
     void drawHeader(Drawing& d, const diagram::WorkerCard& card);
-    void drawKubeletLine(Drawing& d, const QRectF& line, bool hears);
+    double drawStatus(Drawing& d, const diagram::WorkerCard& card, double nameEnd);
+    QList<Badge> drawKubeletLine(Drawing& d, const diagram::WorkerCard& card, QList<Badge> marks);
     void drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool hears);
     void drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card);
     void drawFloor(Drawing& d, const QRectF& floor);

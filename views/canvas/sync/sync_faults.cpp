@@ -11,8 +11,18 @@ void faultItem(SceneSync& sync, std::size_t index, const diagram::Box& box) {
     sync.keep<FaultItem>(QStringLiteral("fault:%1").arg(index), part)->place(box);
 }
 
+// Takes the first of the places that has no badge yet, or else one above the first.
+diagram::Box takeOrStack(Placer& badges, const QList<QRectF>& places) {
+    QRectF box = badges.bestOf(places);
+    if (!badges.isFree(box)) box = places.first();
+    while (!badges.isFree(box)) box.translate(0, -box.height() - 2);
+
+    badges.take(box);
+    return {box.x(), box.y(), box.width(), box.height()};
+}
+
 // On the way between its two machines, where no other badge is yet.
-void faultOfWay(SceneSync& sync, std::size_t index, std::vector<diagram::Box>& badges) {
+void faultOfWay(SceneSync& sync, std::size_t index, Placer& badges) {
     if (sync.scene.layout().highway.empty()) return; // A close-up has no roads.
     const cluster::FaultPicture& fault = sync.scene.picture().faults[index];
     const diagram::Road road = diagram::Router(sync.scene.picture(), sync.scene.layout())
@@ -25,21 +35,10 @@ void faultOfWay(SceneSync& sync, std::size_t index, std::vector<diagram::Box>& b
         const diagram::Point at = road.at(part);
         return diagram::Box{at.x - width / 2, at.y - height / 2, width, height};
     };
-    for (const double part : {0.5, 0.38, 0.62, 0.28, 0.72, 0.2, 0.8}) {
-        const diagram::Box box = boxAt(part);
-        const bool taken = std::ranges::any_of(
-            badges, [&](const diagram::Box& other) { return other.intersects(box); });
-        if (taken) continue;
-        badges.push_back(box);
-        return faultItem(sync, index, box);
-    }
-    // Where all of them are taken: above what is there.
-    diagram::Box box = boxAt(0.5);
-    while (std::ranges::any_of(badges,
-                               [&](const diagram::Box& other) { return other.intersects(box); }))
-        box.y -= height + 2;
-    badges.push_back(box);
-    faultItem(sync, index, box);
+
+    QList<QRectF> places;
+    for (const double part : {0.5, 0.38, 0.62, 0.28, 0.72, 0.2, 0.8}) places << toQt(boxAt(part));
+    faultItem(sync, index, takeOrStack(badges, places));
 }
 
 // A cut has its badge on the network, and another fault on its machine. Empty for no badge.
@@ -67,17 +66,15 @@ diagram::Box homeOfBadge(const CanvasScene& scene, std::size_t index) {
 
 // A column may be narrower than its badge, which then stands above those of its neighbours.
 diagram::Box badgeAboveColumn(const CanvasScene& scene, std::size_t index,
-                              const diagram::Box& column, const std::vector<diagram::Box>& others) {
+                              const diagram::Box& column, Placer& others) {
     const Look& look = scene.look();
     const double width =
         FaultItem::width(look, FaultItem::words(scene.picture().faults[index], scene.picture()));
     const double x =
         std::min(column.centre().x - width / 2, scene.layout().bounds.right() - width - 1);
 
-    diagram::Box badge{x, FaultItem::top(toQt(column), look), width, FaultItem::height(look)};
-    while (std::ranges::any_of(others, [&](const auto& other) { return other.intersects(badge); }))
-        badge.y -= badge.h + 2;
-    return badge;
+    return takeOrStack(
+        others, {QRectF(x, FaultItem::top(toQt(column), look), width, FaultItem::height(look))});
 }
 
 struct BadgeRows {
@@ -122,7 +119,7 @@ void syncFaults(SceneSync& sync) {
     constexpr std::int64_t ofNetwork = -1;
     const auto& all = sync.scene.picture().faults;
     std::map<std::int64_t, BadgeRows> rows; // By machine.
-    std::vector<diagram::Box> badges;
+    Placer badges;
 
     for (std::size_t i = 0; i < all.size(); ++i) {
         if (all[i].isWay()) continue;
@@ -131,9 +128,10 @@ void syncFaults(SceneSync& sync) {
 
         BadgeRows& its = rows[all[i].isCut() ? ofNetwork : std::int64_t{all[i].machines[0]}];
         const bool isOfColumn = sync.scene.layout().grid() && !all[i].isCut();
-        badges.push_back(isOfColumn ? badgeAboveColumn(sync.scene, i, home, badges)
-                                    : nextBadge(sync.scene, i, home, its));
-        faultItem(sync, i, badges.back());
+        const diagram::Box badge = isOfColumn ? badgeAboveColumn(sync.scene, i, home, badges)
+                                              : nextBadge(sync.scene, i, home, its);
+        badges.take(toQt(badge));
+        faultItem(sync, i, badge);
     }
 
     for (std::size_t i = 0; i < all.size(); ++i)

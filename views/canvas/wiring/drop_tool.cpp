@@ -3,7 +3,6 @@
 #include "application/graph_maker.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
-#include "views/canvas/items/workers/choice_signs.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/tools/cut_tool.h"
 #include "views/canvas/wiring/board_edits.h"
@@ -156,10 +155,10 @@ void DropTool::dragOver(QPoint at, Qt::KeyboardModifiers held) {
         marks.dropTarget = scene().dropPartAt(point, pixels(smallestDrop));
         const DropVerdict verdict = scene().verdictFor(marks.dropTarget);
         label_ = {.says = verdict.says, .good = verdict.accepted};
+        if (!verdict.detail.isEmpty()) label_.lines << verdict.detail;
         if (label_.good && !view().forkNote().isEmpty()) label_.lines << view().forkNote();
-        target_.box = {point, QSizeF(pixels(16), pixels(16))}; // The label clears the pointer.
         scene().update();
-        return;
+        return explain();
     }
     Target target = targetAt(at);
     ghost_ = {};
@@ -170,6 +169,17 @@ void DropTool::dragOver(QPoint at, Qt::KeyboardModifiers held) {
         target.box = ghost_.isNull() ? QRectF(point, QSizeF(0, 0)) : ghost_;
     }
     aimAt(target, held);
+    explain();
+}
+
+// A label at the pointer would cover the Scheduler's reasons, or the place of the drop.
+void DropTool::explain() {
+    Caption caption{label_.says, label_.lines.join(' ')};
+    if (!label_.good && !label_.says.isEmpty()) caption.outcome = story::Outcome::Failed;
+
+    QStringList keys;
+    for (const auto& [key, does] : std::as_const(label_.keys)) keys << key + ": " + does;
+    Q_EMIT view().dragExplained(caption, keys.join('\n'));
 }
 
 bool DropTool::drop() {
@@ -183,6 +193,7 @@ bool DropTool::drop() {
     }
     const Marks marks = scene().marks();
     const bool taken = std::exchange(label_, {}).good;
+    explain();
     machines_ = scene().picture().machines.size();
     if (taken && !scene().newcomer().isEmpty())
         reservation_.start(longestWaitMs);
@@ -217,6 +228,7 @@ void DropTool::cancel() {
     kind_.clear();
     ghost_ = {};
     AimingTool::cancel();
+    explain();
     showOnScene({});
 }
 
@@ -238,13 +250,6 @@ void DropTool::drawView(Drawing& d) const {
     // The whole picture takes what is dragged.
     if (!reservation_.isActive() && scene().verdictFor({}).ground)
         d.box(view().viewport()->rect().adjusted(2, 2, -2, -2), 6, {}, d(Tone::Leader), 2);
-
-    // The Scheduler's reasons stand on the workers and on their upper edges.
-    QRectF reasons;
-    if (shownChoice(scene()))
-        for (const diagram::WorkerCard& card : scene().layout().workers)
-            reasons |= toQt(card.box).adjusted(0, -2 * scene().look().px(12), 0, 0);
-    drawLabel(d, label_, reasons);
 }
 
 } // namespace maqueta::views

@@ -44,6 +44,7 @@ private:
     void showOnScene(const DragItem& item);
     // Updates the target, and the label that says whether the item can be dropped there.
     void dragOver(QPoint at, Qt::KeyboardModifiers held);
+    void explain();
     bool drop();
     application::Wire judge(const application::ObjectId& id, application::Use use) const override;
     // Returns the free box that is nearest to the pointer, or a null one.

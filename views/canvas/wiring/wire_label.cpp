@@ -1,5 +1,6 @@
 #include "views/canvas/wiring/wire_label.h"
 
+#include "views/canvas/placer.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/trace_words.h"
@@ -12,9 +13,7 @@ constexpr double labelPad = 14, labelGap = 14, labelKeyPad = 7;
 QRectF labelPlace(QSizeF size, const QRectF& beside, const QRectF& view, const QRectF& spared) {
     const QRectF room = view.adjusted(8, 8, -8, -8);
     const double middle = beside.center().y() - size.height() / 2;
-    const auto covered = [](const QRectF& part) { return part.width() * part.height(); };
-    QRectF best;
-    double least = 0;
+    QList<QRectF> places;
     for (const QRectF& near : {beside, beside | spared})
         for (const QPointF corner : {QPointF(beside.left(), near.bottom() + labelGap),
                                      QPointF(near.right() + labelGap, middle),
@@ -23,13 +22,12 @@ QRectF labelPlace(QSizeF size, const QRectF& beside, const QRectF& view, const Q
             QRectF box(corner, size);
             box.moveLeft(std::max(room.left(), std::min(box.left(), room.right() - size.width())));
             box.moveTop(std::max(room.top(), std::min(box.top(), room.bottom() - size.height())));
-            const double hidden =
-                4 * covered(box & beside.adjusted(-4, -4, 4, 4)) + covered(box & spared);
-            if (!best.isNull() && hidden >= least) continue;
-            best = box;
-            least = hidden;
+            places << box;
         }
-    return best;
+
+    Placer placer;
+    placer.begin({beside.adjusted(-4, -4, 4, 4), spared});
+    return placer.bestOf(places);
 }
 
 } // namespace

@@ -171,7 +171,7 @@ private:
     // The tray and the rail keep their place at the right, whatever the workloads are.
     double records() {
         const double words = frame_.words;
-        const double right = std::clamp(width() - 7.5 * words * mostRecordCards, railWidth(),
+        const double right = std::clamp(width() - 9.5 * words * mostRecordCards, railWidth(),
                                         railWidth() + 17 * words);
         const double head = std::max(30.0, 1.2 * words + 12), inset = folded() ? 3 : 4;
         RecordBand& band = out_.records;
@@ -181,7 +181,8 @@ private:
         const Box row{band.box.x + side_, band.box.y + inset, width() - right,
                       band.box.h - 2 * inset};
         const auto& cards = frame_.counted.once<std::vector<RecordCard>>([&] {
-            return recordCardsOf(frame_.picture, frame_.options.told, frame_.options.hueOf);
+            return recordCardsOf(frame_.picture, frame_.options.told, frame_.options.hueOf,
+                                 frame_.layout.namePrefix);
         });
         placeRecordCards(cards, frame_.picture, row, words, band);
         if (row.w < 7 * words * static_cast<double>(cards.size()))

@@ -2,30 +2,41 @@
 
 #include "base/strings.h"
 #include "diagram/text/label_width.h"
-#include "diagram/text/short_names.h"
+#include "diagram/text/picture_names.h"
 #include "story/workload_pods.h"
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 
 namespace maqueta::diagram {
 
 namespace {
 
-void nameRecordCards(std::vector<RecordCard>& cards) {
-    constexpr double usualName = 9; // In small words.
-    std::vector<std::string> names;
-    for (const RecordCard& card : cards) names.push_back(card.workload.name);
+// What a card needs for its name, kind and count, in small words.
+struct RecordWidths {
+    double required = 0;
+    double withButtons = 0;
+    double withKindBesideName = 0; // Also with buttons, which then stand around the count alone.
+};
 
-    const auto isLong = [](const std::string& name) {
-        return labelWidth(name, 1, Typeface::Bold) > usualName;
-    };
-    const std::string prefix = std::ranges::any_of(names, isLong) ? sharedPrefixOf(names) : "";
-    for (RecordCard& card : cards) {
-        const std::string& name = card.workload.name;
-        card.shownName =
-            !prefix.empty() && name.starts_with(prefix) ? "…" + name.substr(prefix.size()) : name;
-    }
+RecordWidths recordWidthsOf(const RecordCard& card, bool twoLines, double button) {
+    constexpr double margins = 1.2, space = 0.45, count = 2.1, noRecord = 6.2;
+    const double name = labelWidth(card.shownName, 1, Typeface::Bold);
+    const double kind = labelWidth(card.kind, 1) + space;
+    if (card.kind.empty()) return {margins + std::max(name, twoLines ? noRecord : 0)};
+
+    const double oneLine = name + space + kind + count;
+    if (!twoLines) return {margins + oneLine, oneLine + 2 * button, INFINITY};
+    return {margins + std::max(name, kind + count), kind + count + 2 * button,
+            std::max(margins + name + kind, count + 2 * button)};
+}
+
+void placeScaleButtons(RecordCard& card, bool twoLines, double wide) {
+    const Box& box = card.box;
+    const double high = twoLines ? box.h / 2 : box.h;
+    card.fewer = {box.x, box.bottom() - high, wide, high};
+    card.more = {box.right() - wide, box.bottom() - high, wide, high};
 }
 
 } // namespace
@@ -48,7 +59,7 @@ StoryParts partsOf(const story::Story* story) {
 }
 
 std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
-                                      const HueOf& hueOf) {
+                                      const HueOf& hueOf, std::string_view namePrefix) {
     std::vector<RecordCard> cards;
     const auto add = [&](const story::WorkloadId& name, bool withoutRecord) {
         const auto isIts = [&](const RecordCard& card) {
@@ -69,7 +80,10 @@ std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const Sto
         add(story::workloadOf(picture.pods[i - 1]), true);
     for (std::size_t i = 0; i < picture.workloads.size() && cards.size() < mostRecordCards; ++i)
         add(story::idOf(picture.workloads[i]), false);
-    for (std::size_t i = 0; i < cards.size(); ++i) cards[i].rank = i;
+    for (std::size_t i = 0; i < cards.size(); ++i) {
+        cards[i].rank = i;
+        cards[i].shownName = withoutPrefix(cards[i].workload.name, namePrefix);
+    }
     std::ranges::sort(cards, {}, [&](const RecordCard& card) {
         const story::WorkloadId& name = card.workload;
         return std::pair(workloadOrder(hueOf, name.ns, name.name), name.kind);
@@ -81,40 +95,40 @@ void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& pic
                       const Box& row, double words, RecordBand& band) {
     constexpr double apart = 6;
     const bool twoLines = row.h > 3 * words;
-    nameRecordCards(cards);
+    const double button = twoLines ? 0.6 * row.h : 1.3 * words, count = 1.2 * words + 8;
+    const auto widthsOf = [&](const RecordCard& card) {
+        return recordWidthsOf(card, twoLines, button / words);
+    };
 
-    // The cards are equally wide, but for those with a long name. No name is cut for another card.
+    // The cards are equally wide, but for those that need more. No name is cut for another card.
     const auto pitchOf = [&](const RecordCard& card, double usual) {
-        const double beside = 14 + apart + (twoLines ? 0 : 2.5 * words);
-        return std::min(
-            row.w, std::max(usual, labelWidth(card.shownName, words, Typeface::Bold) + beside));
+        return std::min(row.w, std::max(usual, widthsOf(card).required * words + apart));
     };
     const auto fit = [&](double usual) {
         return std::accumulate(cards.begin(), cards.end(), 0.0, [&](double sum, const auto& card) {
                    return sum + pitchOf(card, usual);
                }) <= row.w;
     };
-    const double least = 4.5 * words;
-    while (cards.size() > 1 && !fit(least))
+    while (cards.size() > 1 && !fit(0))
         cards.erase(std::ranges::max_element(cards, {}, &RecordCard::rank));
-    double usual = 11 * words;
-    while (usual > least && !fit(usual)) usual -= 1;
-    const double button = twoLines ? row.h / 2 : 1.3 * words, count = 1.2 * words + 8;
+
+    double usual = (twoLines ? 13 : 15) * words;
+    while (usual > 0 && !fit(usual)) usual -= words / 4;
+
     band.others = picture.workloads.size();
     double x = row.x;
     for (RecordCard& card : cards) {
-        const double pitch = pitchOf(card, usual);
-        card.box = {x, row.y, pitch - apart, row.h};
-        card.count = {x, band.box.y - count - 3, pitch - apart, count};
-        x += pitch;
+        card.box = {x, row.y, pitchOf(card, usual) - apart, row.h};
+        card.count = {x, band.box.y - count - 3, card.box.w, count};
+        x = card.box.right() + apart;
         if (card.kind.empty()) continue;
+
         --band.others;
-        const double needed = twoLines ? 6.4 * words : pitchOf(card, 0) + 2 * button - 14;
-        if (!api::info(card.kind).workload.scales() || card.box.w < needed) continue;
-        const double y = twoLines ? row.bottom() - button : row.y, high = twoLines ? button : row.h;
-        const double wide = twoLines ? 1.25 * button : button;
-        card.fewer = {card.box.x, y, wide, high};
-        card.more = {card.box.right() - wide, y, wide, high};
+        const RecordWidths widths = widthsOf(card);
+        card.hasKindBesideName = card.box.w >= widths.withKindBesideName * words;
+        const bool hasRoom = card.hasKindBesideName || card.box.w >= widths.withButtons * words;
+        if (hasRoom && api::info(card.kind).workload.scales())
+            placeScaleButtons(card, twoLines, button);
     }
     band.cards = std::move(cards);
 }

@@ -30,6 +30,7 @@ struct RecordCard {
     Box count = {};
     Box fewer = {}, more = {};  // The − and + buttons. Empty if not scalable, or without room.
     std::string shownName = {}; // In the band. "…" stands for a prefix that long names share.
+    bool hasKindBesideName = false; // Otherwise it stands before the count.
 };
 
 struct RecordBand {
@@ -44,7 +45,7 @@ struct RecordBand {
 // Chooses up to mostRecordCards workloads: first the story's, then those that etcd lacks but whose
 // containers still run, then any others. The result is sorted by workloadOrder().
 std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
-                                      const HueOf& hueOf);
+                                      const HueOf& hueOf, std::string_view namePrefix = {});
 // Places the cards in `row`, and their counts above it.
 void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& picture,
                       const Box& row, double words, RecordBand& band);

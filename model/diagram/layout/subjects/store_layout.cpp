@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "diagram/layout/workers/worker_grid.h"
 #include "diagram/store/store_draft.h"
+#include "diagram/text/picture_names.h"
 
 #include <algorithm>
 
@@ -156,10 +157,7 @@ Layout storeLayoutOf(const cluster::Picture& picture, const LayoutOptions& optio
     draft.out.body = free;
     addCuts(draft);
 
-    constexpr std::size_t mostNames = 64;
-    for (std::size_t i = 0; i < std::min(mostNames, picture.workloads.size()); ++i)
-        draft.workloadNames.push_back(picture.workloads[i].name);
-
+    draft.workloadNames = workloadNamesOf(picture);
     draft.tellsOfRestore = isRestoreTold(picture, options.store);
     draft.out.showsRestore = draft.tellsOfRestore && !draft.store.query.prefersLogs;
     if (draft.out.showsRestore)

@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "diagram/layout/calls.h"
 #include "diagram/layout/gaps.h"
+#include "diagram/text/picture_names.h"
 #include "diagram/traffic/service_band.h"
 #include "diagram/traffic/traffic_draft.h"
 
@@ -16,9 +17,9 @@ namespace {
 struct TrafficRow {
     double low, full;
 };
-constexpr TrafficRow recordsRow{3.6, 6.4}, betweenRows{0.3, 0.8}, middleRow{4.9, 8.2},
-    networkRow{1.7, 2.6}, linksRow{1.6, 2.8}, workersRow{10.3, 14.4}, footRow{1.5, 1.7};
-constexpr TrafficRow allRows{24.5, 38.5};
+constexpr TrafficRow recordsRow{3.6, 6.4}, betweenRows{0.2, 0.8}, middleRow{4.3, 8.2},
+    networkRow{1.5, 2.6}, linksRow{1.6, 2.8}, workersRow{10.15, 14.4}, footRow{1.5, 1.7};
+constexpr TrafficRow allRows{23.25, 38.5};
 constexpr double usualColumns = 76, leastColumns = 52, trafficMargin = 0.9, legendRows = 3.6;
 
 // A size, and the height that the diagram gets at that size.
@@ -162,6 +163,7 @@ Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& opt
 
     Layout layout;
     layout.fit = room.fit;
+    if (!options.onPaper && options.pageWidth == 0) layout.namePrefix = namePrefixOf(picture);
     layout.fit.legend = room.roomy > 0.5;
     TrafficDraft draft{picture,
                        options,

@@ -4,6 +4,7 @@
 #include "diagram/layout/machine_name.h"
 #include "diagram/layout/workers/pod_cells.h"
 #include "diagram/text/label_width.h"
+#include "diagram/text/picture_names.h"
 #include "picture/pod_table.h"
 
 #include <algorithm>
@@ -117,8 +118,11 @@ std::vector<WantedNote> notesOf(const Picture& picture, std::span<const Tenant> 
     std::vector<WantedNote> notes;
     for (const auto& [first, names] : found) {
         std::string who = labelOf(picture.pods[first->slot.pod], first->slot);
+        const std::string prefix =
+            picture.pods[first->slot.pod].workload.substr(0, first->slot.prefix);
         if (names.size() > 1)
-            who = std::string(*names.begin()) + ", " + std::string(*std::next(names.begin()));
+            who = withoutPrefix(std::string(*names.begin()), prefix) + ", " +
+                  withoutPrefix(std::string(*std::next(names.begin())), prefix);
         if (names.size() > 2) who += " +" + std::to_string(names.size() - 2);
         notes.push_back({{first->slot.pod, who}, noteWidth(who, first->trouble)});
     }
@@ -141,7 +145,6 @@ CardContent contentOf(const Picture& picture, std::uint32_t machine, std::vector
         card.why = noteWidth({}, {"NotReady", why});
     card.notes = notesOf(picture, tenants);
     card.name = machineNameWidth(hostOf(node.spec.name), 1);
-    card.cordoned = node.unschedulable;
     card.taints = ownTaintsOf(node);
     if (!daemons) return card;
     const auto first = std::stable_partition(tenants.begin(), tenants.end(), [&](const Tenant& t) {
@@ -159,10 +162,12 @@ CardContent contentOf(const Picture& picture, std::uint32_t machine, std::vector
 } // namespace
 
 std::string labelOf(const PodPicture& pod, const PodSlot& slot) {
-    std::string label = slot.withNamespace ? pod.ns + "/" : "";
-    if (slot.name == PodName::Below)
-        return label + (cluster::hasOrdinals(pod.workloadKind) ? pod.name : pod.workload);
-    label += pod.workload;
+    const bool isBelow = slot.name == PodName::Below;
+    std::string label = isBelow && cluster::hasOrdinals(pod.workloadKind) ? pod.name : pod.workload;
+    if (slot.prefix > 0) label.replace(0, slot.prefix, "…");
+    if (slot.withNamespace) label.insert(0, pod.ns + '/');
+    if (isBelow) return label;
+
     if (slot.version > 0) label += " v" + std::to_string(slot.version);
     if (slot.standsFor > 1) label += " × " + std::to_string(slot.standsFor);
     return label;
@@ -181,7 +186,8 @@ double noteWidth(std::string_view who, const cluster::Trouble& trouble) {
 }
 
 bool followsFromStatus(std::string_view taint) {
-    return taint == cordonTaint || taint.starts_with("node.kubernetes.io/not-ready:") ||
+    return taint == "node.kubernetes.io/unschedulable:NoSchedule" ||
+           taint.starts_with("node.kubernetes.io/not-ready:") ||
            taint.starts_with("node.kubernetes.io/unreachable:");
 }
 
@@ -192,7 +198,7 @@ std::vector<std::string> ownTaintsOf(const cluster::MachinePicture& node) {
 }
 
 CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> workers,
-                        const HueOf& hueOf) {
+                        const HueOf& hueOf, std::string_view namePrefix) {
     CardContents out;
     out.daemons = std::any_of(picture.workloads.begin(), picture.workloads.end(),
                               [](const auto& each) { return cluster::runsOnEachNode(each.kind); });
@@ -218,6 +224,8 @@ CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> w
             slot.pod = i;
             slot.version = picture.versionOf(pod);
             slot.withNamespace = namesakes.contains(pod.workload);
+            if (!slot.withNamespace && pod.workload.starts_with(namePrefix))
+                slot.prefix = namePrefix.size();
             const bool visited = !picture.visitors.empty() &&
                                  std::any_of(picture.services.begin(), picture.services.end(),
                                              [&](const auto& service) {

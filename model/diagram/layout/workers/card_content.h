@@ -61,9 +61,8 @@ struct CardContent {
     PodSet all;
     PodSet usual, daemons; // `all`, divided when the picture has a DaemonSet.
     std::vector<WantedNote> notes;
-    double why = 0;  // Width of the reason why the node is not Ready.
-    double name = 0; // Width of the node's name.
-    bool cordoned = false;
+    double why = 0;                  // Width of the reason why the node is not Ready.
+    double name = 0;                 // Width of the node's name.
     std::vector<std::string> taints; // See ownTaintsOf().
 };
 
@@ -75,10 +74,8 @@ struct CardContents {
 // `workers` are indices into Picture::machines. Pods are sorted by workloadOrder(), or by age if
 // `hueOf` is empty.
 CardContents contentsOf(const cluster::Picture& picture, std::span<const std::uint32_t> workers,
-                        const HueOf& hueOf = {});
+                        const HueOf& hueOf = {}, std::string_view namePrefix = {});
 
-// Kubernetes puts this taint on a cordoned node.
-inline constexpr std::string_view cordonTaint = "node.kubernetes.io/unschedulable:NoSchedule";
 bool followsFromStatus(std::string_view taint);
 // Returns the taints of a node without those that Kubernetes derives from what its status says.
 std::vector<std::string> ownTaintsOf(const cluster::MachinePicture& node);

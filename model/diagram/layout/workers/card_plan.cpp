@@ -125,12 +125,8 @@ void CardPlan::placeFoot(const CardContent& content, WorkerCard& card) const {
         area.h -= height;
         return Box{area.x, area.bottom(), area.w, height};
     };
-    constexpr double badge = 8, aroundTaint = 2.6;
+    constexpr double aroundTaint = 2.6;
     card.taints = content.taints;
-    const double title = std::max(16 * 1.34, words) * std::min(content.name, 9.0);
-    if (content.cordoned &&
-        (content.why > 0 || nameAt + switchRoom + title + badge * words > card.box.w))
-        card.taints.insert(card.taints.begin(), std::string(cordonTaint));
     if (!card.taints.empty()) {
         double width = 0;
         for (const std::string& taint : card.taints)

@@ -9,12 +9,12 @@ namespace {
 
 // The cards fold only as far as their own size asks, whatever the picture had to do.
 void fillAlike(const cluster::Picture& picture, std::span<WorkerCard* const> cards,
-               const HueOf& hueOf) {
+               const HueOf& hueOf, std::string_view namePrefix) {
     if (cards.empty()) return;
 
     std::vector<std::uint32_t> machines;
     for (const WorkerCard* card : cards) machines.push_back(card->machine);
-    const CardContents contents = contentsOf(picture, machines, hueOf);
+    const CardContents contents = contentsOf(picture, machines, hueOf, namePrefix);
     for (const Fold fold : {Fold::None, Fold::Low, Fold::Line, Fold::Least}) {
         const CardPlan plan(contents, *cards.front(), fold);
         if (fold == Fold::Least || plan.holds(cards.front()->box.h)) return plan.fill(cards);
@@ -34,8 +34,8 @@ void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout
         card.words = words;
         (card.isInside ? inside : apart).push_back(&card);
     }
-    fillAlike(picture, apart, hueOf);
-    fillAlike(picture, inside, hueOf);
+    fillAlike(picture, apart, hueOf, layout.namePrefix);
+    fillAlike(picture, inside, hueOf, layout.namePrefix);
 
     for (WorkerCard& card : layout.workers)
         if (!picture.machines[card.machine].exists) card.power = {};

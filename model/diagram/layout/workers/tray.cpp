@@ -135,7 +135,7 @@ private:
         for (std::size_t i = 0; i < shownOf(stuck); ++i)
             putPod(stuck.pods[i], stuck.pods.size() / shownOf(stuck));
 
-        const double text = linePitch * words_;
+        const double text = std::min(lineHeight_, 2 * linePitch * words_);
         tray_.notes.push_back(
             {stuck.pods.front(), stuck.who, {at_.x + 4, at_.y - text / 2, end - at_.x - 4, text}});
         at_.x = end + words_ / 2;

@@ -1,5 +1,6 @@
 #include "views/canvas/items/application/worker_line.h"
 
+#include "picture/machine_marks.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
 #include "views/canvas/canvas_scene.h"
@@ -10,12 +11,23 @@
 #include "views/style/fonts.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
+#include "views/style/trace_words.h"
+
+#include <numeric>
 
 namespace maqueta::views {
 namespace {
 
 constexpr double beforeWorkerName = 48; // The switch stands there.
 constexpr Words lineWords{.px = 13, .weight = semiBold, .above = true};
+
+constexpr Words markWords{.px = 12, .weight = semiBold, .above = true};
+
+// A pill has room for the first mark.
+double markWidthOf(const cluster::MachinePicture& machine) {
+    const std::vector<cluster::MachineMark> marks = marksOf(machine);
+    return marks.empty() ? 0 : textWidth({}, sentenceText({marks.front().says}), markWords) + 6;
+}
 
 bool isShownInPill(const cluster::PodTable& table, std::uint32_t pod) {
     return table.rows()[pod].machine >= 0 && table.rows()[pod].look != cluster::PodLook::Succeeded;
@@ -55,7 +67,7 @@ WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
     constexpr double roadHeight = 34;
     constexpr double inset = 4;
     constexpr double apart = 6;
-    constexpr double narrowest = 90;
+    constexpr double narrowest = 96;
     constexpr double roomy = 160;
     constexpr double widest = 280;
     constexpr double forCount = 70;
@@ -81,26 +93,37 @@ WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
     double x = line.named ? name : inset;
     double room = width - x - inset + apart;
 
-    // If not all workers fit, failed ones are kept first, and then highlighted ones.
-    if (narrowest * static_cast<double>(all.size()) > room) {
+    const auto neededFor = [&](const WorkerLine::Pill& pill) {
+        return narrowest + markWidthOf(now.machines[pill.machine]);
+    };
+    const auto needed = [&] {
+        return std::transform_reduce(all.begin(), all.end(), 0.0, std::plus(), neededFor);
+    };
+
+    // If not all workers fit, failed ones are kept first, then marked and highlighted ones.
+    if (narrowest * static_cast<double>(all.size()) > room || needed() > room) {
         room -= forCount;
-        const auto fit = static_cast<std::size_t>(room / narrowest);
         std::ranges::stable_sort(all, {}, [&](const auto& pill) {
             if (cluster::hasFailed(now.machines[pill.machine])) return 0;
-            return lit[pill.machine] ? 1 : 2;
+            return lit[pill.machine] || !marksOf(now.machines[pill.machine]).empty() ? 1 : 2;
         });
-        line.unseen = all.size() - fit;
-        all.resize(fit);
+
+        line.unseen = all.size();
+        all.resize(std::min(all.size(), static_cast<std::size_t>(room / narrowest)));
+        while (!all.empty() && needed() > room) all.pop_back();
+        line.unseen -= all.size();
         std::ranges::sort(all, {}, &WorkerLine::Pill::machine);
     }
 
-    const double pitch =
-        std::min(widest, room / static_cast<double>(std::max<std::size_t>(all.size(), 1)));
+    const double spare =
+        (room - needed()) / static_cast<double>(std::max<std::size_t>(all.size(), 1));
     const diagram::Point corner{seen.left() + margin * larger,
                                 seen.bottom() - (roadHeight + 7) * larger};
     for (WorkerLine::Pill& pill : all) {
         for (const std::uint32_t pod : table->on(pill.machine))
             if (isShownInPill(*table, pod)) pill.pods.push_back(pod);
+
+        const double pitch = std::min(widest, neededFor(pill) + spare);
         pill.box = {corner.x + x * larger, corner.y + inset * larger, (pitch - apart) * larger,
                     (roadHeight - 2 * inset) * larger};
         x += pitch;
@@ -182,11 +205,18 @@ void WorkerPillItem::draw(Drawing& d) {
         drawSwitch(inner, {23, pill.height() / 2});
         Words words = lineWords;
         words.ink = inner(Tone::Ink);
-        const double room = pill.width() - beforeWorkerName - 8;
-        const QString name =
-            nameThatFits(inner, part().machine, words, std::max(room * 0.6, std::min(room, 34.0)));
-        inner.text({beforeWorkerName, 17.5}, name, words);
-        const double left = beforeWorkerName + inner.width(withWideDigits(name), words) + 6;
+        const double mark = markWidthOf(machine());
+        const double room = pill.width() - beforeWorkerName - 8 - mark;
+        words.widest = std::max(room * 0.6, std::min(room, 60.0));
+
+        const QString host = toQString(diagram::hostOf(machine().spec.name));
+        double left = beforeWorkerName + 6 + inner.text({beforeWorkerName, 17.5}, host, words);
+        if (const QList<Badge> marks = markBadges(); !marks.isEmpty()) {
+            Words style = markWords;
+            style.ink = inner(marks.first().tone == Tone::NotReady ? Tone::Failed : Tone::Ink);
+            inner.text({left, 17.5}, marks.first().says, style);
+            left += mark;
+        }
         drawPods(inner, {left, 0, pill.width() - left - 8, pill.height()});
     });
 }

@@ -174,6 +174,7 @@ void drawStressedText(Drawing& d, const diagram::DrawnText& text, Words style) {
 void drawListedShape(Drawing& d, const diagram::DrawnShape& shape, const QColor& hue,
                      double words) {
     drawShapeGround(d, shape, hue, words);
+    for (const std::string& text : shape.dropped) d.drop(toQString(text));
 
     // Text keeps its size on screen, so it is left out when the user has zoomed far out.
     for (const diagram::DrawnText& text : shape.texts) {
@@ -183,9 +184,9 @@ void drawListedShape(Drawing& d, const diagram::DrawnShape& shape, const QColor&
                           .align = text.centred ? Qt::AlignHCenter : Qt::AlignLeft,
                           .widest = text.box.w,
                           .above = shape.aboveLines && shape.form == ShapeForm::Pill};
-        if (d.look().px(style.px) > text.box.h) continue;
-
-        if (!text.stresses.empty() && d.fits(toQString(text.text), style, text.box.w))
+        if (d.look().px(style.px) > text.box.h)
+            d.drop(toQString(text.text));
+        else if (!text.stresses.empty() && d.fits(toQString(text.text), style, text.box.w))
             drawStressedText(d, text, style);
         else
             d.label({text.centred ? text.box.centre().x : text.box.x, text.box.centre().y},

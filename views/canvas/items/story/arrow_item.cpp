@@ -55,16 +55,11 @@ void ArrowLabelItem::draw(Drawing& d) {
         x = left - headLength - size.width();
         if (x < box().left()) x = right + headLength;
     }
-    QRectF pill(QPointF(x, arrow.labelTo.y - size.height() / 2), size);
-    // A fault's badge stands in the same row. The label moves along the arrow to let it be read.
-    for (quint32 fault = 0; fault < canvas().picture().faults.size(); ++fault) {
-        const QRectF badge = canvas().boxOf({.kind = Part::Kind::Fault, .fault = fault});
-        if (!pill.intersects(badge)) continue;
-        if (badge.left() - size.width() > left + headLength)
-            pill.moveRight(badge.left() - 4);
-        else
-            pill.moveLeft(std::min(badge.right() + 4, box().right() - size.width()));
-    }
+
+    const QRectF wanted(QPointF(x, arrow.labelTo.y - size.height() / 2), size);
+    const QRectF near =
+        wanted + QMarginsF(2 * size.width(), size.height(), 2 * size.width(), size.height());
+    const QRectF pill = canvas().placer().takeNear("arrow", wanted, near & box());
     d.pill(pill, d(Tone::Panel), ink, 2);
     d.label(pill.center(), text, words);
 }

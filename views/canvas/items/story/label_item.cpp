@@ -2,8 +2,6 @@
 
 #include "views/canvas/canvas_scene.h"
 
-#include <algorithm>
-
 namespace maqueta::views {
 
 void LessonLabelsItem::draw(Drawing& d) {
@@ -12,6 +10,7 @@ void LessonLabelsItem::draw(Drawing& d) {
                       .ink = d(Tone::Panel),
                       .align = Qt::AlignHCenter,
                       .above = true};
+    int count = 0;
     for (const auto& [part, text] : canvas().frame().labels) {
         const QRectF its = canvas().boxOf(part);
         if (its.isEmpty()) continue;
@@ -22,19 +21,13 @@ void LessonLabelsItem::draw(Drawing& d) {
             pill.moveBottomRight(its.bottomRight() - QPointF(8, 5));
         if (part.kind == Part::Kind::Machine && canvas().layout().grid())
             pill.moveBottom(its.bottom() - 2.4 * d.look().px(12));
-        if (part.object.is(api::Kind::Pod)) {
-            // Its name stands below it, so the label goes there only when a neighbour is in the
-            // way.
-            const QRectF beside(QPointF(its.right() + 12, its.center().y() - pill.height() / 2),
-                                pill.size());
-            const bool isFree = std::ranges::none_of(canvas().walk(), [&](const Part& other) {
-                return other.object.is(api::Kind::Pod) && canvas().boxOf(other).intersects(beside);
-            });
-            pill = isFree && beside.right() <= box().right()
-                       ? beside
-                       : pill.translated(0, d.look().px(12) + 10);
-        }
-        pill.moveLeft(std::max(box().left(), std::min(pill.left(), box().right() - pill.width())));
+        if (part.object.is(api::Kind::Pod)) // Its name stands below it.
+            pill.moveCenter({its.right() + 12 + pill.width() / 2, its.center().y()});
+
+        const double reach = 2 * pill.height();
+        const QRectF near = (its | pill) + QMarginsF(pill.width(), reach, 0, reach);
+        pill =
+            canvas().placer().takeNear(QStringLiteral("label %1").arg(++count), pill, near & box());
         d.pill(pill, d(Tone::Ink), d(Tone::Panel), 1.5);
         d.label(pill.center(), text, words);
     }

@@ -11,6 +11,39 @@
 #include "views/style/trace_words.h"
 
 namespace maqueta::views {
+namespace {
+
+struct RecordWord {
+    QString text;
+    bool isStrong = false;
+};
+
+// Strong words are as large as the line allows. If that is not enough, the first is shortened.
+void drawRecordLine(Drawing& d, QPointF middle, double room, QList<RecordWord> line, double px) {
+    line.removeIf([](const RecordWord& word) { return word.text.isEmpty(); });
+    const double space = 0.4 * d.look().px(12);
+    const auto styleOf = [&](const RecordWord& word) {
+        return word.isStrong ? Words{.px = px, .weight = semiBold, .ink = d(Tone::Ink)}
+                             : softWords(d);
+    };
+    const auto width = [&] {
+        double sum = -space;
+        for (const RecordWord& word : std::as_const(line))
+            sum += d.width(word.text, styleOf(word)) + space;
+        return sum;
+    };
+    while (px > 12 && width() > room) px -= 1;
+
+    double excess = std::max(0.0, width() - room);
+    QPointF at(middle.x() - (width() - excess) / 2, middle.y() + 0.36 * d.look().px(px));
+    for (const RecordWord& word : std::as_const(line)) {
+        Words words = styleOf(word);
+        if (excess > 0) words.widest = d.width(word.text, words) - std::exchange(excess, 0);
+        at.rx() += d.text(at, word.text, words) + space;
+    }
+}
+
+} // namespace
 
 void drawRecord(Drawing& d, const QRectF& box, const QColor& border, double width) {
     constexpr double fold = 9;
@@ -42,6 +75,13 @@ void RecordBandItem::drawKey(Drawing& d, const QRectF& row) {
     sign(true, false, CanvasText::tr("a pod's record"));
     sign(false, true, CanvasText::tr("its container"));
     sign(true, true, CanvasText::tr("both"));
+
+    constexpr double cornerButtons = 22; // In font sizes.
+    const QString prefix = toQString(canvas().layout().namePrefix);
+    const QString key = CanvasText::tr("… stands for %1").arg(prefix);
+    const double room = row.right() - cornerButtons * d.look().px(12) - at.x();
+    if (!prefix.isEmpty())
+        d.label(at + QPointF(24, 0), d.firstThatFits({key}, words, room - 24), words);
 }
 
 // The title stands beside the record, or above its words where the section is narrow.
@@ -175,32 +215,23 @@ void RecordItem::drawButtons(Drawing& d) {
 }
 
 void RecordItem::drawWords(Drawing& d, bool besideButtons) {
-    const QRectF b = box();
     const cluster::WorkloadPicture* known = workload();
-    const QString name = toQString(card_.shownName);
-    const QString wanted = !known ? CanvasText::tr("no record")
-                           : cluster::runsOnSchedule(known->kind)
-                               ? toQString(card_.kind)
-                               : QStringLiteral("×%1").arg(known->wanted);
-    Words words{.px = 16,
-                .weight = semiBold,
-                .ink = d(known ? Tone::Ink : Tone::InkSoft),
-                .align = Qt::AlignHCenter,
-                .widest = b.width() - 12};
+    const RecordWord name{toQString(card_.shownName), known != nullptr};
+    const RecordWord kind{known ? toQString(card_.kind) : CanvasText::tr("no record"), false};
+    const bool hasCount = known && !cluster::runsOnSchedule(known->kind);
+    const RecordWord count{hasCount ? QStringLiteral("×%1").arg(known->wanted) : QString(), true};
 
-    if (b.height() <= 3 * d.look().px(12)) {
-        if (besideButtons) words.widest = b.width() - 2 * card_.more.w;
-        words.px = 12;
-        d.label(b.center(), known ? name + ' ' + wanted : name, words);
-        return;
-    }
+    const QRectF b = box();
+    const double whole = b.width() - 12;
+    const double inner = besideButtons ? b.width() - 1.8 * card_.more.w : whole;
+    const auto at = [&](double part) { return QPointF(b.center().x(), b.y() + part * b.height()); };
+    if (b.height() <= 3 * d.look().px(12))
+        return drawRecordLine(d, b.center(), inner, known ? QList{name, kind, count} : QList{name},
+                              12);
 
-    if (!d.fits(name, words, words.widest)) words.px = 12;
-    d.label({b.center().x(), b.y() + 0.27 * b.height()}, name, words);
-    words.px = known && known->lasts() ? 16 : 12;
-    if (besideButtons) words.widest = b.width() - 1.7 * card_.more.w;
-    if (!d.fits(wanted, words, words.widest)) words.px = 12;
-    d.label({b.center().x(), b.y() + 0.74 * b.height()}, wanted, words);
+    const bool isKindAbove = card_.hasKindBesideName && hasCount;
+    drawRecordLine(d, at(0.27), whole, isKindAbove ? QList{name, kind} : QList{name}, 16);
+    drawRecordLine(d, at(0.74), inner, isKindAbove ? QList{count} : QList{kind, count}, 16);
 }
 
 void RecordItem::draw(Drawing& d) {

@@ -40,12 +40,18 @@ QString reasonThatFits(const Drawing& d, const cluster::NodeChoice& choice, doub
     return d.firstThatFits(ways, boldWords(d), room);
 }
 
-// Behind the pods if there is room, and else on the card's upper edge.
+// Behind the pods if there is room, and else on the card's upper edge. In Traffic it has the lane
+// of the ways.
 QRectF placeOfChoice(const Drawing& d, const CanvasScene& scene, const diagram::WorkerCard& card,
                      const cluster::NodeChoice& choice) {
     const double needed = 10 + std::max(d.width(sentenceText(choice.lead), softWords(d)),
                                         d.width(sentenceText(choice.reason), boldWords(d)));
     const double oneLine = d.look().px(12) + 10;
+    if (!card.proxy.empty()) {
+        const double lane = card.podArea.y - card.proxy.bottom() - 3;
+        return {card.podArea.x, card.proxy.bottom() + 1, card.podArea.w, std::min(oneLine, lane)};
+    }
+
     for (const double height : {twoChoiceLines(d.look()), oneLine})
         if (const QRectF strip = freeStripOf(card, height); strip.width() >= needed) return strip;
 
@@ -79,7 +85,11 @@ void drawChoice(Drawing& d, const CanvasScene& scene) {
     for (const diagram::WorkerCard& card : scene.layout().workers) {
         const auto* its = choice->of(scene.picture().machines[card.machine].spec.name);
         const QRectF box = its ? placeOfChoice(d, scene, card, *its) : QRectF();
-        if (its && box.width() >= narrowest) drawNodeChoice(d, box, *its);
+        if (!its || box.width() < narrowest) continue;
+
+        const QString name = QStringLiteral("choice %1").arg(card.machine);
+        const QRectF near = box | toQt(card.box).adjusted(0, -box.height(), 0, 0);
+        drawNodeChoice(d, scene.placer().takeNear(name, box, near), *its);
     }
 }
 

@@ -23,8 +23,6 @@ struct TaintChip {
 
 // Shorter spellings leave out the key's domain, then the value too, and then the effect.
 QStringList spellingsOf(const std::string& taint) {
-    if (taint == diagram::cordonTaint)
-        return QStringList(taintSpellings, CanvasText::tr("Cordoned"));
     if (taint == controlPlaneTaint)
         return QStringList{CanvasText::tr("reserved for the control plane")} +
                QStringList(taintSpellings - 1, CanvasText::tr("reserved"));

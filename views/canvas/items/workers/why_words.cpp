@@ -1,79 +1,85 @@
 #include "views/canvas/items/workers/why_words.h"
 
 #include "diagram/layout/workers/pod_slot.h"
-#include "views/canvas/words.h"
+#include "diagram/text/wrap.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
-
-#include <algorithm>
-#include <cmath>
 
 namespace maqueta::views {
 namespace {
 
-// Words of one weight in one line.
-struct WhyRun {
-    QString text;
-    int weight = regular;
-    double widest = 0;
-    double x = 0;
-    int line = 0;
+// "web · Pending: no node has 8 CPUs free". Each part may be empty.
+struct WhyText {
+    QString who, word, plain;
+
+    QString whole() const {
+        const QString what = word + (word.isEmpty() || plain.isEmpty() ? "" : ": ") + plain;
+        return who.isEmpty() ? what : who + " · " + what;
+    }
 };
 
-// The last line takes all that is left, and `cut` tells whether that is too much.
-QVector<WhyRun> wrapWhy(const Drawing& d, const QVector<WhyRun>& parts, double room, int lines,
-                        bool& cut) {
-    const double space = 0.3 * d.look().px(12);
-    QVector<WhyRun> runs;
-    double x = 0;
-    int line = 0;
-    cut = false;
-    for (const WhyRun& part : parts) {
-        const Words words{.px = 12, .weight = part.weight};
-        const auto widthOf = [&](const QString& text) {
-            return std::min(d.width(text, words), part.widest > 0 ? part.widest : room + 1);
-        };
-        QStringList rest = part.widest > 0 ? QStringList{part.text} : part.text.split(' ');
-        while (!part.text.isEmpty() && !rest.isEmpty()) {
-            if (x > 0 && x + widthOf(rest.first()) > room && line + 1 < lines) ++line, x = 0;
-            QString text = rest.takeFirst();
-            while (!rest.isEmpty() &&
-                   (line + 1 == lines || x + widthOf(text + ' ' + rest.first()) <= room))
-                text += ' ' + rest.takeFirst();
-            const double width = widthOf(text);
-            cut = cut || x + width > room;
-            if (room - x >= std::min(width, 8 * space))
-                runs.append({text, part.weight, std::min(width + 1, room - x + 1), x, line});
-            x += width + space;
-        }
+// The fullest comes first. Names give way before words, and no word is cut.
+QList<WhyText> waysToSayWhy(const Drawing& d, const QString& who, const cluster::Trouble& trouble) {
+    const QString word = toQString(trouble.word);
+    const QString plain = trouble.plain.empty() ? QString() : sentenceText(trouble.plain);
+    const auto whoWithin = [&](double ems) {
+        const QString shorter = d.shortened(who, softWords(d), ems * d.look().px(12));
+        return shorter.isEmpty() ? who : shorter;
+    };
+
+    QList<WhyText> ways{
+        {who, word, plain}, {whoWithin(12), word, plain}, {whoWithin(8), word, plain}};
+    if (!plain.isEmpty()) ways << WhyText{whoWithin(8), {}, plain};
+    if (!word.isEmpty())
+        ways << WhyText{whoWithin(8), word, {}} << WhyText{whoWithin(5), word, {}}
+             << WhyText{{}, word, {}};
+    return ways;
+}
+
+// Empty if it does not fit.
+QStringList linesOfWhy(const WhyText& text, const QRectF& box, double px) {
+    using diagram::labelWidth;
+    const std::string word = text.word.toStdString();
+    const double bolder = labelWidth(word, px, diagram::Typeface::Bold) - labelWidth(word, px);
+    const diagram::Wrapping how{.width = box.width() - bolder, .px = px};
+
+    QStringList lines;
+    for (const std::string& line : diagram::wrapText(text.whole().toStdString(), how)) {
+        if (labelWidth(line, px) > how.width) return {};
+        lines << toQString(line);
     }
-    return runs;
+    const bool isLowEnough =
+        double(lines.size()) <= box.height() / (diagram::linePitch * px) + 0.05;
+    return isLowEnough ? lines : QStringList();
+}
+
+void drawWhyLine(Drawing& d, QPointF at, const QString& line, const QString& word) {
+    const Words plain{.px = 12, .ink = d(Tone::Ink)};
+    const qsizetype begin = word.isEmpty() ? -1 : line.indexOf(word);
+    if (begin < 0) return void(d.label(at, line, plain));
+
+    const qsizetype length =
+        word.size() + (line.sliced(begin + word.size()).startsWith(':') ? 1 : 0);
+    at.rx() += d.label(at, line.first(begin), plain);
+    at.rx() += d.label(at, line.sliced(begin, length), boldWords(d));
+    d.label(at, line.sliced(begin + length), plain);
 }
 
 } // namespace
 
 void drawWhy(Drawing& d, const QRectF& box, const QString& who, const cluster::Trouble& trouble) {
     const double px = d.look().px(12), pitch = diagram::linePitch * px;
-    const int lines = static_cast<int>(box.height() / pitch + 0.05);
-    if (lines == 0) return;
-    const QString plain = trouble.plain.empty() ? QString() : sentenceText(trouble.plain);
-    QString word = toQString(trouble.word);
-    if (!word.isEmpty() && !plain.isEmpty()) word += ':';
-    QVector<WhyRun> runs;
-    bool cut = true;
-    for (const double name : {box.width(), 12 * px, 8 * px, 5 * px}) {
-        if (!cut) break;
-        runs = wrapWhy(d,
-                       {{who, medium, std::min(name, box.width())},
-                        {who.isEmpty() ? QString() : QStringLiteral("·")},
-                        {word, semiBold},
-                        {plain}},
-                       box.width(), lines, cut);
+    const QList<WhyText> ways = waysToSayWhy(d, who, trouble);
+    for (const WhyText& way : ways) {
+        const QStringList lines = linesOfWhy(way, box, px);
+        QPointF at(box.x(), box.center().y() - pitch * double(lines.size() - 1) / 2);
+        for (const QString& line : lines) {
+            drawWhyLine(d, at, line, way.word);
+            at.ry() += pitch;
+        }
+        if (!lines.isEmpty()) return;
     }
-    if (runs.isEmpty()) return;
-    const double top = box.center().y() - pitch * (runs.last().line + 1) / 2;
-    for (const WhyRun& run : runs)
-        d.label({box.x() + run.x, top + pitch * (run.line + 0.5)}, run.text,
-                {.px = 12, .weight = run.weight, .ink = d(Tone::Ink), .widest = run.widest});
+    d.drop(ways.first().whole());
 }
 
 } // namespace maqueta::views

@@ -130,7 +130,7 @@ void ColumnItem::draw(Drawing& d) {
     // The kubelet that acts stands in the line of the state, unless that has news.
     const bool acts =
         canvas().spotlight().actor == Part{.kind = Part::Kind::Process, .machine = part().machine};
-    const bool hasNews = !machine().ready || machine().unschedulable;
+    const bool hasNews = !markBadges().isEmpty();
     drawName(d, *card);
     acts && !hasNews ? drawActingKubelet(d, toQt(card->why)) : drawState(d, toQt(card->why));
     drawTaints(d, toQt(card->taintBox), card->taints, selectedPodOf(canvas()));

@@ -98,7 +98,9 @@ QStringList PodItem::nameLines(const Look& look) const {
             if (QStringView(u"-./ ").contains(name[at - 1]) && fits(name.left(at)) &&
                 fits(name.mid(at)))
                 return {name.left(at), name.mid(at)};
-    return {name.left(middle), name.mid(middle)};
+
+    const bool halvesFit = fits(name.left(middle)) && fits(name.mid(middle));
+    return halvesFit ? QStringList{name.left(middle), name.mid(middle)} : QStringList{name};
 }
 
 // The frame of a selected pod goes around the name below it.
@@ -136,10 +138,12 @@ void PodItem::draw(Drawing& d) {
     }
     const bool showsRequest =
         canvas().layout().as<diagram::TrafficLayout>() && !canvas().spotlight().lit.isEmpty();
+    const bool hasLittleRoom = slot_.name != diagram::PodName::Below || traffic;
+    const double ringGap = hasLittleRoom ? 2.5 : 4.5;
     // Dimmed pods keep their contrast, so the one that a sentence names needs a sign of its own.
     if (const auto& step = canvas().frame().step;
         step && step->pod == story::Named{pod.ns, pod.name})
-        d.dot(at, style.radius + 4.5, {}, d(Tone::Ink), d.look().stroke(2.8));
+        d.dot(at, style.radius + ringGap, {}, d(Tone::Ink), d.look().stroke(2.8));
     else if (canvas().frame().focus.contains(part()) && !showsRequest)
         d.stroke(hexagon(at, style.radius + 4), d(Tone::Ink), d.look().stroke(1.4));
     if (d.look().shapes) d.record(PaintedShape::Kind::Pod, hexagon(at, style.radius));

@@ -1,0 +1,45 @@
+#include "diagram/text/picture_names.h"
+
+#include "diagram/text/label_width.h"
+#include "diagram/text/short_names.h"
+
+#include <algorithm>
+
+namespace maqueta::diagram {
+namespace {
+
+constexpr std::size_t mostNamesOfKind = 64;
+
+} // namespace
+
+std::vector<std::string> workloadNamesOf(const cluster::Picture& picture) {
+    std::vector<std::string> names;
+    for (std::size_t i = 0; i < std::min(mostNamesOfKind, picture.workloads.size()); ++i)
+        names.push_back(picture.workloads[i].name);
+    return names;
+}
+
+std::vector<std::string> machineAndWorkloadNamesOf(const cluster::Picture& picture) {
+    std::vector<std::string> names = workloadNamesOf(picture);
+    for (std::size_t i = 0; i < std::min(mostNamesOfKind, picture.machines.size()); ++i) {
+        const std::string& name = picture.machines[i].spec.name;
+        names.push_back(name.substr(0, name.find('.')));
+    }
+    return names;
+}
+
+std::string namePrefixOf(const cluster::Picture& picture) {
+    constexpr double usualName = 9; // In font sizes.
+    const auto isLong = [](const std::string& name) {
+        return labelWidth(name, 1, Typeface::Bold) > usualName;
+    };
+
+    const std::vector<std::string> names = workloadNamesOf(picture);
+    return std::ranges::any_of(names, isLong) ? sharedPrefixOf(names) : "";
+}
+
+std::string withoutPrefix(const std::string& name, std::string_view prefix) {
+    return !prefix.empty() && name.starts_with(prefix) ? "…" + name.substr(prefix.size()) : name;
+}
+
+} // namespace maqueta::diagram
