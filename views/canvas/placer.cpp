@@ -72,13 +72,22 @@ QList<QRectF> Placer::placesNear(const QRectF& wanted, const QRectF& within) con
     return places;
 }
 
+QRectF Placer::bestNear(const QRectF& wanted, const QRectF& within) const {
+    const bool canStay = within.contains(wanted) && isFree(wanted);
+    return canStay ? wanted : bestOf(placesNear(wanted, within));
+}
+
 QRectF Placer::takeNear(const QString& name, const QRectF& wanted, const QRectF& within) {
+    if (!answers_.contains(name)) take(answers_[name] = bestNear(wanted, within));
+    return answers_.value(name);
+}
+
+QRectF Placer::takeFreeNear(const QString& name, const QRectF& wanted, const QRectF& within) {
     if (answers_.contains(name)) return answers_.value(name);
 
-    const bool canStay = within.contains(wanted) && isFree(wanted);
-    const QRectF place = canStay ? wanted : bestOf(placesNear(wanted, within));
-    take(place);
-    return answers_[name] = place;
+    const QRectF place = bestNear(wanted, within);
+    take(answers_[name] = isFree(place) ? place : QRectF());
+    return answers_.value(name);
 }
 
 } // namespace maqueta::views

@@ -6,8 +6,6 @@
 #include <QList>
 #include <QRectF>
 
-#include <optional>
-
 namespace maqueta::views {
 
 class Placer {
@@ -23,8 +21,11 @@ public:
     // Takes the free place inside `within` that is nearest to `wanted`, or else the one that covers
     // least. Asked again for the same `name`, it gives the same answer.
     QRectF takeNear(const QString& name, const QRectF& wanted, const QRectF& within);
+    // The same, but it takes nothing and returns a null box if no place is free.
+    QRectF takeFreeNear(const QString& name, const QRectF& wanted, const QRectF& within);
 
 private:
+    QRectF bestNear(const QRectF& wanted, const QRectF& within) const;
     double areaCoveredBy(const QRectF& box) const;
     QList<QRectF> placesNear(const QRectF& wanted, const QRectF& within) const;
 

@@ -129,7 +129,8 @@ void addSnapshotCard(StoreDraft& draft, const RestorePicture& restore, const Box
     const base::Sentence size{
         MAQUETA_TEXT("Store", "revision {revision}, {n} keys"),
         {number("revision", restore.revisionAfter), number("n", restore.keysAfter)}};
-    TextRow(sketch, shape, lineOf(inset(head, 0.6, 0.1), 1, 2)).put(sketch.say(size), usualText);
+    TextRow(sketch, shape, lineOf(inset(head, 0.6, 0.1), 1, 2))
+        .putWhole(sketch.say(size), usualText);
     sketch.addParagraph({Form::Words, {box.x, box.bottom() - 2.5, box.w, 2.5}},
                         sketch.say({MAQUETA_TEXT("Store", "no containers, no volume data")}),
                         boldText);

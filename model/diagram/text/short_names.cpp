@@ -110,7 +110,7 @@ struct NamedWord {
 
 NamedWord namedWordOf(const std::string& word, std::span<const std::string> all) {
     constexpr std::string_view ellipsis = "…",
-                               letters = "abcdefghijklmnopqrstuvwxyz0123456789-./:_";
+                               letters = "abcdefghijklmnopqrstuvwxyz0123456789-./:_=,";
     std::string name = word.substr(0, word.find_last_not_of(":,;.") + 1);
     if (name.ends_with(ellipsis)) name.resize(name.size() - ellipsis.size());
     const std::string punctuation = word.substr(name.size());

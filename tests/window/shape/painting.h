@@ -10,16 +10,25 @@ struct Painting {
     std::vector<views::Written> texts;
     std::vector<views::PaintedShape> shapes;
     QRectF area;
-    QStringList names;     // Of machines and workloads.
-    double smallest = 0;   // No text may be smaller.
-    bool isFitted = false; // Otherwise the view scrolls, and what is out of sight is not judged.
+    QStringList names;   // Of machines and workloads.
+    double smallest = 0; // No text may be smaller.
+    // A view that scrolls passes below its controls, which begin at this y. 0 if it does not
+    // scroll.
+    double controlsAt = 0;
 };
+
+inline double controlsOverScrollingViewOf(const views::CanvasView& canvas) {
+    const auto& scene = *static_cast<const views::CanvasScene*>(canvas.scene());
+    const bool scrolls = !canvas.roomForBoard().adjusted(-2, -2, 2, 2).contains(scene.extent());
+    const auto* legend = canvas.findChild<QWidget*>("legendButton");
+    return !scrolls ? 0 : legend ? legend->y() : canvas.viewport()->height();
+}
 
 // Without `pixels` it paints into one pixel, which records the same in less time.
 inline Painting paintingOf(views::CanvasView& canvas, QImage* pixels = nullptr) {
     const auto& scene = *static_cast<const views::CanvasScene*>(canvas.scene());
     Painting painting{{}, {}, canvas.viewport()->rect(), {}, scene.look().smallestText()};
-    painting.isFitted = canvas.seen().adjusted(-2, -2, 2, 2).contains(scene.extent());
+    painting.controlsAt = controlsOverScrollingViewOf(canvas);
     for (const cluster::WorkloadPicture& workload : scene.picture().workloads)
         painting.names << QString::fromStdString(workload.name);
     for (const cluster::MachinePicture& machine : scene.picture().machines)

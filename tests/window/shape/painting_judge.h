@@ -43,7 +43,7 @@ private:
 
     bool isName(QString word) const {
         static const QRegularExpression around("^…|[:,;.…]+$"),
-            hasParts("^[a-z0-9.:_]*[-/][-a-z0-9./:_…]+$");
+            hasParts("^[a-z0-9.:_=,]*[-/][-a-z0-9./:_=,…]+$");
         word.remove(around);
         const auto endsWithIt = [&](const QString& name) { return name.endsWith(word); };
         return word.contains(hasParts) || std::ranges::any_of(painting_.names, endsWithIt);
@@ -65,9 +65,12 @@ private:
     void judgeText(std::size_t index) {
         const views::Written& text = painting_.texts[index];
         const QRectF ink = inside(text.ink);
-        if (ink.isEmpty() || (!painting_.isFitted && !painting_.area.intersects(ink))) return;
+        const bool scrolls = painting_.controlsAt > 0;
+        const bool isOutOfSight =
+            !painting_.area.intersects(ink) || (!text.above && ink.bottom() > painting_.controlsAt);
+        if (ink.isEmpty() || (scrolls && isOutOfSight)) return;
 
-        if (painting_.isFitted && !painting_.area.contains(ink))
+        if (!scrolls && !painting_.area.contains(ink))
             flaws_ << quoted(text) + " leaves the picture";
         if (text.shown != text.wanted) judgeShortened(text);
         if (text.px < painting_.smallest - 0.01) flaws_ << quoted(text) + " is too small";
@@ -163,7 +166,9 @@ private:
         QSet<QString> names;
         for (const DrawnObject& object : objects_) {
             if (object.hasRing) judgeRing(object);
-            if (object.name.isEmpty()) continue;
+            const bool isBelowControls = object.kind != "pill" && painting_.controlsAt > 0 &&
+                                         object.box.bottom() > painting_.controlsAt;
+            if (object.name.isEmpty() || isBelowControls) continue;
 
             const QString name = nameOn(object);
             if (name.isEmpty() || name.endsWith('-')) flaws_ << object.name + " has no name";
@@ -171,7 +176,7 @@ private:
             names << object.kind + name;
 
             judgeOwners(object);
-            judgeEdge(object);
+            if (object.kind != "pill") judgeEdge(object); // The diagram passes below a pill.
             const QString all = textsIn(object.around).join(' ');
             for (const QRegularExpression& word : object.words)
                 if (!all.contains(word)) flaws_ << object.name + " lacks " + word.pattern();

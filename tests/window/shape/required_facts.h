@@ -50,15 +50,20 @@ private:
 
     DrawnObject& add(const char* kind, const std::string& name, const diagram::Box& box) {
         const QRectF pixels = canvas_.mapFromScene(views::toQt(box)).boundingRect();
-        const double badge = 2.6 * scene_.look().px(12) * canvas_.zoom();
-        all_.append(
-            {kind, QString::fromStdString(name), pixels, pixels.adjusted(0, -badge, 0, badge)});
+        all_.append({kind, QString::fromStdString(name), pixels, pixels});
         return all_.last();
+    }
+
+    // In lines of small text.
+    void widen(DrawnObject& drawn, double above, double below) const {
+        const double line = scene_.look().px(12) * canvas_.zoom();
+        drawn.around.adjust(0, -above * line, 0, below * line);
     }
 
     DrawnObject& addMachine(std::uint32_t index, const diagram::Box& box) {
         const cluster::MachinePicture& machine = picture_.machines[index];
         DrawnObject& drawn = add("machine", machine.spec.name, box);
+        if (!layout_.highway.empty() && !layout_.grid()) widen(drawn, 3.5, 1.5);
         // The store's row of a member is about etcd, and not about the Node.
         if (layout_.as<diagram::StoreLayout>() && machine.spec.hostsMember(picture_.etcdRole))
             return drawn;
@@ -103,7 +108,7 @@ private:
         for (const diagram::ControlPlaneCard& card : layout_.controlPlanes())
             if (!layout_.worker(card.machine)) addMachine(card.machine, card.box);
         for (const views::WorkerLine::Pill& pill : scene_.workerLine().pills)
-            addMachine(pill.machine, pill.box);
+            addMachine(pill.machine, pill.box).kind = "pill";
     }
 
     void addRecord(const api::ObjectId& id, const diagram::Box& box, const char* running) {
@@ -115,6 +120,7 @@ private:
         drawn.words << wholeWord(QString::fromStdString(id.kind));
         if (!workload->lasts() || scene_.frame().asks) return;
 
+        if (!layout_.grid()) widen(drawn, 2.6, 0); // The band has the count above a record.
         drawn.words << QRegularExpression(running);
         if (api::info(id.kind).workload.scales())
             drawn.words << wholeWord(QString("×%1").arg(workload->wanted));

@@ -149,6 +149,7 @@ class WholePicturesTest : public QObject {
                 QString("%1, view %2, %3").arg(QTest::currentDataTag(), view, moment);
             qWarning("%s: %s", qPrintable(which), qPrintable(found.join("; ")));
             flaws_ += found;
+            stage_.window().setUpdatesEnabled(true);
             if (const QString folder = qEnvironmentVariable("MAQUETA_PICTURES"); !folder.isEmpty())
                 stage_.window().grab().save(folder + '/' + which + ".png");
         }

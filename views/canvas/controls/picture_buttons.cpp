@@ -178,12 +178,22 @@ void PictureButtons::placeSnapshotButtons() {
                 restore.empty() ? tr("Restore…") : tr("Restore snapshot %1…").arg(shownSnapshot()));
 }
 
+// Layouts leave a line of their own small text for the buttons, so these grow no larger than that.
+Look PictureButtons::lookOfCorner() const {
+    Look look = scene().look();
+    const diagram::Fit& fit = scene().layout().fit;
+    if (!scene().board())
+        look.letters =
+            std::min(look.letters, fit.words * fit.scale * look.slide / look.smallestText());
+    look.scale = 1;
+    return look;
+}
+
 void PictureButtons::follow() {
     placeSnapshotButtons();
     placeScales();
 
-    Look look = scene().look();
-    look.scale = 1;
+    const Look look = lookOfCorner();
     const bool low = !scene().layout().fit.legend; // A folded picture keeps no row free.
     const int height = qRound(look.px(12)) + (low ? 4 : 10);
     const int foot = scene().board() ? scaled(int(WorkerLine::height)) - 4 : low ? 0 : 2;
@@ -288,10 +298,12 @@ QRect PictureButtons::outlined() const {
 }
 
 void PictureButtons::drawView(Drawing& d) const {
-    drawCornerButton(d, *fit_, fitGlyph());
-    drawCornerButton(d, *legend_, legendGlyph());
+    const Look look = lookOfCorner();
+    Drawing corner(d.painter(), look);
+    drawCornerButton(corner, *fit_, fitGlyph());
+    drawCornerButton(corner, *legend_, legendGlyph());
     if (!add_->isHidden() && scene().layout().addWorker.empty())
-        drawCornerButton(d, *add_, plusGlyph());
+        drawCornerButton(corner, *add_, plusGlyph());
     if (const QRectF box = outlined(); !box.isEmpty())
         drawRingAround(d, box, view().viewport()->rect());
     if (legendShown()) drawLegend(d);

@@ -17,6 +17,8 @@ class QAbstractButton;
 
 namespace maqueta::views {
 
+struct Look;
+
 class PictureButtons final : public CanvasTool {
     Q_OBJECT
 
@@ -53,6 +55,7 @@ private:
     quint32 shownSnapshot() const;
     std::span<const diagram::RecordCard> recordCards() const;
     void addScaleButton();
+    Look lookOfCorner() const;
     void placeScales();
     void placeSnapshotButtons();
     QRect inView(const diagram::Box& box) const;

@@ -39,43 +39,51 @@ bool endsFirst(const diagram::Ring& ring, const std::vector<diagram::Ring>& all)
     });
 }
 
-// Only the time is left where the card is too narrow for the words.
-QString textOfWait(const Drawing& d, const diagram::Ring& ring, bool saysSilent, double room) {
-    const QString text = ringText(ring), both = CanvasText::tr("silent") + " · " + text;
-    const auto fits = [&](const QString& way) {
-        return d.fits(withWideDigits(way), ringWords(d.look()), room);
-    };
-    if (saysSilent && fits(both)) return both;
-    return fits(text) ? text : ringTime(ring);
+QRectF wantedPlaceOfWait(const Drawing& d, const CanvasScene& canvas, std::uint32_t machine,
+                         const QString& text) {
+    constexpr double overlap = 5, aroundText = 38;
+    const QRectF card = toQt(canvas.layout().boxOf(machine));
+    const double w = d.width(withWideDigits(text), ringWords(d.look())) + aroundText;
+    QRectF wanted(std::max(card.right() - 10 - w, card.center().x() - w / 2),
+                  card.bottom() - overlap, w, std::max(23.0, d.look().px(12) + 9));
+
+    // In Traffic a machine without power has no rules, which leaves their line free.
+    if (const diagram::WorkerCard* node = canvas.layout().worker(machine);
+        node && !node->proxy.empty() && !canvas.picture().machines[machine].on)
+        wanted.moveBottom(node->proxy.bottom());
+    return wanted;
+}
+
+// Only the time is left where the words find no room.
+RingPill placeWait(const Drawing& d, const CanvasScene& canvas, const diagram::Ring& ring) {
+    QStringList ways{ringText(ring)};
+    if (ring.kind == diagram::Wait::Kind::NodeGrace && !saysAll(canvas, ring.machine))
+        ways.prepend(CanvasText::tr("silent") + " · " + ways.first());
+
+    const QString name = QStringLiteral("wait %1 %2 ").arg(ring.machine).arg(int(ring.kind));
+    const QRectF shortest = wantedPlaceOfWait(d, canvas, ring.machine, ringTime(ring));
+    const QRectF near = toQt(canvas.layout().boxOf(ring.machine)) +
+                        QMarginsF(6, shortest.height(), 6, shortest.height());
+    for (const QString& text : std::as_const(ways)) {
+        const QRectF wanted = wantedPlaceOfWait(d, canvas, ring.machine, text);
+        if (wanted.width() > near.width()) continue;
+        if (const QRectF box = canvas.placer().takeFreeNear(name + text, wanted, near);
+            !box.isNull())
+            return {&ring, box, text};
+    }
+    return {&ring, canvas.placer().takeNear(name, shortest, near), ringTime(ring)};
 }
 
 std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
-    constexpr double overlap = 5, aroundText = 38;
-    const double h = std::max(23.0, d.look().px(12) + 9);
+    const diagram::Layout& layout = canvas.layout();
     std::set<std::pair<std::uint32_t, diagram::Wait::Kind>> said; // two Leases, one wait
     std::vector<RingPill> pills;
     for (const diagram::Ring& ring : canvas.pose().rings) {
-        const QRectF card = toQt(canvas.layout().boxOf(ring.machine));
-        const diagram::WorkerCard* node = canvas.layout().worker(ring.machine);
-        if ((canvas.layout().fleet && node) || canvas.layout().grid() || card.isEmpty()) continue;
-
-        const bool all = saysAll(canvas, ring.machine);
-        if (!all && !endsFirst(ring, canvas.pose().rings)) continue;
-        if (!said.insert({ring.machine, ring.kind}).second) continue;
-
-        const bool saysSilent = !all && ring.kind == diagram::Wait::Kind::NodeGrace;
-        const QString text = textOfWait(d, ring, saysSilent, card.width() + 12 - aroundText);
-        const double w = d.width(withWideDigits(text), ringWords(d.look())) + aroundText;
-        QRectF wanted(std::max(card.right() - 10 - w, card.center().x() - w / 2),
-                      card.bottom() - overlap, w, h);
-
-        // In Traffic a machine without power has no rules, which leaves their line free.
-        if (node && !node->proxy.empty() && !canvas.picture().machines[ring.machine].on)
-            wanted.moveBottom(node->proxy.bottom());
-
-        const QString name = QStringLiteral("wait %1 %2").arg(ring.machine).arg(int(ring.kind));
-        pills.push_back(
-            {&ring, canvas.placer().takeNear(name, wanted, card.adjusted(-8, -h, 8, h)), text});
+        const bool isTile = layout.fleet && layout.worker(ring.machine);
+        if (isTile || layout.grid() || layout.boxOf(ring.machine).empty()) continue;
+        if (!saysAll(canvas, ring.machine) && !endsFirst(ring, canvas.pose().rings)) continue;
+        if (said.insert({ring.machine, ring.kind}).second)
+            pills.push_back(placeWait(d, canvas, ring));
     }
     return pills;
 }

@@ -68,9 +68,9 @@ void layOutLogs(StoreDraft& draft, Box free) {
     const double logs = std::clamp(free.h - usualKeyBand - logsHeading, lowestLogs,
                                    std::max(1.7, members) * usualLogRow);
     Box rows = takeBottom(free, logs, logsHeading);
-    const double side = std::min(11.6, 0.17 * rows.w);
+    const double side = std::clamp(0.17 * rows.w, 10.0, 11.6);
     const Box beside{rows.right() - side, rows.y, side, rows.h};
-    rows.w -= 1.25 * side;
+    rows.w -= side + std::min(2.9, 0.04 * rows.w);
 
     addKeyBand(draft, free, side);
     addLogRows(draft, rows);

@@ -145,6 +145,7 @@ CardContent contentOf(const Picture& picture, std::uint32_t machine, std::vector
         card.why = noteWidth({}, {"NotReady", why});
     card.notes = notesOf(picture, tenants);
     card.name = machineNameWidth(hostOf(node.spec.name), 1);
+    card.zone = node.spec.zone.empty() ? 0 : smallWidth("zone " + node.spec.zone);
     card.taints = ownTaintsOf(node);
     if (!daemons) return card;
     const auto first = std::stable_partition(tenants.begin(), tenants.end(), [&](const Tenant& t) {

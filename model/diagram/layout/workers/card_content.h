@@ -63,6 +63,7 @@ struct CardContent {
     std::vector<WantedNote> notes;
     double why = 0;                  // Width of the reason why the node is not Ready.
     double name = 0;                 // Width of the node's name.
+    double zone = 0;                 // Width of "zone a".
     std::vector<std::string> taints; // See ownTaintsOf().
 };
 

@@ -43,6 +43,14 @@ bool cutsNames(const CardContents& contents, double width, double words) {
            std::ranges::any_of(contents.cards, cutsTitle);
 }
 
+bool dropsZones(const CardContents& contents, double width, double words) {
+    constexpr double edges = 24;
+    return std::ranges::any_of(contents.cards, [&](const CardContent& card) {
+        const double name = card.name * std::max(words, 16.0);
+        return card.zone > 0 && nameAt + switchRoom + edges + name + card.zone * words > width;
+    });
+}
+
 // Nothing limits such a picture, so its cards are as wide as their names.
 CardGrid gridWithoutRoom(const CardContents& contents, WorkerRows rows, const Band& band) {
     constexpr double usual = 260, widest = 520, widestGrid = 1900, edges = 28;
@@ -114,7 +122,8 @@ CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band
 
         const bool fits = best->height(n) <= band.height;
         // A single row rather narrows, so that a panel at the side moves no card to another row.
-        const bool keepsOneRow = rows == 1 && !cutsNames(contents, share, band.words);
+        const bool keepsOneRow = rows == 1 && !cutsNames(contents, share, band.words) &&
+                                 !dropsZones(contents, share, band.words);
         const bool wideEnough = keepsOneRow || share >= comfortable * band.words;
         if (share >= widest || (fits && wideEnough)) break;
     }

@@ -41,12 +41,13 @@ QString reasonThatFits(const Drawing& d, const cluster::NodeChoice& choice, doub
 }
 
 // Behind the pods if there is room, and else on the card's upper edge. In Traffic it has the lane
-// of the ways.
+// of the ways, and in the grid the place of the requests.
 QRectF placeOfChoice(const Drawing& d, const CanvasScene& scene, const diagram::WorkerCard& card,
                      const cluster::NodeChoice& choice) {
     const double needed = 10 + std::max(d.width(sentenceText(choice.lead), softWords(d)),
                                         d.width(sentenceText(choice.reason), boldWords(d)));
     const double oneLine = d.look().px(12) + 10;
+    if (scene.layout().grid() && !card.load.empty()) return toQt(card.load).adjusted(-3, 0, 3, 0);
     if (!card.proxy.empty()) {
         const double lane = card.podArea.y - card.proxy.bottom() - 3;
         return {card.podArea.x, card.proxy.bottom() + 1, card.podArea.w, std::min(oneLine, lane)};
@@ -78,7 +79,7 @@ const cluster::SchedulerChoice* shownChoice(const CanvasScene& scene) {
 }
 
 void drawChoice(Drawing& d, const CanvasScene& scene) {
-    constexpr double narrowest = 70;
+    constexpr double narrowest = 55;
     const cluster::SchedulerChoice* choice = shownChoice(scene);
     if (!choice) return;
 

@@ -29,7 +29,7 @@ QList<WhyText> waysToSayWhy(const Drawing& d, const QString& who, const cluster:
 
     QList<WhyText> ways{
         {who, word, plain}, {whoWithin(12), word, plain}, {whoWithin(8), word, plain}};
-    if (!plain.isEmpty()) ways << WhyText{whoWithin(8), {}, plain};
+    if (!plain.isEmpty() && !who.isEmpty()) ways << WhyText{whoWithin(8), {}, plain};
     if (!word.isEmpty())
         ways << WhyText{whoWithin(8), word, {}} << WhyText{whoWithin(5), word, {}}
              << WhyText{{}, word, {}};

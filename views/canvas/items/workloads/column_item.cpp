@@ -4,6 +4,7 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/fleet/fleet_words.h"
 #include "views/canvas/items/motion.h"
+#include "views/canvas/items/workers/choice_signs.h"
 #include "views/canvas/items/workers/taint_signs.h"
 #include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/legend/message_signs.h"
@@ -135,7 +136,7 @@ void ColumnItem::draw(Drawing& d) {
     acts && !hasNews ? drawActingKubelet(d, toQt(card->why)) : drawState(d, toQt(card->why));
     drawTaints(d, toQt(card->taintBox), card->taints, selectedPodOf(canvas()));
 
-    if (card->load.empty()) return;
+    if (card->load.empty() || shownChoice(canvas())) return;
     if (acts && hasNews) return drawActingKubelet(d, toQt(card->load));
     if (drawCountdown(d, toQt(card->load)) || !machine().on) return;
     drawLoad(d, toQt(card->load));
