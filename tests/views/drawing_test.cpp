@@ -157,7 +157,7 @@ private Q_SLOTS:
         tests::Stage stage(cluster::makeTopology(planes, 4));
         stage.story().boot();
         // The window's legend is a button. This one is an export's, with the height of a slide.
-        canvas_->resize(size.expandedTo({0, presenting ? 720 : 0}));
+        canvas_->resize(size.expandedTo({0, presenting ? 810 : 0}));
         canvas_->setPresenting(presenting);
         const auto broken = [](cluster::FaultKind kind, const char* machine) {
             return cluster::InjectFault{{.kind = kind, .machine = machine}};
@@ -189,7 +189,7 @@ private Q_SLOTS:
                 const auto is = [&](const views::Written& w) { return w.shown == text; };
                 QVERIFY2(std::count_if(words.begin(), words.end(), is) == 1, qPrintable(text));
                 const views::Written& w = *std::find_if(words.begin(), words.end(), is);
-                QVERIFY2(w.px > (presenting ? 15.5 : 11.5), qPrintable(text));
+                QVERIFY2(w.px > (presenting ? 17.5 : 11.5), qPrintable(text));
                 QVERIFY2(QRectF(canvas_->viewport()->rect()).contains(w.ink), qPrintable(text));
                 for (const views::Written& other : words) {
                     const QRectF common = other.ink & w.ink;

@@ -366,7 +366,7 @@ bool CanvasScene::keepsItsShapeIn(QSizeF room) const {
 diagram::Room CanvasScene::roomIn(QSizeF pixels, double largest) const {
     constexpr QSizeF slideAboveCaption(1280, 618);
     QSizeF size = pixels / look_.slide;
-    if (look_.presenting) size = QSizeF(size.toSize()).boundedTo(slideAboveCaption);
+    if (look_.presenting && hasButtons_) size = QSizeF(size.toSize()).boundedTo(slideAboveCaption);
 
     Look unscaled = look_;
     unscaled.slide = 1;

@@ -286,9 +286,9 @@ double Drawing::text(QPointF baseline, const QString& text, const Words& given) 
     }
     if (look_.words) {
         const QTransform device = p_.combinedTransform();
-        const QRectF ink = QFontMetricsF(letters.font)
-                               .tightBoundingRect(letters.shown)
-                               .translated(x, baseline.y());
+        // Qt adds up rounded widths of letters for the tight box, so only its height is exact.
+        const QRectF tight = QFontMetricsF(letters.font).tightBoundingRect(letters.shown);
+        const QRectF ink(x, baseline.y() + tight.y(), w, tight.height());
         look_.words->push_back({text, letters.shown, device.mapRect(ink),
                                 letters.font.pixelSize() * device.m22(), words.above});
     }

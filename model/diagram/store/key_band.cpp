@@ -17,6 +17,7 @@ using story::number;
 using cluster::KeyRow;
 
 constexpr double keyTitleHeight = 2.4, keyPitch = 2.05, toldKeyPitch = 2.9, keySignWidth = 2.2;
+constexpr double scaleSignWidth = 1.9;
 
 double revisionWidthOf(const StoreDraft& draft) {
     return std::max(
@@ -50,8 +51,8 @@ bool canBeScaled(const StoreDraft& draft, const KeyRow& row) {
 
 void addScaleSigns(StoreDraft& draft, const KeyRow& row, TextRow& line) {
     RecordCard card{.workload = row.object, .kind = row.object.kind};
-    card.more = squareAround(line.takeRight(1.9).centre(), 0.78);
-    card.fewer = squareAround(line.takeRight(1.9).centre(), 0.78);
+    card.more = squareAround(line.takeRight(scaleSignWidth).centre(), 0.78);
+    card.fewer = squareAround(line.takeRight(scaleSignWidth).centre(), 0.78);
     draft.sketch.add(DrawnShape{Form::Plus, card.more});
     draft.sketch.add(DrawnShape{Form::Minus, card.fewer});
     draft.out.scalable.push_back(std::move(card));
@@ -181,13 +182,15 @@ void addKeyRow(StoreDraft& draft, const KeyRow& row, const Box& box, const KeyRo
         sketch[shape].texts.back().stresses = stressesOfKey(shownKey);
 
     if (row.folded == 0) sketch[shape].object = row.object;
-    if (canBeScaled(draft, row)) addScaleSigns(draft, row, last);
+    const bool hasSigns = canBeScaled(draft, row) &&
+                          sketch.widthOf(change, boldText) + 2 * scaleSignWidth <= last.room();
+    if (hasSigns) addScaleSigns(draft, row, last);
     if (sketch.widthOf(change, usualText) <= last.room() || change.find(' ') == std::string::npos)
         last.put(change, style);
     draft.keyRows[row.key] = box;
     if (!draft.isInWindow() || draft.out.showsRestore || row.isDeleted) return;
 
-    const Box clicked{box.x, box.y, box.w - (canBeScaled(draft, row) ? 5 : 0), box.h};
+    const Box clicked{box.x, box.y, box.w - (hasSigns ? 5 : 0), box.h};
     draft.out.handles.push_back({row.folded > 0 ? StoreHandle::Kind::Fold : StoreHandle::Kind::Key,
                                  clicked, key + ", " + change, row.key});
 }

@@ -68,7 +68,7 @@ double widthOfColumn(const ShapeSketch& sketch, const LogColumn& column, bool is
     return std::min(width, widest) + logCellGap;
 }
 
-// Old columns give way before texts are cut, unless they show where the logs part.
+// Old columns give way before texts are cut.
 std::vector<PlacedColumn> placeLogColumns(const StoreDraft& draft, double x, double room) {
     std::vector<PlacedColumn> placed;
     double all = 0;
@@ -79,13 +79,15 @@ std::vector<PlacedColumn> placeLogColumns(const StoreDraft& draft, double x, dou
     }
 
     room -= draft.store.endsAtToldEntry ? copyLaneWidth : 0;
-    while (placed.size() > 2) {
-        const bool tellsNews =
-            base::findBy(placed.front().column->cells, &LogCell::state, EntryState::Conflicting) ||
-            base::findBy(placed[1].column->cells, &LogCell::state, EntryState::Missing);
-        if (all <= room * (tellsNews ? 1.25 : 1)) break;
-        all -= placed.front().width;
-        placed.erase(placed.begin());
+    while (placed.size() > 1 && all > room) {
+        // A column that tells nothing goes before one that shows where the logs part.
+        auto gone = std::find_if(placed.begin(), placed.end() - 1, [](const PlacedColumn& each) {
+            return !base::findBy(each.column->cells, &LogCell::state, EntryState::Conflicting);
+        });
+        if (gone == placed.end() - 1) gone = placed.begin();
+
+        all -= gone->width;
+        placed.erase(gone);
     }
 
     for (PlacedColumn& each : placed) {

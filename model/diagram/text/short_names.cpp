@@ -111,6 +111,7 @@ struct NamedWord {
 NamedWord namedWordOf(const std::string& word, std::span<const std::string> all) {
     constexpr std::string_view ellipsis = "…",
                                letters = "abcdefghijklmnopqrstuvwxyz0123456789-./:_=,";
+    constexpr std::size_t longestWord = 20;
     std::string name = word.substr(0, word.find_last_not_of(":,;.") + 1);
     if (name.ends_with(ellipsis)) name.resize(name.size() - ellipsis.size());
     const std::string punctuation = word.substr(name.size());
@@ -124,7 +125,8 @@ NamedWord namedWordOf(const std::string& word, std::span<const std::string> all)
     }
 
     const bool isName = name.find_first_not_of(letters) == std::string::npos &&
-                        (name.find_first_of("-/") != std::string::npos || base::isAmong(name, all));
+                        (name.size() > longestWord ||
+                         name.find_first_of("-/") != std::string::npos || base::isAmong(name, all));
     return {word, isName ? name : "", punctuation};
 }
 

@@ -22,8 +22,8 @@ std::string withShorterName(const std::string& text, const std::string& name,
                             std::span<const std::string> all,
                             const std::function<bool(const std::string&)>& fits);
 
-// The same for each name in a text: one of `all`, or a word with a hyphen or a slash, such as a
-// pod's name or a key. Returns nothing if the text is too long even so.
+// The same for each name in a text: one of `all`, a very long word, or one with a hyphen or a
+// slash, such as a pod's name or a key. Returns nothing if the text is too long even so.
 std::string withShorterNames(const std::string& text, std::span<const std::string> all,
                              const std::function<bool(const std::string&)>& fits);
 

@@ -52,7 +52,8 @@ private Q_SLOTS:
     void aLongNameGivesWayToTheReason() {
         const auto said = [](const QString& who, QRectF box) {
             const cluster::Trouble trouble{"Pending", {"no node has 8 CPUs free"}};
-            return painted([&](auto& d) { views::drawWhy(d, box, who, trouble); }).text;
+            return painted([&](auto& d) { views::drawWhy(d, box, who, trouble); })
+                .text.simplified();
         };
         QCOMPARE(said("report", {0, 0, 400, 14}), "report · Pending: no node has 8 CPUs free");
         QCOMPARE(said("report", {0, 0, 110, 42}), "report · Pending: no node has 8 CPUs free");

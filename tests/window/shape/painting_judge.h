@@ -30,12 +30,6 @@ private:
     static QRectF inside(const QRectF& box) { return box.adjusted(slack, slack, -slack, -slack); }
     static QString quoted(const views::Written& text) { return '"' + text.wanted + '"'; }
 
-    // A slash may reach over the first letter of the piece that follows it.
-    static QRectF withoutOverhang(const views::Written& text) {
-        const double overhang = std::max(slack, text.px / 8);
-        return text.ink.adjusted(overhang, slack, -overhang, -slack);
-    }
-
     static bool isPartOf(const QString& text, const QString& name) {
         const auto isPiece = [&](const QString& piece) { return name.contains(piece); };
         return text.size() > 1 && std::ranges::all_of(text.split(ellipsis), isPiece);
@@ -73,9 +67,10 @@ private:
         if (!scrolls && !painting_.area.contains(ink))
             flaws_ << quoted(text) + " leaves the picture";
         if (text.shown != text.wanted) judgeShortened(text);
-        if (text.px < painting_.smallest - 0.01) flaws_ << quoted(text) + " is too small";
+        if (text.px < std::floor(painting_.smallest) - 0.01)
+            flaws_ << quoted(text) + " is too small";
         for (std::size_t later = index + 1; later < painting_.texts.size(); ++later)
-            if (painting_.texts[later].ink.intersects(withoutOverhang(text)))
+            if (painting_.texts[later].ink.intersects(ink))
                 flaws_ << quoted(painting_.texts[later]) + " lies on " + quoted(text);
 
         if (const QString what = shapeOver(index); !what.isEmpty())

@@ -147,8 +147,10 @@ void MachineItem::drawBadgeOnEdge(Drawing& d, const Badge& badge) {
     const QRectF near(box().x() - 6, wanted.y() - height - 4, box().width() + 12, 2 * height + 4);
 
     const QRectF pill = canvas().placer().takeNear(part().machine + badge.says, wanted, near);
-    d.pill(pill, d(Tone::Panel));
-    drawNodeBadge(d, {pill.right(), pill.center().y()}, badge.says, badge.tone);
+    Words words = boldWords(d, Qt::AlignHCenter);
+    words.above = true;
+    d.pill(pill, d(Tone::Panel), d(badge.tone), d.look().stroke(1.8));
+    d.label(pill.center(), badge.says, words);
 }
 
 QRectF MachineItem::boundingRect() const {

@@ -92,6 +92,16 @@ bool meets(const QRectF& box, const QVector<QRectF>& others) {
     return std::ranges::any_of(others, [&](const QRectF& other) { return other.intersects(box); });
 }
 
+bool isOnArrow(const QRectF& box, const diagram::Arrow& arrow) {
+    constexpr double halfWidth = 4;
+    for (const diagram::Road& road : arrow.roads)
+        for (std::size_t i = 1; i < road.points.size(); ++i)
+            if (box.intersects(
+                    toQt(grown(boxBetween(road.points[i - 1], road.points[i]), halfWidth))))
+                return true;
+    return false;
+}
+
 constexpr double diamondHalf = 9; // of the sign of missed heartbeats
 
 } // namespace
@@ -182,6 +192,7 @@ bool TokensItem::isFree(const QRectF& place) const {
     for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
         if (across(card.box) || std::ranges::any_of(card.chips, across)) return false;
     if (layout.tray() && toQt(layout.tray()->box).intersects(place)) return false;
+    if (isOnArrow(place, canvas().pose().arrow)) return false;
     return std::ranges::none_of(
                layout.workers, [&](const diagram::WorkerCard& card) { return across(card.box); }) &&
            box().contains(place) && canvas().placer().isFree(place.adjusted(-3, 0, 3, 0));

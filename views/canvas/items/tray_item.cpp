@@ -58,7 +58,7 @@ void TrayItem::drawAsRecord(Drawing& d, const QString& record) const {
 
     // The text gets the room that the pods leave, or else the place of the title.
     const double taken = tray.waiting.empty() ? b.x() : tray.placeOf(tray.waiting.size()).x;
-    const double room = b.right() - 14 - taken;
+    const double room = b.right() - 14 - std::max(taken, b.x() + 6);
     Words words{.px = 17, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignRight};
     if (!d.fits(record, words, room)) words.px = 12;
 

@@ -6,30 +6,32 @@
 #include "story/workload_pods.h"
 
 #include <algorithm>
-#include <cmath>
 #include <numeric>
 
 namespace maqueta::diagram {
 
 namespace {
 
-// What a card needs for its name, kind and count, in small words.
-struct RecordWidths {
-    double required = 0;
-    double withButtons = 0;
-    double withKindBesideName = 0; // Also with buttons, which then stand around the count alone.
+struct RecordForm {
+    RecordLines lines;
+    bool hasButtons;
+    double width; // In small words.
 };
 
-RecordWidths recordWidthsOf(const RecordCard& card, bool twoLines, double button) {
-    constexpr double margins = 1.2, space = 0.45, count = 2.1, noRecord = 6.2;
+// The best comes first. Each has the name, the kind and the count.
+std::vector<RecordForm> recordFormsOf(const RecordCard& card, bool twoLines, double button) {
+    using enum RecordLines;
+    constexpr double margins = 1, space = 0.4, count = 1.9, noRecord = 6.2;
     const double name = labelWidth(card.shownName, 1, Typeface::Bold);
-    const double kind = labelWidth(card.kind, 1) + space;
-    if (card.kind.empty()) return {margins + std::max(name, twoLines ? noRecord : 0)};
+    const double kind = card.kind.empty() ? noRecord : labelWidth(card.kind, 1);
+    const double oneLine = name + kind + count + 2 * space;
+    if (!twoLines && card.kind.empty()) return {{One, false, name + margins}};
+    if (!twoLines) return {{One, true, oneLine + 2 * button}, {One, false, oneLine + margins}};
 
-    const double oneLine = name + space + kind + count;
-    if (!twoLines) return {margins + oneLine, oneLine + 2 * button, INFINITY};
-    return {margins + std::max(name, kind + count), kind + count + 2 * button,
-            std::max(margins + name + kind, count + 2 * button)};
+    return {{CountBelow, true, std::max(name + space + kind + margins, count + 2 * button)},
+            {KindAndCountBelow, true, std::max(name + margins, kind + space + count + 2 * button)},
+            {KindBelow, false, std::max(name + space + count, kind) + margins},
+            {KindAndCountBelow, false, std::max(name, kind + space + count) + margins}};
 }
 
 void placeScaleButtons(RecordCard& card, bool twoLines, double wide) {
@@ -96,13 +98,14 @@ void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& pic
     constexpr double apart = 6;
     const bool twoLines = row.h > 3 * words;
     const double button = twoLines ? 0.6 * row.h : 1.3 * words, count = 1.2 * words + 8;
-    const auto widthsOf = [&](const RecordCard& card) {
-        return recordWidthsOf(card, twoLines, button / words);
+    const auto formsOf = [&](const RecordCard& card) {
+        return recordFormsOf(card, twoLines, button / words);
     };
 
     // The cards are equally wide, but for those that need more. No name is cut for another card.
     const auto pitchOf = [&](const RecordCard& card, double usual) {
-        return std::min(row.w, std::max(usual, widthsOf(card).required * words + apart));
+        const double least = std::ranges::min(formsOf(card), {}, &RecordForm::width).width;
+        return std::min(row.w, std::max(usual, least * words + apart));
     };
     const auto fit = [&](double usual) {
         return std::accumulate(cards.begin(), cards.end(), 0.0, [&](double sum, const auto& card) {
@@ -121,13 +124,15 @@ void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& pic
         card.box = {x, row.y, pitchOf(card, usual) - apart, row.h};
         card.count = {x, band.box.y - count - 3, card.box.w, count};
         x = card.box.right() + apart;
+
+        std::vector<RecordForm> forms = formsOf(card);
+        while (forms.size() > 1 && forms.front().width * words > card.box.w + 0.01)
+            forms.erase(forms.begin());
+        card.lines = forms.front().lines;
         if (card.kind.empty()) continue;
 
         --band.others;
-        const RecordWidths widths = widthsOf(card);
-        card.hasKindBesideName = card.box.w >= widths.withKindBesideName * words;
-        const bool hasRoom = card.hasKindBesideName || card.box.w >= widths.withButtons * words;
-        if (hasRoom && api::info(card.kind).workload.scales())
+        if (forms.front().hasButtons && api::info(card.kind).workload.scales())
             placeScaleButtons(card, twoLines, button);
     }
     band.cards = std::move(cards);

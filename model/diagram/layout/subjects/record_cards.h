@@ -22,6 +22,9 @@ struct StoryParts {
 };
 StoryParts partsOf(const story::Story* story);
 
+// Where a card in the band has its name, its kind and its count.
+enum class RecordLines : std::uint8_t { One, CountBelow, KindAndCountBelow, KindBelow };
+
 struct RecordCard {
     story::WorkloadId workload;
     std::string kind = {}; // Empty if etcd has no such workload.
@@ -30,7 +33,7 @@ struct RecordCard {
     Box count = {};
     Box fewer = {}, more = {};  // The − and + buttons. Empty if not scalable, or without room.
     std::string shownName = {}; // In the band. "…" stands for a prefix that long names share.
-    bool hasKindBesideName = false; // Otherwise it stands before the count.
+    RecordLines lines = RecordLines::One;
 };
 
 struct RecordBand {

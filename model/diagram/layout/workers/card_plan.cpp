@@ -165,7 +165,9 @@ void CardPlan::divide(const CardContent& content, WorkerCard& card) const {
     }
 
     card.floor = {b.x, b.bottom() - floor_, b.w, floor_};
-    const double top = kubelet && !card.isInside ? card.kubelet.bottom() + 1 : card.head.bottom();
+    const double ring = roomy ? 3 : 1; // The ring of a story's pod stays below the kubelet.
+    const double top =
+        kubelet && !card.isInside ? card.kubelet.bottom() + ring : card.head.bottom();
     double bottom = card.floor.y - (roomy ? 6 : 4);
     card.bars = fold_ == Fold::None && !card.onPage;
     card.load = card.why = card.taintBox = card.more = {};

@@ -25,6 +25,7 @@ void drawVolume(Drawing& d, const QRectF& box, QColor lid) {
     rim.addEllipse(top);
 
     lid.setAlphaF(0.35F);
+    d.record(PaintedShape::Kind::OpaqueBox, body);
     d.fill(body, d(Tone::Panel));
     d.fill(rim, lid);
     d.stroke(body, d(Tone::Ink), 1.4);

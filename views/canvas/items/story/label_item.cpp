@@ -26,8 +26,8 @@ void LessonLabelsItem::draw(Drawing& d) {
 
         const double reach = 2 * pill.height();
         const QRectF near = (its | pill) + QMarginsF(pill.width(), reach, 0, reach);
-        pill =
-            canvas().placer().takeNear(QStringLiteral("label %1").arg(++count), pill, near & box());
+        pill = canvas().placer().takeNear(QStringLiteral("label %1").arg(++count), pill,
+                                          near & (box() | canvas().seen()));
         d.pill(pill, d(Tone::Ink), d(Tone::Panel), 1.5);
         d.label(pill.center(), text, words);
     }

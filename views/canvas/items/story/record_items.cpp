@@ -222,16 +222,19 @@ void RecordItem::drawWords(Drawing& d, bool besideButtons) {
     const RecordWord count{hasCount ? QStringLiteral("×%1").arg(known->wanted) : QString(), true};
 
     const QRectF b = box();
-    const double whole = b.width() - 12;
+    const double whole = b.width() - 8;
     const double inner = besideButtons ? b.width() - 1.8 * card_.more.w : whole;
     const auto at = [&](double part) { return QPointF(b.center().x(), b.y() + part * b.height()); };
-    if (b.height() <= 3 * d.look().px(12))
+    using enum diagram::RecordLines;
+    if (card_.lines == One)
         return drawRecordLine(d, b.center(), inner, known ? QList{name, kind, count} : QList{name},
                               12);
 
-    const bool isKindAbove = card_.hasKindBesideName && hasCount;
-    drawRecordLine(d, at(0.27), whole, isKindAbove ? QList{name, kind} : QList{name}, 16);
-    drawRecordLine(d, at(0.74), inner, isKindAbove ? QList{count} : QList{kind, count}, 16);
+    QList<RecordWord> above{name}, below;
+    (card_.lines == CountBelow && hasCount ? above : below) << kind;
+    (card_.lines == KindBelow ? above : below) << count;
+    drawRecordLine(d, at(0.27), whole, above, 16);
+    drawRecordLine(d, at(0.74), inner, below, 16);
 }
 
 void RecordItem::draw(Drawing& d) {

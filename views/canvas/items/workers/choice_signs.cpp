@@ -61,8 +61,12 @@ QRectF placeOfChoice(const Drawing& d, const CanvasScene& scene, const diagram::
         return {left, card.kubelet.centre().y - oneLine / 2, card.podArea.right() - left, oneLine};
     }
 
+    // There the badge of a machine without power is the reason.
+    if (!scene.picture().machines[card.machine].on) return {};
+
     const QRectF edge = scene.upperEdgeOf(card.machine);
-    return {edge.x() + 4, edge.y() + 5 - oneLine, edge.width() - 8, oneLine};
+    const double low = d.look().px(12) + 5;
+    return {edge.x() + 4, edge.y() + 3 - low, edge.width() - 8, low};
 }
 
 } // namespace
