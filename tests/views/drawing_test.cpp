@@ -157,7 +157,7 @@ private Q_SLOTS:
         tests::Stage stage(cluster::makeTopology(planes, 4));
         stage.story().boot();
         // The window's legend is a button. This one is an export's, with the height of a slide.
-        canvas_->resize(size.expandedTo({0, presenting ? 810 : 0}));
+        canvas_->resize(size.expandedTo({0, presenting ? 850 : 0}));
         canvas_->setPresenting(presenting);
         const auto broken = [](cluster::FaultKind kind, const char* machine) {
             return cluster::InjectFault{{.kind = kind, .machine = machine}};

@@ -91,8 +91,8 @@ public:
     Layout layout;
 
 private:
-    // Space for a labelled countdown.
-    double belowCards() const { return roadless() ? 4 : words + 5; }
+    // Space for a labelled countdown, and for the buttons in the corner.
+    double belowCards() const { return roadless() ? 4 : words + 8; }
     // The network has a position but no height.
     bool roadless() const { return layout.highway.w > 0 && layout.highway.empty(); }
     bool asTiles() const;

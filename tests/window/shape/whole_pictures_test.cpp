@@ -175,6 +175,7 @@ class WholePicturesTest : public QObject {
     void lookAtDrag() {
         QWidget* surface = stage_.canvas()->viewport();
         const std::unique_ptr<QMimeData> mime(views::dragOf("deployment"));
+        const QString caption = stage_.window().captionStrip()->text();
         look("drag", [&] {
             QDragEnterEvent enter({2, 2}, Qt::CopyAction, mime.get(), Qt::LeftButton, {});
             QApplication::sendEvent(surface, &enter);
@@ -183,7 +184,7 @@ class WholePicturesTest : public QObject {
             QDragMoveEvent move(surface->rect().center(), Qt::CopyAction, mime.get(),
                                 Qt::LeftButton, {});
             QApplication::sendEvent(surface, &move);
-            QVERIFY(move.isAccepted());
+            QVERIFY(stage_.window().captionStrip()->text() != caption);
         });
 
         QDragLeaveEvent leave;

@@ -79,6 +79,11 @@ private:
     double twoLines() const {
         return folded() ? oneLine() : std::max(45.0, 2.4 * frame_.words + 12);
     }
+    // On one line fewer records have room, so the workers' plain facts give way first.
+    double recordHeight() const {
+        if (frame_.layout.fit.band >= Fold::Line) return std::max(30.0, oneLine());
+        return folded() ? 2.4 * frame_.words + 8 : twoLines();
+    }
     // What the snapshot's column leaves for the cards.
     double width() const { return frame_.width() - side_; }
 
@@ -176,7 +181,7 @@ private:
         const double head = std::max(30.0, 1.2 * words + 12), inset = folded() ? 3 : 4;
         RecordBand& band = out_.records;
         band.box = {FrameBuilder::left, topRow + head + 2, frame_.width(),
-                    2 * inset + std::max(30.0, twoLines())};
+                    2 * inset + recordHeight()};
         band.title = {band.box.x + 10, band.box.y, side_ - 14, band.box.h};
         const Box row{band.box.x + side_, band.box.y + inset, width() - right,
                       band.box.h - 2 * inset};

@@ -21,7 +21,7 @@ struct RecordForm {
 // The best comes first. Each has the name, the kind and the count.
 std::vector<RecordForm> recordFormsOf(const RecordCard& card, bool twoLines, double button) {
     using enum RecordLines;
-    constexpr double margins = 1, space = 0.4, count = 1.9, noRecord = 6.2;
+    constexpr double margins = 0.7, space = 0.4, count = 1.9, noRecord = 6.2;
     const double name = labelWidth(card.shownName, 1, Typeface::Bold);
     const double kind = card.kind.empty() ? noRecord : labelWidth(card.kind, 1);
     const double oneLine = name + kind + count + 2 * space;
@@ -95,8 +95,8 @@ std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const Sto
 
 void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& picture,
                       const Box& row, double words, RecordBand& band) {
-    constexpr double apart = 6;
-    const bool twoLines = row.h > 3 * words;
+    constexpr double apart = 5;
+    const bool twoLines = row.h > 2.4 * words + 6;
     const double button = twoLines ? 0.6 * row.h : 1.3 * words, count = 1.2 * words + 8;
     const auto formsOf = [&](const RecordCard& card) {
         return recordFormsOf(card, twoLines, button / words);

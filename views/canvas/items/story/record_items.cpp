@@ -89,7 +89,7 @@ void RecordBandItem::drawReported(Drawing& d, const QRectF& section, const QStri
     d.stroke(polyline({section.topLeft(), section.bottomLeft()}), d(Tone::RecordLine), 1.6);
 
     QRectF sheet = section.adjusted(8, 4, -5, -4);
-    const bool twoLines = sheet.height() > 2.6 * d.look().px(12);
+    const bool twoLines = sheet.height() > 2.4 * d.look().px(12) + 2;
     const QString whole = CanvasText::tr("Reported state");
     Words words{.px = twoLines ? 16.0 : 12.0, .weight = semiBold, .ink = d(Tone::Ink)};
     const QString beside = d.firstThatFits({whole, twoLines ? whole : CanvasText::tr("Reported")},
@@ -116,7 +116,7 @@ void RecordBandItem::draw(Drawing& d) {
     d.box(toQt(band.box), 10, d(Tone::Record), d(Tone::RecordLine), d.look().stroke(1.4));
     const QRectF title = toQt(band.title);
     const Words name{.px = 16, .weight = semiBold, .ink = d(Tone::Ink), .widest = title.width()};
-    const bool twoLines = title.height() > 3 * d.look().px(12);
+    const bool twoLines = title.height() > 2.4 * d.look().px(12) + 12;
     const QString others = CanvasText::tr("in etcd, %1 more").arg(band.others);
     QString says = CanvasText::tr("Desired state");
     if (!twoLines && band.others > 0) says = CanvasText::tr("Desired +%1").arg(band.others);
