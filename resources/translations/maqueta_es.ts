@@ -2056,10 +2056,6 @@
         <translation>Solicitado: CPU %1 % · Memoria %2 %</translation>
     </message>
     <message>
-        <source>CPU %1 % · Mem %2 %</source>
-        <translation>CPU %1 % · Mem. %2 %</translation>
-    </message>
-    <message>
         <source>init container</source>
         <translation>contenedor init</translation>
     </message>
@@ -2436,14 +2432,6 @@
         <translation>%1 % res.</translation>
     </message>
     <message>
-        <source>Requested: CPU %1 % · Mem %2 %</source>
-        <translation>Solicitado: CPU %1 % · Mem. %2 %</translation>
-    </message>
-    <message>
-        <source>Req. CPU %1 % · Mem %2 %</source>
-        <translation>Sol. CPU %1 % · Mem. %2 %</translation>
-    </message>
-    <message>
         <source>waits for the snapshot</source>
         <translation>espera el snapshot</translation>
     </message>
@@ -2462,6 +2450,14 @@
     <message>
         <source>… stands for %1</source>
         <translation>… abrevia %1</translation>
+    </message>
+    <message>
+        <source>Requested: CPU %1 %</source>
+        <translation>Solicitado: CPU %1 %</translation>
+    </message>
+    <message>
+        <source>Requested: Memory %1 %</source>
+        <translation>Solicitado: memoria %1 %</translation>
     </message>
 </context>
 <context>

@@ -402,8 +402,8 @@ CanvasScene::Fit CanvasScene::fitInto(QSizeF room, double largest) {
     // It is centred in width, and near the top when there is height to spare.
     const QSizeF shown = room / look.scale;
     const double spare = std::max(0.0, shown.height() - all.height());
-    return {look.scale,
-            QRectF({all.center().x() - shown.width() / 2, all.y() - spare * 0.35}, shown)};
+    const double left = std::min(all.x(), all.center().x() - shown.width() / 2);
+    return {look.scale, QRectF({left, all.y() - spare * 0.35}, shown)};
 }
 
 void CanvasScene::beginPainting() {

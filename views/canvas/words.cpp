@@ -85,7 +85,6 @@ QStringList processNames(cluster::ProcessKind kind) {
     QStringList names{processName(kind)};
     if (processShort(kind) != names.first()) names << processShort(kind);
     if (kind == cluster::ProcessKind::ControllerManager) names << CanvasText::tr("Manager");
-    if (kind == cluster::ProcessKind::Scheduler) names << QStringLiteral("Sched.");
     return names;
 }
 

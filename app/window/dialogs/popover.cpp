@@ -140,8 +140,12 @@ void Popover::showAt(QPoint global) {
 void Popover::openClearOf(QPoint global, const QList<QRect>& boxes) {
     showAt(global + QPoint(-24, 24));
     const auto covered = [&](QPoint corner) {
-        return std::ranges::count_if(
-            boxes, [&](const QRect& box) { return box.intersects(QRect(corner, size())); });
+        int area = 0;
+        for (const QRect& box : boxes) {
+            const QRect both = box & QRect(corner, size());
+            area += both.width() * both.height();
+        }
+        return area;
     };
 
     constexpr int step = 40;

@@ -35,6 +35,10 @@ std::string servicePortsText(const application::Service& service, bool withTarge
     return text;
 }
 
+bool hasLabel(const Element& element, const std::string& text) {
+    return std::ranges::count(element.labels, text, &Label::text) > 0;
+}
+
 // Returns nothing for the usual kind of Service.
 std::string typeText(const Survey& survey, const application::Service& service) {
     if (service.headless) return survey.say({MAQUETA_TEXT("Board", "headless")});
@@ -307,6 +311,7 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
             {{box.w - 9, middle + 4.7}, node.id.kind, m_.soft, Label::Align::Right});
     at(body).box.h += row;
 
+    if (!paper_ && !hasLabel(at(body), node.id.kind)) addKindRow(body);
     if (paper_) lines.image = addImageRowOnPaper(body, image, kindBesidePods ? "" : node.id.kind);
     foot(body, policies);
     if (roomy && at(body).rules.empty()) lines.image = addImageRow(body, image);
@@ -344,6 +349,14 @@ double Composer::addNameRow(std::size_t body) {
         words.tryRight(id.kind, m_.soft);
     at(body).box.h = row + words.grown() - (roomy ? 11 : 6);
     return words.at().y;
+}
+
+void Composer::addKindRow(std::size_t body) {
+    constexpr double row = 13;
+    Box& box = at(body).box;
+    TextLayout(at(body), shortfall_, {unitInset - 1, box.h + 7}, box.w - 9, m_.line)
+        .put(plan_.main->id.kind, m_.soft);
+    box.h += row;
 }
 
 double Composer::addImageRowOnPaper(std::size_t body, const std::string& image,

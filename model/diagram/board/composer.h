@@ -104,6 +104,7 @@ private:
     bool hasKindBesidePods(const std::string& image, double cardWidth) const;
     // These three return the row's baseline.
     double addNameRow(std::size_t card);
+    void addKindRow(std::size_t body);
     double addImageRowOnPaper(std::size_t card, const std::string& image, const std::string& kind);
     double addImageRow(std::size_t card, const std::string& image);
     std::string tallyText(bool brief) const;

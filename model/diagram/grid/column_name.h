@@ -5,6 +5,9 @@
 
 namespace maqueta::diagram {
 
+// The height of a line of marks or taints in the head of a column, in small words.
+inline constexpr double headLine = 1.45;
+
 struct ColumnName {
     std::string_view above; // Empty when one line is enough.
     std::string_view last;

@@ -21,7 +21,7 @@ namespace maqueta::diagram {
 namespace {
 
 // In small words.
-constexpr double columnGap = 0.45, addColumn = 2.4, headLine = 1.45, nameLine = 2.1;
+constexpr double columnGap = 0.45, addColumn = 2.4, nameLine = 2.1;
 constexpr double leastRecords = 17, usualRecords = 26.7, leastNoNode = 4.6, usualNoNode = 6.5,
                  narrowestColumn = 5.2, usualColumn = 9.2, widestColumn = 22;
 constexpr double columnMargins = 0.9, gridMargins = 1.8, badgeRow = 1.75;
@@ -61,6 +61,13 @@ ColumnWidths columnWidthsOf(const GridDraft& draft, double width) {
 // A power switch has its size in scene units.
 bool hasSwitchBesideName(const GridDraft& draft, double width) {
     return width >= draft.em(std::max(5.2, draft.columns.longestName + 0.6)) + 42;
+}
+
+double markLinesOf(const GridDraft& draft) {
+    std::size_t most = 1;
+    for (const std::uint32_t worker : draft.columns.workers)
+        most = std::max(most, marksOf(draft.picture.machines[worker]).size());
+    return static_cast<double>(most);
 }
 
 double taintLinesOf(const GridDraft& draft) {
@@ -111,8 +118,9 @@ void groupByZone(const cluster::Picture& picture, const std::vector<std::uint32_
     for (std::size_t i = 0; i < workers.size(); ++i) addTile(grid, workers[i], zones.groupOf[i]);
 }
 
+// These keep a column of their own beside the zones.
 std::vector<std::uint32_t> pickedWorkers(const cluster::Picture& picture,
-                                         const LayoutOptions& options) {
+                                         const LayoutOptions& options, bool withTroubled) {
     std::set<std::uint32_t> picked;
     for (const std::uint32_t machine : namedMachinesOf(picture, options))
         if (takesWorkloads(picture.machines[machine])) picked.insert(machine);
@@ -122,6 +130,13 @@ std::vector<std::uint32_t> pickedWorkers(const cluster::Picture& picture,
         if (index >= 0 && takesWorkloads(*picture.machineAt(index)) &&
             picked.size() < mostPickedWorkers)
             picked.insert(std::uint32_t(index));
+    }
+
+    for (std::uint32_t i = 0; withTroubled && i < picture.machines.size(); ++i) {
+        const cluster::MachinePicture& node = picture.machines[i];
+        const bool isTroubled = hasFailed(node) || !marksOf(node).empty();
+        if (takesWorkloads(node) && isTroubled && picked.size() < mostPickedWorkers)
+            picked.insert(i);
     }
     return {picked.begin(), picked.end()};
 }
@@ -174,6 +189,7 @@ ColumnHead headOfColumn(const GridDraft& draft, const Box& column, bool hasSwitc
     ColumnHead head{{inside.x, inside.y, inside.w, draft.em(nameLine)},
                     {},
                     {inside.x, inside.y + draft.em(nameLine - 0.15), inside.w, draft.em(headLine)}};
+    head.state.h *= markLinesOf(draft);
     if (draft.options.pageWidth > 0) return head;
 
     if (hasSwitchBesideName(draft, column.w)) {
@@ -294,9 +310,16 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
             others.push_back(i);
     }
 
-    if (columns.workers.size() > (options.pageWidth > 0 ? mostColumnsOnPage : mostWorkerColumns)) {
+    columns.leastColumn = leastColumnOf(options);
+    columns.zones = others.empty() ? 0 : 1;
+    const bool isTooWide =
+        !options.room.empty() && columns.workers.size() > mostPickedWorkers + 1 &&
+        columns.leastWidth(narrowestRecords) > options.room.w / options.room.lettering.smallest;
+    const bool areMany =
+        columns.workers.size() > (options.pageWidth > 0 ? mostColumnsOnPage : mostWorkerColumns);
+    if (areMany || isTooWide) {
         groupByZone(picture, columns.workers, options.fleet, grid);
-        columns.workers = pickedWorkers(picture, options);
+        columns.workers = pickedWorkers(picture, options, !areMany);
     }
     if (!others.empty()) {
         const std::size_t zone = grid.zones.zones.size();
@@ -313,7 +336,6 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
     for (std::size_t i = 0; i < columns.workers.size(); ++i)
         columns.ofMachine[columns.workers[i]] = 1 + i;
     measureNames(picture, columns);
-    columns.leastColumn = leastColumnOf(options);
     return columns;
 }
 
@@ -341,7 +363,8 @@ double badgeHeightOf(const GridDraft& draft, double width) {
         badges.push_back(badge);
         rows = std::max(rows, badge.y + 1);
     }
-    return draft.em(badgeRow * rows);
+    constexpr double lowestBadge = 26; // Scene units, with the gap above it.
+    return draft.em(badgeRow) + (rows - 1) * std::max(lowestBadge, draft.em(2));
 }
 
 double headHeightOf(const GridDraft& draft, double width) {
@@ -380,7 +403,7 @@ void placeColumns(GridDraft& draft, const Box& room, double foot) {
         const ColumnHead head = headOfColumn(draft, zone.box, i != draft.grid.controlPlane);
         zone.title = head.name;
         zone.power = head.power;
-        zone.counts = head.state;
+        zone.counts = {head.state.x, head.state.y, head.state.w, draft.em(headLine)};
     }
     placeTiles(draft, foot);
     // The button "Group by" stands there.

@@ -9,6 +9,9 @@
 
 namespace maqueta::diagram {
 
+// With less, a record has no room for its kind beside its count. In ems.
+inline constexpr double narrowestRecords = 15.5;
+
 // From the left: "No node", the workers that have a column of their own, and the zones.
 struct GridColumns {
     std::vector<std::uint32_t> workers; // Indices into Picture::machines.

@@ -127,7 +127,8 @@ LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& 
 
     // Tiles keep their places whatever their pods do, and a record is read from the picture.
     return layout.fleet && layout.as<ControlPlaneLayout>() &&
-                   before.workloads.size() == now.workloads.size() &&
+                   std::ranges::equal(before.workloads, now.workloads, {}, lacksReadyPods,
+                                      lacksReadyPods) &&
                    before.routers == now.routers && layout.shapes.shapes.empty()
                ? LayoutReuse::AllButPods
                : LayoutReuse::None;

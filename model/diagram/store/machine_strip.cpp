@@ -78,7 +78,7 @@ std::vector<std::uint32_t> machinesOfStrip(const StoreDraft& draft, const cluste
 
         if (step && step->actor.machine == machine.spec.name)
             telling.insert(telling.begin(), i);
-        else if (isOutOfReach(machine) || !marksOf(machine).empty() ||
+        else if (isOutOfReach(machine) || !marksOf(machine).empty() || draft.hasBadge(i) ||
                  (unfolds && std::ranges::any_of(pods.on(i), differs)))
             telling.push_back(i);
         else

@@ -2,6 +2,7 @@
 // then the most telling. A control plane that runs CoreDNS stands above it.
 #include "diagram/layout/named_parts.h"
 #include "diagram/traffic/traffic_draft.h"
+#include "picture/machine_marks.h"
 #include "picture/machine_state.h"
 
 #include <algorithm>
@@ -37,6 +38,7 @@ std::vector<int> claimsToCards(const TrafficDraft& draft) {
     enum Claim : std::uint8_t {
         HasEndpoint = 1,
         HasDns,
+        Marked,
         Troubled,
         Asked,
         PassedBefore,
@@ -51,9 +53,13 @@ std::vector<int> claimsToCards(const TrafficDraft& draft) {
 
     for (std::size_t i = 0; i < claims.size(); ++i) {
         if (draft.picture.machines[i].dnsPods > 0) claims[i] = HasDns;
+        if (!marksOf(draft.picture.machines[i]).empty()) claims[i] = Marked;
         if (isInTrouble(draft.picture.machines[i]))
             claims[i] = draft.picture.machines[i].exists ? Troubled : -1;
     }
+    for (const cluster::FaultPicture& fault : draft.picture.faults)
+        if (fault.others.empty())
+            raise(draft.picture.machines[fault.machines.front()].spec.name, Marked);
     for (const cluster::ServicePicture* service : draft.services)
         for (const cluster::EndpointPicture& endpoint : service->endpoints)
             raise(endpoint.node, HasEndpoint);
@@ -111,7 +117,7 @@ void addDnsCard(TrafficDraft& draft, std::uint32_t machine) {
     const Box box{draft.middle.x, draft.middle.bottom() - height, width, height};
     draft.middle.x += width + nodeGap * words;
     draft.middle.w -= width + nodeGap * words;
-    const WorkerCard& card = draft.layout.workers.emplace_back(nodeCardAt(draft, machine, box));
+    WorkerCard& card = draft.layout.workers.emplace_back(nodeCardAt(draft, machine, box));
 
     const MachinePicture& node = draft.picture.machines[machine];
     const bool isAsked =
@@ -121,6 +127,9 @@ void addDnsCard(TrafficDraft& draft, std::uint32_t machine) {
                    draft.size(1.8, 2.4)};
     draft.sketch.addLabel({Form::Box, chip, isAsked ? Look::Actor : quiet}, "CoreDNS", {1.2, true});
     draft.dns[machine] = chip;
+
+    card.mark = {box.x + 0.3 * words, chip.y, 6.4 * words, chip.h};
+    if (!marksOf(node).empty()) return; // The mark takes the place of the pods.
 
     for (std::int32_t i = 0; i < std::min(node.dnsPods, 2); ++i)
         draft.sketch.addHexagon(node.on && i < node.readyDnsPods ? Form::Pod : Form::Endpoint,

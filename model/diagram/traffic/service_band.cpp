@@ -22,18 +22,18 @@ std::string othersCount(const ShapeSketch& sketch, std::size_t count) {
     return sketch.say({MAQUETA_TEXT("Traffic", "{n} more"), {{"n", std::to_string(count)}}});
 }
 
-// Returns the room for the sheets. A narrow band does without its title.
+// Returns the room for the sheets. A narrow band has only the first line of its title.
 Box addBandGround(ShapeSketch& sketch, const Box& box) {
     const double words = sketch.words();
     const std::size_t ground = sketch.add(DrawnShape{Form::Band, box});
     const Box room = inset(box, sheetGap * words, 0.07 * box.h);
-    if (box.w < 60 * words) return room;
-
-    const double width = sketch.widthOf(recordsOfEtcd(sketch), softText) + words;
+    const bool isNarrow = box.w < 60 * words;
+    const double width = words + (isNarrow ? sketch.widthOf("Services", boldText)
+                                           : sketch.widthOf(recordsOfEtcd(sketch), softText));
     const Box title{room.x + 0.5 * words, room.centre().y - 1.5 * words, width - 0.5 * words,
                     3 * words};
-    TextRow(sketch, ground, lineOf(title, 0, 2)).put("Services", {1.25, true});
-    TextRow(sketch, ground, lineOf(title, 1, 2)).put(recordsOfEtcd(sketch), softText);
+    TextRow(sketch, ground, isNarrow ? title : lineOf(title, 0, 2)).put("Services", {1.25, true});
+    TextRow(sketch, ground, lineOf(title, 1, 2)).putWhole(recordsOfEtcd(sketch), softText);
     return {room.x + width, room.y, room.w - width, room.h};
 }
 

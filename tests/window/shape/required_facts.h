@@ -2,6 +2,7 @@
 // The layout that is judged only says where to look for them.
 #pragma once
 
+#include "diagram/board/arrangement.h"
 #include "diagram/board/board.h"
 #include "picture/words/brief_choice.h"
 #include "views/canvas/canvas_scene.h"
@@ -63,19 +64,20 @@ private:
     DrawnObject& addMachine(std::uint32_t index, const diagram::Box& box) {
         const cluster::MachinePicture& machine = picture_.machines[index];
         DrawnObject& drawn = add("machine", machine.spec.name, box);
-        if (!layout_.highway.empty() && !layout_.grid()) widen(drawn, 3.5, 1.5);
+        if (!layout_.highway.empty()) widen(drawn, layout_.grid() ? 0 : 3.5, 1.5);
         // The store's row of a member is about etcd, and not about the Node.
         if (layout_.as<diagram::StoreLayout>() && machine.spec.hostsMember(picture_.etcdRole))
             return drawn;
 
         if (machine.registered && !machine.ready && !machine.leaving)
             drawn.words << wholeWord("NotReady");
-        else if (machine.unschedulable && !machine.leaving)
+        if (machine.unschedulable && (machine.ready || machine.spec.servesPods()) &&
+            !machine.leaving)
             drawn.words << wholeWord(views::sentenceText({"Cordoned"}));
         return drawn;
     }
 
-    void addPartInStory(DrawnObject& drawn, std::uint32_t machine) const {
+    void addReason(DrawnObject& drawn, std::uint32_t machine) const {
         const cluster::SchedulerChoice* choice = views::shownChoice(scene_);
         const auto* own = choice ? choice->of(picture_.machines[machine].spec.name) : nullptr;
         if (own && picture_.machines[machine].on) {
@@ -84,7 +86,9 @@ private:
                 ways << QRegularExpression::escape(views::sentenceText(way));
             drawn.words << QRegularExpression(ways.join('|'));
         }
+    }
 
+    void addCountdown(DrawnObject& drawn, std::uint32_t machine) const {
         if (std::ranges::count(scene_.pose().rings, machine, &diagram::Ring::machine) > 0)
             drawn.words << QRegularExpression("\\d:\\d\\d|\\d s");
     }
@@ -95,7 +99,8 @@ private:
 
             DrawnObject& drawn = addMachine(card.machine, layout_.boxOf(card.machine));
             const bool isOfPlane = layout_.as<diagram::ControlPlaneLayout>();
-            if (isOfPlane || !card.proxy.empty()) addPartInStory(drawn, card.machine);
+            if (isOfPlane || !card.proxy.empty()) addReason(drawn, card.machine);
+            if (!layout_.as<diagram::StoreLayout>()) addCountdown(drawn, card.machine);
             if (!isOfPlane) continue;
 
             for (const diagram::PodSlot& slot : card.pods) {
@@ -106,7 +111,9 @@ private:
         }
 
         for (const diagram::ControlPlaneCard& card : layout_.controlPlanes())
-            if (!layout_.worker(card.machine)) addMachine(card.machine, card.box);
+            if (!layout_.worker(card.machine) && !card.store)
+                addMachine(card.machine, card.box).words
+                    << wholeWord("Scheduler") << QRegularExpression("Controller|Manager");
         for (const views::WorkerLine::Pill& pill : scene_.workerLine().pills)
             addMachine(pill.machine, pill.box).kind = "pill";
     }
@@ -135,6 +142,8 @@ private:
 
             DrawnObject& drawn = add("unit", workload.name, unit.box);
             drawn.kind += QString::fromStdString(workload.ns + workload.kindName());
+            if (scene_.board()->arrangement->fold < diagram::UnitFold::Pods)
+                drawn.words << wholeWord(QString::fromStdString(workload.kindName()));
             if (workload.lasts())
                 drawn.words << QRegularExpression(QString("\\b%1( of | de |/| → )%2\\b")
                                                       .arg(workload.ready)

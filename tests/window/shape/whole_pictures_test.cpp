@@ -133,7 +133,13 @@ class WholePicturesTest : public QObject {
         stage_.settle();
     }
 
-    QStringList flawsNow() const { return tests::flawsOf(*stage_.canvas()); }
+    // Only the application keeps its places when it is too wide. The other views fold.
+    QStringList flawsNow() const {
+        const views::CanvasView& canvas = *stage_.canvas();
+        const auto& scene = *static_cast<const views::CanvasScene*>(canvas.scene());
+        const bool isTooWide = !scene.board() && scene.extent().width() > canvas.seen().width() + 3;
+        return tests::flawsOf(*stage_.canvas()) + QStringList(isTooWide, "it is too wide");
+    }
 
     void look(
         const QString& moment, const std::function<void()>& inEachView = [] {}) {
@@ -189,6 +195,25 @@ class WholePicturesTest : public QObject {
 
         QDragLeaveEvent leave;
         QApplication::sendEvent(surface, &leave);
+    }
+
+    void lookAtSeveralFaults() {
+        act(cluster::PowerOn{nodes_.back()});
+        act(cluster::SetVisitors{.to = "service/default/" + names_[0], .perSecond = 20});
+        wait(120);
+
+        const std::string plane = nodes_.size() > 1 ? "control-plane-1" : nodes_.front();
+        act(cluster::InjectFault{{.kind = cluster::FaultKind::SlowDisk, .machine = plane}});
+        if (nodes_.size() > 1) {
+            act(cluster::PowerOff{nodes_.front()});
+            act(cluster::PullCable{nodes_[1]});
+            act(cluster::PowerOff{"control-plane-2"});
+        }
+        for (const int seconds : {20, 70}) {
+            wait(seconds);
+            look(QString("faults %1").arg(seconds));
+        }
+        lookAtDrag();
     }
 
     // Each drawn object, and the plain facts on it that a layout may leave out.
@@ -248,6 +273,7 @@ private Q_SLOTS:
         act(cluster::Cordon{nodes_.front()});
         wait(5);
         tell("power cut", cluster::PowerOff{nodes_.back()}, 420);
+        lookAtSeveralFaults();
 
         QVERIFY(pictures_ > 20);
         QCOMPARE(flaws_.size(), 0);

@@ -356,15 +356,18 @@ void ChipItem::draw(Drawing& d) {
     const double nameY = b.y() + (twoLines ? 0.3 : 0.5) * b.height();
     // A process that is well needs no dot where its second line says what it does.
     const QString trouble = process ? processState(*process) : QString();
+    // Nor where its name needs the room.
+    const double head = headRoom(process && (process->leads || process->believes));
+    const bool isTight =
+        !d.fits(processShort(kind), boldWords(d), b.width() - 22 - (twoLines ? 4 : head));
     const bool dotted =
-        !acts() && (!twoLines || !trouble.isEmpty() || !process || !process->healthy);
+        !acts() && !isTight && (!twoLines || !trouble.isEmpty() || !process || !process->healthy);
     if (dotted) drawProcessDot(d, {b.x() + 12, nameY}, process);
     if (look.px(13) > b.height()) return;
-    const double x = b.x() + (dotted ? 22 : 9),
-                 head = headRoom(process && (process->leads || process->believes));
+    const double x = b.x() + (dotted ? 22 : isTight ? 5 : 9);
     Words name{.px = 15, .weight = semiBold, .ink = look(acts() ? Tone::Panel : Tone::Ink)};
     const double room = b.right() - (twoLines ? 4 : head) - x;
-    while (name.px > 13 && !d.fits(processName(kind), name, room)) name.px -= 0.5;
+    while (name.px > 12 && !d.fits(processName(kind), name, room)) name.px -= 0.5;
     const double w = d.label({x, nameY}, d.firstThatFits(processNames(kind), name, room), name);
     // Who leads is no news where there is only one.
     const bool alone =

@@ -80,7 +80,9 @@ std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
     std::vector<RingPill> pills;
     for (const diagram::Ring& ring : canvas.pose().rings) {
         const bool isTile = layout.fleet && layout.worker(ring.machine);
-        if (isTile || layout.grid() || layout.boxOf(ring.machine).empty()) continue;
+        const diagram::WorkerCard* card = layout.worker(ring.machine);
+        const bool hasOwnPlace = layout.grid() && (!card || !card->load.empty());
+        if (isTile || hasOwnPlace || layout.boxOf(ring.machine).empty()) continue;
         if (!saysAll(canvas, ring.machine) && !endsFirst(ring, canvas.pose().rings)) continue;
         if (said.insert({ring.machine, ring.kind}).second)
             pills.push_back(placeWait(d, canvas, ring));

@@ -48,20 +48,21 @@ void drawSnapshotWorkloads(Drawing& d, const CanvasScene& scene,
         const auto fits = [&](const std::string& text) {
             return d.fits(toQString(text), words, words.widest);
         };
-        QString text;
         if (i + 1 == rows && all > rows) {
+            const QString more = QStringLiteral("+%1").arg(all - i);
             const QString count =
-                i == 0 ? QString::number(all) : QStringLiteral("+%1").arg(all - i);
-            text = d.firstThatFits({CanvasText::tr("%1 workloads").arg(count), count}, words,
-                                   words.widest);
-        } else {
-            d.stroke(hexagon(at, 0.42 * px), workloadHue(hue, d.look().theme), 1.5);
-            const std::string wanted =
-                workload->lasts() ? " ×" + std::to_string(workload->wanted) : "";
-            text = toQString(
-                diagram::withShorterName(workload->name + wanted, workload->name, names, fits));
+                CanvasText::tr("%1 workloads").arg(i == 0 ? QString::number(all) : more);
+            d.label(card.center(), d.firstThatFits({count, more}, words, card.width() - 2),
+                    {.px = 12, .ink = words.ink, .align = Qt::AlignHCenter});
+            return;
         }
-        d.label(at + QPointF(0.8 * px, 0), text, words);
+
+        d.stroke(hexagon(at, 0.42 * px), workloadHue(hue, d.look().theme), 1.5);
+        const std::string wanted = workload->lasts() ? " ×" + std::to_string(workload->wanted) : "";
+        d.label(at + QPointF(0.8 * px, 0),
+                toQString(
+                    diagram::withShorterName(workload->name + wanted, workload->name, names, fits)),
+                words);
     }
 }
 

@@ -215,7 +215,10 @@ void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>&
     const NetworkSign sign = networkSign(canvas(), d.look());
     const bool signHere = !sign.text.isEmpty() && sign.box.x() > layout.highway.centre().x;
     const double right = signHere ? sign.box.x() - px / 2 : layout.highway.right() - px;
-    const double room = right - layout.highway.x - 14 * px; // The entrance needs the rest.
+    const auto* plane = layout.as<diagram::ControlPlaneLayout>();
+    const bool hasBalancer = plane && plane->loadBalancerMachine >= 0;
+    const double entrance = layout.highway.x + 12 * px;
+    const double room = right - (hasBalancer ? plane->loadBalancer.right() : entrance) - 3 * px;
     const cluster::VisitSummary lately = picture.visits().lately;
     if (lately.failed == 0) {
         const std::int64_t perDot = diagram::visitsPerDot(picture);

@@ -8,6 +8,7 @@
 #include "views/canvas/items/workers/choice_signs.h"
 #include "views/canvas/items/workers/taint_signs.h"
 #include "views/canvas/items/workers/why_words.h"
+#include "views/canvas/items/workloads/column_item.h"
 #include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/drawing.h"
@@ -124,6 +125,14 @@ double WorkerItem::drawStatus(Drawing& d, const diagram::WorkerCard& card, doubl
         right = card.ear.x - 8;
     }
 
+    if (!card.mark.empty() && !marks.isEmpty()) {
+        const Badge first = marks.takeFirst();
+        drawNodeBadge(d, {card.mark.right(), card.mark.centre().y}, first.says, first.tone);
+    }
+
+    // The reason why a node is not Ready begins with that word.
+    if (!card.why.empty() && drawsNotes(card))
+        marks.removeIf([](const Badge& mark) { return mark.tone == Tone::NotReady; });
     if (m.exists && !card.kubelet.empty()) marks = drawKubeletLine(d, card, marks);
     if (look.smallWordsFit())
         for (const Badge& mark : std::as_const(marks)) drawBadgeOnEdge(d, mark);
@@ -267,16 +276,28 @@ void WorkerItem::drawRequests(Drawing& d, const diagram::WorkerCard& card) {
     const QRectF line = toQt(card.load);
     const Words words = softWords(d);
     if (d.look().px(12) > line.height()) return;
+
+    // A countdown may need the room.
+    if (std::ranges::count(canvas().pose().rings, index(), &diagram::Ring::machine) > 0) return;
+
     // All cards say it in the same way, whatever their numbers are.
-    for (const QString& way :
-         {CanvasText::tr("Requested: CPU %1 % · Memory %2 %"),
-          CanvasText::tr("Requested: CPU %1 % · Mem %2 %"),
-          CanvasText::tr("Req. CPU %1 % · Mem %2 %"), CanvasText::tr("CPU %1 % · Mem %2 %")}) {
-        if (!d.fits(way.arg(88).arg(88), words, line.width())) continue;
-        d.label({line.x(), line.center().y()},
-                way.arg(qRound(cpu.requested * 100)).arg(qRound(memory.requested * 100)), words);
-        return;
-    }
+    const QString both = CanvasText::tr("Requested: CPU %1 % · Memory %2 %");
+    const bool isOfCpu = scarcerResourceOf(canvas().picture()) == diagram::NodeResource::Cpu;
+    const QString scarcer =
+        isOfCpu ? CanvasText::tr("Requested: CPU %1 %") : CanvasText::tr("Requested: Memory %1 %");
+    const int cpuPercent = qRound(cpu.requested * 100),
+              memoryPercent = qRound(memory.requested * 100);
+
+    const QPointF at(line.x(), line.center().y());
+    if (d.fits(both.arg(88).arg(88), words, line.width()))
+        d.label(at, both.arg(cpuPercent).arg(memoryPercent), words);
+    else if (d.fits(scarcer.arg(88), words, line.width()))
+        d.label(at, scarcer.arg(isOfCpu ? cpuPercent : memoryPercent), words);
+}
+
+// In Traffic, the Scheduler's reason takes their lane.
+bool WorkerItem::drawsNotes(const diagram::WorkerCard& card) const {
+    return canvas().look().podNamesFit() && (card.proxy.empty() || !shownChoice(canvas()));
 }
 
 void WorkerItem::drawNotes(Drawing& d, const diagram::WorkerCard& card) {
@@ -355,8 +376,7 @@ void WorkerItem::draw(Drawing& d) {
         else if (d.look().controls)
             drawRequests(d, *card);
     }
-    const bool choiceHasLane = !card->proxy.empty() && shownChoice(canvas());
-    if (d.look().podNamesFit() && !choiceHasLane) drawNotes(d, *card);
+    if (drawsNotes(*card)) drawNotes(d, *card);
     drawTaints(d, toQt(card->taintBox), card->taints, selectedPodOf(canvas()));
     if (px <= card->more.h)
         d.label({card->more.x + 2, card->more.centre().y},

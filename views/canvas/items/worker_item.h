@@ -28,6 +28,7 @@ private:
     void drawFloor(Drawing& d, const QRectF& floor);
     void drawBars(Drawing& d, const diagram::WorkerCard& card);
     void drawRequests(Drawing& d, const diagram::WorkerCard& card);
+    bool drawsNotes(const diagram::WorkerCard& card) const;
     void drawNotes(Drawing& d, const diagram::WorkerCard& card);
     // Fractions of the node's capacity. While the Scheduler decides, the new pod's request
     // (`added`) is shown instead of `used`.

@@ -91,7 +91,8 @@ diagram::Box nextBadge(const CanvasScene& scene, std::size_t index, const diagra
     const bool inStore = scene.layout().as<diagram::StoreLayout>() != nullptr;
     const double inset = inStore ? -2 : FaultItem::inset(toQt(home));
     const double edge = cut ? 46 : inset;
-    const double height = FaultItem::height(scene.look());
+    const double height = inStore && !cut ? std::min(home.h + 1, FaultItem::height(scene.look()))
+                                          : FaultItem::height(scene.look());
     const double width =
         std::min(FaultItem::width(scene.look(), FaultItem::words(fault, scene.picture())),
                  home.w - 2 * edge);

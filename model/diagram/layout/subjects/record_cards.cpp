@@ -28,7 +28,7 @@ std::vector<RecordForm> recordFormsOf(const RecordCard& card, bool twoLines, dou
     if (!twoLines && card.kind.empty()) return {{One, false, name + margins}};
     if (!twoLines) return {{One, true, oneLine + 2 * button}, {One, false, oneLine + margins}};
 
-    return {{CountBelow, true, std::max(name + space + kind + margins, count + 2 * button)},
+    return {{CountBelow, true, std::max(name + space + kind + 2 * margins, count + 2 * button)},
             {KindAndCountBelow, true, std::max(name + margins, kind + space + count + 2 * button)},
             {KindBelow, false, std::max(name + space + count, kind) + margins},
             {KindAndCountBelow, false, std::max(name, kind + space + count) + margins}};
@@ -42,6 +42,10 @@ void placeScaleButtons(RecordCard& card, bool twoLines, double wide) {
 }
 
 } // namespace
+
+bool lacksReadyPods(const cluster::WorkloadPicture& workload) {
+    return workload.lasts() && workload.ready < workload.wanted;
+}
 
 StoryParts partsOf(const story::Story* story) {
     StoryParts out;
@@ -80,8 +84,10 @@ std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const Sto
     for (const story::WorkloadId& name : told.deleted) add(name, true);
     for (std::size_t i = picture.pods.size(); i > 0 && picture.pods[i - 1].onlyRunning; --i)
         add(story::workloadOf(picture.pods[i - 1]), true);
-    for (std::size_t i = 0; i < picture.workloads.size() && cards.size() < mostRecordCards; ++i)
-        add(story::idOf(picture.workloads[i]), false);
+    for (const bool onlyUnwell : {true, false})
+        for (std::size_t i = 0; i < picture.workloads.size() && cards.size() < mostRecordCards; ++i)
+            if (!onlyUnwell || lacksReadyPods(picture.workloads[i]))
+                add(story::idOf(picture.workloads[i]), false);
     for (std::size_t i = 0; i < cards.size(); ++i) {
         cards[i].rank = i;
         cards[i].shownName = withoutPrefix(cards[i].workload.name, namePrefix);

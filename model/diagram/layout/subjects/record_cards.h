@@ -45,8 +45,10 @@ struct RecordBand {
     double lane = 0;        // The y at which arrows run below the band.
 };
 
+bool lacksReadyPods(const cluster::WorkloadPicture& workload);
 // Chooses up to mostRecordCards workloads: first the story's, then those that etcd lacks but whose
-// containers still run, then any others. The result is sorted by workloadOrder().
+// containers still run, then those that lack Ready pods, then any others. The result is sorted by
+// workloadOrder().
 std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
                                       const HueOf& hueOf, std::string_view namePrefix = {});
 // Places the cards in `row`, and their counts above it.

@@ -13,7 +13,7 @@ namespace {
 
 // In small words.
 constexpr double gridMargin = 0.9, usualGridWidth = 76, usualGridHeight = 39, gridLegend = 3.6;
-constexpr double narrowRecords = 21, narrowestRecords = 17, networkRow = 3;
+constexpr double narrowRecords = 21, networkRow = 3;
 
 // Text is as large as whole names allow, down to what a class can read. Below that it shrinks only
 // for the required facts.

@@ -33,6 +33,7 @@ struct WorkerCard {
     std::string nameAbove, name; // In the grid: the two lines of its name. The first may be empty.
     Box power;
     Box kubelet; // Its own line below the head, in the window's Control plane view.
+    Box mark;    // For the first mark, on a card in Traffic that has no room above it.
     Box proxy;   // kube-proxy's rules, in the Traffic view.
     Box load;    // Two bars, or one line of numbers.
     bool bars = false;

@@ -23,10 +23,17 @@ constexpr Words lineWords{.px = 13, .weight = semiBold, .above = true};
 
 constexpr Words markWords{.px = 12, .weight = semiBold, .above = true};
 
-// A pill has room for the first mark.
+// The switch shows a power cut, so only other faults need words.
+QString marksOfPill(const cluster::MachinePicture& machine) {
+    QStringList words;
+    if (isOutOfReach(machine) && machine.on) words << sentenceText(shortWordsFor(stateOf(machine)));
+    for (const cluster::MachineMark& mark : marksOf(machine)) words << sentenceText({mark.says});
+    return words.join(" · ");
+}
+
 double markWidthOf(const cluster::MachinePicture& machine) {
-    const std::vector<cluster::MachineMark> marks = marksOf(machine);
-    return marks.empty() ? 0 : textWidth({}, sentenceText({marks.front().says}), markWords) + 6;
+    const QString marks = marksOfPill(machine);
+    return marks.isEmpty() ? 0 : textWidth({}, marks, markWords) + 6;
 }
 
 bool isShownInPill(const cluster::PodTable& table, std::uint32_t pod) {
@@ -211,12 +218,10 @@ void WorkerPillItem::draw(Drawing& d) {
 
         const QString host = toQString(diagram::hostOf(machine().spec.name));
         double left = beforeWorkerName + 6 + inner.text({beforeWorkerName, 17.5}, host, words);
-        if (const QList<Badge> marks = markBadges(); !marks.isEmpty()) {
-            Words style = markWords;
-            style.ink = inner(marks.first().tone == Tone::NotReady ? Tone::Failed : Tone::Ink);
-            inner.text({left, 17.5}, marks.first().says, style);
-            left += mark;
-        }
+        Words style = markWords;
+        style.ink = inner(troubled ? Tone::Failed : Tone::Ink);
+        inner.text({left, 17.5}, marksOfPill(machine()), style);
+        left += mark;
         drawPods(inner, {left, 0, pill.width() - left - 8, pill.height()});
     });
 }

@@ -222,7 +222,7 @@ void RecordItem::drawWords(Drawing& d, bool besideButtons) {
     const RecordWord count{hasCount ? QStringLiteral("×%1").arg(known->wanted) : QString(), true};
 
     const QRectF b = box();
-    const double whole = b.width() - 8;
+    const double whole = b.width() - (card_.lines == diagram::RecordLines::CountBelow ? 16 : 8);
     const double inner = besideButtons ? b.width() - 1.8 * card_.more.w : whole;
     const auto at = [&](double part) { return QPointF(b.center().x(), b.y() + part * b.height()); };
     using enum diagram::RecordLines;

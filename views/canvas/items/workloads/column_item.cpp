@@ -81,8 +81,8 @@ void ColumnItem::drawState(Drawing& d, const QRectF& line) {
         ways = {CanvasText::tr("silent")};
     if (ways.first().isEmpty() && !machine().spec.zone.empty()) {
         const QString zone = toQString(machine().spec.zone);
-        ways = {CanvasText::tr("zone %1").arg(zone), zone, "…" + zone.section('-', -1)};
         words = softWords(d);
+        ways = {CanvasText::tr("zone %1").arg(zone), d.shortened(zone, words, line.width() + 3)};
     }
     if (!machine().exists) ways.prepend(CanvasText::tr("no machine"));
     d.label({line.x(), line.center().y()}, d.firstThatFits(ways, words, line.width() + 3), words);
@@ -133,7 +133,13 @@ void ColumnItem::draw(Drawing& d) {
         canvas().spotlight().actor == Part{.kind = Part::Kind::Process, .machine = part().machine};
     const bool hasNews = !markBadges().isEmpty();
     drawName(d, *card);
-    acts && !hasNews ? drawActingKubelet(d, toQt(card->why)) : drawState(d, toQt(card->why));
+    QRectF line = toQt(card->why);
+    line.setHeight(std::min(line.height(), diagram::headLine * card->words));
+    acts && !hasNews ? drawActingKubelet(d, line) : drawState(d, line);
+    for (const Badge& mark : markBadges().mid(1)) {
+        line.translate(0, line.height());
+        d.label({line.x(), line.center().y()}, mark.says, boldWords(d));
+    }
     drawTaints(d, toQt(card->taintBox), card->taints, selectedPodOf(canvas()));
 
     if (card->load.empty() || shownChoice(canvas())) return;

@@ -98,9 +98,7 @@ QStringList PodItem::nameLines(const Look& look) const {
             if (QStringView(u"-./ ").contains(name[at - 1]) && fits(name.left(at)) &&
                 fits(name.mid(at)))
                 return {name.left(at), name.mid(at)};
-
-    const bool halvesFit = fits(name.left(middle)) && fits(name.mid(middle));
-    return halvesFit ? QStringList{name.left(middle), name.mid(middle)} : QStringList{name};
+    return {name};
 }
 
 // The frame of a selected pod goes around the name below it.
