@@ -102,7 +102,7 @@ private Q_SLOTS:
             for (const QSize room : {QSize(1600, 700), QSize(1366, 330)}) {
                 QString all;
                 for (const views::Written& word : wordsOf(scene, room)) all += word.shown;
-                QCOMPARE(all.contains("Failed"), fails);
+                QCOMPARE(all.contains("FailedGetResourceMetric") || all.contains("fails"), fails);
                 QVERIFY(!all.contains("TooMany"));
                 QCOMPARE(
                     std::ranges::find(scene.board()->elements,

@@ -1,18 +1,10 @@
 // A card says what is wrong with its workload. The words take only room that the card has anyway,
 // because a change of state must not move a unit.
-#include "base/utf8.h"
 #include "diagram/board/composer.h"
 #include "picture/words/workload_trouble.h"
 
 namespace maqueta::diagram {
 namespace {
-
-// Returns a test for the label that names the workload's kind.
-auto kindLabelTest(const Element& card, double baseline) {
-    return [&card, baseline](const Label& label) {
-        return label.at.y == baseline && label.text == card.id.kind;
-    };
-}
 
 // Returns a test for the labels that name the image, which may wrap.
 auto imageLabelTest(double baseline) {
@@ -82,24 +74,30 @@ void Composer::trouble(std::size_t body, const CardLines& lines) {
     const bool isMinor = !host.broken && headline != wrong->word;
     if ((isMinor && paper_) || showsCauseOutside()) return;
     if (writeKeepingPods(body, lines, headline, wrong->plain) || isMinor) return;
-    if (!writeInPlaceOfPods(body, lines, headline)) writeElided(body, lines, headline);
+    if (writeInPlaceOfPods(body, lines, headline) || writeBesideCount(body, lines, headline))
+        return;
+
+    const std::string brief = say(MAQUETA_TEXT("Board", "fails"));
+    if (host.broken && !paper_ && !writeKeepingPods(body, lines, brief, {}))
+        writeBesideCount(body, lines, brief);
 }
 
-// Tries the room beside the pods, the place of the kind, and the place of the image.
+// Tries the room beside the pods and the name, and then the place of the image. The kind stays.
 bool Composer::writeKeepingPods(std::size_t body, const CardLines& lines,
                                 const std::string& headline, const base::Sentence& explanation) {
-    bool written = fitHeadline(body, lines, headline, lines.pods, {});
-    if (!written && lines.name)
-        written =
-            fitHeadline(body, lines, headline, *lines.name, kindLabelTest(at(body), *lines.name));
-    if (!written)
-        return lines.image &&
-               fitHeadline(body, lines, headline, *lines.image, imageLabelTest(*lines.image));
-
     const std::string text = survey_.say(explanation);
-    const bool replacesImage = lines.image && fitLabel(body, {{0, *lines.image}, text, m_.plain},
-                                                       imageLabelTest(*lines.image));
-    if (!replacesImage) fitLabel(body, {{0, lines.pods}, text, m_.soft}, {});
+    const auto replacesImage = [&](const std::string& words) {
+        return lines.image &&
+               fitHeadline(body, lines, words, *lines.image, imageLabelTest(*lines.image));
+    };
+    const bool written = fitHeadline(body, lines, headline, lines.pods, {}) ||
+                         (lines.name && fitHeadline(body, lines, headline, *lines.name, {}));
+    if (!written)
+        return (!text.empty() && replacesImage(headline + ": " + text)) || replacesImage(headline);
+
+    const bool isExplained = lines.image && fitLabel(body, {{0, *lines.image}, text, m_.plain},
+                                                     imageLabelTest(*lines.image));
+    if (!isExplained) fitLabel(body, {{0, lines.pods}, text, m_.soft}, {});
     return true;
 }
 
@@ -113,18 +111,18 @@ bool Composer::writeInPlaceOfPods(std::size_t body, const CardLines& lines,
     const auto isOnPodLine = [&](const Label& label) {
         return std::abs(label.at.y - lines.pods) < 1;
     };
-    const LabelTest isKind = kindLabelTest(at(body), *lines.name);
     if (fitHeadline(body, lines, headline, lines.pods, isOnPodLine))
         for (const bool brief : {false, true})
-            if (fitHeadline(body, lines, tallyText(brief), *lines.name, isKind)) return true;
+            if (fitHeadline(body, lines, tallyText(brief), *lines.name, {})) return true;
 
     at(body).labels = before;
     return false;
 }
 
-// Writes the short count of pods, and as much of the headline as fits. On paper it writes nothing,
-// because the legend has the whole reason.
-void Composer::writeElided(std::size_t body, const CardLines& lines, const std::string& headline) {
+// Writes the short count of pods and the headline if they fit.
+// On paper it writes nothing, because the legend has the whole reason.
+bool Composer::writeBesideCount(std::size_t body, const CardLines& lines,
+                                const std::string& headline) {
     const LabelTest isCount = [&](const Label& label) {
         return (label.align == Label::Align::Right || label.text.starts_with("×")) &&
                std::abs(label.at.y - lines.pods) < 1;
@@ -132,15 +130,12 @@ void Composer::writeElided(std::size_t body, const CardLines& lines, const std::
     const std::string count = tallyText(true);
     const std::string text = count.empty() ? headline : count + " " + headline;
 
-    for (std::size_t n = text.size(); n > count.size() + 3 && !paper_; --n) {
-        const std::string elided =
-            n == text.size() ? text : std::string(base::utf8Prefix(text, n)) + "…";
-        for (const bool folded : {false, true}) {
-            setPodsFolded(folded);
-            if (fitHeadline(body, lines, elided, lines.pods, isCount)) return;
-        }
+    for (const bool folded : {false, true}) {
+        setPodsFolded(folded);
+        if (!paper_ && fitHeadline(body, lines, text, lines.pods, isCount)) return true;
     }
     setPodsFolded(false);
+    return false;
 }
 
 void Composer::setPodsFolded(bool folded) {

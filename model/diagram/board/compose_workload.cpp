@@ -35,10 +35,6 @@ std::string servicePortsText(const application::Service& service, bool withTarge
     return text;
 }
 
-bool hasLabel(const Element& element, const std::string& text) {
-    return std::ranges::count(element.labels, text, &Label::text) > 0;
-}
-
 // Returns nothing for the usual kind of Service.
 std::string typeText(const Survey& survey, const application::Service& service) {
     if (service.headless) return survey.say({MAQUETA_TEXT("Board", "headless")});
@@ -311,7 +307,7 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
             {{box.w - 9, middle + 4.7}, node.id.kind, m_.soft, Label::Align::Right});
     at(body).box.h += row;
 
-    if (!paper_ && !hasLabel(at(body), node.id.kind)) addKindRow(body);
+    if (!paper_ && !(roomy && named)) addKindRow(body);
     if (paper_) lines.image = addImageRowOnPaper(body, image, kindBesidePods ? "" : node.id.kind);
     foot(body, policies);
     if (roomy && at(body).rules.empty()) lines.image = addImageRow(body, image);
@@ -343,14 +339,12 @@ double Composer::addNameRow(std::size_t body) {
 
     TextLayout words = textLayout(body, unitInset + (roomy ? 1 : -1), unitInset, row);
     words.put(id.name, m_.name);
-    if (roomy)
-        words.putRight(id.kind, m_.soft);
-    else if (!paper_)
-        words.tryRight(id.kind, m_.soft);
+    if (roomy) words.putRight(id.kind, m_.soft);
     at(body).box.h = row + words.grown() - (roomy ? 11 : 6);
     return words.at().y;
 }
 
+// In a compact card, the room beside the name is kept for trouble.
 void Composer::addKindRow(std::size_t body) {
     constexpr double row = 13;
     Box& box = at(body).box;

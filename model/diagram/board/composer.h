@@ -125,7 +125,7 @@ private:
     bool writeKeepingPods(std::size_t card, const CardLines& lines, const std::string& headline,
                           const base::Sentence& explanation);
     bool writeInPlaceOfPods(std::size_t card, const CardLines& lines, const std::string& headline);
-    void writeElided(std::size_t card, const CardLines& lines, const std::string& headline);
+    bool writeBesideCount(std::size_t card, const CardLines& lines, const std::string& headline);
     void setPodsFolded(bool folded);
 
     // compose_uses.cpp

@@ -65,7 +65,8 @@ void addKeysBefore(StoreDraft& draft, const RestoredObject& object, const Box& g
                    .change = {MAQUETA_TEXT("Store", "deleted")},
                    .folded = row.folded,
                    .isDeleted = true};
-        addKeyRow(draft, row, box, {object.after ? Look::Plain : Look::Failed, size, 0.18 * box.w});
+        addKeyRow(draft, row, box,
+                  {object.after ? Look::Plain : Look::Failed, size, std::max(0.18 * box.w, 6.4)});
     };
 
     const auto [record, pods] = recordAndPodsIn(group);
@@ -88,7 +89,8 @@ void addKeysInSnapshot(StoreDraft& draft, const RestoredObject& object, const Bo
     const auto add = [&](const KeyRow& row, const std::string& text, const Box& box,
                          const DrawnText::Style& style) {
         TextRow line(sketch, sketch.add(DrawnShape{Form::Record, box}), inset(box, 0.6, 0));
-        line.put(std::to_string(row.revision), style);
+        const std::string revision = std::to_string(row.revision);
+        if (line.fits(revision + "   " + sketch.say(row.change), style)) line.put(revision, style);
         if (!row.workload.empty())
             sketch.addHexagon(Form::Container, line.take(1.6).centre(), 0.55, Look::Plain,
                               {row.object.ns, row.workload});
@@ -104,7 +106,14 @@ void addKeysInSnapshot(StoreDraft& draft, const RestoredObject& object, const Bo
 
 void addFate(StoreDraft& draft, const RestoredObject& object, const Box& between) {
     const Fate fate = fateOf(object, draft.store.restore->replacedAt.has_value());
-    const std::string text = draft.sketch.say(fate.says);
+    const std::string& name = object.either().record.object.name;
+    std::string text = draft.sketch.say(fate.says);
+    if (fate.look == Look::Warning &&
+        !draft.sketch.holdsParagraph({0, 0, between.w, 1.3}, base::replaced(text, name, ""),
+                                     boldText) &&
+        draft.store.restore->replacedAt)
+        text = draft.sketch.say({MAQUETA_TEXT("Store", "{name} is as it was"), {{"name", name}}});
+
     const double y = between.y + restoredRecordHeight - 0.2;
     const double size =
         std::clamp((between.w - 0.5) / draft.sketch.widthOf(text, boldText), 1.0, 1.34);
@@ -270,8 +279,9 @@ void addKeyOfPods(StoreDraft& draft) {
 
 void addRestore(StoreDraft& draft, const Box& top, const Box& members) {
     const RestorePicture& restore = *draft.store.restore;
-    const Box band{top.x, top.y, 0.595 * top.w, top.h},
-        snapshot{top.x + 0.77 * top.w, top.y, 0.23 * top.w, top.h};
+    const double card = std::max(0.23 * top.w, 11.5), between = std::max(0.175 * top.w, 9.6);
+    const Box band{top.x, top.y, top.w - card - between, top.h},
+        snapshot{top.right() - card, top.y, card, top.h};
     const base::Sentence size{
         restore.replacedAt ? MAQUETA_TEXT("Store", "before: revision {revision}, {n} keys")
                            : MAQUETA_TEXT("Store", "revision {revision}, {n} keys"),

@@ -105,7 +105,7 @@ private:
         const Box& room = draft_.middle;
         const double width = std::min(room.w, sketch_.widthOf(text, boldText) + words_);
         sketch_.addLabel({Form::Pill,
-                          {room.centre().x - width / 2, room.y, width, draft_.size(1.5, 2)},
+                          {room.centre().x - width / 2, room.y, width, draft_.size(1.4, 2)},
                           Look::Warning},
                          text, boldText);
         draft_.traffic.spoken = text;
@@ -150,7 +150,7 @@ private:
 
         const Box& room = draft_.middle;
         const double gap = 2.2 * words_, pitch = std::min(13 * words_, (room.w + gap) / 2),
-                     height = draft_.size(3.1, 3.9);
+                     height = draft_.size(2.8, 3.9);
         row.resize(std::min(row.size(), std::size_t((room.w + gap) / pitch + 0.01)));
         Box box{room.centre().x - (pitch * static_cast<double>(row.size()) - gap) / 2,
                 room.bottom() - height, pitch - gap, height};

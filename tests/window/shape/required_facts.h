@@ -80,7 +80,7 @@ private:
     void addReason(DrawnObject& drawn, std::uint32_t machine) const {
         const cluster::SchedulerChoice* choice = views::shownChoice(scene_);
         const auto* own = choice ? choice->of(picture_.machines[machine].spec.name) : nullptr;
-        if (own && picture_.machines[machine].on) {
+        if (own && picture_.machines[machine].on && picture_.machines[machine].ready) {
             QStringList ways;
             for (const base::Sentence& way : cluster::waysToSay(*own))
                 ways << QRegularExpression::escape(views::sentenceText(way));
@@ -89,7 +89,9 @@ private:
     }
 
     void addCountdown(DrawnObject& drawn, std::uint32_t machine) const {
-        if (std::ranges::count(scene_.pose().rings, machine, &diagram::Ring::machine) > 0)
+        const bool hasReason = views::shownChoice(scene_);
+        if (!hasReason &&
+            std::ranges::count(scene_.pose().rings, machine, &diagram::Ring::machine) > 0)
             drawn.words << QRegularExpression("\\d:\\d\\d|\\d s");
     }
 
@@ -98,6 +100,7 @@ private:
             if (card.look == diagram::WorkerLook::Tiles || card.box.empty()) continue;
 
             DrawnObject& drawn = addMachine(card.machine, layout_.boxOf(card.machine));
+            if (layout_.controlPlane(card.machine)) drawn.kind = "node"; // It is added again below.
             const bool isOfPlane = layout_.as<diagram::ControlPlaneLayout>();
             if (isOfPlane || !card.proxy.empty()) addReason(drawn, card.machine);
             if (!layout_.as<diagram::StoreLayout>()) addCountdown(drawn, card.machine);
@@ -111,7 +114,7 @@ private:
         }
 
         for (const diagram::ControlPlaneCard& card : layout_.controlPlanes())
-            if (!layout_.worker(card.machine) && !card.store)
+            if (!card.store)
                 addMachine(card.machine, card.box).words
                     << wholeWord("Scheduler") << QRegularExpression("Controller|Manager");
         for (const views::WorkerLine::Pill& pill : scene_.workerLine().pills)

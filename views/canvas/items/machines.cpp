@@ -139,14 +139,20 @@ QList<MachineItem::Badge> MachineItem::markBadges() const {
     return badges;
 }
 
-// It stands beside the badges of faults, or above them.
+// It stands beside the badges of faults, or else on the lower edge.
 void MachineItem::drawBadgeOnEdge(Drawing& d, const Badge& badge) {
     const double width = d.width(badge.says, boldWords(d)) + nodeBadgeRoom;
     const double height = std::max(23.0, d.look().px(12) + 10);
-    const QRectF wanted(box().x() + corner(), box().y() + 3 - height, width, height);
-    const QRectF near(box().x() - 6, wanted.y() - height - 4, box().width() + 12, 2 * height + 4);
+    const QRectF edge = canvas().upperEdgeOf(index());
+    const QRectF above(std::max(edge.x(), box().x() + corner()), box().y() + 3 - height, width,
+                       height);
+    const QRectF below(box().x() + corner(), box().bottom() - 3, width, height);
 
-    const QRectF pill = canvas().placer().takeNear(part().machine + badge.says, wanted, near);
+    Placer& placer = canvas().placer();
+    const QRectF pill =
+        placer.bestOf(above.right() <= box().right() + 6 ? QList{above, below} : QList{below});
+    placer.take(pill);
+
     Words words = boldWords(d, Qt::AlignHCenter);
     words.above = true;
     d.pill(pill, d(Tone::Panel), d(badge.tone), d.look().stroke(1.8));
@@ -154,7 +160,8 @@ void MachineItem::drawBadgeOnEdge(Drawing& d, const Badge& badge) {
 }
 
 QRectF MachineItem::boundingRect() const {
-    return PartItem::boundingRect().adjusted(0, -4 * canvas().look().px(12), 0, 0);
+    return PartItem::boundingRect().adjusted(0, -2 * canvas().look().px(12), 0,
+                                             2 * canvas().look().px(12));
 }
 
 QString MachineItem::badge(Tone& tone, bool brief) const {

@@ -75,6 +75,8 @@ RingPill placeWait(const Drawing& d, const CanvasScene& canvas, const diagram::R
 }
 
 std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
+    if (shownChoice(canvas)) return {}; // A machine has room for a reason or a countdown.
+
     const diagram::Layout& layout = canvas.layout();
     std::set<std::pair<std::uint32_t, diagram::Wait::Kind>> said; // two Leases, one wait
     std::vector<RingPill> pills;

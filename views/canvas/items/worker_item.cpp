@@ -295,9 +295,10 @@ void WorkerItem::drawRequests(Drawing& d, const diagram::WorkerCard& card) {
         d.label(at, scarcer.arg(isOfCpu ? cpuPercent : memoryPercent), words);
 }
 
-// In Traffic, the Scheduler's reason takes their lane.
+// In Traffic, the Scheduler's reason takes their lane, unless the node is not Ready.
 bool WorkerItem::drawsNotes(const diagram::WorkerCard& card) const {
-    return canvas().look().podNamesFit() && (card.proxy.empty() || !shownChoice(canvas()));
+    return canvas().look().podNamesFit() &&
+           (card.proxy.empty() || !card.why.empty() || !shownChoice(canvas()));
 }
 
 void WorkerItem::drawNotes(Drawing& d, const diagram::WorkerCard& card) {

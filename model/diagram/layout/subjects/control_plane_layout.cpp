@@ -150,7 +150,8 @@ private:
             return;
         }
 
-        planeSize_.x = std::min(planeSize_.x, std::max(leastPlaneBesidePods, 0.42 * width()));
+        planeSize_.x = std::min(
+            planeSize_.x, std::max({leastPlaneBesidePods, 16 * frame_.words + 60, 0.42 * width()}));
         cpGrid_.cellW = width();
         cpGrid_.cellH = std::max(planeSize_.y, frame_.heightOfCardsInside(width() - planeSize_.x));
     }

@@ -42,7 +42,7 @@ StoreRoom storeRoomOf(const LayoutOptions& options, std::size_t members) {
     const double roomy = std::min(room.w / usualStoreWidth, room.h / full);
     const Fit fit = fitOfText(room.lettering, std::max({roomy, readable, room.lettering.smallest}));
     const double pixels = fit.words * fit.scale;
-    return {fit, std::clamp(room.w / pixels, 46.0, 1.5 * usualStoreWidth),
+    return {fit, std::clamp(room.w / pixels, 44.0, 1.5 * usualStoreWidth),
             std::clamp(room.h / pixels, least - stripHeight - storeGap - oneKeyRow, 1.3 * full)};
 }
 

@@ -66,6 +66,10 @@ void RecordBandItem::drawKey(Drawing& d, const QRectF& row) {
     at.rx() += d.label(at, CanvasText::tr("Running on the workers"),
                        {.px = 14, .weight = semiBold, .ink = d(Tone::Ink)});
     const auto sign = [&](bool outline, bool core, const QString& name) {
+        if (!canvas().placer().isFree(
+                {at.x() + 2, at.y() - r, 21 + 2 * r + d.width(name, words), 2 * r}))
+            return d.drop(name);
+
         at.rx() += 18 + r;
         if (outline) d.stroke(hexagon(at, r), d(Tone::InkSoft), 1.6);
         if (core) d.fill(hexagon(at, 0.64 * r), d(Tone::InkSoft));

@@ -48,6 +48,7 @@ QRectF placeOfChoice(const Drawing& d, const CanvasScene& scene, const diagram::
                                         d.width(sentenceText(choice.reason), boldWords(d)));
     const double oneLine = d.look().px(12) + 10;
     if (scene.layout().grid() && !card.load.empty()) return toQt(card.load).adjusted(-3, 0, 3, 0);
+    if (!card.proxy.empty() && !card.why.empty()) return {}; // That says why it is ruled out.
     if (!card.proxy.empty()) {
         const double lane = card.podArea.y - card.proxy.bottom() - 3;
         return {card.podArea.x, card.proxy.bottom() + 1, card.podArea.w, std::min(oneLine, lane)};

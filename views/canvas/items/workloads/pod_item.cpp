@@ -98,7 +98,10 @@ QStringList PodItem::nameLines(const Look& look) const {
             if (QStringView(u"-./ ").contains(name[at - 1]) && fits(name.left(at)) &&
                 fits(name.mid(at)))
                 return {name.left(at), name.mid(at)};
-    return {name};
+
+    // On paper no tooltip has the whole name, so it rather breaks inside a word.
+    const bool breaks = look.paper && fits(name.left(middle)) && fits(name.mid(middle));
+    return breaks ? QStringList{name.left(middle), name.mid(middle)} : QStringList{name};
 }
 
 // The frame of a selected pod goes around the name below it.
