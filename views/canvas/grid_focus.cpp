@@ -116,6 +116,9 @@ GridFocus gridFocusOf(const Frame& frame, const QVector<Part>& selected, const G
         if (frame.step && isAboutOneRow(*frame.story)) focus.lit = {frame.story->workload};
     }
     if (frame.step && !frame.teaches) takeActor(focus, *frame.step);
+    if (const auto* pod =
+            frame.step ? picture.pod(frame.step->pod.ns, frame.step->pod.name) : nullptr)
+        focus.kept.push_back(story::workloadOf(*pod));
     if (frame.beats) takeSizesBefore(focus, *frame.beats, picture.now);
 
     for (const Part& part : frame.spokenOf) {

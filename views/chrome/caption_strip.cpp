@@ -115,7 +115,7 @@ void CaptionStrip::setCaption(const Caption& caption, Counts counts) {
     if (std::exchange(counts_, counts) != counts) placeButtons();
     if (caption == caption_) return;
     // A presenter who goes on has read what to press.
-    if (presenting_ && !refusal_ && caption.beat != caption_.beat) notice_.clear();
+    if (presenting_ && !refusal_ && caption.bold != caption_.bold) notice_.clear();
     caption_ = caption;
     announceText();
     update();
@@ -134,6 +134,7 @@ bool CaptionStrip::showsBoth() const {
 
 void CaptionStrip::setPresenting(bool presenting) {
     presenting_ = presenting;
+    if (!presenting) notice_.clear(); // It says how to present.
     updateGeometry();
     update();
 }

@@ -103,7 +103,7 @@ void Composer::router() {
     const double row = sizeFor({.paper = 34, .roomy = 42, .compact = 26});
     TextLayout title = textLayout(body, 11, 14, row);
     title.icon(node.id.kind, roomy ? 19 : 16)
-        .put(node.id.name, m_.name)
+        .put(survey_.shownName(node.id.name), m_.name)
         .tryRight(node.id.kind, m_.soft);
     double h = row + title.grown();
 
@@ -283,7 +283,7 @@ void Composer::loneRule() {
             says += (says.empty() ? "" : ", ") + limit.resource + ' ' + limit.hard;
     at(body).detail = node.id.kind + " · " + says;
     TextLayout words = textLayout(body, 9, 9, m_.signHeight);
-    words.icon(node.id.kind).put(node.id.name, m_.signName);
+    words.icon(node.id.kind).put(survey_.shownName(node.id.name), m_.signName);
     if (!isFolded(UnitFold::Units) && !says.empty()) words.newLine().sentence(says, m_.soft);
     y_ = at(body).box.h = m_.signHeight + words.grown();
     addExits(body, {width_, y_ / 2});
@@ -302,7 +302,7 @@ void Composer::otherKind() {
     at(body).joined = joined;
     at(body).detail = kindText(node);
     TextLayout words = textLayout(body, 9, 7 + badges(body, m_.signHeight / 2), m_.signHeight);
-    words.put(node.id.name, m_.strong).newLine().put(at(body).detail, m_.soft);
+    words.put(survey_.shownName(node.id.name), m_.strong).newLine().put(at(body).detail, m_.soft);
     at(body).box.h = m_.signHeight + words.grown();
     addEntry(node.id.text(), body, at(body).box.h);
     std::vector<Use> named = uses();
@@ -351,7 +351,7 @@ void Composer::quota(const Node& node, double x) {
         reserve = std::max(reserve, labelWidth(textOf(limit, "000000m"), m_.soft));
     const std::size_t told = add(Form::Line, node.id, {x, y_, width_ - x - 12, 22});
     TextLayout words = textLayout(told, 2, quotaBarWidth + 8, 22);
-    words.icon(node.id.kind).put(node.id.name, m_.plain);
+    words.icon(node.id.kind).put(survey_.shownName(node.id.name), m_.plain);
     const auto nearest = std::ranges::max_element(limits, {}, &application::QuotaLimit::share);
     if (nearest != limits.end()) {
         at(told).detail = textOf(*nearest, survey_.picture() ? nearest->used : "");
@@ -380,6 +380,10 @@ Piece Composer::frame(const GroupPlan& group) {
                       ? at(head).detail
                       : at(head).detail + " · " + count,
                   m_.soft);
+    if (!survey_.namePrefix().empty())
+        words.tryRight(
+            say(MAQUETA_TEXT("Board", "… stands for {prefix}"), {{"prefix", survey_.namePrefix()}}),
+            m_.soft);
     if (!group.quotas.empty()) y_ -= 6;
     for (const Node* limit : group.quotas) quota(*limit, 13);
     piece_.width = width_;

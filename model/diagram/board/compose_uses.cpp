@@ -88,7 +88,7 @@ std::size_t Composer::line(std::size_t body, Point& cursor, const ObjectId& id,
     if (icon == "NetworkPolicy")
         words.sentence(text, m_.plain);
     else
-        words.put(text, icon == "Hint" ? m_.soft : m_.plain);
+        words.put(survey_.shownName(text), icon == "Hint" ? m_.soft : m_.plain);
     at(told).box.h = row + words.grown();
     host.box.h = std::max(host.box.h, cursor.y + at(told).box.h + margin);
     cursor.x += wide + 4;
@@ -118,8 +118,10 @@ std::size_t Composer::addUseBox(const Use& use, const Box& box, const std::strin
     const double row = m_.signHeight - 2;
     TextLayout words = textLayout(made, isClaim ? claimBoxMargins / 2 : 7, isClaim ? 7 : 10, row);
     if (!isClaim) words.icon(use.kind);
-    at(made).box.h =
-        row + words.put(text, {isClaim ? m_.plain.px : std::min(13.0, m_.strong.px), 500}).grown();
+    at(made).box.h = row + words
+                               .put(survey_.shownName(text),
+                                    {isClaim ? m_.plain.px : std::min(13.0, m_.strong.px), 500})
+                               .grown();
     return made;
 }
 
@@ -262,7 +264,8 @@ void Composer::loneUse() {
         y_ = volume(&node, 0, {0, 0, drum, 0});
         at(0).box.w = width_;
         TextLayout words = textLayout(0, drum, 0, 26);
-        y_ = at(0).box.h = std::max(y_, 26 + words.put(node.id.name, m_.signName).grown());
+        y_ = at(0).box.h =
+            std::max(y_, 26 + words.put(survey_.shownName(node.id.name), m_.signName).grown());
     } else {
         const auto* claim = node.as<application::Claim>();
         const Use use{node.id, node.id.kind, node.id.name, {}, claim ? claim->bytes : 0};

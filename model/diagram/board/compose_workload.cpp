@@ -146,7 +146,7 @@ void Composer::workloadInOneLine() {
     TextLayout words = textLayout(body, 20, 9, m_.signHeight);
     const std::string count = tallyText(true);
     const double reserve = labelWidth("00/00", m_.plain);
-    words.put(node.id.name, m_.name)
+    words.put(survey_.shownName(node.id.name), m_.name)
         .putRight(labelWidth(count, m_.plain) <= reserve + 1 ? count
                                                              : count.substr(0, count.find('/')),
                   m_.plain, reserve + 1);
@@ -191,7 +191,7 @@ std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
     at(board).hollow = !paper_ && facts.endpoints == 0 && facts.externalName.empty();
 
     TextLayout words = textLayout(board, unitInset - 1, boardSignTip + 5, m_.signHeight);
-    words.put(node.id.name, m_.signName);
+    words.put(survey_.shownName(node.id.name), m_.signName);
     if (paper_) {
         const bool written = words.tryRight(ports, m_.code);
         if (!type.empty()) words.newLine().put(type, m_.soft);
@@ -338,7 +338,7 @@ double Composer::addNameRow(std::size_t body) {
     const double row = cardRowHeight(35, 24);
 
     TextLayout words = textLayout(body, unitInset + (roomy ? 1 : -1), unitInset, row);
-    words.put(id.name, m_.name);
+    words.put(survey_.shownName(id.name), m_.name);
     if (roomy) words.putRight(id.kind, m_.soft);
     at(body).box.h = row + words.grown() - (roomy ? 11 : 6);
     return words.at().y;

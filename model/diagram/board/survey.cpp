@@ -3,6 +3,7 @@
 #include "application/figure/side_file.h"
 #include "base/strings.h"
 #include "diagram/layout/calls.h"
+#include "diagram/text/picture_names.h"
 #include "picture/words/workload_trouble.h"
 
 #include <set>
@@ -56,12 +57,22 @@ Survey::Survey(const application::Graph& graph, const cluster::Picture* picture,
         to_[graph.edges[i].to].push_back(i);
     }
     if (picture_) readPicture();
+
+    std::vector<std::string> workloads;
+    for (const application::Node& node : graph.nodes)
+        if (node.as<application::Workload>()) workloads.push_back(node.id.name);
+    if (!onPaper() && !options.onPaper) namePrefix_ = namePrefixOf(workloads);
+
     planObjects();
     planGroups();
     planProblems();
     if (!onPaper()) return;
     planTiers();
     planHubs();
+}
+
+std::string Survey::shownName(const std::string& name) const {
+    return withoutPrefix(name, namePrefix_);
 }
 
 std::string Survey::count(std::size_t n, const char* one, const char* several) const {

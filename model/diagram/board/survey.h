@@ -61,6 +61,9 @@ public:
     std::string say(const base::Sentence& sentence) const {
         return localText(sentence, options_.local);
     }
+    // In a window, "…" stands for a prefix that long names share.
+    std::string shownName(const std::string& name) const;
+    const std::string& namePrefix() const { return namePrefix_; }
     // Translates the singular or the plural pattern, and puts the number in place of {n}.
     std::string count(std::size_t n, const char* one, const char* several) const;
 
@@ -116,6 +119,7 @@ private:
     const cluster::Picture* picture_;
     const LayoutOptions& options_;
     mutable layered::Effort effort_{options_.stop};
+    std::string namePrefix_;
     EdgeIndex from_;
     EdgeIndex to_;
     cluster::PodsByWorkload pods_;

@@ -16,6 +16,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace maqueta::diagram {
 namespace {
@@ -318,8 +319,11 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
     const bool areMany =
         columns.workers.size() > (options.pageWidth > 0 ? mostColumnsOnPage : mostWorkerColumns);
     if (areMany || isTooWide) {
-        groupByZone(picture, columns.workers, options.fleet, grid);
-        columns.workers = pickedWorkers(picture, options, !areMany);
+        std::vector<std::uint32_t> grouped =
+            std::exchange(columns.workers, pickedWorkers(picture, options, !areMany));
+        // A large zone keeps all its tiles, so that a pick moves none.
+        std::erase_if(grouped, [&](std::uint32_t i) { return !areMany && columns.isOwn(i); });
+        groupByZone(picture, grouped, options.fleet, grid);
     }
     if (!others.empty()) {
         const std::size_t zone = grid.zones.zones.size();

@@ -186,6 +186,16 @@ private:
         line.put(name, {std::clamp(room / sketch_.widthOf(name, least), 1.0, largest), true});
     }
 
+    // As kubectl abbreviates it. It is empty for other records.
+    std::string briefKind() const {
+        if (row_.claim) return row_.claim->name.empty() ? "PV" : "PVC";
+        return row_.budget ? "PDB" : "";
+    }
+
+    void addKind(TextRow& line) {
+        if (!line.putWhole(words_.kind, softText)) line.putWhole(briefKind(), softText);
+    }
+
     void addHead(const Box& box, bool isOnlyLine) {
         TextRow line(sketch_, shape_, box);
         if (isOwner()) {
@@ -201,16 +211,16 @@ private:
                           std::min(sketch_.widthOf(words_.name, boldText), draft_.em(8)));
         }
 
-        addName(line, isOwner() && isOnlyLine ? widthOf(words_.kind, softText) : 0);
+        addName(line, isOnlyLine ? widthOf(isOwner() ? words_.kind : briefKind(), softText) : 0);
         if (!isOnlyLine && hasKindBelow()) return;
 
-        if (!line.putWhole(words_.kind, softText) && row_.budget) line.putWhole("PDB", softText);
+        addKind(line);
         if (isOwner() && isTroubled()) line.putWhole(words_.lines.front().lead, alarmStyle());
     }
 
     void addFacts(TextRow& line, bool withState) {
         if (withState) line.putRight(words_.state, stateStyle(1));
-        if (hasKindBelow()) line.putWhole(words_.kind, softText);
+        if (hasKindBelow()) addKind(line);
     }
 
     DrawnText::Style alarmStyle() const {

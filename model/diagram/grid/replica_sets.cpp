@@ -42,12 +42,13 @@ void addSetRecord(GridDraft& draft, const GridRow& row, const Box& box, bool has
         last(sketch, shape, lineOf(inside, lines - 1, lines));
     if (lines == 1) first.putRight(count, {1.17, true});
     if (!first.putWhole(name, usualText)) first.put(version, boldText);
+    if (lines == 1) first.putWhole(imageThatFits(image, first, boldText), boldText);
     first.putWhole(ageOfSet(draft, row, hasRival), softText);
     if (lines == 1) return;
 
     if (before) last.put("×" + std::to_string(*before) + " →", {1.17, false, DrawnText::Ink::Soft});
     last.put(count, {large, true});
-    if (lines == 2) last.putWhole(image, boldText);
+    if (lines == 2) last.putWhole(imageThatFits(image, last, boldText), boldText);
     if (TextRow middle(sketch, shape, lineOf(inside, 1, lines)); lines == 3)
         middle.put(imageThatFits(image, middle, boldText), {1.17, true});
 }

@@ -264,6 +264,18 @@ void addRestoredMembers(StoreDraft& draft, const Box& row, Point from) {
     }
 }
 
+void addCountOfWorkers(StoreDraft& draft) {
+    const auto workers = std::ranges::count_if(draft.picture.machines, [](const auto& machine) {
+        return machine.exists && machine.spec.role == cluster::Role::Worker;
+    });
+    if (workers == 0) return;
+
+    draft.wordsIn(draft.foot)
+        .put(draft.sketch.say(
+                 {MAQUETA_TEXT("Store", "+{n} {n|machine|machines}"), {number("n", workers)}}),
+             softText);
+}
+
 void addKeyOfPods(StoreDraft& draft) {
     TextRow line = draft.wordsIn(draft.foot);
     const auto add = [&](Form form, double radius, const char* name) {
@@ -279,6 +291,7 @@ void addKeyOfPods(StoreDraft& draft) {
 
 void addRestore(StoreDraft& draft, const Box& top, const Box& members) {
     const RestorePicture& restore = *draft.store.restore;
+    const bool hasPods = !draft.layout.workers.empty();
     const double card = std::max(0.23 * top.w, 11.5), between = std::max(0.175 * top.w, 9.6);
     const Box band{top.x, top.y, top.w - card - between, top.h},
         snapshot{top.right() - card, top.y, card, top.h};
@@ -304,7 +317,7 @@ void addRestore(StoreDraft& draft, const Box& top, const Box& members) {
     addRestoreSum(draft, restore, band, fatesWithoutRow(draft, first, draft.out.rowsShown));
 
     addRestoredMembers(draft, members, {snapshot.centre().x, snapshot.bottom()});
-    addKeyOfPods(draft);
+    hasPods ? addKeyOfPods(draft) : addCountOfWorkers(draft);
 }
 
 } // namespace maqueta::diagram

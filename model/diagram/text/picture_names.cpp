@@ -29,12 +29,15 @@ std::vector<std::string> machineAndWorkloadNamesOf(const cluster::Picture& pictu
 }
 
 std::string namePrefixOf(const cluster::Picture& picture) {
+    return namePrefixOf(workloadNamesOf(picture));
+}
+
+std::string namePrefixOf(std::span<const std::string> names) {
     constexpr double usualName = 9; // In font sizes.
     const auto isLong = [](const std::string& name) {
         return labelWidth(name, 1, Typeface::Bold) > usualName;
     };
 
-    const std::vector<std::string> names = workloadNamesOf(picture);
     return std::ranges::any_of(names, isLong) ? sharedPrefixOf(names) : "";
 }
 

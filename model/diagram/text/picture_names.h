@@ -3,6 +3,8 @@
 
 #include "picture/picture.h"
 
+#include <span>
+
 namespace maqueta::diagram {
 
 // Both return only the first ones of a large cluster, which is drawn without most of its names.
@@ -12,6 +14,7 @@ std::vector<std::string> machineAndWorkloadNamesOf(const cluster::Picture& pictu
 // Returns what most workloads' names begin with, such as a Helm release. It is empty while all
 // names are short.
 std::string namePrefixOf(const cluster::Picture& picture);
+std::string namePrefixOf(std::span<const std::string> names);
 // Puts "…" for the prefix, if the name has it.
 std::string withoutPrefix(const std::string& name, std::string_view prefix);
 

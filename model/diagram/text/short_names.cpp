@@ -103,18 +103,26 @@ std::string withoutMiddle(const std::string& name, std::span<const std::string> 
     return part;
 }
 
-// A word of a text. `name` is empty if it is none.
+// A word of a text. `name` is empty if it is none. Of "app=web", only the value is one.
 struct NamedWord {
-    std::string word, name, punctuation;
+    std::string word, key, name, punctuation;
 };
 
 NamedWord namedWordOf(const std::string& word, std::span<const std::string> all) {
     constexpr std::string_view ellipsis = "…",
-                               letters = "abcdefghijklmnopqrstuvwxyz0123456789-./:_=,";
+                               letters = "abcdefghijklmnopqrstuvwxyz0123456789-./:_";
     constexpr std::size_t longestWord = 20;
     std::string name = word.substr(0, word.find_last_not_of(":,;.") + 1);
     if (name.ends_with(ellipsis)) name.resize(name.size() - ellipsis.size());
     const std::string punctuation = word.substr(name.size());
+
+    const std::string key = name.substr(0, name.rfind('=') + 1);
+    name.erase(0, key.size());
+
+    // A machine loses its domain first.
+    if (const std::string host = name.substr(0, name.find('.'));
+        host.find('-') != std::string::npos && base::isAmong(host, all))
+        name = host;
 
     // It has lost its prefix already.
     if (name.starts_with(ellipsis)) {
@@ -127,7 +135,7 @@ NamedWord namedWordOf(const std::string& word, std::span<const std::string> all)
     const bool isName = name.find_first_not_of(letters) == std::string::npos &&
                         (name.size() > longestWord ||
                          name.find_first_of("-/") != std::string::npos || base::isAmong(name, all));
-    return {word, isName ? name : "", punctuation};
+    return {word, key, isName ? name : "", punctuation};
 }
 
 // `widest` is in font sizes.
@@ -138,7 +146,7 @@ std::string textWithNamesUpTo(double widest, std::span<const NamedWord> words,
     for (const NamedWord& each : words)
         shown.push_back(each.name.empty() || fits(each.word)
                             ? each.word
-                            : distinctPartOf(each.name, all, fits) + each.punctuation);
+                            : each.key + distinctPartOf(each.name, all, fits) + each.punctuation);
     return base::joined(shown, " ");
 }
 

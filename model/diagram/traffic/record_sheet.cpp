@@ -38,6 +38,21 @@ base::Sentence selectorOf(const cluster::ServicePicture& service) {
             {{"labels", service.selector}}};
 }
 
+// Returns the label of the selector that the fewest Services use, and counts the others.
+std::string tellingLabelOf(const cluster::ServicePicture& service,
+                           const cluster::Picture& picture) {
+    const std::vector<std::string_view> labels = base::split(service.selector, ',');
+    const auto users = [&](std::string_view label) {
+        return std::ranges::count_if(picture.services, [&](const cluster::ServicePicture& other) {
+            return base::contains(other.selector, label);
+        });
+    };
+
+    if (labels.size() < 2) return service.selector;
+    return std::string(std::ranges::min(labels, {}, users)) + " +" +
+           std::to_string(labels.size() - 1);
+}
+
 std::string ruleText(const cluster::RouterPicture& router, const cluster::RouterLine& line) {
     if (router.kind == "Gateway") return line.when + " :" + line.portText();
 
@@ -149,16 +164,19 @@ private:
 
     void write(const cluster::ServicePicture& service, const cluster::Picture& picture) {
         row().put(addressText(service), large);
+        const std::string selector = sketch_.say(selectorOf(service));
         for (const std::string& fact :
-             {typeText(service), sketch_.say(selectorOf(service)),
+             {typeText(service), selector,
               std::string(service.localOutside ? "externalTrafficPolicy: Local" : ""),
               service.ns == "default" ? "" : "namespace " + service.ns}) {
             const bool hasLineToSpare = line_ + 2 < rows_.size();
             if (!fact.empty() && !row().fits(fact, softText) && hasLineToSpare) ++line_;
-            if (line_ > 0)
-                row().put(fact, softText);
-            else
-                row().putWhole(fact, softText);
+            if (row().putWhole(fact, softText) || fact != selector) continue;
+
+            // The label that tells it from other Services stands for all.
+            const std::string brief = sketch_.say({MAQUETA_TEXT("Traffic", "selects {labels}"),
+                                                   {{"labels", tellingLabelOf(service, picture)}}});
+            if (line_ > 0 && !service.selector.empty()) row().put(brief, softText);
         }
 
         beginList();

@@ -4,6 +4,7 @@
 
 #include "diagram/board/arrangement.h"
 #include "diagram/board/board.h"
+#include "picture/machine_marks.h"
 #include "picture/words/brief_choice.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
@@ -102,7 +103,9 @@ private:
             DrawnObject& drawn = addMachine(card.machine, layout_.boxOf(card.machine));
             if (layout_.controlPlane(card.machine)) drawn.kind = "node"; // It is added again below.
             const bool isOfPlane = layout_.as<diagram::ControlPlaneLayout>();
-            if (isOfPlane || !card.proxy.empty()) addReason(drawn, card.machine);
+            const bool hasMarks = !marksOf(picture_.machines[card.machine]).empty();
+            if (isOfPlane || !card.proxy.empty() || (layout_.grid() && !hasMarks))
+                addReason(drawn, card.machine);
             if (!layout_.as<diagram::StoreLayout>()) addCountdown(drawn, card.machine);
             if (!isOfPlane) continue;
 

@@ -172,8 +172,11 @@ QString MachineItem::badge(Tone& tone, bool brief) const {
     }
     if (m.spec.role == cluster::Role::Etcd || !m.registered) return {};
 
+    tone = Tone::InkSoft;
+    if (!m.exists) return CanvasText::tr("no machine");
+
     const std::optional<sim::Duration> silence = silenceOf(canvas().picture(), m);
-    tone = Tone::InkSoft; // what the API still says, and how old that is
+    // What the API still says, and how old that is.
     if (m.on && m.plugged && silence.value_or(sim::Duration{}) < cluster::heartbeatLate) return {};
     if (waitStandsForBadge(canvas(), index())) return {};
     // An API server answers while etcd is full, but stores no heartbeat.

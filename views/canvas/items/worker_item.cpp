@@ -181,7 +181,8 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
         return d.fits(text, soft, right - 4 - from - 10);
     };
     const QPointF at(right - 4, middle + 0.36 * look.px(12));
-    if (const QString none = CanvasText::tr("no machine"); !m.exists && fits(none))
+    if (const QString none = CanvasText::tr("no machine");
+        !m.exists && !markBadges().isEmpty() && fits(none))
         d.text(at, none, soft);
     else if (!m.spec.zone.empty() &&
              std::ranges::all_of(zones, [&](const QString& one) { return fits(textOf(one)); }))

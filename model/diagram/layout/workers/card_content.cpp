@@ -39,6 +39,7 @@ double brokenWidth(std::string_view name) {
 
 void addRow(const Picture& picture, std::vector<PodSlot> pods, bool troubled,
             std::vector<PodRow>& rows) {
+    pods.back().withOrdinal = pods.size() == 1 && pods.back().standsFor == 1;
     const double name = smallWidth(labelOf(picture.pods[pods.back().pod], pods.back()));
     rows.push_back({std::move(pods), name, troubled});
 }
@@ -164,7 +165,9 @@ CardContent contentOf(const Picture& picture, std::uint32_t machine, std::vector
 
 std::string labelOf(const PodPicture& pod, const PodSlot& slot) {
     const bool isBelow = slot.name == PodName::Below;
-    std::string label = isBelow && cluster::hasOrdinals(pod.workloadKind) ? pod.name : pod.workload;
+    std::string label = (isBelow || slot.withOrdinal) && cluster::hasOrdinals(pod.workloadKind)
+                            ? pod.name
+                            : pod.workload;
     if (slot.prefix > 0) label.replace(0, slot.prefix, "…");
     if (slot.withNamespace) label.insert(0, pod.ns + '/');
     if (isBelow) return label;

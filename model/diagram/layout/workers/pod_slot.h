@@ -34,6 +34,7 @@ struct PodSlot {
     std::size_t standsFor = 1;  // The number of pods merged into this slot: "web × 7".
     std::int64_t version = 0;   // Shown after a row's name: "web v2".
     bool withNamespace = false; // Another namespace has a workload of this name.
+    bool withOrdinal = false;   // It has a row of its own, which can name the pod.
     std::size_t prefix = 0;     // The length of Layout::namePrefix, if the name begins with it.
 };
 

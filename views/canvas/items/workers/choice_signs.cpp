@@ -1,5 +1,6 @@
 #include "views/canvas/items/workers/choice_signs.h"
 
+#include "picture/machine_marks.h"
 #include "picture/words/brief_choice.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"
@@ -40,14 +41,20 @@ QString reasonThatFits(const Drawing& d, const cluster::NodeChoice& choice, doub
     return d.firstThatFits(ways, boldWords(d), room);
 }
 
+// A low column has only the line of its state, where a mark is the reason.
+QRectF placeInColumn(const diagram::WorkerCard& card, const cluster::MachinePicture& machine) {
+    if (card.load.empty() && !marksOf(machine).empty()) return {};
+    return toQt(card.load.empty() ? card.why : card.load).adjusted(-3, 0, 3, 0);
+}
+
 // Behind the pods if there is room, and else on the card's upper edge. In Traffic it has the lane
-// of the ways, and in the grid the place of the requests.
+// of the ways.
 QRectF placeOfChoice(const Drawing& d, const CanvasScene& scene, const diagram::WorkerCard& card,
                      const cluster::NodeChoice& choice) {
     const double needed = 10 + std::max(d.width(sentenceText(choice.lead), softWords(d)),
                                         d.width(sentenceText(choice.reason), boldWords(d)));
     const double oneLine = d.look().px(12) + 10;
-    if (scene.layout().grid() && !card.load.empty()) return toQt(card.load).adjusted(-3, 0, 3, 0);
+    if (scene.layout().grid()) return placeInColumn(card, scene.picture().machines[card.machine]);
     if (!card.proxy.empty() && !card.why.empty()) return {}; // That says why it is ruled out.
     if (!card.proxy.empty()) {
         const double lane = card.podArea.y - card.proxy.bottom() - 3;

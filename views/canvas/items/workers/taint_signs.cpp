@@ -97,10 +97,8 @@ private:
                chip.soft ? Qt::DashLine : Qt::SolidLine);
         drawTaintSign(d_, {chip.box.x() + 0.75 * px_, y}, 0.42 * px_, chip.tolerated);
 
-        Words words = words_;
-        words.widest = chip.box.width() - signWidth_ - padding_ + 1;
-        if (words.widest > 2 * px_ || d_.fits(text, words, words.widest))
-            d_.label({chip.box.x() + signWidth_, y}, text, words);
+        const double room = chip.box.width() - signWidth_ - padding_ + 1;
+        d_.label({chip.box.x() + signWidth_, y}, d_.shortened(text, words_, room), words_);
     }
 
     Drawing& d_;

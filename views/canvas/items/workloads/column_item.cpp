@@ -135,7 +135,8 @@ void ColumnItem::draw(Drawing& d) {
     drawName(d, *card);
     QRectF line = toQt(card->why);
     line.setHeight(std::min(line.height(), diagram::headLine * card->words));
-    acts && !hasNews ? drawActingKubelet(d, line) : drawState(d, line);
+    const bool hasReasonHere = card->load.empty() && !hasNews && shownChoice(canvas());
+    if (!hasReasonHere) acts && !hasNews ? drawActingKubelet(d, line) : drawState(d, line);
     for (const Badge& mark : markBadges().mid(1)) {
         line.translate(0, line.height());
         d.label({line.x(), line.center().y()}, mark.says, boldWords(d));
