@@ -1433,10 +1433,6 @@
         <source>Cordoned</source>
         <translation>Cordon</translation>
     </message>
-    <message>
-        <source>… stands for {prefix}</source>
-        <translation>… abrevia {prefix}</translation>
-    </message>
 </context>
 <context>
     <name>CanvasText</name>

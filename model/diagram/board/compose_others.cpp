@@ -380,10 +380,6 @@ Piece Composer::frame(const GroupPlan& group) {
                       ? at(head).detail
                       : at(head).detail + " · " + count,
                   m_.soft);
-    if (!survey_.namePrefix().empty())
-        words.tryRight(
-            say(MAQUETA_TEXT("Board", "… stands for {prefix}"), {{"prefix", survey_.namePrefix()}}),
-            m_.soft);
     if (!group.quotas.empty()) y_ -= 6;
     for (const Node* limit : group.quotas) quota(*limit, 13);
     piece_.width = width_;

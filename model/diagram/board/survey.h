@@ -63,7 +63,6 @@ public:
     }
     // In a window, "…" stands for a prefix that long names share.
     std::string shownName(const std::string& name) const;
-    const std::string& namePrefix() const { return namePrefix_; }
     // Translates the singular or the plural pattern, and puts the number in place of {n}.
     std::string count(std::size_t n, const char* one, const char* several) const;
 

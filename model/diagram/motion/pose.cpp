@@ -74,6 +74,11 @@ public:
         return std::move(out_);
     }
 
+    Pose ringsAlone() {
+        rings();
+        return std::move(out_);
+    }
+
 private:
     // How long ago a beat appeared, in movie time; a large number when it is not in the film.
     double age(const Beat& b) const {
@@ -355,10 +360,11 @@ double Pose::appearOf(std::uint32_t pod) const {
 }
 
 Pose poseAt(const PoseInput& moment) {
-    // These have no roads for messages, and no cards of machines.
-    return moment.layout.as<ApplicationLayout>() || moment.layout.fleetAlone()
-               ? Pose()
-               : Poser(moment).pose();
+    if (moment.layout.fleetAlone()) return {};
+
+    // The application has no roads for messages, and no cards of machines.
+    Poser poser(moment);
+    return moment.layout.as<ApplicationLayout>() ? poser.ringsAlone() : poser.pose();
 }
 
 } // namespace maqueta::diagram

@@ -5,6 +5,7 @@
 #include "diagram/board/arrangement.h"
 #include "diagram/board/board.h"
 #include "picture/machine_marks.h"
+#include "picture/machine_state.h"
 #include "picture/words/brief_choice.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
@@ -120,8 +121,11 @@ private:
             if (!card.store)
                 addMachine(card.machine, card.box).words
                     << wholeWord("Scheduler") << QRegularExpression("Controller|Manager");
-        for (const views::WorkerLine::Pill& pill : scene_.workerLine().pills)
-            addMachine(pill.machine, pill.box).kind = "pill";
+        for (const views::WorkerLine::Pill& pill : scene_.workerLine().pills) {
+            DrawnObject& drawn = addMachine(pill.machine, pill.box);
+            drawn.kind = "pill";
+            if (hasFailed(picture_.machines[pill.machine])) addCountdown(drawn, pill.machine);
+        }
     }
 
     void addRecord(const api::ObjectId& id, const diagram::Box& box, const char* running) {

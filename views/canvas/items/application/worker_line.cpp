@@ -7,6 +7,7 @@
 #include "views/canvas/items/application/board_items.h"
 #include "views/canvas/items/application/board_painter.h"
 #include "views/canvas/items/workloads/pod_signs.h"
+#include "views/canvas/legend/message_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/fonts.h"
 #include "views/style/glyphs.h"
@@ -23,6 +24,8 @@ constexpr Words lineWords{.px = 13, .weight = semiBold, .above = true};
 
 constexpr Words markWords{.px = 12, .weight = semiBold, .above = true};
 
+constexpr double countdownWidth = 48;
+
 // The switch shows a power cut, so only other faults need words.
 QString marksOfPill(const cluster::MachinePicture& machine) {
     QStringList words;
@@ -33,7 +36,8 @@ QString marksOfPill(const cluster::MachinePicture& machine) {
 
 double markWidthOf(const cluster::MachinePicture& machine) {
     const QString marks = marksOfPill(machine);
-    return marks.isEmpty() ? 0 : textWidth({}, marks, markWords) + 6;
+    const double countdown = hasFailed(machine) ? countdownWidth : 0;
+    return countdown + (marks.isEmpty() ? 0 : textWidth({}, marks, markWords) + 6);
 }
 
 bool isShownInPill(const cluster::PodTable& table, std::uint32_t pod) {
@@ -202,6 +206,17 @@ void WorkerPillItem::drawPods(Drawing& d, const QRectF& room) const {
     }
 }
 
+void WorkerPillItem::drawCountdown(Drawing& d, QPointF left) const {
+    const auto& rings = canvas().pose().rings;
+    const auto ring = std::ranges::find(rings, index(), &diagram::Ring::machine);
+    if (ring == rings.end()) return;
+
+    Words words = markWords;
+    words.ink = d(Tone::Ink);
+    drawEmptyingRing(d, left + QPointF(6, 0), 5, ring->left, d(Tone::NotReady));
+    d.label(left + QPointF(15, 0), ringTime(*ring), words);
+}
+
 void WorkerPillItem::draw(Drawing& d) {
     drawEnlarged(d, box().topLeft(), larger(), 1, [&](Drawing& inner) {
         const QRectF pill({}, box().size() / larger());
@@ -222,6 +237,7 @@ void WorkerPillItem::draw(Drawing& d) {
         style.ink = inner(troubled ? Tone::Failed : Tone::Ink);
         inner.text({left, 17.5}, marksOfPill(machine()), style);
         left += mark;
+        if (troubled) drawCountdown(inner, {left - countdownWidth, pill.height() / 2});
         drawPods(inner, {left, 0, pill.width() - left - 8, pill.height()});
     });
 }

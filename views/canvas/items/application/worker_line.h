@@ -52,6 +52,7 @@ protected:
     double corner() const override { return box().height() / 2; }
 
 private:
+    void drawCountdown(Drawing& d, QPointF left) const;
     void drawPods(Drawing& d, const QRectF& room) const;
 };
 
