@@ -167,6 +167,7 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     frame.transits = std::make_shared<const std::vector<cluster::Transit>>(from, transits.end());
     frame.film = std::make_shared<const diagram::MovieMap>(playhead_.film());
     frame.cast = lookahead_.director().cast();
+    frame.cells = lookahead_.director().cells();
     frame.movieMs = movie_;
     frame.asks = lesson_ && lesson_->asks();
     if (frame.asks) frame.transits = nullptr; // nothing moves while people think

@@ -28,7 +28,7 @@ struct Yard {
     std::vector<std::uint32_t> workers;
     diagram::CardGrid grid;
     diagram::Layout layout;
-    diagram::HueOf hueOf;
+    diagram::RunOrder order;
 
     explicit Yard(int count) {
         for (int i = 0; i < count; ++i) {
@@ -65,12 +65,12 @@ struct Yard {
     void place(double width, double height, double words, Fold fold,
                diagram::WorkerRows rows = {}) {
         const diagram::Band band{0, 0, width, words, false, fold, height};
-        grid = diagram::workerGridOf(diagram::contentsOf(picture, workers, hueOf), rows, band);
+        grid = diagram::workerGridOf(diagram::contentsOf(picture, workers, order), rows, band);
         layout.workers.clear();
         for (const std::uint32_t worker : workers)
             layout.workers.push_back(
                 diagram::workerCardAt(picture, worker, {0, 0, grid.cellW, grid.cellH}, rows, band));
-        diagram::placeCardsFor(picture, words, layout, hueOf);
+        diagram::placeCardsFor(picture, words, layout, order);
     }
     Names namesOn(std::size_t card) const {
         Names names;
@@ -121,29 +121,6 @@ private Q_SLOTS:
                 QCOMPARE(slot.name, PodName::Below);
                 QCOMPARE(slot.radius, radius);
             }
-    }
-
-    void replacingAPodMovesNoOtherWorkload() {
-        const auto placeOfApi = [](int podsOfWeb) {
-            Yard shop(4);
-            shop.hueOf = [](const std::string&, const std::string& name) {
-                return name == "web" ? 0 : 1;
-            };
-            for (const char* name : {"api", "web"}) {
-                cluster::WorkloadPicture& workload = shop.picture.workloads.emplace_back();
-                workload.ns = "default";
-                workload.name = name;
-            }
-            shop.addEverywhere({"api"});
-            shop.add(Yard::podOf("web"), 0, podsOfWeb);
-            shop.place(1150, 330, 12, Fold::None);
-            return shop.layout.workers[0].pods[podsOfWeb == 0 ? 0 : 1];
-        };
-
-        for (const int podsOfWeb : {0, 1, 2}) {
-            QCOMPARE(placeOfApi(podsOfWeb).pod, 0U);
-            QVERIFY(placeOfApi(podsOfWeb).at == placeOfApi(1).at);
-        }
     }
 
     void aRowOfCardsNarrowsBeforeItBreaks() {

@@ -131,6 +131,8 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
     if (!options.local) options.local = modelText;
     if (!options.hueOf && options.pageWidth == 0)
         options.hueOf = std::bind_front(&CanvasScene::hueOf, this);
+    options.order = runOrderOf(frame_);
+    if (!options.hueOf) options.order.cast = nullptr; // Without colours, a page sorts by name.
     if (options.subject != cluster::Subject::Application || options.pageWidth > 0) return options;
     options.larger = boardZoom_.larger();
     if (marks_.selected.isEmpty()) return options;
@@ -176,7 +178,7 @@ void CanvasScene::placePods() {
     const double words = look_.px(diagram::smallWords);
     diagram::placeCardsFor(picture(),
                            words <= diagram::largestPodWords ? words : diagram::smallWords, layout_,
-                           layoutOptions().hueOf);
+                           layoutOptions().order);
 }
 
 void CanvasScene::bringIntoLine() {

@@ -42,6 +42,7 @@ struct Frame {
     std::shared_ptr<const std::vector<cluster::Beat>> beats;
     std::shared_ptr<const diagram::MovieMap> film;      // none: nothing moves
     std::shared_ptr<const diagram::Cast> cast;          // whose colour is which; may be none
+    std::shared_ptr<const diagram::CellLog> cells;      // Where pods stand. It may be null.
     std::shared_ptr<const diagram::WhatIfMarks> whatIf; // It is null outside a what-if.
     // In a comparison: the other side's picture, and the records that both sides show.
     std::shared_ptr<const cluster::Picture> compared;

@@ -298,11 +298,11 @@ private:
 
 } // namespace
 
-PanelGrid panelGridOf(const story::Storyboard& board, const HueOf& hueOf) {
+PanelGrid panelGridOf(const story::Storyboard& board, const RunOrder& order) {
     std::vector<story::WorkloadId> workloads = workloadsOfPanels(board);
     std::ranges::stable_sort(
         std::span(workloads).first(std::min(workloads.size(), mostPanelRows)), {},
-        [&](const story::WorkloadId& id) { return workloadOrder(hueOf, id.ns, id.name); });
+        [&](const story::WorkloadId& id) { return workloadOrder(order, id.ns, id.name); });
 
     PanelGrid grid;
     for (const story::WorkloadId& id : workloads) addPanelRows(grid, board, id);

@@ -28,7 +28,7 @@ struct PanelGrid {
     bool hasOtherWorkers = false; // The remaining workers share one more column.
 };
 
-PanelGrid panelGridOf(const story::Storyboard& board, const HueOf& hueOf = {});
+PanelGrid panelGridOf(const story::Storyboard& board, const RunOrder& order = {});
 // Returns the y of the panel's bottom.
 double addGridPanel(Sketch& sketch, const PanelGrid& grid, const story::Panel& panel, double top,
                     double width);

@@ -447,7 +447,7 @@ Board storyboardFigure(const story::Storyboard& storyboard, const LayoutOptions&
     Board board;
     Sketch sketch(board, options);
     const PanelPlaces places = placesOf(storyboard, options.pageWidth);
-    const PanelGrid grid = panelGridOf(storyboard, options.hueOf);
+    const PanelGrid grid = panelGridOf(storyboard, options.order);
     double y = 0;
     for (std::size_t i = 0; i < storyboard.panels.size(); ++i)
         y = PanelDrawer(sketch, storyboard, i, options).draw(places, grid, y);

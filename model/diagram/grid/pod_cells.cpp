@@ -50,17 +50,53 @@ public:
         const bool hasWords = row_.kind == GridRow::Kind::ReplicaSet && box_.h >= draft_.em(4);
         if (hasWords) box_.h -= draft_.em(podWordLine);
 
-        const std::size_t lines = bestLinesFor(pods.size());
-        if (radiusFor(pods.size(), lines) < draft_.em(leastPodRadius)) return addCounts(pods);
+        if (!holdsHexagons(pods.size())) return addCounts(pods);
 
         if (row_.kind != GridRow::Kind::Folded)
             std::ranges::stable_sort(pods, {},
                                      [&](std::uint32_t pod) { return table_.rows()[pod].created; });
-        addHexagons(pods, lines);
+
+        const Places held = loggedPlacesOf(pods);
+        const bool holdsGaps =
+            !held.empty() && held.size() <= leastPodCells && holdsHexagons(held.size());
+        addHexagons(holdsGaps ? held : Places(pods.begin(), pods.end()));
         if (hasWords) addStateWord(pods);
     }
 
 private:
+    using Places = std::vector<std::optional<std::uint32_t>>; // A pod, or a gap where one has gone.
+
+    // It is empty unless the log has a place for each pod, and they share a node and an owner.
+    Places loggedPlacesOf(const std::vector<std::uint32_t>& pods) const {
+        const bool isOfOneNode = column_ > 0 && column_ <= draft_.layout.workers.size();
+        const bool hasAllSiblings = row_.kind == GridRow::Kind::Owner || row_.set;
+        const auto& log = draft_.options.order.cells;
+        if (!log || !isOfOneNode || !hasAllSiblings) return {};
+
+        std::vector<std::string> order;
+        std::map<std::string, Places> ofSiblings;
+        for (const std::uint32_t index : pods) {
+            const cluster::PodPicture& pod = draft_.picture.pods[index];
+            const std::string& node = draft_.picture.machineAt(pod.machine)->spec.name;
+            const std::optional<LoggedCell> cell = log->cellOf(pod, node, draft_.picture.now);
+            if (!cell) return {};
+
+            Places& places = ofSiblings[cell->siblings];
+            if (places.empty()) order.push_back(cell->siblings);
+            places.resize(std::max(places.size(), cell->siblingCells));
+            if (std::exchange(places[cell->amongSiblings], index)) return {};
+        }
+
+        Places all;
+        for (const std::string& siblings : order)
+            std::ranges::copy(ofSiblings[siblings], std::back_inserter(all));
+        return all;
+    }
+
+    bool holdsHexagons(std::size_t count) const {
+        return radiusFor(count, bestLinesFor(count)) >= draft_.em(leastPodRadius);
+    }
+
     double fullRadius() const {
         const double ofHeight = std::min(0.45 * box_.h, 0.31 * box_.h + draft_.em(0.3));
         return std::min(ofHeight, draft_.em(largestPodRadius));
@@ -89,7 +125,8 @@ private:
             draft_.grid.podsInZones.push_back(slot);
     }
 
-    void addHexagons(const std::vector<std::uint32_t>& pods, std::size_t lines) {
+    void addHexagons(const Places& pods) {
+        const std::size_t lines = bestLinesFor(pods.size());
         const double radius = radiusFor(pods.size(), lines);
         const std::size_t across = (pods.size() + lines - 1) / lines;
         const auto offset = [](std::size_t nth, std::size_t of) {
@@ -97,11 +134,12 @@ private:
         };
 
         for (std::size_t i = 0; i < pods.size(); ++i)
-            addSlot({pods[i],
-                     box_.centre() + Point{offset(i % across, across) * podPitchX,
-                                           offset(i / across, lines) * podPitchY} *
-                                         radius,
-                     radius});
+            if (pods[i])
+                addSlot({*pods[i],
+                         box_.centre() + Point{offset(i % across, across) * podPitchX,
+                                               offset(i / across, lines) * podPitchY} *
+                                             radius,
+                         radius});
     }
 
     // One word for pods that are alike, and else how many of them are Ready.

@@ -240,7 +240,7 @@ GridOwners gridOwnersOf(const cluster::Picture& picture, const LayoutOptions& op
     std::vector<WorkloadOrder> orders;
     orders.reserve(owners.size());
     for (const PodOwner& owner : owners)
-        orders.push_back(workloadOrder(options.hueOf, owner.id.ns, owner.id.name));
+        orders.push_back(workloadOrder(options.order, owner.id.ns, owner.id.name));
     const auto place = [&](std::size_t i) { return std::tie(orders[i], owners[i].id.kind); };
     for (const std::size_t i : cluster::indicesBy(owners.size(), place))
         all.owners.push_back(std::move(owners[i]));

@@ -132,7 +132,7 @@ Band FrameBuilder::bandAt(double y) const {
 
 const CardContents& FrameBuilder::contents() const {
     return counted.once<CardContents>(
-        [&] { return contentsOf(picture, workers_, options.hueOf, layout.namePrefix); });
+        [&] { return contentsOf(picture, workers_, options.order, layout.namePrefix); });
 }
 
 bool FrameBuilder::manyWorkers() const {
@@ -176,7 +176,7 @@ double FrameBuilder::heightOfCardsInside(double width) const {
     if (inside_.empty()) return 0;
 
     const auto& contents = counted.once<InsideContents>([&] {
-        return InsideContents{contentsOf(picture, inside_, options.hueOf, layout.namePrefix)};
+        return InsideContents{contentsOf(picture, inside_, options.order, layout.namePrefix)};
     });
     WorkerCard like = workerCardAt(picture, inside_.front(), {0, 0, width, 0}, rows_, bandAt(0));
     like.isInside = true;
@@ -238,7 +238,7 @@ CardGrid FrameBuilder::gridIn(const Band& band) const {
     if (others.size() > mostCards) return own;
     const auto& otherContents = counted.once<ComparedContents>([&] {
         return ComparedContents{
-            contentsOf(*options.compared, others, options.hueOf, layout.namePrefix)};
+            contentsOf(*options.compared, others, options.order, layout.namePrefix)};
     });
     const CardGrid other = workerGridOf(otherContents, rows_, band);
 
@@ -392,7 +392,7 @@ void FrameBuilder::finish() {
     layout.workers.insert(layout.workers.end(), cardsInside_.begin(), cardsInside_.end());
     std::ranges::sort(layout.workers, {}, &WorkerCard::machine);
     if (!layout.fleetAlone()) layout.gaps = gapsOf(picture, layout);
-    placeCardsFor(picture, words, layout, options.hueOf);
+    placeCardsFor(picture, words, layout, options.order);
     if (!workers_.empty() && !layout.fleet) layout.zones = areasOf(picture, layout);
     Box all = united(layout.highway, {left, frameTop, width_, 40});
     if (layout.fleet) all = united(all, layout.fleet->box);

@@ -85,6 +85,7 @@ struct LayoutOptions {
     application::Detail detail = application::Detail::Normal; // Of a page.
     bool troubles = true; // Cards say why their pods do not run.
     std::function<int(const std::string& ns, const std::string& workload)> hueOf;
+    RunOrder order; // A scene takes it from its frame.
     // The boxes of the window's units by key, if the user has moved some. A figure begins with
     // them.
     std::map<std::string, Box> arrangement;

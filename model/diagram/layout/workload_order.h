@@ -1,20 +1,31 @@
-// The order of workloads in every view: by colour, which is assigned in order of appearance.
+// The order of workloads and pods in every view. It follows from the run: workloads stand in the
+// order in which they came, and pods in the cells that they took.
 #pragma once
 
-#include <functional>
-#include <string>
+#include "diagram/motion/cast.h"
+#include "diagram/motion/cell_log.h"
+
+#include <limits>
+#include <memory>
 #include <string_view>
 #include <tuple>
 
 namespace maqueta::diagram {
 
-using HueOf = std::function<int(const std::string& ns, const std::string& workload)>;
+// Each may be null.
+struct RunOrder {
+    std::shared_ptr<const Cast> cast = {};
+    std::shared_ptr<const CellLog> cells = {};
+};
+
 using WorkloadOrder = std::tuple<int, std::string_view, std::string_view>;
 
-// Returns a sort key, which points into `ns` and `workload`. Without `hueOf`, it sorts by name.
-inline WorkloadOrder workloadOrder(const HueOf& hueOf, const std::string& ns,
-                                   const std::string& workload) {
-    return {hueOf ? hueOf(ns, workload) : 0, workload, ns};
+// Returns a sort key, which points into `ns` and `workload`. Workloads that the cast lacks, such
+// as those of an import, come last, by namespace and name.
+inline WorkloadOrder workloadOrder(const RunOrder& order, std::string_view ns,
+                                   std::string_view workload) {
+    const std::optional<int> place = order.cast ? order.cast->placeOf(ns, workload) : std::nullopt;
+    return {place.value_or(std::numeric_limits<int>::max()), ns, workload};
 }
 
 } // namespace maqueta::diagram

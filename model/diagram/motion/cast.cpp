@@ -42,12 +42,16 @@ bool Cast::brings(const cluster::Beat& beat) const {
 
 void Cast::see(const cluster::Beat& beat) {
     if (!brings(beat)) return;
-    int next = 0;
-    for (const auto& [name, entry] : entries_) next = std::max(next, entry.place + 1);
-    const Entry family{.place = next, .since = beat.seq};
+    const Entry family{.place = places(), .since = beat.seq};
     const int place = entries_.emplace(castKey(beat, familyOf(beat)), family).first->second.place;
     entries_.emplace(castKey(beat, broughtBy(beat)), Entry{.place = place, .since = beat.seq});
     newest_ = beat.seq;
+}
+
+int Cast::places() const {
+    int count = 0;
+    for (const auto& [name, entry] : entries_) count = std::max(count, entry.place + 1);
+    return count;
 }
 
 bool Cast::reachesBeyond(cluster::RecordSeq last) const {

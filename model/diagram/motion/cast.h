@@ -29,6 +29,7 @@ public:
     void forgetBeyond(cluster::RecordSeq last);
     // From 0; nothing when it never had a pod.
     std::optional<int> placeOf(std::string_view ns, std::string_view workload) const;
+    int places() const; // How many have been given.
 
 private:
     struct Entry {

@@ -11,6 +11,14 @@ constexpr std::size_t mostTold = 2000;
 constexpr std::size_t mostHops = 6;
 constexpr std::size_t mostTellers = 20'000;
 
+// Frames still read the old value. Returns the copy, which nobody else has yet.
+template <class Value>
+Value& replaceByCopy(std::shared_ptr<const Value>& shared) {
+    const auto copy = std::make_shared<Value>(*shared);
+    shared = copy;
+    return *copy;
+}
+
 } // namespace
 
 void Director::setScript(std::vector<Cue> cues) {
@@ -65,11 +73,8 @@ void Director::watch(const cluster::Beat& beat, double shown) {
     // A wait belongs to the gap before the beat, even when the beat ends it.
     film.wait = waits_.inForce(film_.simulatedAt(std::max(shown, film_.fixedEnd())));
     waits_.see(beat);
-    if (cast_->brings(beat)) {
-        auto cast = std::make_shared<Cast>(*cast_);
-        cast->see(beat);
-        cast_ = std::move(cast);
-    }
+    if (cast_->brings(beat)) replaceByCopy(cast_).see(beat);
+    if (cells_->changesWith(beat)) replaceByCopy(cells_).see(beat, *cast_);
     const std::shared_ptr<const story::Story> before = teller_.story();
     const story::Teller::News news = teller_.see(beat);
     if (std::exchange(hasSettled_, false) || news != story::Teller::News::None) {
@@ -129,11 +134,8 @@ void Director::cutAfter(double movie) {
     film_.cutAfter(movie);
     while (!told_.empty() && told_.back().movie > movie) told_.pop_back();
     const cluster::RecordSeq last = std::max(film_.beatAt(movie), beforeFilm_);
-    if (cast_->reachesBeyond(last)) {
-        auto cast = std::make_shared<Cast>(*cast_);
-        cast->forgetBeyond(last);
-        cast_ = std::move(cast);
-    }
+    if (cast_->reachesBeyond(last)) replaceByCopy(cast_).forgetBeyond(last);
+    if (cells_->reachesBeyond(last)) replaceByCopy(cells_).forgetBeyond(last);
     transits_.clear();
     while (!tellers_.empty() && tellers_.back().first > last) tellers_.pop_back();
     teller_ = tellers_.empty() ? firstTeller_ : *tellers_.back().second;

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "diagram/motion/cast.h"
+#include "diagram/motion/cell_log.h"
 #include "diagram/motion/film.h"
 #include "diagram/motion/waits.h"
 #include "story/teller.h"
@@ -54,6 +55,7 @@ public:
     const Waits& waits() const { return waits_; }
     // Of the film as far as it is known; never null, and another one when somebody is new.
     const std::shared_ptr<const Cast>& cast() const { return cast_; }
+    const std::shared_ptr<const CellLog>& cells() const { return cells_; }
 
     struct Told {
         double movie = 0; // when its beat appears
@@ -82,6 +84,7 @@ private:
     MovieMap film_;
     Waits waits_;
     std::shared_ptr<const Cast> cast_ = std::make_shared<Cast>();
+    std::shared_ptr<const CellLog> cells_ = std::make_shared<CellLog>();
     std::deque<cluster::Transit> transits_; // the last ones
     std::deque<Told> told_;
     story::Teller firstTeller_; // Before any beat.

@@ -92,7 +92,7 @@ std::vector<std::uint32_t> machinesOfStrip(const StoreDraft& draft, const cluste
 void addStripPods(StoreDraft& draft, WorkerCard& card, std::vector<std::uint32_t> pods,
                   TextRow& line) {
     std::ranges::stable_sort(pods, {}, [&](std::uint32_t pod) {
-        return workloadOrder(draft.options.hueOf, draft.picture.pods[pod].ns,
+        return workloadOrder(draft.options.order, draft.picture.pods[pod].ns,
                              draft.picture.pods[pod].workload);
     });
 

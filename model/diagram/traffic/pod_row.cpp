@@ -44,7 +44,7 @@ double radiusOfPods(const TrafficDraft& draft) {
 void sortByWorkload(const TrafficDraft& draft, std::span<PodCell> cells) {
     std::ranges::sort(cells, {}, [&](const PodCell& cell) {
         const cluster::PodPicture& pod = draft.picture.pods[cell.slot.pod];
-        return std::tuple(workloadOrder(draft.options.hueOf, pod.ns, pod.workload), pod.created,
+        return std::tuple(workloadOrder(draft.options.order, pod.ns, pod.workload), pod.created,
                           cell.slot.pod);
     });
 }

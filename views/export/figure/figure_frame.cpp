@@ -159,8 +159,10 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
 
     const diagram::Point room = roomForDiagram(options);
     auto layout = figureLayoutOptions(frame, options, *graph, room);
-    if (figure.hues && (graph->running || !options.isPaperBoard()))
+    if (figure.hues && (graph->running || !options.isPaperBoard())) {
         layout->hueOf = std::bind_front(hueIn, coloured);
+        layout->order = runOrderOf(coloured);
+    }
 
     Frame still;
     still.picture = std::move(picture);

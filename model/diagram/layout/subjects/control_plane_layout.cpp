@@ -187,7 +187,7 @@ private:
         const Box row{band.box.x + side_, band.box.y + inset, width() - right,
                       band.box.h - 2 * inset};
         const auto& cards = frame_.counted.once<std::vector<RecordCard>>([&] {
-            return recordCardsOf(frame_.picture, frame_.options.told, frame_.options.hueOf,
+            return recordCardsOf(frame_.picture, frame_.options.told, frame_.options.order,
                                  frame_.layout.namePrefix);
         });
         placeRecordCards(cards, frame_.picture, row, words, band);

@@ -65,7 +65,7 @@ StoryParts partsOf(const story::Story* story) {
 }
 
 std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
-                                      const HueOf& hueOf, std::string_view namePrefix) {
+                                      const RunOrder& order, std::string_view namePrefix) {
     std::vector<RecordCard> cards;
     const auto add = [&](const story::WorkloadId& name, bool withoutRecord) {
         const auto isIts = [&](const RecordCard& card) {
@@ -94,7 +94,7 @@ std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const Sto
     }
     std::ranges::sort(cards, {}, [&](const RecordCard& card) {
         const story::WorkloadId& name = card.workload;
-        return std::pair(workloadOrder(hueOf, name.ns, name.name), name.kind);
+        return std::pair(workloadOrder(order, name.ns, name.name), name.kind);
     });
     return cards;
 }

@@ -50,7 +50,7 @@ bool lacksReadyPods(const cluster::WorkloadPicture& workload);
 // containers still run, then those that lack Ready pods, then any others. The result is sorted by
 // workloadOrder().
 std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
-                                      const HueOf& hueOf, std::string_view namePrefix = {});
+                                      const RunOrder& order, std::string_view namePrefix = {});
 // Places the cards in `row`, and their counts above it.
 void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& picture,
                       const Box& row, double words, RecordBand& band);

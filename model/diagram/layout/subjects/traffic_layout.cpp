@@ -61,16 +61,17 @@ TrafficRoom trafficRoomOf(const LayoutOptions& options, const TrafficRecords& re
                        1.0)};
 }
 
-// Services follow their workloads' order. Those without a workload come last.
-void sortServices(TrafficRecords& records, const HueOf& hueOf) {
-    if (!hueOf) return;
+// Services follow their workloads' order. Those without a workload come last. Without a cast
+// they stay sorted by namespace and name.
+void sortServices(TrafficRecords& records, const RunOrder& order) {
+    if (!order.cast) return;
 
     const auto isService = [](const TrafficRecord& record) { return record.service != nullptr; };
     const auto first = std::ranges::find_if(records, isService);
     const auto end = std::find_if_not(first, records.end(), isService);
     std::ranges::stable_sort(first, end, {}, [&](const TrafficRecord& record) {
         return std::pair(record.workload.empty(),
-                         workloadOrder(hueOf, record.id.ns, record.workload));
+                         workloadOrder(order, record.id.ns, record.workload));
     });
 }
 
@@ -156,7 +157,7 @@ void addNetwork(TrafficDraft& draft, const Box& row) {
 Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& options,
                        const application::Graph* graph) {
     TrafficRecords records = trafficRecordsOf(picture, graph);
-    sortServices(records, options.hueOf);
+    sortServices(records, options.order);
     const std::optional<ToldRequest> request = toldRequestOf(picture, options.traffic.request);
     const TrafficRoom room = trafficRoomOf(options, records, options.onPaper && !request);
     const double words = room.fit.words;

@@ -202,7 +202,7 @@ std::vector<std::string> ownTaintsOf(const cluster::MachinePicture& node) {
 }
 
 CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> workers,
-                        const HueOf& hueOf, std::string_view namePrefix) {
+                        const RunOrder& order, std::string_view namePrefix) {
     CardContents out;
     out.daemons = std::any_of(picture.workloads.begin(), picture.workloads.end(),
                               [](const auto& each) { return cluster::runsOnEachNode(each.kind); });
@@ -219,7 +219,6 @@ CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> w
             namesakes.insert(pod.workload);
     }
 
-    const ReservedCells reserved = reserveCells(picture, workers.size(), hueOf);
     for (const std::uint32_t machine : workers) {
         std::vector<Tenant> tenants;
         for (const std::uint32_t i : table->on(machine)) {
@@ -235,13 +234,13 @@ CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> w
                                              [&](const auto& service) {
                                                  return service.leadsTo(pod.ns, pod.workload);
                                              });
-            tenants.push_back({slot, picture.troubleOf(pod), visited});
-            if (hueOf) tenants.back().order = workloadOrder(hueOf, pod.ns, pod.workload);
+            tenants.push_back({slot, picture.troubleOf(pod), visited,
+                               workloadOrder(order, pod.ns, pod.workload)});
         }
 
         CardContent card = contentOf(picture, machine, std::move(tenants), out.daemons);
         for (PodSet* set : {&card.all, &card.usual})
-            set->pods = podsInCells(picture, set->pods, reserved);
+            if (order.cells) set->pods = podsInCells(picture, set->pods, *order.cells);
         out.cards.push_back(std::move(card));
     }
     return out;

@@ -23,9 +23,6 @@ double smallWidth(std::string_view text);
 // Returns the width of "who · word: plain" in the same way, with room for a longer language.
 double noteWidth(std::string_view who, const cluster::Trouble& trouble);
 
-// The number of pods for which every card in a window has room.
-inline constexpr std::size_t leastPodCells = 6;
-
 // A large pod has its name below it.
 struct NamedPod {
     PodSlot slot;
@@ -72,10 +69,10 @@ struct CardContents {
     bool daemons = false;
 };
 
-// `workers` are indices into Picture::machines. Pods are sorted by workloadOrder(), or by age if
-// `hueOf` is empty.
+// `workers` are indices into Picture::machines. Large pods stand in their cells, and rows are
+// sorted by workloadOrder().
 CardContents contentsOf(const cluster::Picture& picture, std::span<const std::uint32_t> workers,
-                        const HueOf& hueOf = {}, std::string_view namePrefix = {});
+                        const RunOrder& order = {}, std::string_view namePrefix = {});
 
 bool followsFromStatus(std::string_view taint);
 // Returns the taints of a node without those that Kubernetes derives from what its status says.

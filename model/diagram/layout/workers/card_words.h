@@ -13,6 +13,6 @@ inline constexpr double largestPodWords = 32;
 
 // `words` is the small font size, in scene units.
 void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout,
-                   const HueOf& hueOf = {});
+                   const RunOrder& order = {});
 
 } // namespace maqueta::diagram

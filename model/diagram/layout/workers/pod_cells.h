@@ -1,20 +1,13 @@
-// When there are few workloads, reserves the same cells for each on every card. A cell stays empty
-// while its pod is replaced, so an update moves no pod of another workload.
+// Puts the large pods of a card into the cells that they took. A cell stays empty when its pod has
+// gone, so that no other pod moves.
 #pragma once
 
 #include "diagram/layout/workers/card_content.h"
 
 namespace maqueta::diagram {
 
-// The workload of each cell.
-using ReservedCells = std::vector<const cluster::WorkloadPicture*>;
-
-// Returns an empty list if more than leastPodCells would be needed.
-ReservedCells reserveCells(const cluster::Picture& picture, std::size_t workers,
-                           const HueOf& hueOf);
-
-// Returns the pods in their cells, with gaps. Those beyond their workload's share come last.
+// Returns the pods with gaps between them. Those that the log does not know come first.
 std::vector<NamedPod> podsInCells(const cluster::Picture& picture,
-                                  const std::vector<NamedPod>& pods, const ReservedCells& reserved);
+                                  const std::vector<NamedPod>& pods, const CellLog& log);
 
 } // namespace maqueta::diagram
