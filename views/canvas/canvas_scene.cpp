@@ -29,6 +29,7 @@ void CanvasScene::setFrame(const Frame& frame) {
     const std::shared_ptr<const cluster::Picture> before = frame_.picture;
     const bool ofPlane = frame.options().subject == cluster::Subject::ControlPlane;
     diagram::StoryParts told = diagram::partsOf(ofPlane ? frame.story.get() : nullptr);
+    if (ofPlane && !frame.teaches) told.earlier = diagram::latestWorkloadsOf(frame.stories);
     if (ofPlane && frame.compared) told = frame.comparedParts;
     told.reports = ofPlane && frame.step && frame.step->reports();
     const bool arranged =

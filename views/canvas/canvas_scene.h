@@ -86,6 +86,7 @@ public:
     bool keepsItsShapeIn(QSizeF room) const;
     // Words are others now: badges get the room that they need.
     void fitWords();
+    const diagram::GridFocus& gridFocus() const { return gridFocus_; }
     const diagram::Pose& pose() const { return pose_; }
     // It is empty unless a step is told outside Application. Frame::focus has its parts.
     const Spotlight& spotlight() const { return spotlight_; }

@@ -31,26 +31,54 @@ std::string nodeOfPod(const cluster::PodPicture* pod, const cluster::Picture& pi
     return pod && pod->machine >= 0 ? picture.machineAt(pod->machine)->spec.name : "";
 }
 
-void takeStory(GridFocus& focus, const story::Story& story) {
+bool opensItsRow(const story::Story& story) {
     using enum story::Goal;
-    const story::WorkloadId asked = story.workload.empty() && story.workloads.size() == 1
-                                        ? story.workloads.front()
-                                        : story.workload;
-    focus.pod = story.followed;
-    focus.updates = story.goal == Update;
-    focus.scales = story.goal == Load || stepAt(story, story::Milestone::Autoscaled);
-    if (story.machines.size() <= 2)
-        focus.machines.insert(focus.machines.end(), story.machines.begin(), story.machines.end());
-    if (cluster::objectKind(story.cause()) == "Node")
-        focus.machines.emplace_back(cluster::objectName(story.cause()));
-    if (asked.empty()) return;
+    const story::WorkloadId asked = diagram::soleWorkloadOf(story);
 
     // Scaling opens nothing, so that − and + stay below the pointer.
     const bool onlyScales = story.cause().kind == cluster::BeatKind::ReplicasChanged;
     const bool changesOrdinals = cluster::hasOrdinals(asked.kind) && !onlyScales &&
                                  story::Goals(Deploy, Replace, Drain).has(story.goal);
-    focus.kept.push_back(asked);
-    if (focus.updates || changesOrdinals) focus.open.push_back(asked);
+    return !asked.empty() && (story.goal == Update || changesOrdinals);
+}
+
+bool isTold(const story::Story& story) {
+    return !story.isSetUp && !story.steps.empty();
+}
+
+// Returns false if the story opens nothing.
+bool takeOpenRows(GridFocus& focus, const story::Story& story, const cluster::Picture& picture) {
+    const bool isOfLoad =
+        story.goal == story::Goal::Load || stepAt(story, story::Milestone::Autoscaled);
+    const bool scales = isOfLoad && !picture.autoscalers.empty();
+    if (!isTold(story) || (!scales && !opensItsRow(story))) return false;
+
+    focus.openedBy = story.action->seq;
+    focus.scales = scales;
+    if (opensItsRow(story)) focus.open = {diagram::soleWorkloadOf(story)};
+    return true;
+}
+
+// A row stays open until another opens, even when its story is no longer among the recent ones.
+void takeLastOpenRows(GridFocus& focus, const Frame& frame, const GridFocus& before) {
+    for (auto story = frame.stories.rbegin(); story != frame.stories.rend(); ++story)
+        if (takeOpenRows(focus, **story, *frame.picture)) return;
+    if (frame.stories.empty() || before.openedBy >= frame.stories.front()->action->seq) return;
+
+    focus.openedBy = before.openedBy;
+    focus.scales = before.scales;
+    focus.open = before.open;
+}
+
+void takeStory(GridFocus& focus, const story::Story& story) {
+    focus.pod = story.followed;
+    focus.updates = story.goal == story::Goal::Update;
+    if (story.machines.size() <= 2)
+        focus.machines.insert(focus.machines.end(), story.machines.begin(), story.machines.end());
+    if (cluster::objectKind(story.cause()) == "Node")
+        focus.machines.emplace_back(cluster::objectName(story.cause()));
+    if (const story::WorkloadId asked = diagram::soleWorkloadOf(story); !asked.empty())
+        focus.kept.push_back(asked);
 }
 
 void takeActor(GridFocus& focus, const story::Step& step) {
@@ -111,7 +139,11 @@ GridFocus gridFocusOf(const Frame& frame, const QVector<Part>& selected, const G
 
     if (frame.compared) return comparedFocus(std::move(focus), frame);
 
-    if (frame.story && !frame.story->isSetUp && !frame.story->steps.empty()) {
+    const bool opens = frame.story && takeOpenRows(focus, *frame.story, picture);
+    if (!opens && !frame.teaches) takeLastOpenRows(focus, frame, before);
+    if (!frame.teaches) focus.earlier = diagram::latestWorkloadsOf(frame.stories);
+
+    if (frame.story && isTold(*frame.story)) {
         takeStory(focus, *frame.story);
         if (frame.step && isAboutOneRow(*frame.story)) focus.lit = {frame.story->workload};
     }

@@ -41,6 +41,7 @@ EditorConnections::EditorConnections(Workspace& workspace, ObjectActs& objects)
     connect(workspace.dock->editor(), &views::EditorPanel::partWanted, workspace.selection,
             &Selection::goTo);
     connect(workspace.selection, &Selection::changed, this, &EditorConnections::setPart);
+    connect(workspace.selection, &Selection::menuOpens, &openSoon_, &QTimer::stop);
     connect(workspace.selection, &Selection::factsKnown, this, &EditorConnections::setFacts);
     connect(notes_, &views::NoteTool::notesWanted, &session(),
             session().slot(&DocumentEditor::setNotes));

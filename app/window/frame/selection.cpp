@@ -177,6 +177,8 @@ void Selection::showFacts(const Inspection& facts) {
 }
 
 void Selection::showMenu(const Part& part, QPoint at) {
+    openSoon_.stop(); // A panel would move the part away from its menu.
+    Q_EMIT menuOpens();
     QMenu menu(workspace_.window);
     if (part && part.kind != Part::Kind::Note)
         menu.addAction(tr("Details"), this, [this, part] { showDetails(part); });

@@ -34,6 +34,7 @@ public:
     void setMoment(const Moment& moment) override;
 
 Q_SIGNALS:
+    void menuOpens();
     void changed(const maqueta::views::Part& part); // None while nothing or several are selected.
     void factsKnown(const maqueta::views::Facts& facts);
 

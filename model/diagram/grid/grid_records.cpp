@@ -26,9 +26,11 @@ void addHandle(GridDraft& draft, TextRow& line, const GridRow& row) {
     const api::ObjectId object = opensOwner ? row.owner->id : api::ObjectId{};
     draft.sketch.add(DrawnShape{isOpen ? DrawnShape::Form::Open : DrawnShape::Form::Closed,
                                 squareAround(box.centre(), draft.em(0.55)), draft.lookOf(row)});
-    draft.grid.handles.push_back(
-        {opensOwner ? object.text() : allGridRows, object,
-         isRecord ? grown(box, draft.em(0.2)) : draft.cell(row, draft.band), isOpen});
+
+    // The sign moves when its record changes height, so all of the record's edge takes the click.
+    const Box edge = draft.cell(row, grown(box, draft.em(0.2)));
+    draft.grid.handles.push_back({opensOwner ? object.text() : allGridRows, object,
+                                  isRecord ? edge : draft.cell(row, draft.band), isOpen});
 }
 
 // One record. Its name, kind, count and state come first. Other words are whole, or left out.
@@ -57,9 +59,8 @@ public:
 
         const std::vector<Line> lines = linesThatFit();
         const std::size_t count = lines.size() + 1;
-        const double pitch =
-            std::min(draft_.em(2.2), (box_.h - draft_.em(0.15)) / static_cast<double>(count));
-        const Box block = inset(inside_, 0, (box_.h - pitch * static_cast<double>(count)) / 2);
+        const Box block = blockFor(count);
+        const double pitch = block.h / static_cast<double>(count);
         large_ = sizeOfName(pitch, lines.empty());
 
         addHead(lineOf(block, 0, count), lines.empty());
@@ -72,6 +73,27 @@ public:
 
 private:
     using Line = RecordWords::Line;
+
+    Box centredBlockFor(std::size_t lines) const {
+        const double height =
+            std::min(draft_.em(2.2) * static_cast<double>(lines), box_.h - draft_.em(0.15));
+        return inset(inside_, 0, (box_.h - height) / 2);
+    }
+
+    // An owner's first line has − and +. It stays in place as far as the other lines leave room.
+    Box blockFor(std::size_t lines) const {
+        const Box centred = centredBlockFor(lines);
+        if (!isOwner() || lines == 1) return centred;
+
+        const std::size_t usual = box_.h < draft_.em(roomyThreeLines) ? 2 : 3;
+        const double head = lineOf(centredBlockFor(usual), 0, usual).centre().y;
+        const double bottom = box_.bottom() - draft_.em(0.075), count = static_cast<double>(lines);
+        const double pitch =
+            std::clamp((bottom - head) / (count - 0.5),
+                       std::min(draft_.em(leastRecordLine), centred.h / count), centred.h / count);
+        const double top = std::max(box_.y, std::min(head - pitch / 2, bottom - pitch * count));
+        return {centred.x, top, centred.w, pitch * count};
+    }
 
     bool isTroubled() const { return words_.look != DrawnShape::Look::Plain; }
 
@@ -339,6 +361,18 @@ Box addPartRecord(GridDraft& draft, const GridRow& row, const Box& cell, const B
     return box;
 }
 
+// The handle of an open record reaches down beside its parts, as far as it did while it was closed.
+void extendHandles(GridDraft& draft, std::span<const GridRow> rows) {
+    for (const GridRow& row : rows) {
+        if (!row.isOpen || !row.owner) continue;
+
+        const auto handle =
+            std::ranges::find(draft.grid.handles, row.owner->id, &GridHandle::object);
+        if (handle != draft.grid.handles.end())
+            handle->box.h = row.top + draft.em(row.height) - handle->box.y;
+    }
+}
+
 } // namespace
 
 void addRecords(GridDraft& draft, std::span<const GridRow> rows) {
@@ -371,6 +405,7 @@ void addRecords(GridDraft& draft, std::span<const GridRow> rows) {
                           row->object.name.ends_with('-' + pod) ? ordinal : owner);
         }
     }
+    extendHandles(draft, rows);
 }
 
 } // namespace maqueta::diagram

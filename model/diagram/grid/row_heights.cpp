@@ -58,8 +58,10 @@ std::vector<bool> groupsThatFit(std::vector<RowGroup>& groups, double height, st
     std::size_t count = 0;
     double forOpenRows = 0; // Only bystanders have to leave it free.
 
-    for (const std::size_t i :
-         cluster::indicesBy(groups.size(), [&](std::size_t group) { return groups[group].rank; })) {
+    const auto claimOf = [&](std::size_t i) {
+        return std::pair(groups[i].rank, groups[i].storiesAgo);
+    };
+    for (const std::size_t i : cluster::indicesBy(groups.size(), claimOf)) {
         RowGroup& group = groups[i];
         if (namespaces.insert(namespaceOf(group)).second) height -= heading;
         const double forTheRest = ++count == groups.size() ? 0 : oneLineRow;
@@ -106,7 +108,7 @@ double largestThatFits(double high, const Fits& fits) {
 }
 
 // Open rows grow first. The others rise to one level, so a row that needs more seldom moves any.
-void shareHeight(std::vector<RowGroup>& groups, double height) {
+void shareHeight(std::span<RowGroup> groups, double height) {
     const auto assign = [&](double openness, double level) {
         double sum = 0;
         for (RowGroup& group : groups)
@@ -127,6 +129,21 @@ void shareHeight(std::vector<RowGroup>& groups, double height) {
         largestThatFits(1, [&](double tried) { return assign(tried, 0) <= height; });
     assign(openness, largestThatFits(
                          highest, [&](double tried) { return assign(openness, tried) <= height; }));
+}
+
+// What the person opens or closes changes only the heights from there on.
+void takeRowsOfPerson(std::span<RowGroup> groups, double height) {
+    constexpr double noRoom = 0.001; // 0 would mean any height.
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+        RowGroup& group = groups[i];
+        if (!group.byPerson.empty()) {
+            group.rows = std::move(group.byPerson);
+            group.rank = group.rows.front().isOpen ? RowGroup::Rank::Open : RowGroup::Rank::Kept;
+            shareHeight(groups.subspan(i), height);
+        }
+        for (const GridRow& row : group.rows)
+            if (height > 0) height = std::max(noRoom, height - row.height);
+    }
 }
 
 } // namespace
@@ -179,6 +196,7 @@ std::vector<GridRow> fittedRows(std::vector<RowGroup> groups, double height,
     }
     if (last.count > 0 || showsAll) shown.emplace_back().rows.push_back(std::move(last));
     shareHeight(shown, height);
+    takeRowsOfPerson(shown, height);
 
     std::vector<GridRow> rows;
     for (RowGroup& group : shown) std::ranges::move(group.rows, std::back_inserter(rows));

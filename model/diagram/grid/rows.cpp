@@ -30,11 +30,13 @@ GridRow budgetRowOf(const cluster::BudgetPicture& budget, const PodOwner* owner)
 // The rows of one owner.
 class OwnerRows {
 public:
-    OwnerRows(const cluster::Picture& picture, const PodOwner& owner, const LayoutOptions& options)
+    OwnerRows(const cluster::Picture& picture, const PodOwner& owner, const GridFocus& focus,
+              std::optional<bool> openedByPerson)
         : picture_(picture)
         , owner_(owner)
-        , focus_(options.grid)
-        , byPerson_(options.opened.contains(owner.id.text()))
+        , focus_(focus)
+        , byPerson_(openedByPerson == true)
+        , isClosedByPerson_(openedByPerson == false)
         , claims_(owner.claims) {}
 
     RowGroup take() {
@@ -65,7 +67,7 @@ public:
 private:
     bool isOpen() const {
         constexpr std::size_t fewWorkloads = 3;
-        if (!canOpen(owner_)) return false;
+        if (!canOpen(owner_) || isClosedByPerson_) return false;
         if (byPerson_ || namesObject(focus_.open, owner_.id)) return true;
 
         const cluster::WorkloadPicture& workload = *owner_.workload;
@@ -217,9 +219,30 @@ private:
     const PodOwner& owner_;
     const GridFocus& focus_;
     const bool byPerson_;
+    const bool isClosedByPerson_;
     std::vector<const cluster::ClaimPicture*> claims_; // Those without a row so far.
     std::vector<GridRow> rows_;
 };
+
+RowGroup groupOf(const cluster::Picture& picture, const PodOwner& owner,
+                 const LayoutOptions& options) {
+    const auto chosen = options.opened.find(owner.id.text());
+    const bool isChosen = chosen != options.opened.end();
+    // Both sides of a comparison need the same rows from the start.
+    if (isChosen && options.compared)
+        return OwnerRows(picture, owner, options.grid, chosen->second).take();
+
+    RowGroup group = OwnerRows(picture, owner, options.grid, {}).take();
+    const auto& earlier = options.grid.earlier;
+    const auto told = std::ranges::find_if(
+        earlier, [&](const story::WorkloadId& each) { return story::isSame(each, owner.id); });
+    if (told != earlier.end()) group.storiesAgo = std::size_t(told - earlier.begin());
+    if (!isChosen) return group;
+
+    group.byPerson = OwnerRows(picture, owner, options.grid, chosen->second).take().rows;
+    group.rank = std::min(group.rank, RowGroup::Rank::Kept);
+    return group;
+}
 
 } // namespace
 
@@ -257,8 +280,7 @@ std::vector<RowGroup> rowGroupsOf(const cluster::Picture& picture, const GridOwn
                           {{.kind = RowKind::Quota,
                             .object = {"ResourceQuota", quota.ns, quota.name},
                             .quota = &quota}}});
-    for (const PodOwner& owner : all.owners)
-        groups.push_back(OwnerRows(picture, owner, options).take());
+    for (const PodOwner& owner : all.owners) groups.push_back(groupOf(picture, owner, options));
     for (const cluster::BudgetPicture& budget : picture.budgets)
         if (budget.workload.empty()) groups.push_back({Usual, {budgetRowOf(budget, nullptr)}});
     for (const cluster::ClaimPicture* claim : all.unusedClaims)

@@ -55,6 +55,10 @@ struct RowGroup {
 
     Rank rank = Rank::Usual;
     std::vector<GridRow> rows = {};
+    std::size_t storiesAgo = SIZE_MAX; // Within a rank, those of recent stories are folded last.
+    // The rows as the person has opened or closed them, or none. They replace `rows` only after
+    // the rows above have their heights, so that the handle stays under the pointer.
+    std::vector<GridRow> byPerson = {};
 };
 
 GridOwners gridOwnersOf(const cluster::Picture& picture, const LayoutOptions& options);

@@ -57,8 +57,8 @@ struct LayoutOptions {
     std::string groupBy; // The label that groups the application. Empty: namespaces.
     FleetLabels fleet;
     std::shared_ptr<const WhatIfMarks> whatIf; // A scene takes it from its frame.
-    // What the person has opened in the grid: the keys of its handles.
-    std::set<std::string> opened;
+    // What the person has opened (true) or closed in the grid, by the keys of its handles.
+    std::map<std::string, bool> opened;
     StoryParts told;      // A scene takes it from its frame.
     TrafficFocus traffic; // A scene takes it from its frame and its selection.
     GridFocus grid;       // The same.

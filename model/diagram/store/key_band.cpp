@@ -63,9 +63,9 @@ void addKeyControls(StoreDraft& draft, TextRow& line) {
     if (!draft.isInWindow()) return;
 
     if (draft.options.store.offersSnapshots && line.room() > 2.5 * filterWidth) {
+        draft.out.camera = draft.addButton(line, {MAQUETA_TEXT("Store", "Take a snapshot")});
         if (!draft.picture.snapshots.empty())
             draft.out.restore = draft.addButton(line, {MAQUETA_TEXT("Store", "Restore…")});
-        draft.out.camera = draft.addButton(line, {MAQUETA_TEXT("Store", "Take a snapshot")});
     }
     draft.out.filter = inset(line.takeRight(filterWidth), 0, 0.15);
 }

@@ -26,12 +26,11 @@ const diagram::GridHandle* RowOpener::handleAt(QPoint at) const {
     return nullptr;
 }
 
-QString RowOpener::offerFor(const diagram::GridHandle& handle) const {
-    const bool closes = opened_.contains(handle.key);
+QString RowOpener::offerFor(const diagram::GridHandle& handle) {
+    const bool closes = handle.isOpen;
     if (handle.object.empty())
         return closes ? CanvasText::tr("Show only the rows that fit")
                       : CanvasText::tr("Show all rows");
-    if (handle.isOpen && !closes) return CanvasText::tr("Keep it open");
     if (cluster::hasOrdinals(handle.object.kind))
         return closes ? CanvasText::tr("Show its pods in one row")
                       : CanvasText::tr("Show each pod with its claims");
@@ -42,10 +41,30 @@ bool RowOpener::toggle(const diagram::GridHandle* handle) {
     if (!handle) return false;
 
     const Part part = partOf(handle->object);
-    if (opened_.erase(handle->key) == 0) opened_.insert(handle->key);
-    changed_();
+    const std::string key = handle->key;
+    const bool opens = !handle->isOpen;
+    const auto isAsWanted = [&] {
+        const auto& handles = scene().layout().grid()->handles;
+        const auto now = std::ranges::find(handles, key, &diagram::GridHandle::key);
+        return now == handles.end() || now->isOpen == opens;
+    };
+
+    // Taking an earlier choice back may be enough, and leaves the row to the stories again.
+    const bool wasChosen = opened_.erase(key) > 0;
+    if (wasChosen) changed_();
+    if (!wasChosen || !isAsWanted()) {
+        opened_[key] = opens;
+        changed_();
+    }
     announce(view(), view().spoken(part));
     return true;
+}
+
+// A new story may open a row that the person has closed.
+void RowOpener::follow() {
+    if (std::exchange(openedBy_, scene().gridFocus().openedBy) == scene().gridFocus().openedBy)
+        return;
+    if (std::erase_if(opened_, [](const auto& row) { return !row.second; }) > 0) changed_();
 }
 
 bool RowOpener::press(const QMouseEvent& event) {

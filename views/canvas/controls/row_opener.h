@@ -5,7 +5,7 @@
 #include "views/canvas/wiring/canvas_tool.h"
 
 #include <functional>
-#include <set>
+#include <map>
 #include <string>
 
 namespace maqueta::diagram {
@@ -19,7 +19,7 @@ public:
     RowOpener(CanvasView& canvas, std::function<void()> changed)
         : CanvasTool(canvas), changed_(std::move(changed)) {}
 
-    const std::set<std::string>& opened() const { return opened_; }
+    const std::map<std::string, bool>& opened() const { return opened_; }
 
     bool press(const QMouseEvent& event) override;
     bool doubleClick(const QMouseEvent& event) override { return press(event); }
@@ -28,17 +28,19 @@ public:
     std::optional<Qt::CursorShape> cursorAt(QPoint at) const override;
     QString hintFor(const Part& part) const override;
     void fillMenu(QMenu& menu, const Part& part) override;
+    void follow() override;
 
 private:
     // Both return null if there is no such handle.
     const diagram::GridHandle* handleOf(const Part& part) const;
     const diagram::GridHandle* handleAt(QPoint at) const;
-    QString offerFor(const diagram::GridHandle& handle) const;
+    static QString offerFor(const diagram::GridHandle& handle);
     // Returns false if `handle` is null.
     bool toggle(const diagram::GridHandle* handle);
 
     std::function<void()> changed_;
-    std::set<std::string> opened_;
+    std::map<std::string, bool> opened_;
+    quint64 openedBy_ = 0; // The action that has last opened a row.
 };
 
 } // namespace maqueta::views

@@ -217,15 +217,16 @@ private:
         if (podsWait) tray = {left, tray.y, out_.records.reported.x - 4 - left, tray.h};
     }
 
-    // The snapshot stands beside the machines. The camera has that place until there is one.
+    // The snapshot stands beside the machines. The camera stays above it, so that a second click
+    // meets it again.
     void shelf(double top, double bottom) {
         const auto& all = frame_.picture.snapshots;
         const double words = frame_.words, wide = side_ - cardGap, line = 1.2 * words + 10;
-        if (all.empty()) {
-            if (!frame_.onPage())
-                out_.shelf = out_.camera = {FrameBuilder::left, top, wide, 2.6 * line};
-            return;
-        }
+        if (!frame_.onPage())
+            out_.shelf =
+                out_.camera = {FrameBuilder::left, topRow, wide + cardGap / 2, out_.rail.h - 2};
+        if (all.empty()) return;
+
         const auto told =
             std::ranges::find(all, frame_.options.told.snapshot, &cluster::SnapshotPicture::number);
         out_.snapshot =
@@ -233,10 +234,7 @@ private:
         out_.photo = {FrameBuilder::left, top, wide, std::clamp(bottom - top, 3 * line, 8 * line)};
         if (frame_.options.room.buttons)
             out_.restore = {out_.photo.x + 5, out_.photo.bottom() - line - 1, wide - 10, line - 3};
-        if (!frame_.onPage())
-            out_.camera = {FrameBuilder::left, topRow, wide + cardGap / 2, out_.rail.h - 2};
-        out_.shelf =
-            all.size() > 1 ? Box{out_.photo.x, out_.photo.bottom(), wide, line - 4} : out_.camera;
+        if (all.size() > 1) out_.shelf = {out_.photo.x, out_.photo.bottom(), wide, line - 4};
     }
 
     // A card that was put on the records, when those had no place, stands below them.

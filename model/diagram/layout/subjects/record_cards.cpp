@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "diagram/text/label_width.h"
 #include "diagram/text/picture_names.h"
+#include "picture/indices.h"
 #include "story/workload_pods.h"
 
 #include <algorithm>
@@ -41,6 +42,18 @@ void placeScaleButtons(RecordCard& card, bool twoLines, double wide) {
     card.more = {box.right() - wide, box.bottom() - high, wide, high};
 }
 
+// Returns indices into Picture::workloads.
+std::vector<std::size_t> sortedWorkloadsOf(const cluster::Picture& picture, const RunOrder& order) {
+    std::vector<WorkloadOrder> keys;
+    keys.reserve(picture.workloads.size());
+    for (const cluster::WorkloadPicture& workload : picture.workloads)
+        keys.push_back(workloadOrder(order, workload.ns, workload.name));
+
+    return cluster::indicesBy(keys.size(), [&](std::size_t i) {
+        return std::pair(keys[i], api::info(picture.workloads[i].kind).name);
+    });
+}
+
 } // namespace
 
 bool lacksReadyPods(const cluster::WorkloadPicture& workload) {
@@ -64,6 +77,20 @@ StoryParts partsOf(const story::Story* story) {
     return out;
 }
 
+story::WorkloadId soleWorkloadOf(const story::Story& story) {
+    const bool namesOne = story.workload.empty() && story.workloads.size() == 1;
+    return namesOne ? story.workloads.front() : story.workload;
+}
+
+std::vector<story::WorkloadId> latestWorkloadsOf(const story::Stories& stories) {
+    std::vector<story::WorkloadId> latest;
+    for (auto each = stories.rbegin(); each != stories.rend(); ++each) {
+        const story::WorkloadId id = soleWorkloadOf(**each);
+        if (!(*each)->isSetUp && !id.empty() && !base::isAmong(id, latest)) latest.push_back(id);
+    }
+    return latest;
+}
+
 std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
                                       const RunOrder& order, std::string_view namePrefix) {
     std::vector<RecordCard> cards;
@@ -84,10 +111,18 @@ std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const Sto
     for (const story::WorkloadId& name : told.deleted) add(name, true);
     for (std::size_t i = picture.pods.size(); i > 0 && picture.pods[i - 1].onlyRunning; --i)
         add(story::workloadOf(picture.pods[i - 1]), true);
-    for (const bool onlyUnwell : {true, false})
-        for (std::size_t i = 0; i < picture.workloads.size() && cards.size() < mostRecordCards; ++i)
-            if (!onlyUnwell || lacksReadyPods(picture.workloads[i]))
+
+    const std::vector<std::size_t> list = sortedWorkloadsOf(picture, order);
+    const auto addFromList = [&](bool onlyUnwell) {
+        for (const std::size_t i : list)
+            if (cards.size() < mostRecordCards &&
+                (!onlyUnwell || lacksReadyPods(picture.workloads[i])))
                 add(story::idOf(picture.workloads[i]), false);
+    };
+    addFromList(true);
+    for (const story::WorkloadId& name : told.earlier) add(name, false);
+    addFromList(false);
+
     for (std::size_t i = 0; i < cards.size(); ++i) {
         cards[i].rank = i;
         cards[i].shownName = withoutPrefix(cards[i].workload.name, namePrefix);

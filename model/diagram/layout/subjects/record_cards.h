@@ -15,12 +15,18 @@ inline constexpr std::size_t mostRecordCards = 6;
 struct StoryParts {
     std::vector<story::WorkloadId> workloads = {};
     std::vector<story::WorkloadId> deleted = {}; // These keep a card although etcd lacks them.
+    // Those of earlier stories, the latest first. They stay in sight, so that acting on one that is
+    // shown replaces no other.
+    std::vector<story::WorkloadId> earlier = {};
     std::uint32_t snapshot = 0;
     bool reports = false; // The current step writes a Node's status or a Lease.
 
     friend bool operator==(const StoryParts&, const StoryParts&) = default;
 };
 StoryParts partsOf(const story::Story* story);
+// Returns the one workload that a story is about, or an empty id.
+story::WorkloadId soleWorkloadOf(const story::Story& story);
+std::vector<story::WorkloadId> latestWorkloadsOf(const story::Stories& stories);
 
 // Where a card in the band has its name, its kind and its count.
 enum class RecordLines : std::uint8_t { One, CountBelow, KindAndCountBelow, KindBelow };
@@ -47,8 +53,8 @@ struct RecordBand {
 
 bool lacksReadyPods(const cluster::WorkloadPicture& workload);
 // Chooses up to mostRecordCards workloads: first the story's, then those that etcd lacks but whose
-// containers still run, then those that lack Ready pods, then any others. The result is sorted by
-// workloadOrder().
+// containers still run, then those that lack Ready pods, then those of earlier
+// stories, then the first in workloadOrder(). The result is sorted in that order.
 std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
                                       const RunOrder& order, std::string_view namePrefix = {});
 // Places the cards in `row`, and their counts above it.

@@ -54,8 +54,9 @@ void placeGridNetwork(GridDraft& draft) {
 
 void giveOwnersTwoLines(std::vector<RowGroup>& groups) {
     for (RowGroup& group : groups)
-        if (!group.rows.empty() && group.rows.front().kind == GridRow::Kind::Owner)
-            group.rows.front().least = std::max(group.rows.front().least, twoLineRow);
+        for (std::vector<GridRow>* rows : {&group.rows, &group.byPerson})
+            if (!rows->empty() && rows->front().kind == GridRow::Kind::Owner)
+                rows->front().least = std::max(rows->front().least, twoLineRow);
 }
 
 // It keeps room for one open record, so that an update moves no column.

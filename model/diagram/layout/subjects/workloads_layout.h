@@ -26,9 +26,11 @@ struct GridFocus {
     enum class Actor : std::uint8_t { Other, DeploymentController, Autoscaler, Scheduler };
 
     std::vector<story::WorkloadId> open = {};
-    std::vector<api::ObjectId> kept = {};    // Their rows are the last to fold.
-    std::vector<story::WorkloadId> lit = {}; // If not empty, all other rows are dimmed.
-    std::vector<std::string> machines = {};  // They get a column, however many workers there are.
+    cluster::RecordSeq openedBy = 0;      // The action whose story has set `open` or `scales`.
+    std::vector<api::ObjectId> kept = {}; // Their rows are the last to fold.
+    std::vector<story::WorkloadId> earlier = {}; // As in StoryParts.
+    std::vector<story::WorkloadId> lit = {};     // If not empty, all other rows are dimmed.
+    std::vector<std::string> machines = {}; // They get a column, however many workers there are.
     story::Named pod = {};
     bool updates = false; // An open Deployment keeps a row for the ReplicaSet to come.
     bool scales = false;  // Expands the workloads that have an autoscaler.

@@ -25,6 +25,8 @@ constexpr Words lineWords{.px = 13, .weight = semiBold, .above = true};
 constexpr Words markWords{.px = 12, .weight = semiBold, .above = true};
 
 constexpr double countdownWidth = 48;
+constexpr double narrowestPill = 96, widestPill = 280,
+                 withUsualMarks = 215; // Of a pill, with its gap.
 
 // The switch shows a power cut, so only other faults need words.
 QString marksOfPill(const cluster::MachinePicture& machine) {
@@ -66,6 +68,23 @@ std::vector<bool> machinesWithLitPods(const CanvasScene& scene, const cluster::P
     return lit;
 }
 
+// All pills are equally wide, and leave room for the marks of one. Where that is too little, the
+// last give way first, so that the switch that was pressed stays where it is.
+std::vector<double> pitchesFor(const std::vector<double>& needed, double room) {
+    const auto count = static_cast<double>(needed.size());
+    const double beside = (room - withUsualMarks) / std::max(1.0, count - 1);
+    const double usual = std::clamp(std::min(room / count, beside), narrowestPill, widestPill);
+
+    std::vector<double> pitches;
+    double later = std::reduce(needed.begin(), needed.end());
+    for (const double own : needed) {
+        later -= own;
+        pitches.push_back(std::max(own, std::min(usual, room - later)));
+        room -= pitches.back();
+    }
+    return pitches;
+}
+
 } // namespace
 
 int WorkerLine::controlsWidthIn(double view) {
@@ -78,9 +97,7 @@ WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
     constexpr double roadHeight = 34;
     constexpr double inset = 4;
     constexpr double apart = 6;
-    constexpr double narrowest = 96;
     constexpr double roomy = 160;
-    constexpr double widest = 280;
     constexpr double forCount = 70;
 
     const cluster::Picture& now = scene.picture();
@@ -96,7 +113,7 @@ WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
     const double controls = scene.hasControls()
                                 ? WorkerLine::controlsWidthIn(seen.width() * scale) / scale
                                 : margin * larger;
-    const double width = std::max(narrowest, (seen.width() - controls) / larger - margin);
+    const double width = std::max(narrowestPill, (seen.width() - controls) / larger - margin);
     const double name =
         textWidth({}, partName({.kind = Part::Kind::Network}), lineWords) + 2 * margin;
     WorkerLine line{.named = name + roomy * static_cast<double>(all.size()) <= width,
@@ -105,14 +122,14 @@ WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
     double room = width - x - inset + apart;
 
     const auto neededFor = [&](const WorkerLine::Pill& pill) {
-        return narrowest + markWidthOf(now.machines[pill.machine]);
+        return narrowestPill + markWidthOf(now.machines[pill.machine]);
     };
     const auto needed = [&] {
         return std::transform_reduce(all.begin(), all.end(), 0.0, std::plus(), neededFor);
     };
 
     // If not all workers fit, failed ones are kept first, then marked and highlighted ones.
-    if (narrowest * static_cast<double>(all.size()) > room || needed() > room) {
+    if (narrowestPill * static_cast<double>(all.size()) > room || needed() > room) {
         room -= forCount;
         std::ranges::stable_sort(all, {}, [&](const auto& pill) {
             if (cluster::hasFailed(now.machines[pill.machine])) return 0;
@@ -120,21 +137,23 @@ WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
         });
 
         line.unseen = all.size();
-        all.resize(std::min(all.size(), static_cast<std::size_t>(room / narrowest)));
+        all.resize(std::min(all.size(), static_cast<std::size_t>(room / narrowestPill)));
         while (!all.empty() && needed() > room) all.pop_back();
         line.unseen -= all.size();
         std::ranges::sort(all, {}, &WorkerLine::Pill::machine);
     }
 
-    const double spare =
-        (room - needed()) / static_cast<double>(std::max<std::size_t>(all.size(), 1));
+    std::vector<double> needs(all.size());
+    std::ranges::transform(all, needs.begin(), neededFor);
+    const std::vector<double> pitches = pitchesFor(needs, room);
     const diagram::Point corner{seen.left() + margin * larger,
                                 seen.bottom() - (roadHeight + 7) * larger};
-    for (WorkerLine::Pill& pill : all) {
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        WorkerLine::Pill& pill = all[i];
         for (const std::uint32_t pod : table->on(pill.machine))
             if (isShownInPill(*table, pod)) pill.pods.push_back(pod);
 
-        const double pitch = std::min(widest, neededFor(pill) + spare);
+        const double pitch = pitches[i];
         pill.box = {corner.x + x * larger, corner.y + inset * larger, (pitch - apart) * larger,
                     (roadHeight - 2 * inset) * larger};
         x += pitch;
