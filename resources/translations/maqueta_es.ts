@@ -2408,10 +2408,6 @@
         <translation>Mostrar todas las filas</translation>
     </message>
     <message>
-        <source>Keep it open</source>
-        <translation>Mantenerlo abierto</translation>
-    </message>
-    <message>
         <source>Show its pods in one row</source>
         <translation>Mostrar sus pods en una fila</translation>
     </message>
@@ -2458,6 +2454,18 @@
     <message>
         <source>Requested: Memory %1 %</source>
         <translation>Solicitado: memoria %1 %</translation>
+    </message>
+    <message>
+        <source>has kube-proxy&apos;s rules</source>
+        <translation>tiene las reglas de kube-proxy</translation>
+    </message>
+    <message>
+        <source>runs CoreDNS</source>
+        <translation>ejecuta CoreDNS</translation>
+    </message>
+    <message>
+        <source>its CoreDNS is not Ready</source>
+        <translation>su CoreDNS no está Ready</translation>
     </message>
 </context>
 <context>
@@ -2720,6 +2728,18 @@
     <message>
         <source>There is no chart: %1.</source>
         <translation>No hay gráfica: %1.</translation>
+    </message>
+    <message>
+        <source>visits fail for %1</source>
+        <translation>fallan visitas durante %1</translation>
+    </message>
+    <message>
+        <source>failed visits: %1</source>
+        <translation>visitas fallidas: %1</translation>
+    </message>
+    <message>
+        <source>%1 failed in all</source>
+        <translation>%1 fallidas en total</translation>
     </message>
 </context>
 <context>
@@ -7128,6 +7148,14 @@
         <source>{n} of {all} Ready</source>
         <translation>{n} de {all} Ready</translation>
     </message>
+    <message>
+        <source>waits {time}, then shrinks</source>
+        <translation>espera {time} y reduce</translation>
+    </message>
+    <message>
+        <source>about to shrink</source>
+        <translation>a punto de reducir</translation>
+    </message>
 </context>
 <context>
     <name>Import</name>
@@ -9294,10 +9322,6 @@
         <translation>Rueda</translation>
     </message>
     <message>
-        <source>Zoom in and out</source>
-        <translation>Acercar y alejar</translation>
-    </message>
-    <message>
         <source>← →, Tab and S</source>
         <translation>← →, Tab y S</translation>
     </message>
@@ -9336,6 +9360,10 @@
     <message>
         <source>Copy in</source>
         <translation>Traer</translation>
+    </message>
+    <message>
+        <source>Scroll a long list; elsewhere, or with Ctrl, zoom</source>
+        <translation>Desplazar una lista larga; en otro sitio, o con Ctrl, hacer zoom</translation>
     </message>
 </context>
 <context>
@@ -20280,6 +20308,30 @@
         <source>Too many nodes are silent, so its pods are not evicted. Bring it back.</source>
         <translation>Hay demasiados nodos en silencio, así que sus pods no se desalojan. Recupéralo.</translation>
     </message>
+    <message>
+        <source>It waits to shrink</source>
+        <translation>Espera para reducir</translation>
+    </message>
+    <message>
+        <source>Fewer {name} pods would do, but the autoscaler waits {span} first.</source>
+        <translation>Bastarían menos pods de {name}, pero el autoescalador espera antes {span}.</translation>
+    </message>
+    <message>
+        <source>The load might come back. That wait is its stabilization window.</source>
+        <translation>La carga podría volver. Esa espera es su ventana de estabilización.</translation>
+    </message>
+    <message>
+        <source>{n} {n|visit|visits} failed while the Service had no Ready pod. Keep one running at all times.</source>
+        <translation>{n} {n|visita falló|visitas fallaron} mientras el Service no tenía ningún pod Ready. Mantén siempre uno en marcha.</translation>
+    </message>
+    <message>
+        <source>{n} {n|visit|visits} reached new pods that did not listen yet. A readiness probe prevents that.</source>
+        <translation>{n} {n|visita llegó|visitas llegaron} a pods nuevos que aún no escuchaban. Una readiness probe lo evita.</translation>
+    </message>
+    <message>
+        <source>{n} {n|visit|visits} failed at pods that were already stopping. A preStop sleep of 5 s prevents that.</source>
+        <translation>{n} {n|visita falló|visitas fallaron} en pods que ya se detenían. Un preStop con sleep de 5 s lo evita.</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>
@@ -25621,6 +25673,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>on the diagram</source>
         <translation>en el diagrama</translation>
+    </message>
+    <message>
+        <source>Search the manual for “%1”</source>
+        <translation>Buscar «%1» en el manual</translation>
     </message>
 </context>
 <context>

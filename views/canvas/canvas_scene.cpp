@@ -127,6 +127,8 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
     options.traffic = trafficFocus_;
     options.grid = gridFocus_;
     options.store = storeFocus_;
+    if (firstInList_.contains(options.subject))
+        options.firstInList = firstInList_.at(options.subject);
     options.wider *= wider();
     if (!room_.empty()) options.room = room();
     if (!options.local) options.local = modelText;
@@ -147,6 +149,13 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
                                 : idOf(selected))
                                .text();
     return options;
+}
+
+void CanvasScene::scrollList(std::optional<std::size_t> first) {
+    if (std::exchange(firstInList_[frame_.options().subject], first) == first) return;
+
+    relayout();
+    takePose();
 }
 
 void CanvasScene::learnNames() {
@@ -192,6 +201,7 @@ void CanvasScene::bringIntoLine() {
             return false;
         // A workload has no row there, and lights the tiles of its pods.
         if (part.kind == Part::Kind::Object && layout_.fleetAlone()) return false;
+        if (part.kind == Part::Kind::Object && layout_.list.hidesSome()) return false;
         return boxOf(part).isNull();
     };
     marks_.selected.removeIf(gone);

@@ -86,6 +86,8 @@ public:
     bool keepsItsShapeIn(QSizeF room) const;
     // Words are others now: badges get the room that they need.
     void fitWords();
+    // Lets Layout::list begin at that entry. Without one, the view chooses what it shows.
+    void scrollList(std::optional<std::size_t> first);
     const diagram::GridFocus& gridFocus() const { return gridFocus_; }
     const diagram::Pose& pose() const { return pose_; }
     // It is empty unless a step is told outside Application. Frame::focus has its parts.
@@ -173,6 +175,7 @@ private:
     diagram::GridFocus gridFocus_;
     diagram::TrafficFocus trafficFocus_;
     diagram::StoreFocus storeFocus_;
+    std::map<cluster::Subject, std::optional<std::size_t>> firstInList_;
     Look look_;
     Marks marks_;
     QRectF newcomer_;

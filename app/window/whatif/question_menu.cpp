@@ -106,7 +106,7 @@ std::vector<Findable> QuestionMenu::offers(Kind kind) const {
     return out;
 }
 
-void QuestionMenu::popUp(QPoint at) const {
+void QuestionMenu::popUp(QPoint at, QAction* last) const {
     auto* menu = new QMenu(window_);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     for (const auto& [kind, title] :
@@ -129,6 +129,10 @@ void QuestionMenu::popUp(QPoint at) const {
         for (const Findable& one : all)
             into->addAction(views::menuAsIs(one.name), window_, one.run);
         if (top) menu->addSeparator();
+    }
+    if (last) {
+        menu->addSeparator();
+        menu->addAction(last);
     }
     menu->popup(at);
 }

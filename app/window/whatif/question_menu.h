@@ -16,7 +16,8 @@ public:
 
     QuestionMenu(whatif::Choices choices, Chosen chosen, QWidget* window);
 
-    void popUp(QPoint at) const;
+    // `last` follows the questions. It may be null.
+    void popUp(QPoint at, QAction* last) const;
     void search(const std::vector<Kind>& kinds, const QString& prompt) const;
     static void searchWorkloads(const whatif::Choices& choices, QWidget* window,
                                 const std::function<void(const whatif::Workload&)>& chosen,

@@ -27,7 +27,6 @@ namespace maqueta::app {
 namespace {
 
 // The search in a larger cluster takes minutes, so it waits until somebody asks for it.
-constexpr std::int64_t mostNodesSearchedUnasked = 300;
 
 } // namespace
 
@@ -88,7 +87,8 @@ void WhatIfConnections::connectPanel() {
             const auto chosen = [this, also](const whatif::Change& change) {
                 also ? askAlso(change) : ask({.changes = {change}});
             };
-            QuestionMenu(choices, chosen, workspace_.window).popUp(at);
+            QAction* weakSpots = also ? nullptr : workspace_.registry->action("weakSpots");
+            QuestionMenu(choices, chosen, workspace_.window).popUp(at, weakSpots);
         });
     });
     connect(panel_, &WhatIfPanel::questionWanted, this, &WhatIfConnections::ask);
@@ -165,9 +165,7 @@ void WhatIfConnections::showOpened() {
     panel_->setVisible(imported);
     workspace_.dock->removePage(page_);
     workspace_.refresh();
-    if (!imported) return;
-    showWorkloads();
-    if (moment->origin->nodes <= mostNodesSearchedUnasked) showWeakSpots();
+    if (imported) showWorkloads();
 }
 
 void WhatIfConnections::showWorkloads() {

@@ -49,8 +49,23 @@ void foldClaims(RowGroup& group, double height) {
     }
 }
 
-// By rank, for as long as they fit. What is open or kept is shown even if the view must scroll.
-std::vector<bool> groupsThatFit(std::vector<RowGroup>& groups, double height, std::size_t most) {
+// Returns indices in the order in which the groups get room: by rank, or else from `first` on.
+std::vector<std::size_t> candidatesOf(const std::vector<RowGroup>& groups,
+                                      std::optional<std::size_t> first) {
+    if (!first)
+        return cluster::indicesBy(groups.size(), [&](std::size_t i) {
+            return std::pair(groups[i].rank, groups[i].storiesAgo);
+        });
+
+    std::vector<std::size_t> rest = cluster::allIndices(groups.size());
+    rest.erase(rest.begin(), rest.begin() + std::ptrdiff_t(*first));
+    return rest;
+}
+
+// For as long as they fit. What is open or kept is shown even if the view must scroll, unless the
+// person has scrolled the list.
+std::vector<bool> groupsThatFit(std::vector<RowGroup>& groups, double height, std::size_t most,
+                                std::optional<std::size_t> first) {
     using enum RowGroup::Rank;
     const double heading = hasSeveralNamespaces(groups) ? namespaceRow : 0;
     std::vector<bool> shown(groups.size());
@@ -58,10 +73,7 @@ std::vector<bool> groupsThatFit(std::vector<RowGroup>& groups, double height, st
     std::size_t count = 0;
     double forOpenRows = 0; // Only bystanders have to leave it free.
 
-    const auto claimOf = [&](std::size_t i) {
-        return std::pair(groups[i].rank, groups[i].storiesAgo);
-    };
-    for (const std::size_t i : cluster::indicesBy(groups.size(), claimOf)) {
+    for (const std::size_t i : candidatesOf(groups, first)) {
         RowGroup& group = groups[i];
         if (namespaces.insert(namespaceOf(group)).second) height -= heading;
         const double forTheRest = ++count == groups.size() ? 0 : oneLineRow;
@@ -69,7 +81,7 @@ std::vector<bool> groupsThatFit(std::vector<RowGroup>& groups, double height, st
 
         std::vector<GridRow> whole = group.rows;
         if (!isOpenGroup(group)) foldClaims(group, free);
-        const bool mustShow = count == 1 || group.rank <= Kept;
+        const bool mustShow = count == 1 || (!first && group.rank <= Kept);
         if (!mustShow && (heightOfGroup(group, 0) > free || count > most)) {
             group.rows = std::move(whole);
             break;
@@ -80,6 +92,17 @@ std::vector<bool> groupsThatFit(std::vector<RowGroup>& groups, double height, st
         forOpenRows += heightOfGroup(group, leastOpenness) - heightOfGroup(group, 0);
     }
     return shown;
+}
+
+ScrolledList listOfRows(const std::vector<RowGroup>& groups, const std::vector<bool>& fits,
+                        std::size_t first) {
+    ScrolledList list{.isVertical = true, .all = groups.size(), .first = first};
+    while (!list.showsEnd() && fits[first + list.following]) ++list.following;
+
+    for (std::size_t i = 0; i < groups.size(); ++i)
+        if (fits[i])
+            for (const GridRow& row : groups[i].rows) list.shown.push_back(row.object);
+    return list;
 }
 
 void foldInto(GridRow& last, const RowGroup& group, std::vector<api::ObjectId>& folded) {
@@ -170,14 +193,18 @@ void alignRows(std::vector<RowGroup>& groups, const std::vector<RowGroup>& other
 }
 
 std::vector<GridRow> fittedRows(std::vector<RowGroup> groups, double height,
-                                const LayoutOptions& options, std::vector<api::ObjectId>& folded) {
+                                const LayoutOptions& options, std::vector<api::ObjectId>& folded,
+                                ScrolledList& list) {
     constexpr std::size_t mostGroups = 120;
     constexpr double unlimited = 1e9;
     const bool showsAll = options.opened.contains(allGridRows),
                hasHeadings = hasSeveralNamespaces(groups);
+    std::optional<std::size_t> first = options.firstInList;
+    if (first >= groups.size() || showsAll) first.reset();
     const std::vector<bool> fits =
         groupsThatFit(groups, showsAll || height == 0 ? unlimited : height,
-                      options.pageWidth > 0 ? groups.size() : mostGroups);
+                      options.pageWidth > 0 ? groups.size() : mostGroups, first);
+    if (!showsAll) list = listOfRows(groups, fits, first.value_or(0));
 
     std::vector<RowGroup> shown;
     GridRow last{.kind = GridRow::Kind::Folded, .most = bystanderRow, .isOpen = showsAll};

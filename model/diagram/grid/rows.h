@@ -67,9 +67,10 @@ std::vector<RowGroup> rowGroupsOf(const cluster::Picture& picture, const GridOwn
 // Gives both sides of a comparison the same rows at the same heights (row_heights.cpp).
 void alignRows(std::vector<RowGroup>& groups, const std::vector<RowGroup>& otherSide);
 // Distributes `height` among the rows; 0 means no limit. Groups that do not fit share one Folded
-// row, and are listed in `folded` (row_heights.cpp).
+// row, and are listed in `folded`. `list` gets all but its box (row_heights.cpp).
 std::vector<GridRow> fittedRows(std::vector<RowGroup> groups, double height,
-                                const LayoutOptions& options, std::vector<api::ObjectId>& folded);
+                                const LayoutOptions& options, std::vector<api::ObjectId>& folded,
+                                ScrolledList& list);
 
 bool canOpen(const PodOwner& owner);
 bool namesObject(const std::vector<api::ObjectId>& list, const api::ObjectId& id);

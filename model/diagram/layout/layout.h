@@ -9,6 +9,7 @@
 #include "application/detail.h"
 #include "diagram/layout/fleet/fleet.h"
 #include "diagram/layout/room.h"
+#include "diagram/layout/scrolled_list.h"
 #include "diagram/layout/subjects/application_layout.h"
 #include "diagram/layout/subjects/control_plane_layout.h"
 #include "diagram/layout/subjects/store_layout.h"
@@ -59,10 +60,11 @@ struct LayoutOptions {
     std::shared_ptr<const WhatIfMarks> whatIf; // A scene takes it from its frame.
     // What the person has opened (true) or closed in the grid, by the keys of its handles.
     std::map<std::string, bool> opened;
-    StoryParts told;      // A scene takes it from its frame.
-    TrafficFocus traffic; // A scene takes it from its frame and its selection.
-    GridFocus grid;       // The same.
-    StoreFocus store;     // A scene takes it from its frame.
+    std::optional<std::size_t> firstInList; // Set once the person has scrolled Layout::list.
+    StoryParts told;                        // A scene takes it from its frame.
+    TrafficFocus traffic;                   // A scene takes it from its frame and its selection.
+    GridFocus grid;                         // The same.
+    StoreFocus store;                       // A scene takes it from its frame.
     std::shared_ptr<const cluster::Picture> compared; // The other side of a comparison, or null.
     // Machines by name, and pods as NAMESPACE/NAME, of a picture that shows nothing else. They get
     // a place of their own, where the view would only count them.
@@ -137,6 +139,7 @@ struct Layout {
     std::vector<ZoneArea> zones;    // Two at least, or none.
     // Those of Traffic and Workloads. Any view may have the Services, below its workers.
     ShapeList shapes;
+    ScrolledList list;
     Box addWorker; // Empty unless the room asks for it and the cards leave a place.
     Box legend;    // Below everything else. May be empty.
 

@@ -95,7 +95,7 @@ double openWidthOf(const ShapeSketch& sketch, const TrafficRecords& records, con
     return !allFitBeside(wide) && allFitBeside(narrow) ? narrow : wide;
 }
 
-void addInPages(ShapeSketch& sketch, const ServiceBand& band, Box room) {
+ScrolledList addInPages(ShapeSketch& sketch, const ServiceBand& band, Box room) {
     const double words = sketch.words();
     const std::size_t lines = room.h > 4.5 * words ? 3 : 2, count = band.records.size();
     const double openWidth = openWidthOf(sketch, band.records, room, lines);
@@ -106,22 +106,25 @@ void addInPages(ShapeSketch& sketch, const ServiceBand& band, Box room) {
 
     const double counter =
         pageOf(sketch, band.records, room, lines, 0).size() < count ? 5.5 * words : 0;
-    std::span<const TrafficRecord> rest = band.records;
+    const bool isScrolled = band.first && *band.first < count;
+    auto rest = std::span(band.records).subspan(isScrolled ? *band.first : 0);
     std::vector<Box> page = pageOf(sketch, rest, room, lines, counter);
-    while (band.open && band.open - rest.data() >= std::ssize(page)) {
+    while (!isScrolled && band.open && band.open - rest.data() >= std::ssize(page)) {
         rest = rest.subspan(page.size());
         page = pageOf(sketch, rest, room, lines, counter);
     }
 
     const Look others = band.othersPale ? Look::Pale : Look::Plain;
+    ScrolledList list{.all = count, .first = count - rest.size(), .following = page.size()};
     for (std::size_t i = 0; i < page.size(); ++i) {
+        list.shown.push_back(rest[i].id);
         const bool isOpen = &rest[i] == band.open;
         const std::size_t shape =
             addClosedRecord(sketch, rest[i], page[i], isOpen ? Look::Strong : others);
         if (isOpen) sketch[shape].spoken.clear();
     }
     sketch.leaveOut(count - page.size());
-    if (page.size() == count) return;
+    if (page.size() == count) return list;
 
     const TrafficRecord& next =
         page.size() < rest.size() ? rest[page.size()] : band.records.front();
@@ -130,6 +133,7 @@ void addInPages(ShapeSketch& sketch, const ServiceBand& band, Box room) {
     sketch.addLabel({Form::Pill, inset(box, 0.1 * words, 0.1 * words), others, next.id,
                      more + ": " + next.title},
                     more, usualText);
+    return list;
 }
 
 std::size_t openColumns(double width, double words) {
@@ -138,9 +142,13 @@ std::size_t openColumns(double width, double words) {
 
 } // namespace
 
-void addServiceBand(ShapeSketch& sketch, const ServiceBand& band, const Box& box) {
+ScrolledList addServiceBand(ShapeSketch& sketch, const ServiceBand& band, const Box& box) {
     const Box room = addBandGround(sketch, box);
-    if (!addInOneRow(sketch, band, room)) addInPages(sketch, band, room);
+    if (addInOneRow(sketch, band, room)) return {};
+
+    ScrolledList list = addInPages(sketch, band, room);
+    list.box = box;
+    return list;
 }
 
 double openBandHeight(const TrafficRecords& records, double width, double words) {

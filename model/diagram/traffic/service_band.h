@@ -2,6 +2,7 @@
 // them to the network.
 #pragma once
 
+#include "diagram/layout/scrolled_list.h"
 #include "diagram/shapes/shape_sketch.h"
 #include "diagram/traffic/records.h"
 
@@ -12,11 +13,12 @@ struct ServiceBand {
     const TrafficRecords& records;
     const TrafficRecord* open = nullptr; // The expanded record, or null.
     bool othersPale = false;
+    std::optional<std::size_t> first = {}; // Without it, the page is that of the open record.
 };
 
 // One record is open. Where the others do not fit beside it they come in pages, and a click on the
 // count of the rest turns the page.
-void addServiceBand(ShapeSketch& sketch, const ServiceBand& band, const Box& box);
+ScrolledList addServiceBand(ShapeSketch& sketch, const ServiceBand& band, const Box& box);
 
 // For paper, where nobody can click: the first 60 records are all expanded.
 double openBandHeight(const TrafficRecords& records, double width, double words);

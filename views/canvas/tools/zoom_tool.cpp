@@ -3,6 +3,7 @@
 #include "diagram/board/board.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/tools/list_scroller.h"
 #include "views/canvas/wiring/board_edits.h"
 
 #include <QWheelEvent>
@@ -27,6 +28,13 @@ QPointF shiftInto(const QRectF& room, const QRectF& box) {
 }
 
 } // namespace
+
+ZoomTool::ZoomTool(CanvasView& canvas, const BoardEdits& edits)
+    : CanvasTool(canvas)
+    , edits_(edits)
+    , list_(new ListScroller(canvas, [this] { view().seenChanged(); })) {
+    connect(&canvas, &CanvasView::selectionChanged, list_, &ListScroller::follow);
+}
 
 void ZoomTool::show(double scale, const QRectF& seen) {
     view().setTransform(QTransform::fromScale(scale, scale));
@@ -85,10 +93,24 @@ void ZoomTool::reveal(const QRectF& box) {
 
 // A board holds still while all of it is seen, unless it can be zoomed back in.
 void ZoomTool::followExtent() {
-    if (fitted_ && (edits_.arriving() || !keepBoardInSight()))
-        fit();
-    else
-        view().seenChanged();
+    if (!fitted_ || (!edits_.arriving() && keepBoardInSight())) return view().seenChanged();
+
+    const double top = view().sceneRect().top();
+    fit();
+    if (isOnlyTooHigh()) scrollTo(top);
+}
+
+bool ZoomTool::isOnlyTooHigh() const {
+    return fitted_ && !scene().empty() && scene().layout().grid() &&
+           scene().extent().height() > view().seen().height() + 1;
+}
+
+// The picture still follows its room.
+void ZoomTool::scrollTo(double top) {
+    QRectF seen(view().sceneRect().topLeft(), QSizeF(view().viewport()->size()) / view().zoom());
+    const QRectF all = scene().extent();
+    seen.moveTop(std::max(all.top(), std::min(top, all.bottom() - seen.height())));
+    show(view().zoom(), seen);
 }
 
 void ZoomTool::followResize() {
@@ -154,6 +176,14 @@ void ZoomTool::showCursor() {
 
 void ZoomTool::wheel(const QWheelEvent& event) {
     const QPoint angle = event.angleDelta();
+    if (isOnlyTooHigh() && event.modifiers() == Qt::NoModifier) {
+        const double before = view().sceneRect().top();
+        scrollTo(before - angle.y() / view().zoom());
+        if (view().sceneRect().top() == before) list_->wheel(event);
+        return;
+    }
+    if (list_->wheel(event)) return;
+
     if (std::abs(angle.x()) > std::abs(angle.y()))
         pan({angle.x() / 2, 0});
     else if (event.modifiers() & Qt::ShiftModifier)

@@ -1,5 +1,6 @@
 // Decides which part of the picture is in sight. The picture fits the view until somebody zooms or
-// pans. The wheel zooms at the pointer, the middle button and Space with the left one pan, Ctrl+0
+// pans. The wheel scrolls a list, or a grid that is too high. Elsewhere, or with Ctrl, it zooms at
+// the pointer. The middle button and Space with the left one pan, Ctrl+0
 // fits, and Ctrl+1 shows 100 %. The pointer's events are filtered, so that they also work during
 // the gesture of another tool.
 #pragma once
@@ -13,10 +14,11 @@ class QWheelEvent;
 namespace maqueta::views {
 
 class BoardEdits;
+class ListScroller;
 
 class ZoomTool final : public CanvasTool {
 public:
-    ZoomTool(CanvasView& canvas, const BoardEdits& edits) : CanvasTool(canvas), edits_(edits) {}
+    ZoomTool(CanvasView& canvas, const BoardEdits& edits);
 
     bool fitted() const { return fitted_; }
     void fit();
@@ -39,11 +41,14 @@ private:
     bool keepBoardInSight();
     QSizeF shareOfRoom() const; // The unfolded board's size divided by the viewport's.
     bool hasGainedRoom() const;
+    bool isOnlyTooHigh() const;
+    void scrollTo(double top);
     void wheel(const QWheelEvent& event);
     bool panWith(const QMouseEvent& event);
     void showCursor();
 
     const BoardEdits& edits_;
+    ListScroller* list_;
     bool fitted_ = true;
     QSizeF fittedShare_; // shareOfRoom() at the last fit.
     QSize windowSize_;

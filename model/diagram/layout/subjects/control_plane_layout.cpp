@@ -188,9 +188,10 @@ private:
                       band.box.h - 2 * inset};
         const auto& cards = frame_.counted.once<std::vector<RecordCard>>([&] {
             return recordCardsOf(frame_.picture, frame_.options.told, frame_.options.order,
-                                 frame_.layout.namePrefix);
+                                 frame_.layout.namePrefix, frame_.options.firstInList);
         });
         placeRecordCards(cards, frame_.picture, row, words, band);
+        frame_.layout.list = listOf(band, frame_.options.firstInList);
         if (row.w < 7 * words * static_cast<double>(cards.size()))
             frame_.giveUp(Fitting::CutsNames);
         // The reasons of pods that are stuck may have the room that the records leave.

@@ -54,6 +54,47 @@ std::vector<std::size_t> sortedWorkloadsOf(const cluster::Picture& picture, cons
     });
 }
 
+RecordCard cardInList(const cluster::Picture& picture, std::span<const std::size_t> list,
+                      std::size_t place) {
+    const cluster::WorkloadPicture& workload = picture.workloads[list[place]];
+    return {.workload = story::idOf(workload), .kind = workload.kindName(), .inList = place};
+}
+
+// Returns the workloads that matter most, the most important first. `list` has all.
+std::vector<RecordCard> preferredCards(const cluster::Picture& picture, const StoryParts& told,
+                                       std::span<const std::size_t> list) {
+    std::vector<RecordCard> cards;
+    const auto add = [&](const story::WorkloadId& name, bool withoutRecord) {
+        const auto isIts = [&](const RecordCard& card) {
+            return story::isSame(card.workload, name);
+        };
+        if (cards.size() == mostRecordCards || std::ranges::any_of(cards, isIts)) return;
+
+        const auto known = std::ranges::find_if(list, [&](std::size_t i) {
+            return picture.workloads[i].name == name.name &&
+                   story::isSame(story::idOf(picture.workloads[i]), name);
+        });
+        if (known != list.end())
+            cards.push_back(cardInList(picture, list, std::size_t(known - list.begin())));
+        else if (withoutRecord)
+            cards.push_back({name});
+    };
+    const auto addFromList = [&](bool onlyUnwell) {
+        for (std::size_t i = 0; i < list.size() && cards.size() < mostRecordCards; ++i)
+            if (!onlyUnwell || lacksReadyPods(picture.workloads[list[i]]))
+                add(story::idOf(picture.workloads[list[i]]), false);
+    };
+
+    for (const story::WorkloadId& name : told.workloads) add(name, false);
+    for (const story::WorkloadId& name : told.deleted) add(name, true);
+    for (std::size_t i = picture.pods.size(); i > 0 && picture.pods[i - 1].onlyRunning; --i)
+        add(story::workloadOf(picture.pods[i - 1]), true);
+    addFromList(true);
+    for (const story::WorkloadId& name : told.earlier) add(name, false);
+    addFromList(false);
+    return cards;
+}
+
 } // namespace
 
 bool lacksReadyPods(const cluster::WorkloadPicture& workload) {
@@ -92,36 +133,16 @@ std::vector<story::WorkloadId> latestWorkloadsOf(const story::Stories& stories) 
 }
 
 std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
-                                      const RunOrder& order, std::string_view namePrefix) {
-    std::vector<RecordCard> cards;
-    const auto add = [&](const story::WorkloadId& name, bool withoutRecord) {
-        const auto isIts = [&](const RecordCard& card) {
-            return story::isSame(card.workload, name);
-        };
-        if (cards.size() == mostRecordCards || std::ranges::any_of(cards, isIts)) return;
-        const auto known = std::ranges::find_if(picture.workloads, [&](const auto& each) {
-            return each.name == name.name && story::isSame(story::idOf(each), name);
-        });
-        if (known != picture.workloads.end())
-            cards.push_back({story::idOf(*known), known->kindName()});
-        else if (withoutRecord)
-            cards.push_back({name});
-    };
-    for (const story::WorkloadId& name : told.workloads) add(name, false);
-    for (const story::WorkloadId& name : told.deleted) add(name, true);
-    for (std::size_t i = picture.pods.size(); i > 0 && picture.pods[i - 1].onlyRunning; --i)
-        add(story::workloadOf(picture.pods[i - 1]), true);
-
+                                      const RunOrder& order, std::string_view namePrefix,
+                                      std::optional<std::size_t> first) {
     const std::vector<std::size_t> list = sortedWorkloadsOf(picture, order);
-    const auto addFromList = [&](bool onlyUnwell) {
-        for (const std::size_t i : list)
-            if (cards.size() < mostRecordCards &&
-                (!onlyUnwell || lacksReadyPods(picture.workloads[i])))
-                add(story::idOf(picture.workloads[i]), false);
-    };
-    addFromList(true);
-    for (const story::WorkloadId& name : told.earlier) add(name, false);
-    addFromList(false);
+    std::vector<RecordCard> cards;
+    if (first && *first < list.size()) {
+        for (std::size_t i = *first; i < std::min(list.size(), *first + mostRecordCards); ++i)
+            cards.push_back(cardInList(picture, list, i));
+    } else {
+        cards = preferredCards(picture, told, list);
+    }
 
     for (std::size_t i = 0; i < cards.size(); ++i) {
         cards[i].rank = i;
@@ -177,6 +198,18 @@ void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& pic
             placeScaleButtons(card, twoLines, button);
     }
     band.cards = std::move(cards);
+}
+
+ScrolledList listOf(const RecordBand& band, std::optional<std::size_t> first) {
+    ScrolledList list{.box = band.box};
+    for (const RecordCard& card : band.cards)
+        if (card.inList) list.shown.push_back(card.workload);
+    list.all = list.shown.size() + band.others;
+    list.first = first && *first < list.all ? *first : 0;
+
+    while (std::ranges::count(band.cards, list.first + list.following, &RecordCard::inList) > 0)
+        ++list.following;
+    return list;
 }
 
 } // namespace maqueta::diagram

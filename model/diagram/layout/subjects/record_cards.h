@@ -3,6 +3,7 @@
 #pragma once
 
 #include "diagram/layout/geometry.h"
+#include "diagram/layout/scrolled_list.h"
 #include "diagram/layout/workload_order.h"
 #include "picture/picture.h"
 #include "story/story.h"
@@ -40,6 +41,7 @@ struct RecordCard {
     Box fewer = {}, more = {};  // The − and + buttons. Empty if not scalable, or without room.
     std::string shownName = {}; // In the band. "…" stands for a prefix that long names share.
     RecordLines lines = RecordLines::One;
+    std::optional<std::size_t> inList = {}; // Its place among all workloads that etcd has.
 };
 
 struct RecordBand {
@@ -54,11 +56,14 @@ struct RecordBand {
 bool lacksReadyPods(const cluster::WorkloadPicture& workload);
 // Chooses up to mostRecordCards workloads: first the story's, then those that etcd lacks but whose
 // containers still run, then those that lack Ready pods, then those of earlier
-// stories, then the first in workloadOrder(). The result is sorted in that order.
+// stories, then the first in workloadOrder(). The result is sorted in that order. With `first`, it
+// takes only the workloads from that place on.
 std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
-                                      const RunOrder& order, std::string_view namePrefix = {});
+                                      const RunOrder& order, std::string_view namePrefix = {},
+                                      std::optional<std::size_t> first = {});
 // Places the cards in `row`, and their counts above it.
 void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& picture,
                       const Box& row, double words, RecordBand& band);
+ScrolledList listOf(const RecordBand& band, std::optional<std::size_t> first);
 
 } // namespace maqueta::diagram

@@ -173,7 +173,8 @@ Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& opt
                        {layout.shapes, words, options.local},
                        room.roomy,
                        request};
-    const ServiceBand band{picture, records, takeFocus(draft, records), request.has_value()};
+    const ServiceBand band{picture, records, takeFocus(draft, records), request.has_value(),
+                           options.firstInList};
 
     Box row{trafficMargin * words, 0, (room.width - 2 * trafficMargin) * words, 0};
     const auto next = [&](TrafficRow above, TrafficRow height) {
@@ -186,7 +187,7 @@ Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& opt
     if (room.allOpen)
         addOpenBand(draft.sketch, band, next(betweenRows, {allOpen, allOpen}));
     else
-        addServiceBand(draft.sketch, band, next(betweenRows, recordsRow));
+        layout.list = addServiceBand(draft.sketch, band, next(betweenRows, recordsRow));
     draft.middle = next(betweenRows, middleRow);
     addNetwork(draft, next(betweenRows, networkRow));
     addNodeCards(draft, next(linksRow, workersRow));

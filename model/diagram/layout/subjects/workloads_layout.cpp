@@ -75,7 +75,7 @@ double placeGrid(GridDraft& draft, const GridOwners& owners, Box room) {
         alignRows(groups, rowGroupsOf(*other, gridOwnersOf(*other, draft.options), draft.options));
     if (!holdsRecordsInOneLine(draft, room.w)) giveOwnersTwoLines(groups);
     std::vector<GridRow> rows =
-        fittedRows(std::move(groups), free, draft.options, draft.grid.folded);
+        fittedRows(std::move(groups), free, draft.options, draft.grid.folded, draft.layout.list);
 
     double y = room.y + head;
     for (GridRow& row : rows) {
@@ -85,6 +85,7 @@ double placeGrid(GridDraft& draft, const GridOwners& owners, Box room) {
     std::erase_if(rows, [](const GridRow& row) { return row.kind == GridRow::Kind::Blank; });
     room.h = std::max(room.h, y + foot - room.y);
 
+    draft.layout.list.box = {room.x, room.y + head, room.w, y - room.y - head};
     placeColumns(draft, room, foot);
     addRecords(draft, rows);
     addCells(draft, rows);
