@@ -389,9 +389,18 @@ private:
     void rowsOf(const cluster::ServicePicture& s) {
         row(tr("Type"), s.type);
         row(tr("Address"), s.address);
-        QStringList ports;
+        QStringList ports, targetPorts, nodePorts, endpoints;
         for (const std::string& port : s.ports) ports << q(port);
+        for (const std::string& port : s.targetPorts) targetPorts << q(port);
+        for (const std::int32_t port : s.nodePorts)
+            if (port != 0) nodePorts << QString::number(port);
+        for (const cluster::EndpointPicture& endpoint : s.endpoints)
+            if (endpoint.ready) endpoints << q(endpoint.text());
+
         row(tr("Ports"), ports.join(", "));
+        if (!targetPorts.isEmpty()) row(QStringLiteral("targetPort"), targetPorts.join(", "));
+        if (!nodePorts.isEmpty()) row(QStringLiteral("nodePort"), nodePorts.join(", "));
+        if (!endpoints.isEmpty()) row(QStringLiteral("Endpoints"), endpoints.join(", "));
         row(tr("Ready"), tr("%1 of %2").arg(s.ready).arg(s.all));
     }
     void trafficRowsOf(const cluster::PodPicture& pod) {

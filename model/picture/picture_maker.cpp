@@ -10,6 +10,7 @@
 #include "base/strings.h"
 #include "cluster/world.h"
 #include "controllers/autoscaling/node_groups.h"
+#include "controllers/autoscaling/scale_rules.h"
 #include "controllers/controller_manager.h"
 #include "picture/health_maker.h"
 #include "picture/traffic_picture_maker.h"
@@ -168,13 +169,29 @@ private:
         }
     }
 
+    static void addWait(AutoscalerPicture& scaler, const controllers::ScaleMemory& memory,
+                        sim::Duration usualWindow) {
+        const auto began = controllers::beginOfScaleDownWait(memory, scaler.wanted);
+        const bool couldShrink =
+            scaler.wanted > scaler.least && !scaler.use.empty() && scaler.share < 1;
+        if (!began || !couldShrink) return;
+
+        scaler.shrinkWindow = scaler.shrinkWindow.value_or(usualWindow);
+        scaler.waitsUntil = *began + *scaler.shrinkWindow;
+    }
+
     void scaleSums() {
         for (const ProcessPicture& p : picture_.processes) {
             if (p.kind != ProcessKind::ControllerManager || !p.leads) continue;
-            const auto& memories = w_.controllerManagerOf(w_.process(p.id)).state().scales;
-            for (AutoscalerPicture& scaler : picture_.autoscalers)
-                if (const auto* memory = memories.find(controllers::Key{scaler.ns, scaler.name}))
-                    scaler.lastSum = pictureOfSum(memory->lastSum);
+
+            const auto& state = w_.controllerManagerOf(w_.process(p.id)).state();
+            for (AutoscalerPicture& scaler : picture_.autoscalers) {
+                const auto* memory = state.scales.find(controllers::Key{scaler.ns, scaler.name});
+                if (!memory) continue;
+
+                scaler.lastSum = pictureOfSum(memory->lastSum);
+                addWait(scaler, *memory, state.options.horizontal.downscaleStabilization);
+            }
         }
     }
 

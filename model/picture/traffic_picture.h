@@ -18,6 +18,9 @@ struct EndpointPicture {
     std::string address;
     std::string node;
     bool ready = true;
+    std::string ports = {}; // "8080,9090". Empty where they are the Service's own.
+
+    std::string text() const { return ports.empty() ? address : address + ':' + ports; }
 
     friend bool operator==(const EndpointPicture&, const EndpointPicture&) = default;
 };
@@ -40,6 +43,7 @@ struct ServicePicture {
     // A target port on which its Ready pods do not listen, or 0, and the ports on which they do.
     std::int32_t closedPort = 0;
     std::string openPorts = {};
+    std::vector<std::string> targetPorts = {}; // One for each of `ports`: "8080", or a name.
 
     bool leadsTo(std::string_view podNs, std::string_view workload) const;
     friend bool operator==(const ServicePicture&, const ServicePicture&) = default;
@@ -79,6 +83,7 @@ struct VisitorsPicture {
     VisitSummary lately = {};
     FlowLog flows = {}; // Where the visits went.
     sim::Time lastLostVisit = {};
+    LastLosses lastLosses = {};
 };
 
 // All groups of visitors together.

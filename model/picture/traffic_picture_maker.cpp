@@ -19,14 +19,41 @@
 namespace maqueta::cluster {
 namespace {
 
+std::string targetPortOf(const api::ServicePort& port) {
+    const api::IntOrString target = port.targetPort.value_or(api::IntOrString());
+    if (!target.strVal.empty()) return target.strVal.str();
+    return std::to_string(target.intVal != 0 ? target.intVal : port.port);
+}
+
+std::string portsOfEndpoint(const traffic::Service& service, std::uint32_t endpoint) {
+    std::vector<std::string> numbers;
+    bool differs = false;
+    for (const traffic::ServicePort& port : service.ports) {
+        const auto* backend = base::findBy(port.backends, &traffic::Backend::endpoint, endpoint);
+        if (!backend) continue;
+
+        differs = differs || backend->port != port.port;
+        if (!base::isAmong(std::to_string(backend->port), numbers))
+            numbers.push_back(std::to_string(backend->port));
+    }
+    return differs ? base::joined(numbers, ",") : "";
+}
+
 void addRecord(const traffic::Service& service, const api::ClusterView& view, ServicePicture& out) {
     constexpr std::size_t mostEndpoints = 32;
-    for (const traffic::Endpoint& each :
-         std::span(service.endpoints).first(std::min(service.endpoints.size(), mostEndpoints)))
-        out.endpoints.push_back({each.address.text(), each.node.str(), each.ready});
+    for (std::uint32_t i = 0; i < std::min(service.endpoints.size(), mostEndpoints); ++i) {
+        const traffic::Endpoint& each = service.endpoints[i];
+        out.endpoints.push_back(
+            {each.address.text(), each.node.str(), each.ready, portsOfEndpoint(service, i)});
+    }
 
-    if (const api::Object* stored = view.get(api::Kind::Service, service.ns, service.name))
-        out.selector = api::LabelSelector{api::readService(*stored).selector, {}}.text();
+    if (const api::Object* stored = view.get(api::Kind::Service, service.ns, service.name)) {
+        const api::Service record = api::readService(*stored);
+        out.selector = api::LabelSelector{record.selector, {}}.text();
+        for (const api::ServicePort& port : record.ports)
+            out.targetPorts.push_back(targetPortOf(port));
+    }
+    out.targetPorts.resize(out.ports.size());
     if (!service.balancerAddresses.empty()) out.balancer = service.balancerAddresses.front().text();
     out.localOutside = service.localOutside;
 }
@@ -203,7 +230,8 @@ void paintTraffic(const Signs& signs, const traffic::Known& known, const store::
                                     .p99 = group.latencies.percentile(99),
                                     .lately = summaryOf(group, picture.now),
                                     .flows = group.flows,
-                                    .lastLostVisit = group.lastLostVisit});
+                                    .lastLostVisit = group.lastLostVisit,
+                                    .lastLosses = group.lastLosses});
     }
 }
 

@@ -134,6 +134,9 @@ struct AutoscalerPicture {
     std::optional<sim::Time> scaled;
     Sum lastSum = {}; // Lost when the Controller Manager restarts.
     Complaint complaint = {};
+    // Its stabilization window for scaling down, if it has one of its own or is waiting.
+    std::optional<sim::Duration> shrinkWindow = {};
+    std::optional<sim::Time> waitsUntil = {}; // Set while fewer pods would do.
 
     // Prefers `lastSum` just after scaling, when the autoscaler's status still lags behind.
     const std::string& latestUse() const {

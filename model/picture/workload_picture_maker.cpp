@@ -325,6 +325,8 @@ AutoscalerPicture autoscalerPictureOf(const api::Object& object) {
     out.least = spec.minReplicas;
     out.most = spec.maxReplicas;
     out.scaled = status.lastScaleTime;
+    if (spec.behavior && spec.behavior->scaleDown.stabilizationWindowSeconds)
+        out.shrinkWindow = sim::seconds(*spec.behavior->scaleDown.stabilizationWindowSeconds);
     out.complaint = complaintIn(status.conditions, "AbleToScale", api::ConditionStatus::False);
     if (out.complaint.reason.empty())
         out.complaint =

@@ -30,6 +30,14 @@ enum class FlowEnd : std::uint8_t {
     NodeLost     // The balancer sent it to a node that does not answer. `to` is that node.
 };
 
+// When a visit was last lost for each cause. The log thins out, and soon forgets a short loss.
+struct LastLosses {
+    sim::Time toStoppingPod; // The rules still led to a pod that was told to stop.
+    sim::Time toStartingPod; // It counted as Ready before it listened, for want of a probe.
+    sim::Time withoutEndpoint;
+    sim::Time other;
+};
+
 // Pods and Services are written "namespace/name". What a step lacks is empty.
 template <class Name>
 struct FlowStep {

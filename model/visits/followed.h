@@ -63,6 +63,7 @@ struct RequestLeg {
 
     std::string fromNode, fromAddress; // A visitor and the person's computer have no node.
     std::string fullName, alias;       // As DNS knows the name, and what it stands for.
+    std::string triedName;             // An unknown name, as the search list has completed it.
     std::string namedNs, named;        // The Service of that name.
     std::vector<std::string> records;  // The first addresses in the answer of DNS.
     std::string dialled;               // The address in the packet, before any rule.

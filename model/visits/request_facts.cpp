@@ -162,6 +162,15 @@ const char* causeOfNoAddress(const RequestLeg& leg, const traffic::Resolver& res
     return service->headless() ? "no-ready-pod" : "";
 }
 
+// Of all names that are tried, the one that has the form of a Service's: the search list adds the
+// namespace to "db", and only the cluster's domain to "db.shop".
+std::string triedNameOf(const std::string& name, const traffic::Resolver& resolver) {
+    const auto dots = std::size_t(std::ranges::count(name, '.'));
+    const bool isCompleted =
+        resolver.asksCluster && !name.ends_with('.') && dots < 2 && dots < resolver.searches.size();
+    return isCompleted ? name + '.' + resolver.searches[dots] : name;
+}
+
 } // namespace
 
 RequestEvent noteName(RequestLeg& leg, const traffic::Rules& rules, const api::Pod& asker,
@@ -189,6 +198,7 @@ RequestEvent noteName(RequestLeg& leg, const traffic::Rules& rules, const api::P
 
     if (answer.empty()) {
         leg.cause = causeOfNoAddress(leg, resolver, service);
+        leg.triedName = triedNameOf(leg.asks, resolver);
         return RequestEvent::UnknownName;
     }
     if (!leg.alias.empty()) return RequestEvent::ExternalName;

@@ -64,6 +64,7 @@ struct VisitorGroup {
     bool failing = false;
     sim::Time lastFailure;
     sim::Time lastLostVisit; // When it began.
+    LastLosses lastLosses;
     std::int64_t failures = 0;
     VisitEnd lastWhy = VisitEnd::TimedOut;
     FlowSecond flowing; // The current second; look() moves it into `flows`.
@@ -106,13 +107,14 @@ struct Visit {
     sim::Time began;
     network::MachineId entry; // The node where it entered or began.
     std::vector<VisitedPod> pods;
-    base::Text passesTo;           // The backend that an Ingress controller forwards to.
-    base::Text serviceNs, service; // The Service called last.
-    network::ProcessId apiServer;  // The endpoint that a call of the API has got.
-    network::MachineId lostOn;     // A machine with endpoints, which did not answer.
-    bool blamed = false;           // The flow log already has its failure.
-    bool seeksServer = false;      // No server has received its exchange yet.
-    std::uint64_t exchange = 0;    // The connection carried (exchanges/exchange.h).
+    base::Text passesTo;             // The backend that an Ingress controller forwards to.
+    base::Text serviceNs, service;   // The Service called last.
+    network::ProcessId apiServer;    // The endpoint that a call of the API has got.
+    network::MachineId lostOn;       // A machine with endpoints, which did not answer.
+    bool blamed = false;             // The flow log already has its failure.
+    bool wasRefusedByNewPod = false; // It has no readiness probe, and does not listen yet.
+    bool seeksServer = false;        // No server has received its exchange yet.
+    std::uint64_t exchange = 0;      // The connection carried (exchanges/exchange.h).
 };
 
 // A node whose kube-proxy gets no updates, because it is down or unreachable. Its last rules stay

@@ -1,5 +1,6 @@
 #include "api/kinds/node.h"
 #include "api/view/cluster_view.h"
+#include "base/strings.h"
 #include "visits/traffic_step.h"
 
 #include "api/kinds/pod.h"
@@ -139,6 +140,7 @@ void Visits::noteFlow(Visit& visit, std::size_t callers, std::string_view to, Fl
     // A visit that is too late already goes on, but those whom it meets then are not to blame.
     if (visit.group == Visit::nobody || visit.blamed) return;
     visit.blamed = end != FlowEnd::Served;
+    if (visit.blamed) noteCauseOfLoss(visit, to, end);
     const std::string service =
         visit.service.empty() ? std::string() : visit.serviceNs.str() + "/" + visit.service.str();
     state().groups[visit.group].flowing.add(
@@ -148,6 +150,23 @@ void Visits::noteFlow(Visit& visit, std::size_t callers, std::string_view to, Fl
          .to = to,
          .end = end},
         visit.stands);
+}
+
+void Visits::noteCauseOfLoss(const Visit& visit, std::string_view to, FlowEnd end) {
+    LastLosses& last = state().groups[visit.group].lastLosses;
+    const auto [ns, name] = base::cut(to, '/');
+    const bool wasSentToPod = !name.empty() && (end == FlowEnd::Lost || end == FlowEnd::AnswerLost);
+    const api::Pod* pod =
+        wasSentToPod ? api::ClusterView(w_.storeRoot()).get<api::Pod>(ns, name) : nullptr;
+
+    if (end == FlowEnd::NoEndpoints)
+        last.withoutEndpoint = now();
+    else if (wasSentToPod && (!pod || pod->meta.terminating()))
+        last.toStoppingPod = now();
+    else if (pod && visit.wasRefusedByNewPod)
+        last.toStartingPod = now();
+    else
+        last.other = now();
 }
 
 void Visits::tellFailure(VisitorGroup& group, const Visit& visit, VisitEnd how) {

@@ -112,6 +112,7 @@ private:
     bool refresh(VisitedPod& visited) const;
     // Notes a step of the visit in the flow log. Its first `callers` pods have led to the step.
     void noteFlow(Visit& visit, std::size_t callers, std::string_view to, FlowEnd end);
+    void noteCauseOfLoss(const Visit& visit, std::string_view to, FlowEnd end);
     // visits_follow.cpp. These do nothing unless the request is followed.
     void beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from,
                   std::string_view asks);

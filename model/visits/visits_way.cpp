@@ -16,6 +16,13 @@ constexpr std::size_t messageBytes = 800;
 constexpr std::uint32_t mostPods = 12; // A chain of calls is at most this long.
 constexpr std::size_t usualPods = 4;
 
+bool isNewAndUnprobed(const api::Pod& pod, sim::Time now) {
+    constexpr sim::Duration longestStart = sim::minutes(2);
+    const auto hasProbe = [](const api::Container& each) { return bool(each.readinessProbe); };
+    return now - pod.meta.creationTime < longestStart &&
+           std::ranges::none_of(pod.spec->containers, hasProbe);
+}
+
 FlowEnd endOfUndelivered(traffic::Fate fate, bool podExists) {
     if (fate == traffic::Fate::EgressForbidden) return FlowEnd::NotLetOut;
     if (fate == traffic::Fate::IngressForbidden) return FlowEnd::NotLetIn;
@@ -208,6 +215,7 @@ void Visits::atPod(Visit&& visit) {
         if (RequestLeg* leg = legOf(visit))
             noteRefusal(*leg, *pod.pod->object, dataplane(),
                         record && std::ranges::any_of(record->containers, hangs));
+        visit.wasRefusedByNewPod = isNewAndUnprobed(*pod.pod->object, now());
         note(FlowEnd::Lost);
         return end(visit, VisitEnd::Refused, now());
     }

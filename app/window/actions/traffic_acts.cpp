@@ -3,8 +3,10 @@
 #include "app/window/clients/client_commands.h"
 #include "app/window/dialogs/popover.h"
 #include "app/window/dialogs/who_talks_box.h"
+#include "app/window/editing/traffic_offer.h"
 #include "picture/query/who_talks.h"
 #include "views/canvas/drag/drop.h"
+#include "views/canvas/object_ids.h"
 #include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "visits/day_curve.h"
@@ -26,9 +28,16 @@ void TrafficActs::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
         (!part.object.is(api::Kind::Service) && !part.object.isRouter()))
         return;
     menu.addAction(hands(tr("Visitors…")), this, [=, this] { askVisitors(part, at); });
-    menu.addAction(hands(tr("Follow a visitor's request"), std::nullopt), this, [=, this] {
-        act(cluster::SendRequest{.pod = {}, .workload = {}, .to = aimOf(part)});
-    });
+
+    const QString follow = hands(tr("Follow a visitor's request"), std::nullopt);
+    const auto rules = requestsThrough(views::idOf(part.object), *picture());
+    if (rules.size() < 2) {
+        addAct(menu, follow, cluster::SendRequest{.pod = {}, .workload = {}, .to = aimOf(part)});
+        return;
+    }
+
+    QMenu* choices = menu.addMenu(follow);
+    for (const auto& [place, request] : rules) addAct(*choices, views::menuAsIs(place), request);
 }
 
 void TrafficActs::fillVisitorsMenu(QMenu& menu, const Part& part) {

@@ -21,6 +21,8 @@
 
 #include <QApplication>
 
+#include <QMenu>
+
 namespace maqueta::app {
 
 using cluster::Subject;
@@ -140,8 +142,21 @@ void EditorConnections::sendRequest() {
     const auto* traffic = static_cast<const views::CanvasScene*>(workspace_.canvas->scene())
                               ->layout()
                               .as<diagram::TrafficLayout>();
-    session().act(firstRequestTo(traffic ? traffic->open : views::idOf(selected().object), frame));
-    session().play();
+    const api::ObjectId open = traffic ? traffic->open : views::idOf(selected().object);
+    const auto send = [this](const cluster::SendRequest& request) {
+        session().act(request);
+        session().play();
+    };
+    const auto rules = requestsThrough(open, *frame.picture);
+    if (rules.size() < 2) return send(firstRequestTo(open, frame));
+
+    auto* menu = new QMenu(workspace_.window);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (const auto& rule : rules)
+        menu->addAction(views::menuAsIs(rule.first), this, [=] { send(rule.second); });
+    const QSize size = menu->sizeHint();
+    menu->popup(workspace_.caption->mapToGlobal(
+        QPoint(workspace_.caption->width() - size.width(), -size.height())));
 }
 
 std::vector<Action> EditorConnections::actions() {

@@ -14,13 +14,17 @@ const cluster::PodPicture* callerOf(const cluster::ServicePicture& service,
                 edge.to == application::ObjectId{"Service", service.ns, service.name})
                 callers.push_back(edge.from);
 
+    // A pod seldom calls its own Service, and a database seldom calls any.
+    const auto unlikeliness = [&](const cluster::PodPicture& pod) {
+        return std::tuple(service.leadsTo(pod.ns, pod.workload), pod.ns != service.ns,
+                          cluster::hasOrdinals(pod.workloadKind));
+    };
     const cluster::PodPicture* other = nullptr;
     for (const cluster::PodPicture& pod : frame.picture->pods) {
         if (!pod.running || pod.look != cluster::PodLook::Ready || pod.system) continue;
         if (base::isAmong(application::ObjectId{pod.workloadKind, pod.ns, pod.workload}, callers))
             return &pod;
-        if (!other || (service.leadsTo(other->ns, other->workload) && pod.ns == service.ns))
-            other = &pod;
+        if (!other || unlikeliness(pod) < unlikeliness(*other)) other = &pod;
     }
     return base::isAmong(service.type, {"NodePort", "LoadBalancer"}) ? nullptr : other;
 }
@@ -42,13 +46,19 @@ application::Wire fixOfBlockedRequest(const views::Frame& frame) {
     return fix;
 }
 
+std::vector<std::pair<QString, cluster::SendRequest>>
+requestsThrough(const application::ObjectId& router, const cluster::Picture& now) {
+    std::vector<std::pair<QString, cluster::SendRequest>> requests;
+    if (const cluster::RouterPicture* found = now.router(router.kind, router.ns, router.name))
+        for (const auto& [host, path] : now.placesBehind(*found))
+            requests.push_back({QString::fromStdString(host + path),
+                                {.pod = {}, .workload = {}, .to = "ingress/" + host + path}});
+    return requests;
+}
+
 cluster::SendRequest firstRequestTo(const application::ObjectId& open, const views::Frame& frame) {
     const cluster::Picture& now = *frame.picture;
-    if (const cluster::RouterPicture* router = now.router(open.kind, open.ns, open.name))
-        if (const auto places = now.placesBehind(*router); !places.empty())
-            return {.pod = {},
-                    .workload = {},
-                    .to = "ingress/" + places.front().first + places.front().second};
+    if (const auto rules = requestsThrough(open, now); !rules.empty()) return rules.front().second;
 
     const cluster::ServicePicture* service = now.service(open.ns, open.name);
     if (!service) service = &now.services.front();

@@ -134,6 +134,15 @@ ScaleLimits limitScale(const api::HpaSpec& spec, const ScaleRequest& request,
                          : limitByOldRules(request, options, memory);
 }
 
+std::optional<sim::Time> beginOfScaleDownWait(const ScaleMemory& memory, std::int64_t current) {
+    std::optional<sim::Time> high, low;
+    for (const ScaleMemory::Recommendation& each : memory.recommendations) {
+        std::optional<sim::Time>& latest = each.replicas >= current ? high : low;
+        latest = std::max(latest.value_or(each.at), each.at);
+    }
+    return low && high && *low >= *high ? high : std::nullopt;
+}
+
 void rememberScale(const api::HpaSpec& spec, std::int64_t before, std::int64_t after, sim::Time now,
                    ScaleMemory& memory) {
     if (!spec.behavior) return;

@@ -30,6 +30,9 @@ struct ScaleLimits {
 // Without a behavior in the spec the older rules hold.
 ScaleLimits limitScale(const api::HpaSpec& spec, const ScaleRequest& request,
                        const HorizontalOptions& options, ScaleMemory& memory);
+// Returns when `current` or more was last recommended, if the latest recommendation is lower. The
+// target shrinks once that has left the stabilization window.
+std::optional<sim::Time> beginOfScaleDownWait(const ScaleMemory& memory, std::int64_t current);
 // Remembers that the target was scaled.
 void rememberScale(const api::HpaSpec& spec, std::int64_t before, std::int64_t after, sim::Time now,
                    ScaleMemory& memory);

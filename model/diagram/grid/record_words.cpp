@@ -219,6 +219,17 @@ private:
         out_.lines = {{.text = placeOf(its)}};
     }
 
+    // The wait ends with the first measurement after the window.
+    void waitToShrink(sim::Duration left) {
+        const std::int64_t seconds = left.wholeSeconds();
+        const std::string time =
+            std::to_string(seconds / 60) + ':' + std::to_string(100 + seconds % 60).substr(1);
+        out_.inOneLine = {say(seconds > 0 ? MAQUETA_TEXT("Grid", "waits {time}, then shrinks")
+                                          : MAQUETA_TEXT("Grid", "about to shrink"),
+                              {{"time", time}})};
+        out_.lines.push_back(*out_.inOneLine);
+    }
+
     void autoscaler(const cluster::AutoscalerPicture& its) {
         const cluster::AutoscalerPicture::Sum& sum = its.lastSum;
         out_.name = say(MAQUETA_TEXT("Grid", "Autoscaler"));
@@ -230,6 +241,7 @@ private:
             {.text = say(use.empty() ? MAQUETA_TEXT("Grid", "no measurement, target {aim}")
                                      : MAQUETA_TEXT("Grid", "{metric} at {use}, target {aim}"),
                          {{"metric", its.metric}, {"use", use}, {"aim", its.aim}})}};
+        if (its.waitsUntil) return waitToShrink(*its.waitsUntil - picture_.now);
         if (sum.pods == 0) return;
 
         const std::string text = say(patternOfSum(sum), {number("n", sum.pods),

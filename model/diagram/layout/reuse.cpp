@@ -86,15 +86,17 @@ bool sameTraffic(const Picture& before, const Picture& now) {
            std::ranges::equal(before.request, now.request, sameProgress);
 }
 
-// A CronJob counts the seconds to its next run.
+// A CronJob counts the seconds to its next run, and an autoscaler those until it shrinks.
 bool sameInGrid(const Picture& before, const Picture& now) {
-    const auto sameCountdown = [&](const cluster::WorkloadPicture& each) {
-        return !each.next ||
-               (*each.next - before.now).wholeSeconds() == (*each.next - now.now).wholeSeconds();
+    const auto sameCountdown = [&](const std::optional<sim::Time>& end) {
+        return !end || (*end - before.now).wholeSeconds() == (*end - now.now).wholeSeconds();
     };
     return podsStand(before, now) && sameWorkloads(before, now) &&
            before.autoscalers == now.autoscalers && before.claims == now.claims &&
-           before.budgets == now.budgets && std::ranges::all_of(now.workloads, sameCountdown);
+           before.budgets == now.budgets &&
+           std::ranges::all_of(now.workloads, sameCountdown, &cluster::WorkloadPicture::next) &&
+           std::ranges::all_of(now.autoscalers, sameCountdown,
+                               &cluster::AutoscalerPicture::waitsUntil);
 }
 
 bool sameOnBoard(const Picture& before, const Picture& now) {

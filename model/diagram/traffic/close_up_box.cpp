@@ -1,4 +1,5 @@
 // Places the close-up of a request's step in the middle row, above what it points at.
+#include "base/strings.h"
 #include "diagram/traffic/request_close_up.h"
 #include "diagram/traffic/traffic_draft.h"
 
@@ -33,7 +34,11 @@ CloseUpMeasures measuresOf(const TrafficDraft& draft, const RequestCloseUp& clos
         out.labels = std::max(out.labels, widthOf(fact.label, out.small));
         values = std::max(values, widthOf(fact.value, out.value) + widthOf(fact.note, out.small));
     }
-    if (!closeUp.choices.empty()) out.choices = draft.size(8.6, 11.4) + beforeChoices * words;
+    if (!closeUp.choices.empty()) {
+        const bool hasPorts = base::contains(closeUp.choices.front(), ":");
+        out.choices =
+            (hasPorts ? draft.size(11, 14.8) : draft.size(8.6, 11.4)) + beforeChoices * words;
+    }
     out.width = std::max({24 * words, widthOf(closeUp.title, out.title), out.labels + values}) +
                 out.choices + 2 * words;
     return out;
@@ -44,7 +49,8 @@ void addChoices(TrafficDraft& draft, const RequestCloseUp& closeUp, const Box& c
     const double words = draft.sketch.words(), bend = column.x - 1.8 * words;
     const std::size_t count = closeUp.choices.size();
     for (std::size_t i = 0; i < count; ++i) {
-        const bool isChosen = closeUp.choices[i] == draft.request->leg->toAddress;
+        const bool isChosen =
+            base::cut(closeUp.choices[i], ':').first == draft.request->leg->toAddress;
         const Box box = lineOf(column, count == 2 ? 2 * i : i + (count == 1), 3);
         const DrawnText::Style style{isChosen ? 1 + 0.35 * draft.roomy : 1, isChosen};
         draft.sketch.addLabel(

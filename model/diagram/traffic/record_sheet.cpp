@@ -11,7 +11,7 @@ namespace {
 using Form = DrawnShape::Form;
 using Look = DrawnShape::Look;
 
-constexpr double sheetMargin = 0.6, beforeTitle = 1.3;
+constexpr double sheetMargin = 0.6, beforeTitle = 1.3, roomyList = 30;
 
 std::string portsText(const cluster::ServicePicture& service) {
     return base::replaced(base::joined(service.ports, ","), "/TCP", "");
@@ -21,6 +21,15 @@ std::string addressText(const cluster::ServicePicture& service) {
     if (service.address == "None") return "headless";
     return service.type == "ExternalName" ? service.address
                                           : service.address + ':' + portsText(service);
+}
+
+// The longest comes first. There are none where no packet is rewritten.
+std::vector<std::string> waysToSayPorts(const cluster::ServicePicture& service) {
+    const bool rewrites = service.address != "None" && service.type != "ExternalName";
+    if (!rewrites || service.targetPorts.empty()) return {};
+
+    const std::string targets = "targetPort " + base::joined(service.targetPorts, ",");
+    return {"port " + portsText(service) + " → " + targets, targets};
 }
 
 std::string typeText(const cluster::ServicePicture& service) {
@@ -80,8 +89,10 @@ std::string spokenRecord(const ShapeSketch& sketch, const TrafficRecord& record)
     if (const cluster::ServicePicture* service = record.service) {
         facts = {addressText(*service), typeText(*service), sketch.say(selectorOf(*service)),
                  sketch.say(summaryOf(record))};
+        if (const auto ports = waysToSayPorts(*service); !ports.empty())
+            facts.push_back(ports.front());
         for (const cluster::EndpointPicture& endpoint : service->endpoints)
-            if (endpoint.ready) facts.push_back(endpoint.address);
+            if (endpoint.ready) facts.push_back(endpoint.text());
     } else if (record.router) {
         facts = {record.router->hostsText()};
         for (const cluster::RouterLine& line : record.router->lines)
@@ -164,6 +175,30 @@ private:
 
     void write(const cluster::ServicePicture& service, const cluster::Picture& picture) {
         row().put(addressText(service), large);
+        writeSettings(service, picture);
+
+        // The ports have a place among the facts, or else they lead the endpoints.
+        const std::vector<std::string> ports = waysToSayPorts(service);
+        const bool hasLineToSpare = line_ + 2 < rows_.size();
+        if (!ports.empty() && !row().fits(ports.front(), usualText) && hasLineToSpare) ++line_;
+        const bool hasSaidPorts = ports.empty() || row().putWhole(ports.front(), usualText);
+
+        beginList();
+        if (!hasSaidPorts)
+            row().putWhole(row().room() > roomyList * sketch_.words() ? ports.front()
+                                                                      : ports.back(),
+                           usualText);
+        else if (service.all > 0 && record_.trouble.empty())
+            row().putWhole("endpoints", softText);
+        std::int32_t left = service.all;
+        for (const cluster::EndpointPicture& endpoint : tellingFirst(service, picture)) {
+            if (!putEndpoint(endpoint, isStillListed(endpoint, picture), left > 1)) break;
+            --left;
+        }
+        if (left > 0) row().putWhole('+' + std::to_string(left), softText);
+    }
+
+    void writeSettings(const cluster::ServicePicture& service, const cluster::Picture& picture) {
         const std::string selector = sketch_.say(selectorOf(service));
         for (const std::string& fact :
              {typeText(service), selector,
@@ -178,15 +213,6 @@ private:
                                                    {{"labels", tellingLabelOf(service, picture)}}});
             if (line_ > 0 && !service.selector.empty()) row().put(brief, softText);
         }
-
-        beginList();
-        if (service.all > 0 && record_.trouble.empty()) row().putWhole("endpoints", softText);
-        std::int32_t left = service.all;
-        for (const cluster::EndpointPicture& endpoint : tellingFirst(service, picture)) {
-            if (!putEndpoint(endpoint, isStillListed(endpoint, picture), left > 1)) break;
-            --left;
-        }
-        if (left > 0) row().putWhole('+' + std::to_string(left), softText);
     }
 
     void write(const cluster::RouterPicture& router) {
@@ -233,7 +259,7 @@ private:
 
     bool putEndpoint(const cluster::EndpointPicture& endpoint, bool isLost, bool moreFollow) {
         const std::string text =
-            endpoint.ready ? endpoint.address
+            endpoint.ready ? endpoint.text()
                            : sketch_.say({MAQUETA_TEXT("Traffic", "{address} (not Ready)"),
                                           {{"address", endpoint.address}}});
         const double width = beforeTitle * sketch_.words() + sketch_.widthOf(text, usualText);

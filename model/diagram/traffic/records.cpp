@@ -172,6 +172,9 @@ TrafficRecords trafficRecordsOf(const cluster::Picture& picture, const applicati
 
     std::map<std::string_view, std::set<std::string_view>> homes;
     for (const TrafficRecord& record : records) homes[record.id.name].insert(record.id.ns);
+    // A name that was looked up in another namespace must not seem to be this record's.
+    for (const cluster::RequestLeg& leg : picture.request)
+        if (!leg.pod.empty()) homes[leg.asks].insert(leg.ns);
     for (TrafficRecord& record : records)
         record.title =
             (homes[record.id.name].size() > 1 ? record.id.ns + '/' : "") + record.id.name;

@@ -23,6 +23,8 @@ RequestCloseUp answerOfDns(const cluster::RequestLeg& leg, Event event) {
     RequestCloseUp out{
         {MAQUETA_TEXT("Traffic", "The answer to “Where is {name}?”"), {{"name", leg.asks}}}};
     out.facts[0].value = verbatim(leg.fullName.empty() ? leg.asks : leg.fullName);
+    if (event == Event::UnknownName && !leg.triedName.empty())
+        out.facts[0].value = verbatim(leg.triedName);
     if (isFailure(event)) {
         out.facts[1] = {{},
                         {event == Event::UnknownName ? MAQUETA_TEXT("Traffic", "has no address")
@@ -80,7 +82,10 @@ std::vector<std::string> choicesOf(const cluster::RequestLeg& leg) {
         std::ranges::find(leg.endpoints, leg.toAddress) - leg.endpoints.begin();
     const auto first =
         leg.endpoints.begin() + std::clamp<std::ptrdiff_t>(chosen - 1, 0, all - shown);
-    return {first, first + shown};
+    std::vector<std::string> choices(first, first + shown);
+    if (leg.toPort != 0 && leg.toPort != leg.port)
+        for (std::string& choice : choices) choice += ':' + std::to_string(leg.toPort);
+    return choices;
 }
 
 RequestCloseUp ruleOfNode(const cluster::RequestLeg& leg, Event event) {

@@ -44,11 +44,26 @@ bool awaitsMeasurement(const Story& story, const Picture& now) {
     return changesLoad && now.now - last.beat->at < twoPeriods;
 }
 
+// Only a wait that the action has begun counts. It runs from the last measurement before that.
+Obstacle waitToScaleDown(const Story& story, const Picture& now) {
+    constexpr sim::Duration onePeriod = sim::seconds(16);
+    for (const cluster::AutoscalerPicture& scaler : now.autoscalers) {
+        if (!scaler.waitsUntil || !scaler.shrinkWindow) continue;
+        if (*scaler.waitsUntil + onePeriod < story.action->at + *scaler.shrinkWindow) continue;
+
+        return Verdict{.finding = Finding::AwaitsScaleDown,
+                       .workload = {scaler.kind, scaler.ns, scaler.target},
+                       .span = *scaler.shrinkWindow};
+    }
+    return {};
+}
+
 Verdict judgeLoad(const Story& story, const Picture& now) {
     Verdict verdict =
         story.workloads.empty() ? judgeVisitors(story, now) : judgeWorkloads(story, now);
     if (verdict.finding != Finding::Done) return verdict;
     if (Obstacle shortage = shortageAmong(now, story.tally.touched)) return *shortage;
+    if (Obstacle wait = waitToScaleDown(story, now)) return *wait;
     if (awaitsMeasurement(story, now)) return {Finding::AwaitsMeasurement};
 
     const auto* scaler =

@@ -20,6 +20,7 @@ enum class Finding : std::uint8_t {
     AwaitsHeartbeat,
     AwaitsVisits,
     AwaitsMeasurement,
+    AwaitsScaleDown,
     NodeSilent,
     NodeStarts,
     AwaitsEviction,

@@ -16,4 +16,13 @@ bool visitsMayStillFail(const Story& story, const cluster::Picture& now);
 const cluster::VisitorsPicture* visitorsOf(const Story& story, const cluster::Picture& now);
 Verdict judgeVisitors(const Story& story, const cluster::Picture& now);
 
+// What the visitors have lost since an action. Captions and charts both read this.
+struct LostVisits {
+    std::int64_t count = 0;
+    // From the action to the last visit that failed. It is known only after the loss of a node.
+    std::optional<sim::Duration> outage = {};
+    bool endedByDrop = false; // The outage ended when the Service dropped the lost pods.
+};
+LostVisits lostVisitsOf(const Story& story, const cluster::Picture& now);
+
 } // namespace maqueta::story

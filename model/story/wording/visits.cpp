@@ -93,49 +93,29 @@ Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture&
             fields};
 }
 
-// Whether all visits were answered in the first second on record between these times. The record
-// gets thinner with age, and may have none.
-std::optional<bool> wasCalmBetween(const Picture& now, sim::Time from, sim::Time until) {
-    std::optional<bool> calm;
-    for (const cluster::VisitorsPicture& group : now.visitors) {
-        const auto first = std::ranges::find_if(group.flows.seconds, [&](const auto& second) {
-            return second->ended > from && second->ended < until;
+// Empty unless pods that came or went explain every visit that was lost since the action.
+Sentence lossToChangingPods(const Story& story, const Picture& now, std::int64_t lost) {
+    const auto hasHappened = [&](sim::Time cluster::LastLosses::*cause) {
+        return std::ranges::any_of(now.visitors, [&](const cluster::VisitorsPicture& group) {
+            return group.lastLosses.*cause > story.action->at;
         });
-        if (first == group.flows.seconds.end()) continue;
-        calm = calm.value_or(true) && std::ranges::all_of((*first)->flows, [](const auto& flow) {
-                   return flow.step.end == FlowEnd::Served;
-               });
-    }
-    return calm;
-}
+    };
+    using cluster::LastLosses;
+    const bool changesPods = story.goal != Goal::Fault && story.goal != Goal::Load;
+    if (!changesPods || hasHappened(&LastLosses::other)) return {};
 
-// From the fault to the last visit that failed. Empty where the story has not seen one fail.
-Sentence outageOf(const Story& story, const Picture& now, std::int64_t lost) {
-    const Step* dropped = stepAt(story, Milestone::Dropped);
-    if (!dropped && !stepAt(story, Milestone::StillListed)) return {};
-
-    sim::Time last = story.action->at;
-    for (const cluster::VisitorsPicture& group : now.visitors)
-        last = std::max(last, group.lastLostVisit);
-
-    // A few visits may fail much later, when the replacements start. That does not lengthen the
-    // outage.
-    constexpr sim::Duration longestVisit = sim::seconds(8);
-    if (dropped && last > dropped->beat->at + longestVisit) {
-        const std::optional<bool> calm =
-            wasCalmBetween(now, dropped->beat->at + longestVisit, last);
-        if (!calm) return {};
-        if (*calm) last = dropped->beat->at;
-    }
-
-    const bool endedByDrop = dropped && last <= dropped->beat->at + sim::seconds(2);
-    if (!endedByDrop && story.meanwhile.actedAgain) return {};
-
-    return {endedByDrop ? MAQUETA_TEXT("Story", "Visits failed for {span}, until the Service "
-                                                "dropped the lost pods. In all, {n} failed.")
-                        : MAQUETA_TEXT("Story", "Visits failed for {span}: {n} in all."),
-            {number("n", lost)},
-            {{"span", spanOf(last - story.action->at)}}};
+    const char* pattern = "";
+    if (hasHappened(&LastLosses::withoutEndpoint))
+        pattern =
+            MAQUETA_TEXT("Story", "{n} {n|visit|visits} failed while the Service had no Ready "
+                                  "pod. Keep one running at all times.");
+    else if (hasHappened(&LastLosses::toStartingPod))
+        pattern = MAQUETA_TEXT("Story", "{n} {n|visit|visits} reached new pods that did not listen "
+                                        "yet. A readiness probe prevents that.");
+    else if (hasHappened(&LastLosses::toStoppingPod))
+        pattern = MAQUETA_TEXT("Story", "{n} {n|visit|visits} failed at pods that were already "
+                                        "stopping. A preStop sleep of 5 s prevents that.");
+    return {pattern, {number("n", lost)}};
 }
 
 } // namespace
@@ -161,15 +141,22 @@ Sentence visitsNow(const Picture& now) {
 Sentence visitsSince(const Story& story, const Picture& now) {
     if (now.visitors.empty() || story.action->kind != cluster::BeatKind::Acted) return {};
     if (failingVisits(now)) return visitsNow(now);
-    std::int64_t lost = -story.action->get(field::lost).value_or(0);
-    for (const cluster::VisitorsPicture& group : now.visitors)
-        lost += group.timedOut + group.refused;
+    const LostVisits loss = lostVisitsOf(story, now);
+    const std::int64_t lost = loss.count;
     // Before a repair they may have lost much.
     if (lost <= 0 && (story.goal == Goal::Repair || story.goal == Goal::Restore))
         return visitsNow(now);
     if (lost <= 0 && story.goal == Goal::Deploy) return {}; // Nobody expects a loss then.
     if (lost <= 0) return {MAQUETA_TEXT("Story", "Visitors lost nothing.")};
-    if (Sentence outage = outageOf(story, now, lost); !outage.empty()) return outage;
+
+    if (loss.outage)
+        return {loss.endedByDrop
+                    ? MAQUETA_TEXT("Story", "Visits failed for {span}, until the Service "
+                                            "dropped the lost pods. In all, {n} failed.")
+                    : MAQUETA_TEXT("Story", "Visits failed for {span}: {n} in all."),
+                {number("n", lost)},
+                {{"span", spanOf(*loss.outage)}}};
+    if (Sentence cause = lossToChangingPods(story, now, lost); !cause.empty()) return cause;
     return {MAQUETA_TEXT("Story", "Since your action, {n} {n|visit|visits} failed in all."),
             {number("n", lost)}};
 }
