@@ -79,6 +79,7 @@ Comparison ComparedBranch::beside(const Moment& mine, QString name, sim::Time tr
 
     followStories({beats.begin(), end});
     frame.caption = conclusionAt(*frame.picture);
+    out.story = teller_.story();
     frame.compared = mine.frame.picture;
     frame.comparedParts = diagram::partsOf(mine.frame.story.get());
     if (frame.comparedParts == diagram::StoryParts{})

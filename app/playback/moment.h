@@ -58,6 +58,7 @@ struct Comparison {
     views::Frame frame;
     std::vector<history::Series::Sample> series = {};
     history::Usage usage = {};
+    std::shared_ptr<const story::Story> story = {}; // The one that its caption concludes, or null.
 };
 
 // An action of the person, and its verdict at the displayed moment.

@@ -33,7 +33,7 @@ struct ChartLine {
     Tone tone = Tone::Ink;
     Qt::PenStyle pen = Qt::SolidLine;
     std::optional<int> hue = {}; // A workload's colour replaces the tone.
-    bool drawn = true;           // Otherwise areas show it.
+    bool drawn = true;           // Otherwise areas show it, or it is zero throughout.
     friend bool operator==(const ChartLine&, const ChartLine&) = default;
 };
 
@@ -64,12 +64,21 @@ struct ChartMark {
     friend bool operator==(const ChartMark&, const ChartMark&) = default;
 };
 
+// A time that the caption names, in the caption's words.
+struct ChartSpan {
+    double from = 0;
+    double to = 0;
+    QString text;
+    friend bool operator==(const ChartSpan&, const ChartSpan&) = default;
+};
+
 struct ChartData {
     QString title;
     double from = 0;
     double to = 1;
     double earliestClick = 0; // An earlier moment has another story, and so another chart.
     std::vector<ChartMark> marks;
+    std::optional<ChartSpan> outage; // It replaces the times between the steps that it meets.
     std::vector<ChartLane> lanes;
     QString refusal; // Why it has no lanes. Empty for a chart that can be drawn.
     friend bool operator==(const ChartData&, const ChartData&) = default;

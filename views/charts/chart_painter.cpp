@@ -70,23 +70,31 @@ void writeStepTitles(Drawing& d, const ChartData& chart, const ChartLayout& layo
     }
 }
 
-void drawWaitsBetweenSteps(Drawing& d, const ChartData& chart, const ChartLayout& layout) {
+void drawBracket(Drawing& d, const ChartSpan& span, const ChartLayout& layout) {
     const Words words = chartWords(d(Tone::Ink), medium, Qt::AlignHCenter);
     const double y = layout.all.box.top() - 2;
+    const double left = layout.all.x(span.from) + 3;
+    const double right = layout.all.x(span.to) - 3;
+    const double arm = (right - left - d.width(span.text, words)) / 2 - 6;
+    if (arm < 4) return;
+
+    d.label({(left + right) / 2, y}, span.text, words);
+    drawChartRule(d, {left, y}, {left + arm, y}, Tone::Ink);
+    drawChartRule(d, {right - arm, y}, {right, y}, Tone::Ink);
+    for (const double x : {left, right}) drawChartRule(d, {x, y - 5}, {x, y + 5}, Tone::Ink);
+}
+
+void drawWaitsBetweenSteps(Drawing& d, const ChartData& chart, const ChartLayout& layout) {
+    constexpr double sameMoment = 2.5; // The last visit fails about when its pod is dropped.
+    if (chart.outage) drawBracket(d, *chart.outage, layout);
 
     for (std::size_t i = 1; i < chart.marks.size(); ++i) {
-        const double seconds = chart.marks[i].at - chart.marks[i - 1].at;
-        const QString text =
-            seconds < 120 ? chartNumber(seconds) + " s" : chartNumber(seconds / 60) + " min";
-        const double left = layout.all.x(chart.marks[i - 1].at) + 3;
-        const double right = layout.all.x(chart.marks[i].at) - 3;
-        const double arm = (right - left - d.width(text, words)) / 2 - 6;
-        if (arm < 4) continue;
+        const double from = chart.marks[i - 1].at, to = chart.marks[i].at;
+        if (chart.outage && from < chart.outage->to - sameMoment) continue;
 
-        d.label({(left + right) / 2, y}, text, words);
-        drawChartRule(d, {left, y}, {left + arm, y}, Tone::Ink);
-        drawChartRule(d, {right - arm, y}, {right, y}, Tone::Ink);
-        for (const double x : {left, right}) drawChartRule(d, {x, y - 5}, {x, y + 5}, Tone::Ink);
+        const QString text = to - from < 120 ? chartNumber(to - from) + " s"
+                                             : chartNumber((to - from) / 60) + " min";
+        drawBracket(d, {from, to, text}, layout);
     }
 }
 

@@ -188,7 +188,8 @@ void labelLane(Drawing& d, const ChartData& chart, const ChartLayout& layout, st
     labels.writeScale();
     labels.writeNames(layout.size.width() - 2);
 
-    for (const ChartArea& area : lane.areas) labels.writeFigure(area);
+    for (const ChartArea& area : lane.areas)
+        if (!area.figure.isEmpty()) labels.writeFigure(area);
     for (std::size_t i = 0; index == 0 && i < chart.marks.size(); ++i)
         if (chart.marks[i].decisive) labels.writeStep(chart.marks[i], i + 1);
     labels.writeLevels();

@@ -1,6 +1,9 @@
 #include "app/playback/charts/chart_maker.h"
 
 #include "app/playback/charts/lane_choice.h"
+#include "app/playback/charts/lanes.h"
+#include "story/judging/visit_checks.h"
+#include "story/words.h"
 #include "views/canvas/object_ids.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -117,13 +120,75 @@ QString titleOfChart(const Moment& moment, const ChartChoice& choice) {
     return ChartText::tr("Whole run");
 }
 
-// Each lane gets the other branch's first line. All of its lines would be too many.
-void addComparedLines(ChartData& chart, const std::vector<views::ChartLane>& other,
-                      const QString& branch) {
-    for (std::size_t i = 0; i < std::min(chart.lanes.size(), other.size()); ++i)
-        chart.lanes[i].lines.push_back({ChartText::tr("in %1").arg(branch),
-                                        other[i].lines.front().curve, views::Tone::Partitioned,
-                                        Qt::DashDotLine});
+// Returns what the story's conclusion says, where that is about the same visits as the lane. It
+// is not if the lane goes on beyond the picture, or shows losses of other actions.
+std::optional<story::LostVisits>
+toldLossOf(const views::ChartLane& visits, const story::Story* story, const cluster::Picture& now) {
+    if (!story || visits.areas.empty() || story->meanwhile.actedAgain) return {};
+
+    const bool isOfStory = visits.areas.front().upper.front().to > story->action->at.seconds() &&
+                           visits.areas.back().upper.back().to <= now.now.seconds() + 1;
+    const story::LostVisits lost = story::lostVisitsOf(*story, now);
+    return isOfStory && lost.count > 0 ? std::optional(lost) : std::nullopt;
+}
+
+void takeLossFromStory(ChartData& chart, const Moment& moment) {
+    const auto visits = std::ranges::find_if(chart.lanes, isOfVisits);
+    if (visits == chart.lanes.end()) return;
+
+    const auto lost = toldLossOf(*visits, moment.story.get(), *moment.frame.picture);
+    if (!lost) return;
+
+    setTotalLoss(*visits, lost->count);
+    const double began = moment.story->action->at.seconds();
+    if (lost->outage)
+        chart.outage = {began, began + lost->outage->seconds(),
+                        ChartText::tr("visits fail for %1")
+                            .arg(views::sentenceText(story::spanOf(*lost->outage)))};
+}
+
+views::ChartLane visitsOfBranch(views::ChartLane visits, const QString& branch,
+                                const story::Story* story, const cluster::Picture& now) {
+    const auto told = toldLossOf(visits, story, now);
+    const std::int64_t lost = told ? told->count : lossInAreas(visits);
+    setTotalLoss(visits, lost);
+
+    visits.title = branch;
+    visits.subtitle = ChartText::tr("failed visits: %1").arg(lost);
+    return visits;
+}
+
+// Each branch gets a lane of visits, because two red areas in one would hide each other. Any other
+// lane gets the other branch's first line. All of its lines would be too many.
+void addComparedBranch(ChartData& chart, const Moment& moment,
+                       const std::vector<views::ChartLane>& other) {
+    constexpr std::size_t mostLanes = 3;
+    const Comparison& compared = *moment.comparison;
+    std::vector<views::ChartLane> visits, rest;
+    for (std::size_t i = 0; i < std::min(chart.lanes.size(), other.size()); ++i) {
+        if (isOfVisits(chart.lanes[i])) {
+            visits = {visitsOfBranch(chart.lanes[i], moment.branch, moment.story.get(),
+                                     *moment.frame.picture),
+                      visitsOfBranch(other[i], compared.name, compared.story.get(),
+                                     *compared.frame.picture)};
+            continue;
+        }
+        rest.push_back(chart.lanes[i]);
+        rest.back().lines.push_back({ChartText::tr("in %1").arg(compared.name),
+                                     other[i].lines.front().curve, views::Tone::Partitioned,
+                                     Qt::DashDotLine});
+    }
+
+    rest.resize(std::min(rest.size(), mostLanes - visits.size()));
+    chart.lanes = std::move(rest);
+    chart.lanes.insert(chart.lanes.end(), visits.begin(), visits.end());
+}
+
+// A lane is about its first line, so that one stays. The others keep their values for the table.
+void hideLinesOfZero(std::vector<views::ChartLane>& lanes) {
+    for (views::ChartLane& lane : lanes)
+        for (std::size_t i = 1; i < lane.lines.size(); ++i)
+            if (views::highestOf(lane.lines[i].curve) == 0) lane.lines[i].drawn = false;
 }
 
 } // namespace
@@ -160,6 +225,8 @@ ChartData chartOf(const Moment& moment, ChartChoice choice) {
     const Measurements own(*moment.series, moment.usage, chart.from, chart.to);
     if (!moment.comparison) {
         chart.lanes = chooseLanes(moment, choice, own, own.hasVisits());
+        hideLinesOfZero(chart.lanes);
+        if (choice.scope == ChartScope::Story) takeLossFromStory(chart, moment);
         return chart;
     }
 
@@ -167,7 +234,8 @@ ChartData chartOf(const Moment& moment, ChartChoice choice) {
     const Measurements other(compared.series, compared.usage, chart.from, chart.to);
     const bool withVisits = own.hasVisits() || other.hasVisits();
     chart.lanes = chooseLanes(moment, choice, own, withVisits);
-    addComparedLines(chart, chooseLanes(moment, choice, other, withVisits), compared.name);
+    hideLinesOfZero(chart.lanes);
+    addComparedBranch(chart, moment, chooseLanes(moment, choice, other, withVisits));
     return chart;
 }
 

@@ -88,6 +88,25 @@ ChartLane visitsLane(const Measurements& measured) {
     return lane;
 }
 
+bool isOfVisits(const ChartLane& lane) {
+    return lane.title == ChartText::tr("Visits");
+}
+
+void setTotalLoss(ChartLane& visits, std::int64_t lost) {
+    if (visits.areas.empty()) return;
+
+    for (ChartArea& area : visits.areas) area.figure.clear();
+    const QString figure =
+        visits.areas.size() > 1 ? ChartText::tr("%1 failed in all") : ChartText::tr("%1 failed");
+    std::ranges::max_element(visits.areas, {}, sizeOfArea)->figure = figure.arg(lost);
+}
+
+std::int64_t lossInAreas(const ChartLane& visits) {
+    double lost = 0;
+    for (const ChartArea& area : visits.areas) lost += sizeOfArea(area);
+    return qRound64(lost);
+}
+
 ChartLane responseTimeLane(const Measurements& measured) {
     return latencyLane(
         measured, {ChartText::tr("Response time"),

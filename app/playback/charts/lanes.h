@@ -8,6 +8,10 @@
 namespace maqueta::app {
 
 views::ChartLane visitsLane(const Measurements& measured);
+bool isOfVisits(const views::ChartLane& lane);
+// Gives the largest area of a lane of visits the figure for all, and the others none.
+void setTotalLoss(views::ChartLane& visits, std::int64_t lost);
+std::int64_t lossInAreas(const views::ChartLane& visits);
 views::ChartLane responseTimeLane(const Measurements& measured);
 
 views::ChartLane podStatesLane(const Measurements& measured);
