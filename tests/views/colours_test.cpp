@@ -186,6 +186,18 @@ private Q_SLOTS:
             }
     }
 
+    void theFirstFiveWorkloadsDifferWithDeuteranopia() {
+        for (const Theme theme : themes) {
+            const auto seen = [&](int hue) {
+                return lab(times(*eyes[2].sees, linearRgb(workloadHue(hue, theme))));
+            };
+            for (int one = 0; one < 5; ++one)
+                for (int other = one + 1; other < 5; ++other)
+                    QVERIFY2(difference(seen(one), seen(other)) >= 16,
+                             qPrintable(QString("hues %1 and %2").arg(one).arg(other)));
+        }
+    }
+
     void noStateLooksLikeAnother_data() {
         QTest::addColumn<int>("who");
         QTest::addColumn<int>("theme");

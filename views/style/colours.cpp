@@ -36,10 +36,11 @@ constexpr std::array<Row, toneCount> table{{
     {0xA68A55, 0x94804F}, // RecordLine
 }};
 
-constexpr std::array<QRgb, hueCount> hues = {0x3B6FB6, 0xB5651D, 0x7257AE, 0x2E8B57,
-                                             0xB23A6B, 0x5E7D8A, 0x8C7A1E, 0x0A8F8F};
-constexpr std::array<QRgb, hueCount> huesOnDark = {0x74A7EC, 0xE5934A, 0xAE93E8, 0x55C188,
-                                                   0xEA76A4, 0x9AB6C3, 0xCDB945, 0x9C9CF0};
+// The first five also differ in lightness, so that people with deuteranopia can tell them apart.
+constexpr std::array<QRgb, hueCount> hues = {0x0C579D, 0xC16504, 0x896EC1, 0x0D884E,
+                                             0xAE3C75, 0x5E7D8A, 0x8C7A1E, 0x0A8F8F};
+constexpr std::array<QRgb, hueCount> huesOnDark = {0x3E96F0, 0xEE9139, 0xCBB2FC, 0x55C188,
+                                                   0xE775AC, 0x9AB6C3, 0xCDB945, 0x9C9CF0};
 
 } // namespace
 
