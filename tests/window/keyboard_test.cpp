@@ -85,6 +85,9 @@ private Q_SLOTS:
     void aPanelIsEnteredAtItsBeginning() {
         canvas()->setFocus();
         key(Qt::Key_F6, Qt::ShiftModifier);
+        for (int cards = 0; cards < 2 && !qobject_cast<QListWidget*>(QApplication::focusWidget());
+             ++cards)
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_F6, Qt::ShiftModifier);
         auto* list = qobject_cast<QListWidget*>(QApplication::focusWidget());
         QVERIFY(list && stage_.window().palette()->isAncestorOf(list));
         QVERIFY(list->currentItem());

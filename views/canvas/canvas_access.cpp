@@ -191,14 +191,6 @@ QAccessibleInterface* canvasAccess(const QString&, QObject* object) {
 
 } // namespace
 
-// Qt 6.4 has no announcements, but screen readers say the new description of what has the focus.
-void announce(QWidget& widget, const QString& text) {
-    widget.setAccessibleDescription(text);
-    if (!QAccessible::isActive()) return;
-    QAccessibleEvent alert(&widget, QAccessible::Alert);
-    QAccessible::updateAccessibility(&alert);
-}
-
 void installCanvasAccess() {
     QAccessible::installFactory(canvasAccess);
 }

@@ -1,12 +1,13 @@
 #include "views/chrome/caption_strip.h"
 
-#include "views/canvas/canvas_access.h"
 #include "views/canvas/caption_painter.h"
+#include "views/style/announce.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 
 #include <QMouseEvent>
 #include <QPainter>
+#include <QRegularExpression>
 
 namespace maqueta::views {
 namespace {
@@ -23,6 +24,7 @@ CaptionStrip::CaptionStrip(QWidget* parent)
     , next_(new QToolButton(this))
     , offer_(new QToolButton(this)) {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    setFocusPolicy(Qt::TabFocus); // A screen reader then says it again.
     previous_->setText(QStringLiteral("‹"));
     next_->setText(QStringLiteral("›"));
     previous_->setFocusPolicy(Qt::NoFocus);
@@ -35,6 +37,7 @@ CaptionStrip::CaptionStrip(QWidget* parent)
     noticeOver_.setSingleShot(true);
     connect(&noticeOver_, &QTimer::timeout, this, [this] {
         notice_.clear();
+        takeName();
         placeButtons();
         update();
     });
@@ -64,10 +67,17 @@ void CaptionStrip::mouseReleaseEvent(QMouseEvent* event) {
     if (event->button() == Qt::LeftButton && prompt_.bold.isEmpty() && !field_) Q_EMIT clicked();
 }
 
-void CaptionStrip::announceText() {
-    if (accessibleName() == text()) return;
-    setAccessibleName(text());
-    announce(*this, text());
+void CaptionStrip::takeName() {
+    if (accessibleName() != text()) setAccessibleName(text());
+}
+
+// A notice may hide it for some seconds, but a listener must not miss it. A number that counts on
+// is not worth the whole sentence again.
+void CaptionStrip::announceCaption() {
+    static const QRegularExpression numbers(R"((?<![\w-])[\d.,:]+)");
+    const QString said = captionText(caption_);
+    const QString gist = QString::number(caption_.beat) + QString(said).remove(numbers);
+    if (std::exchange(announced_, gist) != gist) announce(*this, said);
 }
 
 void CaptionStrip::setOffer(const QString& text) {
@@ -81,7 +91,8 @@ void CaptionStrip::setPrompt(const Caption& prompt, const QString& keys) {
     if (prompt.bold == prompt_.bold && prompt.rest == prompt_.rest && keys == keys_) return;
     prompt_ = prompt;
     keys_ = keys;
-    announceText();
+    takeName();
+    announce(*this, prompt.bold + ' ' + prompt.rest);
     placeButtons();
     update();
 }
@@ -92,7 +103,7 @@ void CaptionStrip::setDragLabel(const Caption& label, const QString& keys) {
 
     dragLabel_ = label;
     dragKeys_ = keys;
-    announceText();
+    takeName();
     placeButtons();
     update();
 }
@@ -117,13 +128,15 @@ void CaptionStrip::setCaption(const Caption& caption, Counts counts) {
     // A presenter who goes on has read what to press.
     if (presenting_ && !refusal_ && caption.bold != caption_.bold) notice_.clear();
     caption_ = caption;
-    announceText();
+    takeName();
+    announceCaption();
     update();
 }
 
 void CaptionStrip::setCompared(const Caption& caption) {
     if (std::exchange(compared_, caption) == caption) return;
-    announceText();
+    takeName();
+    announceCaption();
     update();
 }
 
@@ -144,7 +157,8 @@ void CaptionStrip::notify(const QString& text, bool refusal) {
     refusal_ = refusal;
     noticeOver_.stop(); // its time begins when it is seen: a window takes a while to open
 
-    announceText();
+    takeName();
+    announce(*this, text);
     Q_EMIT notified(text, refusal);
     placeButtons();
     update();
@@ -155,13 +169,15 @@ void CaptionStrip::keepFree(int width) {
     update();
 }
 
-QString CaptionStrip::text() const {
-    if (!notice_.isEmpty()) return notice_;
-
-    QString said = shown().bold + ' ' + shown().rest;
+QString CaptionStrip::captionText(const Caption& caption) const {
+    QString said = caption.bold + ' ' + caption.rest;
     if (showsBoth())
         said += ' ' + tr("On the other branch: %1").arg(compared_.bold + ' ' + compared_.rest);
     return said;
+}
+
+QString CaptionStrip::text() const {
+    return notice_.isEmpty() ? captionText(shown()) : notice_;
 }
 
 void CaptionStrip::resizeEvent(QResizeEvent*) {
@@ -194,6 +210,10 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
     p.fillRect(rect(), panelColour(Tone::Panel));
     p.setPen(panelColour(Tone::Line));
     p.drawLine(0, 0, width(), 0);
+    if (hasFocus()) {
+        p.setPen(QPen(panelColour(Tone::Leader), 2));
+        p.drawRoundedRect(QRectF(rect()).adjusted(2, 2, -2, -2), 6, 6);
+    }
     double x = margin;
     if (!notice_.isEmpty() && refusal_) {
         p.setPen(QPen(panelColour(Tone::Failed), 2.4, Qt::SolidLine, Qt::RoundCap));

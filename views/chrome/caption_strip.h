@@ -59,7 +59,9 @@ protected:
 
 private:
     void retranslate();
-    void announceText();
+    void takeName();
+    void announceCaption();
+    QString captionText(const Caption& caption) const;
     int numberWidth() const;
     bool showsBoth() const;
     void placeButtons();
@@ -75,6 +77,7 @@ private:
     bool presenting_ = false;
     int keptFree_ = 0;
     bool whole_ = true;
+    QString announced_; // The last caption that was announced, without its numbers.
     QString notice_;
     bool refusal_ = false;
     QTimer noticeOver_;

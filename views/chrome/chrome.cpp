@@ -63,7 +63,7 @@ QToolButton#branch, QLabel#copy { border: 1px solid @line2; border-radius: 7px; 
 QFrame#firstSteps, QFrame#whatHappenedCard {
     background: @canvas; border: 1px solid @line; border-radius: 10px; }
 QToolButton#step { padding: 3px 1px; color: @ink; font-size: 12px; }
-QToolButton#step:checked { background: @road; font-weight: 600; }
+QToolButton#step[next="true"] { background: @road; font-weight: 600; }
 /* Qt wraps a row without its padding at the sides, and then cuts the last line. */
 QListView#story { background: transparent; font-size: 12px; }
 QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }

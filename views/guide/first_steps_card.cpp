@@ -1,5 +1,6 @@
 #include "views/guide/first_steps_card.h"
 
+#include "views/chrome/chrome.h"
 #include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
@@ -54,8 +55,6 @@ FirstStepsCard::FirstStepsCard(QWidget* parent)
         QToolButton* row = button("step", [this, step] { Q_EMIT chosen(step); });
         row->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
         row->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-        row->setCheckable(true);
-        connect(row, &QToolButton::clicked, this, &FirstStepsCard::fill);
         column->addWidget(steps_.at(std::size_t(step)) = row);
     }
     lesson_ = button("underlined", &FirstStepsCard::lessonWanted);
@@ -105,9 +104,24 @@ void FirstStepsCard::fill() {
         row->setAccessibleDescription(done_[i] ? tr("done") : texts[i].second);
         row->setIcon(stepIcon(int(i) + 1, done_[i]));
         row->setIconSize(QSize(scaled(22), scaled(19)));
-        row->setChecked(i == next());
-        row->setHidden(compact_ && i != next());
+        setStyleFlag(row, "next", i == next());
     }
+    showSteps();
+}
+
+// A step that is done passes the focus on before it may be hidden.
+void FirstStepsCard::showSteps() {
+    QToolButton* following = next() < StepCount ? steps_.at(next()) : close_;
+    setFocusProxy(following); // F6 comes to it.
+    following->show();
+    for (std::size_t i = 0; i < steps_.size(); ++i) {
+        QToolButton* row = steps_.at(i);
+        const bool hides = compact_ && row != following;
+        const bool isLeft = hides || (done_[i] && !passed_[i]);
+        if (isLeft && window()->focusWidget() == row) following->setFocus(Qt::TabFocusReason);
+        row->setHidden(hides);
+    }
+    passed_ = done_;
 }
 
 } // namespace maqueta::views

@@ -37,6 +37,7 @@ protected:
 
 private:
     void fill();
+    void showSteps();
 
     QLabel* title_;
     QLabel* count_;
@@ -44,6 +45,7 @@ private:
     std::array<QToolButton*, StepCount> steps_{};
     QToolButton* lesson_;
     Steps done_;
+    Steps passed_; // Those that were done when the steps were last shown.
     bool compact_ = false;
 };
 

@@ -3,6 +3,7 @@
 #include "views/chrome/chrome.h"
 #include "views/chrome/widgets.h"
 #include "views/lessons/lesson_words.h"
+#include "views/style/announce.h"
 #include "views/style/as_is.h"
 
 #include <QEvent>
@@ -55,6 +56,13 @@ void QuestionBar::setAnswers(const QVector<LessonAnswer>& answers) {
     }
     setVisible(!answers.isEmpty());
     settle();
+
+    // Queued, so that they follow the question, which is the caption.
+    QStringList choices;
+    for (int i = 0; i < answers.size(); ++i)
+        choices << letterOf(std::size_t(i)) + QStringLiteral(": ") + answers[i].text;
+    QMetaObject::invokeMethod(
+        this, [this, choices] { announce(*this, choices.join(". ")); }, Qt::QueuedConnection);
 }
 
 int QuestionBar::answerAt(const Part& part) const {

@@ -84,6 +84,10 @@ void FindAction::match(const QString& letters) {
         else if (fit >= 0)
             found.emplace_back(fit, i);
     }
+    if (found.empty() && fallback_) {
+        found.emplace_back(0, all_.size());
+        all_.push_back(fallback_(letters));
+    }
     std::ranges::stable_sort(found, {}, &std::pair<int, std::size_t>::first);
     list_->clear();
     for (const auto& [fit, i] : found) {

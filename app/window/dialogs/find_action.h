@@ -25,6 +25,9 @@ public:
     // It is asked at each change of the letters, for what is too much to be listed beforehand.
     using Source = std::function<std::vector<Findable>(const QString& letters)>;
     void setSource(Source source) { source_ = std::move(source); }
+    // It is asked when nothing else fits the letters.
+    using Fallback = std::function<Findable(const QString& letters)>;
+    void setFallback(Fallback fallback) { fallback_ = std::move(fallback); }
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -36,6 +39,7 @@ private:
     std::vector<Findable> all_; // Behind the first `listed_` it has what the source gave last.
     std::size_t listed_;
     Source source_;
+    Fallback fallback_;
     QLineEdit* letters_;
     QListWidget* list_;
 };

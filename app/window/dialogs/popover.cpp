@@ -2,12 +2,14 @@
 
 #include "views/chrome/caption_strip.h"
 #include "views/chrome/widgets.h"
+#include "views/style/announce.h"
 #include "views/style/system_keys.h"
 
 #include <QApplication>
 #include <QKeyEvent>
 #include <QScreen>
 #include <QScrollBar>
+#include <QTextDocumentFragment>
 
 namespace maqueta::app {
 
@@ -111,6 +113,23 @@ void Popover::openAt(QPoint global) {
     showAt(global);
 }
 
+// A screen reader says only the control that has the focus, and that may be just "Restore".
+void Popover::announceQuestion() {
+    QStringList sentences;
+    for (const QLabel* label : findChildren<QLabel*>()) {
+        if (!label->isVisible() || label->buddy() || label->text().isEmpty()) continue;
+
+        const bool isRich =
+            label->textFormat() == Qt::RichText ||
+            (label->textFormat() == Qt::AutoText && Qt::mightBeRichText(label->text()));
+        sentences << (isRich ? QTextDocumentFragment::fromHtml(label->text()).toPlainText()
+                             : label->text());
+    }
+    QMetaObject::invokeMethod(
+        this, [this, sentences] { views::announce(*this, sentences.join('\n')); },
+        Qt::QueuedConnection);
+}
+
 void Popover::showAt(QPoint global) {
     const QScreen* screen = QGuiApplication::screenAt(global);
     if (!screen) screen = QGuiApplication::primaryScreen();
@@ -125,6 +144,7 @@ void Popover::showAt(QPoint global) {
         fitForm();
     }
     show();
+    announceQuestion();
     // A row that only says something takes no focus. Nor does a button, which would take Enter.
     for (int row = 0; row < form_->rowCount(); ++row) {
         const QLayoutItem* item = form_->itemAt(row, QFormLayout::FieldRole);
@@ -175,6 +195,7 @@ void Popover::finish() {
     wrong_->setText(wrong);
     wrong_->show();
     fitForm();
+    views::announce(*this, wrong);
 }
 
 void Popover::keyPressEvent(QKeyEvent* event) {

@@ -34,6 +34,7 @@ public:
     void onAccept(const std::function<void()>& accept); // for a form that cannot be wrong
                                                         // After what it holds has changed.
     void fitForm();
+    void announceQuestion();
     // At that height, at the edge of the window where the inspector stands.
     void openAt(QPoint global);
     // It opens next to the thing that was pointed at.

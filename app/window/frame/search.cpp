@@ -4,7 +4,9 @@
 #include "app/window/dialogs/find_action.h"
 #include "app/window/dialogs/find_in_cluster.h"
 #include "app/window/frame/selection.h"
+#include "app/window/guide/manual_box.h"
 #include "app/window/panels/window_layout.h"
+#include "app/window/preferences/preferences.h"
 #include "application/graph.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/object_ids.h"
@@ -30,6 +32,12 @@ void Search::open() {
         const auto picture = workspace_.canvas->currentFrame().picture;
         const auto chosen = [this](const QVector<Part>& parts) { show(parts); };
         return picture ? findInCluster(*picture, text, listed, chosen) : std::vector<Findable>();
+    });
+    box->setFallback([this](const QString& text) {
+        const auto open = [this, text] {
+            new ManualBox(workspace_.preferences->language(), workspace_.window, text);
+        };
+        return Findable{tr("Search the manual for “%1”").arg(text.trimmed()), {}, open};
     });
 }
 

@@ -21,7 +21,7 @@ FirstSteps::FirstSteps(Workspace& workspace)
     , done_(workspace.preferences->settings().value(stepsDoneKey).toUInt())
     , open_(workspace.preferences->settings().value(stepsOpenKey, true).toBool()) {
     using views::FirstStepsCard;
-    workspace.palette->addCard(card_);
+    workspace.layout->addCard(card_);
     card_->setDone(done_);
     card_->setVisible(open_);
     connect(card_, &FirstStepsCard::chosen, this, &FirstSteps::perform);

@@ -26,7 +26,7 @@ class ManualText final : public QTextBrowser {
 
 } // namespace
 
-ManualBox::ManualBox(QString language, QWidget* parent)
+ManualBox::ManualBox(QString language, QWidget* parent, const QString& searched)
     : QDialog(parent)
     , language_(std::move(language))
     , search_(searchField(tr("Search the manual"), this))
@@ -48,6 +48,7 @@ ManualBox::ManualBox(QString language, QWidget* parent)
     for (const auto& link :
          QRegularExpression(R"(\| \[.*?([\w-]+\.md)\))").globalMatch(markdownOf("README.md")))
         addPage(link.captured(1));
+    search_->setText(searched);
     typing_.setSingleShot(true);
     connect(search_, &QLineEdit::textChanged, this, [this] { typing_.start(250); });
     connect(&typing_, &QTimer::timeout, this, &ManualBox::filter);

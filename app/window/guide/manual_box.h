@@ -14,7 +14,7 @@ class ManualBox final : public QDialog {
 
 public:
     // Shows the pages in the subfolder `language` in place of the English ones.
-    ManualBox(QString language, QWidget* parent);
+    ManualBox(QString language, QWidget* parent, const QString& searched = {});
 
 private:
     QString markdownOf(const QString& page) const;

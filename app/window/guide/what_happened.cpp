@@ -1,6 +1,7 @@
 #include "app/window/guide/what_happened.h"
 
 #include "app/window/files/picture_saver.h"
+#include "app/window/panels/window_layout.h"
 #include "app/window/preferences/preferences.h"
 #include "views/palette/palette_view.h"
 #include "views/whatif/whatif_state.h"
@@ -27,7 +28,7 @@ WhatHappened::WhatHappened(Workspace& workspace)
     : Feature(workspace)
     , card_(new views::WhatHappenedCard)
     , open_(workspace.preferences->settings().value(storyOpenKey, true).toBool()) {
-    workspace.palette->addCard(card_);
+    workspace.layout->addCard(card_);
     card_->hide();
     connect(workspace.caption, &views::CaptionStrip::clicked, this, [this] { setOpen(true); });
     connect(card_, &views::WhatHappenedCard::closeWanted, this, [this] { setOpen(false); });

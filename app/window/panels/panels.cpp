@@ -8,14 +8,22 @@ bool takesFocus(const QWidget* widget) {
            (widget->focusPolicy() & Qt::TabFocus) && !widget->focusProxy();
 }
 
-// Where the focus was in it last, or else its first stop; nullptr = it has none.
-QWidget* stopIn(QWidget* panel) {
-    if (takesFocus(panel)) return panel;
-    QWidget* last = panel->focusWidget();
-    if (takesFocus(last) && panel->isAncestorOf(last)) return last;
+// Where the focus was in it last, or else its first stop; nullptr = it has none. A panel that lies
+// inside it has its own stops.
+QWidget* stopIn(QWidget* panel, const QVector<QWidget*>& panels) {
+    const auto isItsStop = [&](const QWidget* widget) {
+        const auto hasIt = [&](const QWidget* inner) {
+            return inner != panel && panel->isAncestorOf(inner) && inner->isAncestorOf(widget);
+        };
+        return takesFocus(widget) && panel->isAncestorOf(widget) &&
+               std::ranges::none_of(panels, hasIt);
+    };
+
+    for (QWidget* widget : {panel, panel->focusProxy(), panel->focusWidget()})
+        if (isItsStop(widget)) return widget;
     for (QWidget* widget = panel->nextInFocusChain(); widget != panel;
          widget = widget->nextInFocusChain())
-        if (panel->isAncestorOf(widget) && takesFocus(widget)) return widget;
+        if (isItsStop(widget)) return widget;
     return nullptr;
 }
 
@@ -26,7 +34,7 @@ void focusNextPanel(const QVector<QWidget*>& panels, const QWidget* focused, boo
     qsizetype at = -1; // of the panel that has the focus
     for (QWidget* panel : panels) {
         const bool here = focused && (focused == panel || panel->isAncestorOf(focused));
-        QWidget* stop = panel->isVisible() ? stopIn(panel) : nullptr;
+        QWidget* stop = panel->isVisible() ? stopIn(panel, panels) : nullptr;
         if (!stop) continue;
         if (here) at = stops.size();
         stops.append(stop);

@@ -164,9 +164,14 @@ std::function<void()> WindowLayout::withBoard(std::function<void()> run) {
     };
 }
 
+void WindowLayout::addCard(QWidget* card) {
+    views_.palette->addCard(card);
+    cards_ << card;
+}
+
 QList<QWidget*> WindowLayout::panels() const {
-    QList<QWidget*> all{views_.recovery, views_.palette, views_.canvas, views_.compare,
-                        views_.dock};
+    QList<QWidget*> all{views_.recovery, views_.palette};
+    all << cards_ << views_.canvas << views_.compare << views_.dock;
     for (QWidget* panel : sidePanels_) all << panel;
     return all << bars_ << views_.caption << views_.timeline << bottomPanels_ << pages_;
 }

@@ -34,6 +34,7 @@ public:
     // Side panels share one place at the right: the one that was shown last covers the others.
     // For one that stays long, the palette gives up its names on a small screen.
     void addSidePanel(QWidget* panel);
+    void addCard(QWidget* card);         // Below the palette.
     void addBottomPanel(QWidget* panel); // Below everything, in place of the timeline.
     void addBar(QWidget* bar);           // Above the caption.
     // A page replaces everything else, and keeps plain keys from the window's actions. The layout
@@ -85,7 +86,7 @@ private:
     QBoxLayout* right_ = new QVBoxLayout;
     QBoxLayout* all_ = nullptr;
     QList<QWidget*> sidePanels_; // The one that was shown last comes first.
-    QList<QWidget*> bottomPanels_, bars_, pages_;
+    QList<QWidget*> bottomPanels_, cards_, bars_, pages_;
     const QWidget* lowPage_ = nullptr;
     const QWidget* highPage_ = nullptr;
     double slide_ = 1;

@@ -6,6 +6,7 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/wiring/moved_places.h"
+#include "window/announcements.h"
 #include "window/window_stage.h"
 
 #include <QLineEdit>
@@ -29,7 +30,8 @@ class BoardGesturesTest : public QObject {
         return *static_cast<views::CanvasScene*>(canvas()->scene())->board();
     }
     const application::Graph& graph() const { return *board().graph; }
-    QString said() const { return canvas()->accessibleDescription(); }
+    tests::Announcements announcements_;
+    QString said() const { return announcements_.heard.value(announcements_.heard.size() - 1); }
     QRect rectOf(const Id& id) const {
         return canvas()->mapFromScene(canvas()->boxOf(views::partOf(id))).boundingRect();
     }

@@ -1,9 +1,9 @@
 #include "views/canvas/controls/row_opener.h"
 
-#include "views/canvas/canvas_access.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/object_ids.h"
+#include "views/style/announce.h"
 #include "views/style/texts.h"
 
 #include <QKeyEvent>

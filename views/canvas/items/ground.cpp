@@ -299,23 +299,33 @@ bool RailItem::inFocus() const {
            });
 }
 
+namespace {
+
+bool isVotingMemberUp(const cluster::Picture& picture, const cluster::ProcessPicture& process) {
+    if (process.kind != cluster::ProcessKind::Etcd) return false;
+    if (process.membership == cluster::Membership::Learner) return false;
+    return picture.etcdLeader < 0 ? process.running : cluster::leaderReaches(picture, process);
+}
+
+} // namespace
+
+std::size_t votingMembersUp(const cluster::Picture& picture) {
+    return std::size_t(std::ranges::count_if(picture.processes, [&](const auto& process) {
+        return isVotingMemberUp(picture, process);
+    }));
+}
+
 void RailItem::draw(Drawing& d) {
     const Look& look = d.look();
     const cluster::Picture& picture = canvas().picture();
     const QRectF b = box();
-    // Where there is a leader, those that it reaches count; else those that run.
-    const auto counts = [&](const cluster::ProcessPicture& p) {
-        return picture.etcdLeader < 0 ? p.running : cluster::leaderReaches(picture, p);
-    };
-    std::size_t running = 0; // of those that vote
+    const std::size_t running = votingMembersUp(picture);
     int learners = 0;
     int votes = 0;
     std::uint64_t staleTerm = 0; // of one that still believes that it leads
     for (const auto& p : picture.processes) {
         if (p.kind != cluster::ProcessKind::Etcd) continue;
-        const bool learns = p.membership == cluster::Membership::Learner;
-        learners += learns ? 1 : 0;
-        running += counts(p) && !learns ? 1 : 0;
+        learners += p.membership == cluster::Membership::Learner ? 1 : 0;
         if (p.mistaken()) staleTerm = std::max(staleTerm, p.term);
         if (p.running && (p.state == "StateCandidate" || p.state == "StatePreCandidate"))
             votes = std::max(votes, p.votes);
@@ -326,8 +336,7 @@ void RailItem::draw(Drawing& d) {
     QVector<Lamp> lamps;
     for (const auto& p : picture.processes) {
         if (p.kind != cluster::ProcessKind::Etcd) continue;
-        const bool lit =
-            p.healthy && !p.mistaken() && counts(p) && p.membership != cluster::Membership::Learner;
+        const bool lit = p.healthy && !p.mistaken() && isVotingMemberUp(picture, p);
         lamps.append(!p.running ? Lamp::Dark : lit ? Lamp::Lit : Lamp::Waiting);
     }
     std::sort(lamps.begin(), lamps.end());

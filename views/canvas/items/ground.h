@@ -82,4 +82,7 @@ protected:
     void draw(Drawing& d) override;
 };
 
+// Where etcd has a leader, those that it reaches count; else those that run.
+std::size_t votingMembersUp(const cluster::Picture& picture);
+
 } // namespace maqueta::views

@@ -6,6 +6,7 @@
 #include "picture/machine_marks.h"
 #include "picture/machine_state.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/items/ground.h"
 #include "views/canvas/items/motion.h"
 #include "views/canvas/items/workers/taint_signs.h"
 #include "views/canvas/legend/machine_signs.h"
@@ -39,6 +40,24 @@ const cluster::ProcessPicture* MachineItem::findKubelet() const {
     return nullptr;
 }
 
+namespace {
+
+QStringList spokenTrafficOf(const cluster::MachinePicture& node) {
+    using enum cluster::MachinePicture::Rules;
+    QStringList facts;
+    switch (node.rules) {
+    case Current: facts << CanvasText::tr("has kube-proxy's rules"); break;
+    case Frozen: facts << CanvasText::tr("kube-proxy's rules are frozen"); break;
+    case None: facts << CanvasText::tr("has no rules of kube-proxy"); break;
+    }
+    if (node.dnsPods > 0)
+        facts << (node.readyDnsPods > 0 ? CanvasText::tr("runs CoreDNS")
+                                        : CanvasText::tr("its CoreDNS is not Ready"));
+    return facts;
+}
+
+} // namespace
+
 QString MachineItem::spoken() const {
     const cluster::MachinePicture& m = machine();
     QStringList facts{toQString(m.spec.name)};
@@ -57,13 +76,12 @@ QString MachineItem::spoken() const {
     if (const base::Sentence why = canvas().picture().why(m, cluster::Wording::Plain);
         !why.empty() && m.on && m.plugged)
         facts << sentenceText(why);
-    if (m.on && m.rules != cluster::MachinePicture::Rules::Current &&
-        canvas().layout().as<diagram::TrafficLayout>())
-        facts << (m.rules == cluster::MachinePicture::Rules::Frozen
-                      ? CanvasText::tr("kube-proxy's rules are frozen")
-                      : CanvasText::tr("has no rules of kube-proxy"));
+    if (m.on && m.spec.isNode() && canvas().layout().as<diagram::TrafficLayout>())
+        facts << spokenTrafficOf(m);
     if (m.unschedulable) facts << CanvasText::tr("cordoned");
     if (m.leaving) facts << CanvasText::tr("its etcd member leaves first");
+    for (const diagram::Ring& ring : canvas().pose().rings)
+        if (&canvas().picture().machines[ring.machine] == &m) facts << ringText(ring);
     return facts.join(", ");
 }
 
@@ -405,6 +423,10 @@ QString ChipItem::spoken() const {
     text += ", " + (state.isEmpty() ? processJob(part().process) : state);
     if (process && process->leads) text += ", " + CanvasText::tr("leads");
     if (requestWaits()) text += ", " + CanvasText::tr("a request waits here");
+    if (process && process->kind == cluster::ProcessKind::Etcd)
+        text += ", " + CanvasText::tr("%1 of %2 up")
+                           .arg(votingMembersUp(canvas().picture()))
+                           .arg(canvas().picture().etcdMembers);
     return text;
 }
 

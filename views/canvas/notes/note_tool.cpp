@@ -1,12 +1,12 @@
 #include "views/canvas/notes/note_tool.h"
 
 #include "diagram/text/wrap.h"
-#include "views/canvas/canvas_access.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/notes/note_field.h"
 #include "views/canvas/notes/note_item.h"
 #include "views/canvas/object_ids.h"
+#include "views/style/announce.h"
 #include "views/style/system_keys.h"
 #include "views/style/texts.h"
 

@@ -4,6 +4,7 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/controls/invisible_button.h"
 #include "views/canvas/store/value_panel.h"
+#include "views/style/announce.h"
 #include "views/style/drawing.h"
 #include "views/style/texts.h"
 
@@ -86,6 +87,7 @@ void StoreTool::selectNeighbour(int by) {
         if (keys.rows[std::size_t(row)].folded > 0) continue;
 
         scroll_->setValue(int(keys.skipped) + int(row) - 1);
+        announce(view(), toQString(keys.rows[std::size_t(row)].key));
         return select(keys.rows[std::size_t(row)].key);
     }
     scroll_->setValue(scroll_->value() + by);

@@ -1,9 +1,9 @@
 #include "views/canvas/wiring/aiming_tool.h"
 
-#include "views/canvas/canvas_access.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/wiring/board_geometry.h"
+#include "views/style/announce.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 

@@ -1,8 +1,8 @@
 #include "views/canvas/wiring/board_editor.h"
 
-#include "views/canvas/canvas_access.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/wiring/wire_label.h"
+#include "views/style/announce.h"
 
 namespace maqueta::views {
 

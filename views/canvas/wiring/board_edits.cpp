@@ -2,12 +2,12 @@
 
 #include "application/editing/rename.h"
 #include "diagram/board/board.h"
-#include "views/canvas/canvas_access.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/wiring/wire_label.h"
 #include "views/editor/edit_answer.h"
+#include "views/style/announce.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 

@@ -1,12 +1,12 @@
 #include "views/canvas/wiring/remedy_tool.h"
 
 #include "diagram/board/board.h"
-#include "views/canvas/canvas_access.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/wiring/board_edits.h"
 #include "views/canvas/wiring/wire_label.h"
+#include "views/style/announce.h"
 #include "views/style/as_is.h"
 #include "views/style/system_keys.h"
 #include "views/style/texts.h"
