@@ -4,6 +4,7 @@
 #include "views/style/announce.h"
 
 #include <QAccessibleWidget>
+#include <QTimer>
 #include <QWidget>
 
 namespace maqueta::views {
@@ -24,6 +25,12 @@ void forgetOldAnnouncements(const QWidget& window) {
     for (qsizetype i = 0; i + kept < all.size(); ++i) delete all[i];
 }
 
+void present(QWidget& announcement) {
+    announcement.show();
+    QAccessibleEvent alert(&announcement, QAccessible::Alert); // Windows listens for this.
+    QAccessible::updateAccessibility(&alert);
+}
+
 } // namespace
 
 void announce(QWidget& source, const QString& text) {
@@ -36,10 +43,11 @@ void announce(QWidget& source, const QString& text) {
     announcement->setObjectName(announcementName);
     announcement->setAccessibleName(text.trimmed());
     announcement->setFixedSize(0, 0);
-    announcement->show();
+    if (!QAccessible::isActive()) return present(*announcement);
 
-    QAccessibleEvent alert(announcement, QAccessible::Alert); // Windows listens for this.
-    QAccessible::updateAccessibility(&alert);
+    // Orca drops an event while more than 50 wait behind it, as when a lesson opens.
+    constexpr int untilCalmMs = 300;
+    QTimer::singleShot(untilCalmMs, announcement, [announcement] { present(*announcement); });
 }
 
 } // namespace maqueta::views
