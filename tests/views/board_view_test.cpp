@@ -101,7 +101,7 @@ private Q_SLOTS:
             scene.setFrame(frame);
             for (const QSize room : {QSize(1600, 700), QSize(1366, 330)}) {
                 QString all;
-                for (const views::Written& word : wordsOf(scene, room)) all += word.shown;
+                for (const views::Written& word : wordsOf(scene, room)) all += word.shown + '\n';
                 QCOMPARE(all.contains("FailedGetResourceMetric") || all.contains("fails"), fails);
                 QVERIFY(!all.contains("TooMany"));
                 QCOMPARE(

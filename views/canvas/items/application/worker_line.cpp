@@ -25,8 +25,8 @@ constexpr Words lineWords{.px = 13, .weight = semiBold, .above = true};
 constexpr Words markWords{.px = 12, .weight = semiBold, .above = true};
 
 constexpr double countdownWidth = 48;
-constexpr double narrowestPill = 96, widestPill = 280,
-                 withUsualMarks = 215; // Of a pill, with its gap.
+// Of a pill, with its gap.
+constexpr double narrowestPill = 108, withWholeName = 126, widestPill = 280, withUsualMarks = 227;
 
 // The switch shows a power cut, so only other faults need words.
 QString marksOfPill(const cluster::MachinePicture& machine) {
@@ -72,8 +72,9 @@ std::vector<bool> machinesWithLitPods(const CanvasScene& scene, const cluster::P
 // last give way first, so that the switch that was pressed stays where it is.
 std::vector<double> pitchesFor(const std::vector<double>& needed, double room) {
     const auto count = static_cast<double>(needed.size());
-    const double beside = (room - withUsualMarks) / std::max(1.0, count - 1);
-    const double usual = std::clamp(std::min(room / count, beside), narrowestPill, widestPill);
+    const double beside = count > 1 ? (room - withUsualMarks) / (count - 1) : room;
+    const double usual = std::clamp(std::min(room / count, std::max(beside, withWholeName)),
+                                    narrowestPill, widestPill);
 
     std::vector<double> pitches;
     double later = std::reduce(needed.begin(), needed.end());
