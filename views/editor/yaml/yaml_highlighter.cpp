@@ -10,7 +10,7 @@
 namespace maqueta::views {
 
 YamlColours::YamlColours(Theme theme)
-    : key(workloadHue(0, theme).darker(theme == Theme::Light ? 120 : 100))
+    : key(workloadHue(0, theme).lighter(theme == Theme::Light ? 100 : 110))
     , text(colour(Tone::Ink, theme))
     , literal(colour(Tone::Running, theme))
     , comment(colour(Tone::InkSoft, theme))
