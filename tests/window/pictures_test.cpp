@@ -222,7 +222,9 @@ class PicturesTest : public QObject {
         const QString path = stage_.folder() + "/production.maqueta";
         QVERIFY(document && app::saveDocument(*document, path.toStdString()));
         session().open(path);
-        QTRY_VERIFY_WITH_TIMEOUT(now().origin && now().whatIf->spots, waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(now().origin, waitMs);
+        stage_.trigger("weakSpots");
+        QTRY_VERIFY_WITH_TIMEOUT(now().whatIf->spots, waitMs);
         stage_.trigger("whatIfLost");
         QTRY_VERIFY_WITH_TIMEOUT(QApplication::activePopupWidget(), waitMs);
         auto* line = QApplication::activePopupWidget()->findChild<QLineEdit*>();

@@ -91,14 +91,17 @@ private Q_SLOTS:
         QVERIFY(!state().speaks);
     }
 
-    void anImportedClusterOpensThePanelAndIsSearched() {
+    void anImportedClusterOpensThePanelAndIsSearchedOnRequest() {
         const auto document = dump::importDump({.objects = app::madeCluster(12, 150)},
                                                {.source = "<b>production</b>.json"});
         QVERIFY(document);
         const QString path = stage_.folder() + "/production.maqueta";
         QVERIFY(app::saveDocument(*document, path.toStdString()));
         stage_.session().open(path);
-        QTRY_VERIFY_WITH_TIMEOUT(stage_.now().origin && state().spots, tests::waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.now().origin, tests::waitMs);
+        QVERIFY(!state().spots);
+        stage_.trigger("weakSpots");
+        QTRY_VERIFY_WITH_TIMEOUT(state().spots, tests::waitMs);
         stage_.settle();
         QVERIFY(panel()->isVisible() && table()->isVisible());
         QCOMPARE(table()->model()->rowCount(), int(state().spots->ranked.size()));
