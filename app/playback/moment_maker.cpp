@@ -132,12 +132,18 @@ sim::Time MomentMaker::trailBegin() const {
 }
 
 void MomentMaker::closeRequest() {
+    if (playhead_.playing_) return leaveRequest();
+    if (const auto& request = history_.world().traffic()->request; !request.empty())
+        closedRequest_ = request.front().began;
+}
+
+void MomentMaker::leaveRequest() {
     const std::vector<cluster::RequestLeg>& request = history_.world().traffic()->request;
     if (request.empty() || request.front().began == closedRequest_) return;
     closedRequest_ = request.front().began;
     // Its steps take milliseconds, and the film would stop at each to tell what nobody sees.
     const sim::Time told = closedRequest_ + sim::seconds(1);
-    if (playhead_.playing_ && !playhead_.inLesson() && history_.now() < told) playhead_.seek(told);
+    if (!playhead_.inLesson() && history_.now() < told) playhead_.seek(told);
 }
 
 // A request stays on the diagram until it is closed, or the caption tells of something later.

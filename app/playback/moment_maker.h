@@ -30,6 +30,7 @@ public:
     cluster::Picture wholePicture() { return pictures_.makeWhole(history_.world()); }
     // Hides the traced request from the diagram, until the user rewinds to before that request.
     void closeRequest();
+    void leaveRequest(); // Also passes over the rest of its story during a pause.
     void showRequests() { closedRequest_ = sim::Time::never(); }
     void languageChanged() {
         lists_.clearTranslations();

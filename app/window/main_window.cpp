@@ -198,7 +198,7 @@ void MainWindow::keyPressEvent(QKeyEvent* event) {
     }
     if (event->key() == Qt::Key_Escape) {
         if (workspace_.layout->isPresenting()) return registry().action("present")->trigger();
-        if (canvas()->selection().isEmpty()) session_.change(&MomentMaker::closeRequest);
+        if (canvas()->selection().isEmpty()) session_.change(&MomentMaker::leaveRequest);
         workspace_.selection->clear();
     }
     // On the canvas it counts when it is released, because holding it pans.

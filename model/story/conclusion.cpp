@@ -175,10 +175,11 @@ bool isUnmetWish(const Story& story, const Verdict& verdict, const Story& told) 
         return false;
     if (isRefusal(verdict)) return isNews(*story.answer, told);
 
-    // A fault has a verdict of its own, and every closing caption tells of the visitors.
+    // A fault has a verdict of its own, every closing caption tells of the visitors, and an
+    // autoscaler that waits does as it should.
     using enum Finding;
-    if (base::isAmong(verdict.finding,
-                      std::array{FaultLeft, VisitsFail, NoVisitAnswered, RecordsLost}))
+    if (base::isAmong(verdict.finding, std::array{FaultLeft, VisitsFail, NoVisitAnswered,
+                                                  RecordsLost, AwaitsScaleDown}))
         return false;
     return verdict.isBlocked() || verdict.outcome() == Outcome::Open;
 }

@@ -83,6 +83,11 @@ constexpr Row rows[] = {
               "Story",
               "A real visitor could not reach this Service. The model lets it start on a node."))},
     {RouterRule,
+     told(
+         Milestone::RouterRule, has("isDefault"), MAQUETA_TEXT("Story", "No rule matches"),
+         MAQUETA_TEXT("Story", "The {routerKind} [{router}] sends this request to {backend}."),
+         MAQUETA_TEXT("Story", "No rule fits its host and path, so the default backend gets it."))},
+    {RouterRule,
      told(Milestone::RouterRule, nullptr, MAQUETA_TEXT("Story", "A rule matches host and path"),
           MAQUETA_TEXT("Story", "The {routerKind} [{router}] sends this request to {backend}."),
           MAQUETA_TEXT("Story", "Of all rules, {match} fits {asked} best."))},

@@ -44,7 +44,8 @@ struct RequestRule {
     std::string match;   // "shop.example/blog"
     std::string backend; // "blog:80"
     int percent = 100;
-    int status = 0; // Of the proxy's own answer.
+    int status = 0;         // Of the proxy's own answer.
+    bool isDefault = false; // No rule matches, and the default backend of an Ingress takes it.
 };
 
 struct RequestLeg {

@@ -217,7 +217,8 @@ RequestEvent noteRouter(RequestLeg& leg, const traffic::Proxy& proxy, const traf
 
     const api::Object& source = *way.rule->source;
     leg.routers.push_back({api::kindNameOf(source), source.meta.ns.str(), source.meta.name.str()});
-    leg.rule.match = matchText(*way.rule);
+    leg.rule.isDefault = way.rule->ofIngress() && way.rule->path.empty() && way.backend;
+    leg.rule.match = leg.rule.isDefault ? "defaultBackend" : matchText(*way.rule);
     if (way.backend) {
         const std::string port = way.backend->portName.empty() ? std::to_string(way.backend->port)
                                                                : way.backend->portName.str();
@@ -360,6 +361,7 @@ Fields captionFieldsOf(const RequestLeg& leg) {
         {"router", leg.routers.empty() ? "" : leg.routers.back().name},
         {"asked", leg.rule.asked},
         {"match", leg.rule.match},
+        {"isDefault", leg.rule.isDefault ? "yes" : ""},
         {"backend", leg.rule.backend}};
 
     Fields fields;

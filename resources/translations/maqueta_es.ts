@@ -7156,6 +7156,10 @@
         <source>about to shrink</source>
         <translation>a punto de reducir</translation>
     </message>
+    <message>
+        <source>Controller</source>
+        <translation>Controlador</translation>
+    </message>
 </context>
 <context>
     <name>Import</name>
@@ -9362,8 +9366,8 @@
         <translation>Traer</translation>
     </message>
     <message>
-        <source>Scroll a long list; elsewhere, or with Ctrl, zoom</source>
-        <translation>Desplazar una lista larga; en otro sitio, o con Ctrl, hacer zoom</translation>
+        <source>Scroll a list, or zoom</source>
+        <translation>Desplazar o ampliar</translation>
     </message>
 </context>
 <context>
@@ -20332,6 +20336,10 @@
         <source>{n} {n|visit|visits} failed at pods that were already stopping. A preStop sleep of 5 s prevents that.</source>
         <translation>{n} {n|visita falló|visitas fallaron} en pods que ya se detenían. Un preStop con sleep de 5 s lo evita.</translation>
     </message>
+    <message>
+        <source>No rule fits its host and path, so the default backend gets it.</source>
+        <translation>Ninguna regla coincide con su host y su ruta, así que la recibe el backend por defecto.</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>
@@ -20695,6 +20703,13 @@
     <message>
         <source>From a node</source>
         <translation>Desde un nodo</translation>
+    </message>
+</context>
+<context>
+    <name>TrafficOffer</name>
+    <message>
+        <source>%1 on any other host</source>
+        <translation>%1 en cualquier otro host</translation>
     </message>
 </context>
 <context>

@@ -216,6 +216,25 @@ private Q_SLOTS:
         QCOMPARE(pods.lines.back().curve.back().value, 6);
     }
 
+    void eachComparedBranchHasItsOwnLoss() {
+        app::Player player = withVisitors(1, 4, 50);
+        const auto lossAfter = [&](const cluster::Intervention& action) {
+            actAndRun(player, action, 90);
+            const auto visitors = player.moment()->frame.picture->visitors.front();
+            return QString("failed visits: %1").arg(visitors.timedOut + visitors.refused);
+        };
+        const QString ofPowerCut = lossAfter(cluster::PowerOff{"worker-1"});
+        player.seek(at(55));
+        const QString ofScaling = lossAfter(scale(2));
+        QVERIFY(ofPowerCut != ofScaling);
+        QVERIFY(player.branches().compareWith(0).ok);
+
+        QStringList losses;
+        for (const views::ChartLane& lane : app::chartOf(*player.moment(), {}).lanes)
+            if (lane.subtitle.startsWith("failed")) losses << lane.subtitle;
+        QCOMPARE(losses, QStringList({ofScaling, ofPowerCut}));
+    }
+
     void namesStayText() {
         views::ChartData chart;
         chart.title = "<b>&";

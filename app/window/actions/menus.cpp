@@ -104,7 +104,7 @@ std::vector<Action> MenuTable::rows() {
         handledByView(tr("Alt + drag"), tr("Move a box without snapping")),
         handledByView(tr("Shift + drop"), tr("Pin the pod to that node")),
         handledByView(tr("Space + drag"), tr("Move the diagram (or middle drag)")),
-        handledByView(tr("Wheel"), tr("Scroll a long list; elsewhere, or with Ctrl, zoom")),
+        handledByView(tr("Wheel"), tr("Scroll a list, or zoom")),
         handledByView(tr("← →, Tab and S"), tr("Drawing a cut: its line, its sides")),
         handledByView(tr("O, Enter"), tr("Drawing a cut: one way, apply")),
         handledByView("+, -, 0", tr("Timeline: zoom in, out, show all")),

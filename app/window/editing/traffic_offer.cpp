@@ -2,6 +2,8 @@
 
 #include "base/strings.h"
 
+#include <QCoreApplication>
+
 namespace maqueta::app {
 namespace {
 
@@ -29,6 +31,12 @@ const cluster::PodPicture* callerOf(const cluster::ServicePicture& service,
     return base::isAmong(service.type, {"NodePort", "LoadBalancer"}) ? nullptr : other;
 }
 
+QString labelOfPlace(const std::string& host, const std::string& path) {
+    if (host != "*") return QString::fromStdString(host + path);
+    return QCoreApplication::translate("TrafficOffer", "%1 on any other host")
+        .arg(QString::fromStdString(path));
+}
+
 } // namespace
 
 application::Wire fixOfBlockedRequest(const views::Frame& frame) {
@@ -51,7 +59,7 @@ requestsThrough(const application::ObjectId& router, const cluster::Picture& now
     std::vector<std::pair<QString, cluster::SendRequest>> requests;
     if (const cluster::RouterPicture* found = now.router(router.kind, router.ns, router.name))
         for (const auto& [host, path] : now.placesBehind(*found))
-            requests.push_back({QString::fromStdString(host + path),
+            requests.push_back({labelOfPlace(host, path),
                                 {.pod = {}, .workload = {}, .to = "ingress/" + host + path}});
     return requests;
 }

@@ -96,10 +96,12 @@ void addReplicaSets(GridDraft& draft, const Box& deployment, std::span<const Gri
     const bool isNamed = draft.options.grid.actor == GridFocus::Actor::DeploymentController &&
                          usual != DrawnShape::Look::Pale;
     const bool acts = isNamed || (writes && draft.options.grid.teaches);
+    const DrawnText::Style style{notch.w > draft.em(11) ? 1.17 : 1, true};
+    std::string name = draft.sketch.say({MAQUETA_TEXT("Grid", "Deployment controller")});
+    if (!draft.sketch.holdsParagraph(controller, name, style))
+        name = draft.sketch.say({MAQUETA_TEXT("Grid", "Controller")});
     draft.sketch.addParagraph(
-        {DrawnShape::Form::Box, controller, acts ? DrawnShape::Look::Actor : usual},
-        draft.sketch.say({MAQUETA_TEXT("Grid", "Deployment controller")}),
-        {notch.w > draft.em(11) ? 1.17 : 1, true});
+        {DrawnShape::Form::Box, controller, acts ? DrawnShape::Look::Actor : usual}, name, style);
 
     const double readsAt = deployment.x + draft.em(1.2);
     draft.sketch.add(DrawnLine{DrawnLine::Kind::Owns,

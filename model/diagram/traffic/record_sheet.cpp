@@ -29,7 +29,13 @@ std::vector<std::string> waysToSayPorts(const cluster::ServicePicture& service) 
     if (!rewrites || service.targetPorts.empty()) return {};
 
     const std::string targets = "targetPort " + base::joined(service.targetPorts, ",");
-    return {"port " + portsText(service) + " → " + targets, targets};
+    if (service.ports.size() == 1) return {"port " + portsText(service) + " → " + targets, targets};
+
+    std::vector<std::string> pairs;
+    for (std::size_t i = 0; i < service.ports.size(); ++i)
+        pairs.push_back(base::replaced(service.ports[i], "/TCP", "") + " → " +
+                        service.targetPorts[i]);
+    return {"port → targetPort " + base::joined(pairs, ", "), targets};
 }
 
 std::string typeText(const cluster::ServicePicture& service) {

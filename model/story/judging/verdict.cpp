@@ -44,11 +44,23 @@ bool awaitsMeasurement(const Story& story, const Picture& now) {
     return changesLoad && now.now - last.beat->at < twoPeriods;
 }
 
+// False only if the story's visitors are known to pass the autoscaler's pods by.
+bool mayLoad(const Story& story, const Picture& now, const cluster::AutoscalerPicture& scaler) {
+    const cluster::VisitorsPicture* group = visitorsOf(story, now);
+    if (!group || group->perSecond == 0 || group->flows.seconds.empty()) return true;
+
+    const std::string pods = scaler.ns + '/' + scaler.target + '-';
+    return std::ranges::any_of(group->flows.seconds, [&](const auto& second) {
+        return std::ranges::any_of(second->names,
+                                   [&](const std::string& name) { return name.starts_with(pods); });
+    });
+}
+
 // Only a wait that the action has begun counts. It runs from the last measurement before that.
 Obstacle waitToScaleDown(const Story& story, const Picture& now) {
     constexpr sim::Duration onePeriod = sim::seconds(16);
     for (const cluster::AutoscalerPicture& scaler : now.autoscalers) {
-        if (!scaler.waitsUntil || !scaler.shrinkWindow) continue;
+        if (!scaler.waitsUntil || !scaler.shrinkWindow || !mayLoad(story, now, scaler)) continue;
         if (*scaler.waitsUntil + onePeriod < story.action->at + *scaler.shrinkWindow) continue;
 
         return Verdict{.finding = Finding::AwaitsScaleDown,

@@ -130,6 +130,21 @@ private Q_SLOTS:
         QVERIFY(wanted() < atPeak);
     }
 
+    void theWaitOfAnotherWorkloadsAutoscalerStaysOutOfTheCaption() {
+        std::vector<base::Json> objects = Shop::objectsOf({"front", "db"}, 3);
+        objects.push_back(base::Json::parse(R"({
+            "apiVersion": "autoscaling/v1", "kind": "HorizontalPodAutoscaler",
+            "metadata": {"name": "front"},
+            "spec": {"minReplicas": 1, "maxReplicas": 6, "targetCPUUtilizationPercentage": 50,
+                     "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment",
+                                        "name": "front"}}})"));
+        shop_.openWith(objects, 3);
+        shop_.act(cluster::SetVisitors{.to = "service/default/db", .perSecond = 10});
+        shop_.wait(60);
+        QVERIFY(shop_.picture().autoscalers.front().waitsUntil);
+        QVERIFY2(!caption().contains("autoscaler"), qPrintable(caption()));
+    }
+
     void anUpdateSaysWhyItLostVisitsAndItsFixWorks() {
         std::vector<base::Json> objects = Shop::objectsOf({"front", "db"}, 3);
         base::Json& container = objects[0]["spec"]["template"]["spec"]["containers"][0];
