@@ -119,6 +119,8 @@ void WhatHappenedCard::fill() {
     storyboard_->setText(tr("Storyboard…"));
     storyboard_->setToolTip(tr("Export this story as panels for a handout"));
 
+    // Qt tells a screen reader that the current row has the focus, even if the list has not.
+    const QSignalBlocker unfocused(list_->hasFocus() ? nullptr : list_->selectionModel());
     const QSignalBlocker quiet(list_);
     const int count = int(rows_.size());
     while (list_->count() > count) delete list_->takeItem(count);

@@ -200,7 +200,9 @@ void StoreTool::follow() {
     const diagram::StoreLayout* store = openStore();
     const bool showsKeys = store && !store->showsRestore;
     if (filter_->hasFocus() && !showsKeys) view().setFocus();
-    filter_->setAccessibleName(tr("Filter keys (/)"));
+    // Qt reports the same name again, and one report in each frame would drown a screen reader.
+    if (const QString name = tr("Filter keys (/)"); filter_->accessibleName() != name)
+        filter_->setAccessibleName(name);
     filter_->setVisible(showsKeys);
     scroll_->setVisible(store && store->rowCount > store->rowsShown);
     value_->setVisible(showsKeys && !query_.selected.empty() &&
