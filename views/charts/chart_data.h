@@ -69,6 +69,7 @@ struct ChartSpan {
     double from = 0;
     double to = 0;
     QString text;
+    QString brief = {}; // Replaces a text that does not fit.
     friend bool operator==(const ChartSpan&, const ChartSpan&) = default;
 };
 

@@ -76,6 +76,8 @@ void drawBracket(Drawing& d, const ChartSpan& span, const ChartLayout& layout) {
     const double left = layout.all.x(span.from) + 3;
     const double right = layout.all.x(span.to) - 3;
     const double arm = (right - left - d.width(span.text, words)) / 2 - 6;
+    if (arm < 4 && !span.brief.isEmpty())
+        return drawBracket(d, {span.from, span.to, span.brief}, layout);
     if (arm < 4) return;
 
     d.label({(left + right) / 2, y}, span.text, words);

@@ -136,15 +136,16 @@ void takeLossFromStory(ChartData& chart, const Moment& moment) {
     const auto visits = std::ranges::find_if(chart.lanes, isOfVisits);
     if (visits == chart.lanes.end()) return;
 
-    const auto lost = toldLossOf(*visits, moment.story.get(), *moment.frame.picture);
-    if (!lost) return;
+    const story::Story* story = moment.story.get();
+    const cluster::Picture& now = *moment.frame.picture;
+    if (const auto lost = toldLossOf(*visits, story, now)) setTotalLoss(*visits, lost->count);
 
-    setTotalLoss(*visits, lost->count);
-    const double began = moment.story->action->at.seconds();
-    if (lost->outage)
-        chart.outage = {began, began + lost->outage->seconds(),
-                        ChartText::tr("visits fail for %1")
-                            .arg(views::sentenceText(story::spanOf(*lost->outage)))};
+    const auto outage = story ? story::lostVisitsOf(*story, now).outage : std::nullopt;
+    if (!outage) return;
+    const double began = story->action->at.seconds();
+    const QString length = views::sentenceText(story::spanOf(*outage));
+    chart.outage = {began, began + outage->seconds(),
+                    ChartText::tr("visits fail for %1").arg(length), length};
 }
 
 views::ChartLane visitsOfBranch(views::ChartLane visits, const QString& branch,

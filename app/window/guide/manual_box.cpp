@@ -114,7 +114,7 @@ void ManualBox::filter() {
 }
 
 void ManualBox::showPage(const QString& page) {
-    if (std::exchange(page_, page) == page) return;
+    if (std::exchange(page_, page) == page && !page.isEmpty()) return;
     text_->document()->setLayoutEnabled(false); // Or Qt lays the page out again for each line.
     text_->setMarkdown(page.isEmpty() ? tr("No page has these words.") : markdownOf(page));
     // Qt's Markdown leaves no room between paragraphs or in cells.

@@ -95,10 +95,11 @@ private:
         const auto* scaler = picture_.autoscalerOf(owner_.id.kind, owner_.id.ns, owner_.id.name);
         if (!scaler) return false;
 
+        const double belowOpenRow = scaler->waitsUntil ? twoLineRow : oneLineRow;
         rows_.push_back({.kind = RowKind::Autoscaler,
                          .owner = &owner_,
                          .object = {"HorizontalPodAutoscaler", scaler->ns, scaler->name},
-                         .least = open ? oneLineRow : twoLineRow + 0.7,
+                         .least = open ? belowOpenRow : twoLineRow + 0.7,
                          .most = open ? twoLineRow + 0.6 : 9,
                          .autoscaler = scaler});
         if (!open) rows_.front().most = verdictRow;

@@ -169,6 +169,7 @@ private Q_SLOTS:
     void aChartHasTheLossAndTheDurationOfItsCaption() {
         shop_.openWith(Shop::objectsOf({"front", "db"}, 3), 3);
         sendVisitors(50, 30);
+        updateFront(); // Its losses are not those of the power cut.
         shop_.act(cluster::PowerOff{"worker-2"});
         shop_.wait(420);
 
@@ -176,7 +177,7 @@ private Q_SLOTS:
         const QString span = match(caption(), R"(Visits failed for (\d+ s))");
         QVERIFY2(!span.isEmpty() && chart.outage, qPrintable(caption()));
         QCOMPARE(chart.outage->text, "visits fail for " + span);
-        QCOMPARE(match(figuresOf(chart), R"((\d+) failed)"), match(caption(), R"((\d+) failed)"));
+        QCOMPARE(match(figuresOf(chart), R"((\d+) failed$)"), match(caption(), R"((\d+) failed)"));
 
         const views::ChartData whole = app::chartOf(shop_.now(), {views::ChartScope::ControlPlane});
         for (const views::ChartLane& lane : whole.lanes)

@@ -37,8 +37,12 @@ void Minimap::setSeen(const QRectF& seen) {
     const QRectF common = all & seen;
     const double share =
         all.isEmpty() ? 1 : common.width() * common.height() / (all.width() * all.height());
-    // The map covers a corner, which is too high a price for showing an empty margin.
-    setVisible(share < allOfIt && scene_.hasControls() && scene_.hasPartsBeyond(seen));
+    // The map covers a corner. That is too high a price for showing an empty margin, or the end of
+    // a grid, which the wheel reaches.
+    const bool isLongGrid = !scene_.board() && scene_.layout().list.isVertical &&
+                            common.width() >= allOfIt * all.width();
+    setVisible(share < allOfIt && !isLongGrid && scene_.hasControls() &&
+               scene_.hasPartsBeyond(seen));
 
     const QWidget* home = parentWidget();
     const int foot =

@@ -98,7 +98,6 @@ WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
     constexpr double roadHeight = 34;
     constexpr double inset = 4;
     constexpr double apart = 6;
-    constexpr double roomy = 160;
     constexpr double forCount = 70;
 
     const cluster::Picture& now = scene.picture();
@@ -117,7 +116,7 @@ WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
     const double width = std::max(narrowestPill, (seen.width() - controls) / larger - margin);
     const double name =
         textWidth({}, partName({.kind = Part::Kind::Network}), lineWords) + 2 * margin;
-    WorkerLine line{.named = name + roomy * static_cast<double>(all.size()) <= width,
+    WorkerLine line{.named = name + withUsualMarks * static_cast<double>(all.size()) <= width,
                     .larger = larger};
     double x = line.named ? name : inset;
     double room = width - x - inset + apart;
