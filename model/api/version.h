@@ -47,6 +47,7 @@ namespace maqueta::api {
     X(PodObservedGenerationTracking, 34)                                                           \
     X(PreferSameTrafficDistribution, 34)                                                           \
     X(PreventStaticPodAPIReferences, 34)                                                           \
+    X(ReplicaSetAvailabilityCheck, 34)                                                             \
     X(ScaleTargetGroupChecked, 34)                                                                 \
     X(StatefulSetTemplatesChecked, 34)                                                             \
     X(TaintsUnnamed, 34)                                                                           \

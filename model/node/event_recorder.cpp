@@ -3,7 +3,6 @@
 #include "base/hash.h"
 
 #include <algorithm>
-#include <cstdio>
 
 namespace maqueta::node {
 namespace {
@@ -11,12 +10,6 @@ namespace {
 // client-go/tools/record/events_cache.go
 constexpr std::int32_t spamBurst = 25;
 constexpr sim::Duration spamRefill = sim::minutes(5);
-
-std::string eventName(std::string_view object, std::uint64_t hash) {
-    char hex[17];
-    std::snprintf(hex, sizeof hex, "%016llx", static_cast<unsigned long long>(hash));
-    return std::string(object).append(".").append(hex);
-}
 
 } // namespace
 
@@ -59,13 +52,13 @@ void EventRecorder::record(const api::ObjectReference& about, std::string_view t
         Text text = same != seen.end() ? same->message : Text(message);
         if (seen.size() == remembered) seen.erase(seen.begin());
         seen.reserve(seen.size() + 1);
-        seen.push_back({hash, 0, out.now(), std::move(text)});
+        seen.push_back({hash, 0, out.now(), std::move(text), names_.next(about.name, out.now())});
         at = seen.end() - 1;
     }
     ++at->count;
 
     const base::Ref<api::Event> event(new api::Event);
-    event->meta.name = eventName(about.name, hash);
+    event->meta.name = at->name;
     event->meta.ns = about.ns.empty() ? Text("default") : about.ns;
     event->involvedObject = about;
     event->reason = api::eventWord(reason);

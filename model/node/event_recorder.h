@@ -24,6 +24,7 @@ private:
         std::int32_t count = 0;
         sim::Time first;
         Text message;
+        Text name;
     };
     struct Budget {
         std::uint64_t object = 0; // hash of its uid
@@ -36,6 +37,7 @@ private:
 
     sim::Cow<std::vector<Seen>> seen_;      // the latest, oldest first
     sim::Cow<std::vector<Budget>> budgets_; // of objects that repeat themselves
+    api::EventNames names_;
 };
 
 } // namespace maqueta::node

@@ -4,15 +4,12 @@
 #include "base/utf8.h"
 
 #include <algorithm>
-#include <cstdio>
 
 namespace maqueta::scheduler {
 namespace {
 
 constexpr std::size_t mostBytes = 1024; // of a message
 // 2026-01-01T00:00:00Z, as sim::rfc3339 shows a cluster's power-on: names carry nanoseconds since
-// 1970.
-constexpr unsigned long long powerOnSinceEpoch = 1'767'225'600'000'000'000ULL;
 
 std::string shortened(std::string_view message) {
     constexpr std::string_view more = " ...";
@@ -21,14 +18,6 @@ std::string shortened(std::string_view message) {
 }
 
 } // namespace
-
-Text EventSeries::freshName(const Text& object, sim::Time now) {
-    lastStamp_ = std::max(lastStamp_ + 1, now.ns);
-    char suffix[20];
-    std::snprintf(suffix, sizeof suffix, ".%016llx",
-                  static_cast<unsigned long long>(lastStamp_) + powerOnSinceEpoch);
-    return object + std::string_view(suffix);
-}
 
 std::optional<EventSeries::Write>
 EventSeries::record(const api::ObjectReference& about, std::string_view type,
@@ -46,7 +35,7 @@ EventSeries::record(const api::ObjectReference& about, std::string_view type,
     }
     const base::Ref<api::Event> event(new api::Event);
     event->meta.ns = about.ns;
-    event->meta.name = freshName(about.name, now);
+    event->meta.name = names_.next(about.name, now);
     event->involvedObject = about;
     event->type = api::eventWord(type);
     event->reason = api::eventWord(reason);

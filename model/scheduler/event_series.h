@@ -41,10 +41,8 @@ private:
         std::int32_t count = 1;
         sim::Time last;
     };
-    Text freshName(const Text& object, sim::Time now);
-
     sim::PersistentMap<std::uint64_t, Series> series_; // by hash of object, version and reason
-    std::int64_t lastStamp_ = 0;                       // of a name: never the same twice
+    api::EventNames names_;
 };
 
 } // namespace maqueta::scheduler

@@ -29,6 +29,15 @@ struct Event final : ObjectOf<Event, Kind::Event> {
     sim::Time lastTimestamp;
 };
 
+// Names end in the time, as client-go's do, so a list of Events has the order in which they came.
+class EventNames {
+public:
+    Text next(const Text& object, sim::Time now);
+
+private:
+    std::int64_t lastNs_ = 0; // Events of one instant differ by a nanosecond.
+};
+
 // A kind, type or reason of events. Those that come with every pod are stored once for all events.
 Text eventWord(std::string_view word);
 

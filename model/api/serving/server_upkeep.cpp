@@ -55,6 +55,14 @@ void fillPlaceholders(base::Json& data, std::string_view endpoint) {
                               "{authority}", authority);
 }
 
+// Unlike the other add-ons, it returns when somebody deletes it.
+base::Json serviceOfApiServers(Version version) {
+    const auto all = addOns(version);
+    return *std::ranges::find_if(all, [](const base::Json& object) {
+        return object["kind"] == "Service" && object["metadata"]["name"] == "kubernetes";
+    });
+}
+
 } // namespace
 
 void ApiServer::startCollection(Operation op, ServerOutbox& out) {
@@ -253,6 +261,9 @@ void ApiServer::ensureSystemObjects(ServerOutbox& out) {
                 keepOnWorkers(object);
             createOne(creation(kind, std::move(object)));
         }
+    if (options_.addOns && !installs && !missing &&
+        !cached(keyOf(Kind::Service, "default", "kubernetes")))
+        createOne(creation(Kind::Service, serviceOfApiServers(options_.version)));
     ensureRoles(installs, out);
     if (options_.addOns && !missing && !hostname_.empty()) ensurePresence(out);
     // What was written is looked at, and what needs it is written next.

@@ -3,7 +3,6 @@
 #include "base/hash.h"
 
 #include <algorithm>
-#include <cstdio>
 
 namespace maqueta::controllers {
 namespace {
@@ -12,8 +11,6 @@ namespace {
 constexpr int spamBurst = 25;
 constexpr double spamPerSecond = 1.0 / 300;
 // 2026-01-01T00:00:00Z, as sim::rfc3339 shows a cluster's power-on: names carry nanoseconds since
-// 1970.
-constexpr unsigned long long powerOnUnixNs = 1'767'225'600'000'000'000ULL;
 
 std::uint64_t hashOf(const api::ObjectReference& about, std::string_view component) {
     std::uint64_t h = base::hashBytes(component);
@@ -48,11 +45,7 @@ std::optional<Recorder::Write> Recorder::record(const api::ObjectReference& abou
 
     Write write;
     api::Event& event = write.event;
-    lastStamp_ = std::max(lastStamp_ + 1, now.ns);
-    char suffix[20];
-    std::snprintf(suffix, sizeof suffix, ".%016llx",
-                  static_cast<unsigned long long>(lastStamp_) + powerOnUnixNs);
-    event.meta.name = about.name + std::string_view(suffix);
+    event.meta.name = names_.next(about.name, now);
     event.meta.ns = about.ns.empty() ? Text("default") : about.ns;
     event.involvedObject = about;
     event.reason = api::eventWord(reason);

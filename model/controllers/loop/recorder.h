@@ -68,7 +68,7 @@ private:
     Memory<Similar> similar_;
     Memory<Seen> seen_;
     Memory<sim::Throttle> perObject_;
-    std::int64_t lastStamp_ = 0; // of an event's name: never the same twice
+    api::EventNames names_;
 };
 
 } // namespace maqueta::controllers

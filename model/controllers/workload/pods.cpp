@@ -48,12 +48,17 @@ int ageOrder(sim::Time since, sim::Time now) {
 
 } // namespace
 
-bool isAvailable(const api::Pod& pod, std::int32_t minReadySeconds, sim::Time now) {
-    if (!pod.ready()) return false;
-    if (minReadySeconds == 0) return true;
+std::optional<sim::Time> availableAfter(const api::Pod& pod, std::int32_t minReadySeconds) {
+    if (!pod.ready()) return {};
     const api::Condition* ready = api::findCondition(pod.status.conditions, "Ready");
-    return ready->lastTransitionTime &&
-           wholeSeconds(*ready->lastTransitionTime) + sim::seconds(minReadySeconds) < now;
+    if (!ready->lastTransitionTime) return {};
+    return wholeSeconds(*ready->lastTransitionTime) + sim::seconds(minReadySeconds);
+}
+
+bool isAvailable(const api::Pod& pod, std::int32_t minReadySeconds, sim::Time now) {
+    if (minReadySeconds == 0) return pod.ready();
+    const std::optional<sim::Time> after = availableAfter(pod, minReadySeconds);
+    return after && *after < now;
 }
 
 bool goesBefore(const RankedPod& first, const RankedPod& second, sim::Time now) {

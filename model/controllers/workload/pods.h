@@ -15,6 +15,8 @@ inline bool isActive(const api::Pod& pod) {
 }
 // Ready for at least minReadySeconds.
 bool isAvailable(const api::Pod& pod, std::int32_t minReadySeconds, sim::Time now);
+// Empty for a pod that is not Ready.
+std::optional<sim::Time> availableAfter(const api::Pod& pod, std::int32_t minReadySeconds);
 
 // API times are whole seconds; what is compared is what the API shows.
 inline sim::Time wholeSeconds(sim::Time t) {

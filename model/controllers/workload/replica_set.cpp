@@ -196,6 +196,26 @@ Outcome updateStatus(Sync& sync, const Replicated& set, SetStatus status) {
     return doneIfOk(write(live->object));
 }
 
+// Nothing is heard when a pod has been Ready for long enough. Before 1.34 the controller looks
+// again only if all pods are Ready, so one that never is keeps the others from counting.
+void planAvailabilityCheck(Sync& sync, const Replicated& set, const SetStatus& status,
+                           const std::vector<const Owned*>& pods) {
+    if (set.minReadySeconds == 0 || status.availableReplicas == status.readyReplicas) return;
+
+    const sim::Duration minReady = sim::seconds(set.minReadySeconds);
+    if (!sync.step().state().options.version.has(api::Feature::ReplicaSetAvailabilityCheck)) {
+        if (status.readyReplicas == set.replicas) sync.requeueAfter(minReady);
+        return;
+    }
+
+    sim::Duration wait = minReady;
+    for (const Owned* pod : pods)
+        if (const auto after = availableAfter(pod->object.as<Pod>(), set.minReadySeconds);
+            after && *after >= sync.now())
+            wait = std::min(wait, *after - sync.now() + sim::milliseconds(1));
+    sync.requeueAfter(wait);
+}
+
 Outcome reconcile(Sync& sync, const PodOwners& kind) {
     const Versioned found = sync.find(kind.kind);
     const Key awaited = awaitedKey(kind.kind, sync.key());
@@ -223,10 +243,7 @@ Outcome reconcile(Sync& sync, const PodOwners& kind) {
     noteFailure(sync, managed, status);
     const Outcome updated = updateStatus(sync, set, status);
     if (updated != Outcome::Done) return updated;
-    // Ready, and not for long enough: nothing will be heard when it is.
-    if (!managed.work.failed && set.minReadySeconds > 0 && status.readyReplicas == set.replicas &&
-        status.availableReplicas != set.replicas)
-        sync.requeueAfter(sim::seconds(set.minReadySeconds));
+    if (!managed.work.failed) planAvailabilityCheck(sync, set, status, claimed.all());
     return managed.work.failed ? Outcome::Failed : Outcome::Done;
 }
 

@@ -1,6 +1,7 @@
 #include "machines/containers/machine_requests.h"
 
 #include "machines/containers/machine_reports.h"
+#include "machines/etcd/etcd_operator.h"
 #include "machines/etcd/etcd_requests.h"
 #include "machines/parts.h"
 #include "node/inside/volume_names.h"
@@ -23,12 +24,14 @@ std::string controlService(Step& step, network::MachineId machine, const std::st
             machine,
             {MAQUETA_TEXT("Interventions", "the {process} of {machine} is stopped with systemctl"),
              {{"process", unit}}});
+        step.etcdOperator().handOver(id);
         step.supervisor().crash(id, true);
     } else if (verb == "restart" || (verb == "start" && !w.process(id).running)) {
         step.reporter().maintenance(
             machine,
             {MAQUETA_TEXT("Interventions", "the {process} of {machine} is started with systemctl"),
              {{"process", unit}}});
+        step.etcdOperator().handOver(id);
         step.supervisor().restart(id);
         step.supervisor().startProcess(id); // systemctl returns when it runs.
     }

@@ -24,6 +24,8 @@ public:
     // The machine goes as soon as its member has left; refused when etcd would not let it go.
     base::Status beginLeaving(network::MachineId machine);
     base::Status moveLeader(network::ProcessId to);
+    // Call it before a process stops cleanly. Only etcd's leader does anything then.
+    void handOver(network::ProcessId stopping);
     base::Status saveSnapshot(const std::string& machine);
     base::Status loadSnapshot(const LoadSnapshot& act);
     void beginRestore(const RestoreSnapshot& act); // It replaces one that waits.

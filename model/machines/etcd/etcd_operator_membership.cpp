@@ -268,6 +268,16 @@ base::Status EtcdOperator::moveLeader(network::ProcessId to) {
     return {};
 }
 
+void EtcdOperator::handOver(network::ProcessId stopping) {
+    if (stopping != w_.etcdLeader()) return;
+    for (const network::ProcessId other : w_.processesOf(ProcessKind::Etcd)) {
+        const Process& its = w_.process(other);
+        const bool isHeard =
+            its.running && !its.paused && w_.linked(w_.process(stopping).machine, its.machine);
+        if (isHeard && moveLeader(other)) return;
+    }
+}
+
 // `etcdctl member remove` and `member add`: the old member is no part of the cluster any more, and
 // an empty one under a new id joins as a learner (etcd_operator_membership.cpp proposes both).
 base::Status EtcdOperator::replaceMember(network::MachineId id) {

@@ -113,6 +113,7 @@ void StaticPods::follow(network::MachineId machine) {
                    : MAQUETA_TEXT("Interventions",
                                   "the kubelet of {machine} starts {process} from its manifest"),
              {{"process", std::string(text(w_.process(id).kind))}}});
+        etcdOperator().handOver(id);
         if (was) sandboxes().runtime(machine).removePod(was->pod->meta.uid);
         is ? supervisor().restart(id) : supervisor().crash(id, true);
     }

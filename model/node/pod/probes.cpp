@@ -1,6 +1,7 @@
 #include "node/pod/probes.h"
 
 #include "api/kinds/pod_rest.h"
+#include "node/pod/known_status.h"
 
 #include <algorithm>
 
@@ -45,6 +46,10 @@ private:
     sim::Duration period_;
 };
 
+bool alwaysFails(const base::JsonRef& probe) {
+    return knownStatusOf(api::readProbe(probe).command).value_or(0) != 0;
+}
+
 } // namespace
 
 // A late answer is one where the probe waits long enough. A socket opens at once.
@@ -61,6 +66,7 @@ ProbeTimes probeTimes(const api::Container& container, const Image& image, const
         return Probing(probe, run.startedAt, ticks);
     };
     const auto silenceFor = [&](const base::JsonRef& probe) {
+        if (alwaysFails(probe)) return Silence{run.startedAt, never, {}};
         return failsIn(probe, silence) ? silence : Silence();
     };
     // The first success from `from` on, be it after the silence.
@@ -87,7 +93,8 @@ ProbeTimes probeTimes(const api::Container& container, const Image& image, const
         times.readyAt = success(container.readinessProbe, times.startedAt);
         const Probing readiness = probing(container.readinessProbe);
         const Silence its = silenceFor(container.readinessProbe);
-        if (times.readyAt < its.from) times.unreadyAt = readiness.failure(its.from, its.to);
+        if (times.readyAt < its.from || alwaysFails(container.readinessProbe))
+            times.unreadyAt = readiness.failure(its.from, its.to);
         if (times.unreadyAt < never && its.to < never)
             times.readyAgainAt = readiness.success(its.to, up);
     }
