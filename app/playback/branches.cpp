@@ -73,7 +73,7 @@ void Branches::show(std::uint32_t branch, sim::Time at) {
         // Nothing of the film belongs to it.
         history_.switchTo(branch, {});
         lookahead_ = Lookahead(history_);
-        lookahead_.setPacing(playhead_.pacing_, playhead_.rate_);
+        playhead_.paceFilm();
         lookahead_.show(playhead_.movieOfBegin());
     } else if (parting) {
         // Never shown yet: up to where they part, its film is the same.

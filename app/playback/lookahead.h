@@ -55,6 +55,7 @@ public:
     void setScript(std::vector<diagram::Director::Cue> cues) {
         director_.setScript(std::move(cues));
     }
+    void keepLastCaption() { director_.keepLastCaption(); }
     void endScript(cluster::RecordSeq at) { director_.endScript(at); }
 
     // The film of a branch that is not shown.

@@ -98,7 +98,9 @@ struct Moment {
     bool recorded = false; // the displayed moment lies before it
     history::UnknownPast unknownPast;
     bool readsCommands = true;
-    bool building = false; // The Application view edits, and time passes by the clock.
+    bool building = false;     // The Application view edits, and time passes by the clock.
+    bool followsClock = false; // See Playhead::setTyping().
+    bool maySkipWait = false;
     bool playing = false;
     bool rests = false; // it does not play, nor does a step of it run
     diagram::Pacing pacing = diagram::Pacing::Story;

@@ -132,7 +132,7 @@ sim::Time MomentMaker::trailBegin() const {
 }
 
 void MomentMaker::closeRequest() {
-    if (playhead_.playing_) return leaveRequest();
+    if (playhead_.playing_ && !playhead_.followsClock()) return leaveRequest();
     if (const auto& request = history_.world().traffic()->request; !request.empty())
         closedRequest_ = request.front().began;
 }
@@ -143,7 +143,10 @@ void MomentMaker::leaveRequest() {
     closedRequest_ = request.front().began;
     // Its steps take milliseconds, and the film would stop at each to tell what nobody sees.
     const sim::Time told = closedRequest_ + sim::seconds(1);
-    if (!playhead_.inLesson() && history_.now() < told) playhead_.seek(told);
+    if (playhead_.followsClock())
+        playhead_.catchUp();
+    else if (!playhead_.inLesson() && history_.now() < told)
+        playhead_.seek(told);
 }
 
 // A request stays on the diagram until it is closed, or the caption tells of something later.
@@ -161,6 +164,7 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     if (picture->now < closedRequest_) closedRequest_ = sim::Time::never();
     if (!picture->request.empty() && isClosed(picture->request.front())) picture->request.clear();
     if (lesson_) lesson_->select(*picture, playhead_.told());
+    typed_.addTo(*picture, history_.world(), lookahead_.director(), movie_);
     const sim::Time trail = trailBegin();
     const auto& transits = history_.transits();
     auto from = transits.end();
@@ -193,7 +197,11 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     out->pacing = playhead_.pacing_;
     out->building = playhead_.storyRate_.has_value();
     out->rate = playhead_.rate_;
+    out->followsClock = playhead_.followsClock();
     tell(*out);
+    out->maySkipWait = out->followsClock && !frame.step &&
+                       (out->conclusion.outcome == story::Outcome::Open ||
+                        lookahead_.director().waits().inForce(picture->now) > sim::Duration{});
     if (history_.journal().begin()) {
         out->runBegins = history_.begin();
         out->unknownPast = history_.unknownPast();

@@ -5,6 +5,7 @@
 #include "app/playback/narrator.h"
 #include "app/playback/shared_lists.h"
 #include "app/playback/told_choice.h"
+#include "app/playback/typed_records.h"
 #include "application/graph_maker.h"
 #include "picture/picture_maker.h"
 #include "picture/store/store_picture_maker.h"
@@ -66,6 +67,7 @@ private:
     SharedLists lists_;
     Narrator narrator_;
     ToldChoice choice_;
+    TypedRecords typed_;
     std::uint64_t listsOfReshoot_ = 0;
 };
 

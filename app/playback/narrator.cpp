@@ -37,7 +37,7 @@ bool isShortWait(const Moment& moment, const diagram::Director& director) {
         return action.story->action == frame.story->action &&
                action.conclusion.outcome == story::Outcome::Open;
     });
-    if (!waits || moment.pacing != diagram::Pacing::Story) return false;
+    if (!waits || moment.pacing != diagram::Pacing::Story || moment.followsClock) return false;
 
     const sim::Time shownFrom = frame.story->steps.back()->beat->at + longWait;
     if (frame.picture->now < shownFrom) return true;

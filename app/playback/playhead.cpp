@@ -18,6 +18,10 @@ constexpr double hurriedRate = 6;
 constexpr sim::Duration untilConclusion = sim::seconds(10); // Pods are Ready by then.
 constexpr sim::Duration lessonAhead = sim::minutes(20);     // Longer than any wait in a lesson.
 
+sim::Duration durationOf(double ms) {
+    return sim::nanoseconds(std::llround(ms * 1e6));
+}
+
 } // namespace
 
 void Playhead::runTo(sim::Time to) {
@@ -33,7 +37,7 @@ void Playhead::replaceRun(history::History history, Lookahead filmed) {
     history_ = std::move(history);
     lookahead_ = std::move(filmed);
     rebuildFilmAfter(film().movieAt(history_.now()));
-    lookahead_.setPacing(pacing_, rate_);
+    paceFilm();
     if (at < history_.now()) seek(at);
 }
 
@@ -47,6 +51,11 @@ Activity Playhead::activity() const {
 }
 
 bool Playhead::moveOn(double wallMs) {
+    if (mayFollowClock())
+        byClock_ = std::max(byClock_.value_or(sim::Time{}), history_.now()) + durationOf(wallMs);
+    else
+        byClock_.reset();
+
     if (run_) {
         workOnRun();
         return true;
@@ -64,6 +73,10 @@ bool Playhead::moveOn(double wallMs) {
         return false;
     }
     if (lesson_ && lesson_->explains(wallMs)) return true;
+    if (followsClock() && watch_ != Watch::None) {
+        catchUp();
+        return true;
+    }
     return playFor(wallMs);
 }
 
@@ -73,14 +86,12 @@ double Playhead::movieAfter(double wallMs, double step) const {
 
     // A part that was shown before keeps its old pacing in the film, so convert via simulated time.
     if (pacing_ == diagram::Pacing::Clock && movie_ < shown())
-        next = film().movieAt(film().simulatedAt(movie_) +
-                              sim::nanoseconds(std::llround(wallMs * rate_ * 1e6)));
+        next = film().movieAt(film().simulatedAt(movie_) + durationOf(wallMs * rate_));
 
     const bool keepsUpWithClock =
-        watched_ && playing_ && pacing_ == diagram::Pacing::Story && !inLesson();
+        watch_ == Watch::OneObject && playing_ && pacing_ == diagram::Pacing::Story && !inLesson();
     if (keepsUpWithClock)
-        next = std::max(
-            next, film().movieAt(history_.now() + sim::nanoseconds(std::llround(wallMs * 1e6))));
+        next = std::max(next, film().movieAt(history_.now() + durationOf(wallMs)));
     return std::min(next, film().end());
 }
 
@@ -138,11 +149,48 @@ std::optional<double> Playhead::movieOfTurn() const {
 
 // Advances in real time. The film keeps its pacing, so a replay of this part shows every caption.
 void Playhead::goByTheClock(double wallMs) {
-    const sim::Time to = history_.now() + sim::nanoseconds(std::llround(wallMs * 1e6));
+    goTo(history_.now() + durationOf(wallMs));
+}
+
+void Playhead::goTo(sim::Time to) {
     lookahead_.runTo(history_, to);
     history_.advance(to);
     movie_ = std::max(movie_, film().movieAt(to));
     lookahead_.show(movie_);
+}
+
+bool Playhead::mayFollowClock() const {
+    return typing_ && playing_ && rate_ == 1 && !pauseAt_ && !hasFuture();
+}
+
+void Playhead::paceFilm() {
+    const bool skipsNothing = typing_ && pacing_ == diagram::Pacing::Story && rate_ == 1;
+    lookahead_.setPacing(skipsNothing ? diagram::Pacing::StoryByClock : pacing_, rate_);
+}
+
+// An action follows, which makes the film anew.
+void Playhead::setTyping(bool typing) {
+    if (std::exchange(typing_, typing) == typing) return;
+    byClock_.reset();
+    paceFilm();
+}
+
+void Playhead::catchUp() {
+    if (byClock_ && mayFollowClock() && *byClock_ > history_.now()) goTo(*byClock_);
+}
+
+void Playhead::passTime(double wallMs) {
+    if (byClock_) byClock_ = *byClock_ + durationOf(wallMs);
+}
+
+void Playhead::skipWait() {
+    catchUp();
+    const sim::Duration wait = lookahead_.director().waits().inForce(history_.now());
+    const sim::Time end = history_.now() + std::max(wait, Lookahead::farthestAhead);
+    if (const std::optional<double> step = findNextStop())
+        advanceTo(*step);
+    else
+        goTo(end);
 }
 
 // A film that plays by the clock at full speed or more is quick enough as it is.
@@ -157,7 +205,7 @@ void Playhead::hurry(double wallMs) {
     lookahead_.runAhead(history_, next + filmAheadMs);
     const sim::Time at = film().simulatedAt(next);
     if (*hurried_ <= 0 || next > film().end() || (at - history_.now()).seconds() * 1000 >= wallMs)
-        return goByTheClock(wallMs);
+        return followsClock() ? catchUp() : goByTheClock(wallMs);
     *hurried_ -= wallMs;
     movie_ = next;
     lookahead_.show(movie_);
@@ -197,6 +245,7 @@ void Playhead::pause() {
     cancelRun();
     playing_ = waitsForEdit_ = pausedByUndo_ = false;
     hurried_.reset();
+    byClock_.reset();
     pauseAt_.reset();
     stepRate_ = 0;
 }
@@ -206,7 +255,8 @@ void Playhead::setSpeed(diagram::Pacing pacing, double rate) {
     rate_ = rate;
     storyRate_.reset();
     hurried_.reset();
-    lookahead_.setPacing(pacing, rate);
+    paceFilm();
+    if (!mayFollowClock()) byClock_.reset();
     // What was filmed ahead had the old pace.
     reshootAfterShown();
 }
@@ -252,7 +302,7 @@ void Playhead::resumeLesson() {
         pacing_ = diagram::Pacing::Story;
         rate_ = *std::exchange(storyRate_, std::nullopt);
     }
-    lookahead_.setPacing(pacing_, rate_);
+    paceFilm();
 }
 
 // A question takes two steps: it is asked, and its answer is shown. Returns false when this step
@@ -272,11 +322,7 @@ bool Playhead::stepAtQuestion() {
     return stays;
 }
 
-void Playhead::stepForward() {
-    // A press while a step is still playing would skip its sentence.
-    if (inLesson() && ((pauseAt_ && *pauseAt_ > movie_) || stepAtQuestion())) return;
-    pause();
-    explored_ = true;
+std::optional<double> Playhead::findNextStop() {
     lookahead_.runAhead(history_, movie_ + filmAheadMs);
     auto next = nextStop();
     // A story's next step may come at the end of a wait.
@@ -287,6 +333,15 @@ void Playhead::stepForward() {
         lookahead_.runTo(history_, lookahead_.reached() + Lookahead::slice);
         next = nextStop();
     }
+    return next;
+}
+
+void Playhead::stepForward() {
+    // A press while a step is still playing would skip its sentence.
+    if (inLesson() && ((pauseAt_ && *pauseAt_ > movie_) || stepAtQuestion())) return;
+    pause();
+    explored_ = true;
+    auto next = findNextStop();
     // After the last step comes the conclusion, and then each beat.
     if (const diagram::Director::Told* last = told();
         !next && last && last->story && movie_ < last->readUntil())
@@ -386,6 +441,7 @@ bool Playhead::scrub(double movie, const std::atomic<bool>* stop) {
     explored_ |= movie_ < shown();
     pauseAt_.reset();
     hurried_.reset();
+    byClock_.reset();
     const sim::Time at = std::max(film().simulatedAt(movie_), history_.begin());
     history_.seek(at, stop);
     return history_.now() == at;

@@ -61,11 +61,23 @@ public:
     // Set while a client waits for a response. The cluster then runs in real time, whatever the
     // playback speed, and even while paused.
     void setAwaited(bool awaited) { awaited_ = awaited; }
-    // Set while a client watches a single object. The Story speed then keeps up with real time.
-    void setWatched(bool watched) { watched_ = watched; }
+    // While a client watches a single object, the Story speed keeps up with real time. While the
+    // user types commands, any watch does that.
+    enum class Watch : std::uint8_t { None, List, OneObject };
+    void setWatch(Watch watch) { watch_ = watch; }
     // Set while a shell command waits. The cluster then runs even while paused: first slowly enough
     // to show a request, then in real time. Pausing, seeking or choosing a speed clears this.
     void setHurried(bool hurried);
+
+    // From a typed command until the next action by pointer, clients see the time that has really
+    // passed. Playback is never ahead of the wall clock then, and lags only while a story is read.
+    // A pause, another speed and a lesson keep their own time.
+    void setTyping(bool typing);
+    bool followsClock() const { return byClock_.has_value(); }
+    void catchUp();               // with the wall clock. Call it before a client's request.
+    void passTime(double wallMs); // Wall time that no tick has got.
+    // Goes on at the story's next step, or else at the end of the wait.
+    void skipWait();
 
 protected:
     explicit Playhead(history::History history)
@@ -99,6 +111,10 @@ private:
     void advanceTo(double movie);
     void runOneBeatWhenPaused();
     void goByTheClock(double wallMs);
+    void goTo(sim::Time to);
+    bool mayFollowClock() const;
+    void paceFilm();
+    std::optional<double> findNextStop();
     void hurry(double wallMs);
     void rebuildFilmAfter(double movie);
     void reshootAfterShown();
@@ -116,7 +132,9 @@ private:
 
     bool playing_ = false;
     bool awaited_ = false; // by a client
-    bool watched_ = false;
+    Watch watch_ = Watch::None;
+    bool typing_ = false;
+    std::optional<sim::Time> byClock_; // The time that the cluster would have by the wall clock.
     bool waitsForEdit_ = false;
     bool filmLags_ = false;         // The lookahead has work left.
     std::optional<double> hurried_; // How many more milliseconds playback may lag behind the clock.

@@ -99,7 +99,7 @@ std::optional<ClusterThread::Batch> ClusterThread::awaitBatch(const TickSchedule
 
 void ClusterThread::run() {
     const auto start = WallClock::now();
-    TickSchedule schedule{.last = start, .next = start, .interval = std::nullopt};
+    TickSchedule schedule{.last = start, .next = start, .interval = std::nullopt, .counted = start};
     while (const std::optional<Batch> batch = awaitBatch(schedule)) {
         for (const Command& command : batch->commands) guarded(command);
         if (!player_) continue;
@@ -116,18 +116,20 @@ void ClusterThread::run() {
 }
 
 void ClusterThread::tickIfDue(TickSchedule& schedule) {
-    auto& [last, next, interval] = schedule;
+    auto& [last, next, interval, counted] = schedule;
     const auto now = WallClock::now();
     const auto before = std::exchange(interval, pacer_.interval(activity()));
     if (!interval) return;
 
     // When the full frame rate returns, playback continues from the last frame without a jump.
     if (*interval == frameTime && before != frameTime) last = next = now;
-    if (!before) next = now;
+    if (!before) next = counted = now;
     if (now < next) return;
 
     const std::chrono::duration<double, std::milli> passed =
         std::min(now - std::exchange(last, now), *interval + longestDelay);
+    const std::chrono::duration<double, std::milli> really = now - std::exchange(counted, now);
+    player_->passTime(std::max(0.0, (really - passed).count()));
     guarded([&] { tick(passed.count()); });
     pacer_.noteFrame();
 

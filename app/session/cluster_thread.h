@@ -66,6 +66,7 @@ private:
         WallClock::time_point last;
         WallClock::time_point next;
         std::optional<WallClock::duration> interval; // Empty while no ticks are needed.
+        WallClock::time_point counted;               // The player knows of the time up to here.
     };
 
     void keepUntilUnused(const std::shared_ptr<const cluster::Picture>& picture);

@@ -322,7 +322,7 @@ private:
         row(tr("Phase"), p->onlyRunning ? tr("unknown to the API, still running") : q(p->phase));
         if (!why.isEmpty() && out_.problems.isEmpty()) row(tr("Why"), why);
         if (const std::int64_t version = picture_.versionOf(*p); version > 0)
-            row(tr("Version"), QStringLiteral("v%1").arg(version));
+            row(tr("Revision"), QStringLiteral("rev %1").arg(version));
         if (!p->ip.empty()) row(tr("Address"), p->ip);
         row(tr("CPU requested"), cores(p->cpuMilli));
         row(tr("Memory requested"), memory(p->memory));

@@ -117,7 +117,7 @@ private:
             sets_.insert(set.name);
             list.entries.push_back(
                 {toQString(set.name),
-                 dotted({QStringLiteral("v%1").arg(set.revision),
+                 dotted({QStringLiteral("rev %1").arg(set.revision),
                          views::readyText(set.ready, set.wanted), toQString(set.image)}),
                  set.wanted == 0          ? Mood::Plain
                  : set.ready < set.wanted ? Mood::Waiting
@@ -211,7 +211,7 @@ views::EntryList podList(const cluster::Picture& picture, std::vector<std::uint3
             pod->look == cluster::PodLook::Ready || pod->look == cluster::PodLook::Succeeded;
         list.entries.push_back(
             {toQString(pod->name),
-             dotted({version > 0 ? QStringLiteral("v%1").arg(version) : QString(),
+             dotted({version > 0 ? QStringLiteral("rev %1").arg(version) : QString(),
                      trouble.empty() ? views::podState(picture, *pod) : views::troubleText(trouble),
                      withNode && pod->machine >= 0
                          ? toQString(picture.machines[std::size_t(pod->machine)].spec.name)

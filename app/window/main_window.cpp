@@ -144,7 +144,8 @@ void MainWindow::showMoment() {
     captionStrip()->setCaption(display.frame.caption, display.counts);
     captionStrip()->setCompared(moment->comparison ? moment->comparison->frame.caption
                                                    : views::Caption{});
-    captionStrip()->setOffer(display.offer);
+    captionStrip()->setOffer(moment->maySkipWait ? registry().action("skipWait")->text()
+                                                 : display.offer);
     timeline()->setState(display.timeline);
     showProgress(display.progress);
     workspace_.registry->updateEnabled();

@@ -387,7 +387,10 @@ Status World::carryOut(const Intervention& act, std::uint64_t number, Observer& 
         if (Status status = std::visit(Actor(trialStep, number), act); !status) return status;
     }
     TrafficStep real = beginStep(observer);
-    if (!continuesSession(act)) real.setCause(real.beat(std::move(b)));
+    // A request through kubectl has a story of its own, unless it only repeats one.
+    const auto* connection = std::get_if<ConnectToPod>(&act);
+    const bool isThroughKubectl = connection && connection->way != ConnectToPod::Way::Outside;
+    if (!continuesSession(act) && !isThroughKubectl) real.setCause(real.beat(std::move(b)));
     const Status status = std::visit(Actor(real, number), act);
     if (!isRequest(act)) real.reporter().watchWrites();
     return status;

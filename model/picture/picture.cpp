@@ -113,6 +113,10 @@ Picture::placesBehind(const RouterPicture& router) const {
     return places;
 }
 
+const RecordPicture* Picture::toldRecord() const {
+    return base::findBy(records, &RecordPicture::isTold, true);
+}
+
 VisitsPicture Picture::visits(std::string_view name) const {
     VisitsPicture all;
     for (const VisitorsPicture& each : visitors) {

@@ -17,6 +17,7 @@
 #include "picture/machine_picture.h"
 #include "picture/pod_picture.h"
 #include "picture/queue_picture.h"
+#include "picture/record_picture.h"
 #include "picture/shared_list.h"
 #include "picture/traffic_picture.h"
 #include "picture/workload_picture.h"
@@ -148,6 +149,9 @@ struct Picture {
     std::vector<ClaimPicture> claims;     // by namespace and name, then volumes without a claim
     std::vector<ServicePicture> services; // by namespace and name
     std::vector<RouterPicture> routers;   // the same
+    // A window adds these once commands are typed. The oldest record comes first.
+    std::vector<RecordPicture> records;
+    std::string contextNamespace; // Of kubectl's current context.
     std::vector<VisitorsPicture> visitors;
     std::vector<RequestLeg> request; // that somebody follows, as far as it has got
     bool requestIsOutdated = false;  // It has failed, but its cause is gone. `request` is empty.
@@ -190,6 +194,11 @@ struct Picture {
         return index < 0 ? nullptr : &pods[static_cast<std::size_t>(index)];
     }
     const ProcessPicture* processOn(const MachinePicture* machine, ProcessKind kind) const;
+    const RecordPicture* toldRecord() const; // The first, or null.
+    // Whether kubectl needs -n for an object there, so that a diagram has to name the namespace.
+    bool isOutsideContext(std::string_view ns) const {
+        return !contextNamespace.empty() && !ns.empty() && ns != contextNamespace;
+    }
     const WorkloadPicture* workload(const WorkloadKey& key) const;
     const RolloutPicture* rolloutOf(const WorkloadKey& workload) const;
 

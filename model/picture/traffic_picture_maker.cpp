@@ -116,7 +116,8 @@ RequestLeg seenAt(RequestLeg leg, sim::Time now) {
     const auto hide = [](auto&... texts) { (texts.clear(), ...); };
     if (!leg[Question::Where].given(now))
         hide(leg.routers, leg.address, leg.dns, leg.dnsNode, leg.serviceNs, leg.service);
-    if (!leg[Question::Which].given(now))
+    const bool isTunnel = leg[Question::Where].event == RequestEvent::PortForward; // To one pod.
+    if (!leg[Question::Which].given(now) && !isTunnel)
         hide(leg.toNs, leg.toPod, leg.toWorkload, leg.toNode, leg.toAddress);
     for (RequestAnswer& answer : leg.answers)
         if (!answer.given(now)) answer = {};
@@ -214,7 +215,9 @@ void paintTraffic(const Signs& signs, const traffic::Known& known, const store::
     paintNodeRules(known.rules, traffic, picture);
     paintServices(signs, known.rules, view, world, picture);
     for (const RouterPicture& router : signs.routers)
-        if (picture.scope.shows(router.ns, false)) picture.routers.push_back(router);
+        if (picture.scope.shows(router.ns, false))
+            picture.routers.emplace_back(router).lacksController =
+                router.kind == "Ingress" && known.proxies->controllers().empty();
     paintRequest(known, view, traffic, picture);
 
     for (const VisitorGroup& group : traffic.groups) {

@@ -343,6 +343,7 @@ void Sandbox::type(std::string_view id, std::string_view bytes, sim::Time now) {
         session->input.waiting().size() + bytes.size() > limits::textBytes)
         return;
     session->input.bytes += bytes;
+    session->dialled.clear();
     if (session->tty)
         session->output.add(now, Channel::Echo, bytes,
                             session->ownOfContainer ? limits::logBytes : limits::outputBytes);

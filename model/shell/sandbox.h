@@ -104,6 +104,8 @@ struct Dialed {
     bool byPerson = false; // A person's command asked, so the request is followed in the diagram.
     Dial dial;
     Text machine = {}; // See Login.
+    bool repeats =
+        false; // Its session has dialled the same since the last typed line, as in a loop.
 };
 struct Replied {
     Ticket ticket = 0;                // as passed to deliver()

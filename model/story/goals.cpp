@@ -64,9 +64,23 @@ bool replacesAnswer(const Story& story, const Beat& beat) {
     return !beat.get(field::unchanged) && (!remarks || !beat.get(field::ok));
 }
 
+void noteWritten(Story& story, std::string_view object, bool deletes, const Beat& beat) {
+    constexpr std::size_t mostWritten = 12;
+    const Written written{workloadIn(object), deletes, !beat.get(field::owner).empty()};
+    if (written.id.name.empty() || written.id.kind == "Status") return;
+
+    const auto known = std::ranges::find(story.written, written.id, &Written::id);
+    if (known != story.written.end())
+        known->isDeleted = deletes;
+    else if (story.written.size() < mostWritten)
+        story.written.push_back(written);
+}
+
 // Most changes of a template make no beat of their own.
 void noteAnswer(Story& story, const Beat& beat) {
     if (replacesAnswer(story, beat)) story.answer = std::make_shared<const Beat>(beat);
+    if (beat.get(field::ok))
+        noteWritten(story, beat.get(field::target), beat.get(field::verb) == "deleted", beat);
     if (!beat.get(field::ok) || beat.get(field::unchanged)) return;
 
     const WorkloadId target = workloadIn(beat.get(field::target));
@@ -89,6 +103,7 @@ WorkloadId workloadOfWrite(const Beat& beat) {
 
 // When a request writes several objects, its first workload decides the goal.
 void noteWrite(Story& story, const Beat& beat) {
+    noteWritten(story, beat.object, beat.kind == BeatKind::ObjectDeleted, beat);
     const auto goal = goalOfWrite(story, beat);
     const bool decides = goal && story.goal == Goal::Request;
     if (!story.effect || decides) story.effect = std::make_shared<const Beat>(beat);

@@ -31,7 +31,8 @@ DiagramPart recordOf(const Beat& beat) {
     const std::string_view kind = object.substr(0, object.find(' '));
     const bool isWorkload = kind != "Pod" && api::info(kind).hasPods();
     return {.kind = DiagramPart::Kind::Record,
-            .workload = isWorkload ? workloadIn(object) : WorkloadId{}};
+            .workload = isWorkload ? workloadIn(object) : WorkloadId{},
+            .object = workloadIn(object)};
 }
 
 // From a client of the API to etcd. kubectl and the kubelets use the load balancer.

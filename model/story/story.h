@@ -119,7 +119,8 @@ struct DiagramPart {
     cluster::ProcessKind process = {};
     WorkloadId workload = {}; // Only a workload's record has one.
     std::uint32_t snapshot = 0;
-    bool reported = false; // The record is a Node's status or a Lease, not desired state.
+    bool reported = false;     // The record is a Node's status or a Lease, not desired state.
+    api::ObjectId object = {}; // Of any record.
 
     friend bool operator==(const DiagramPart&, const DiagramPart&) = default;
 };
@@ -188,6 +189,13 @@ struct Closed {
     bool isOutdated = false;                      // Something has happened since the save point.
 };
 
+// An object that an action has created, changed or deleted through the API.
+struct Written {
+    api::ObjectId id;
+    bool isDeleted = false;
+    bool hasOwner = false;
+};
+
 struct Row;
 
 struct Story {
@@ -199,6 +207,7 @@ struct Story {
     std::vector<std::shared_ptr<const Step>> steps = {}; // Their times never decrease.
     // The workloads that the action changes or takes pods from.
     std::vector<WorkloadId> workloads = {};
+    std::vector<Written> written = {}; // The first dozen.
     // The pod whose start the steps follow, and the pod that is removed.
     Named followed = {}, lost = {};
     WorkloadId workload = {}; // The workload of both pods.

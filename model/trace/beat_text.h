@@ -1,6 +1,7 @@
 // Small words that all beats share.
 #pragma once
 
+#include "api/codec/codec.h"
 #include "api/object.h"
 #include "base/strings.h"
 
@@ -18,7 +19,7 @@ inline std::string objectText(std::string_view kind, std::string_view ns, std::s
     return out.append(name);
 }
 inline std::string objectText(const api::Object& object) {
-    return objectText(api::info(object.kind).name, object.meta.ns, object.meta.name);
+    return objectText(api::kindNameOf(object), object.meta.ns, object.meta.name);
 }
 
 // "a, b and c" would have to be translated: "a, b, c"

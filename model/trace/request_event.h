@@ -21,11 +21,14 @@ enum class RequestEvent : std::uint8_t {
     LetInByModel, // A visitor asks a Service that has no way in.
     RouterRule,
     Redirect,
+    PortForward,
+    ApiProxy, // `kubectl proxy`
 
     // The rule.
     Picked = 30,
     PickedByModel, // For the person's computer, which has no rules.
     NoRuleNeeded,
+    PickedByProxy, // An Ingress controller or the API server, which reads the endpoints itself.
 
     // The packet.
     Crosses = 40,

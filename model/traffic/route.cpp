@@ -56,19 +56,22 @@ public:
 
     Route run(Ip to, std::int32_t port) {
         // kube-proxy serves the address of a load balancer inside the cluster, too.
-        const Rules& rules = dataplane_.rulesOf(client_.node);
+        const Rules& rules = dataplane_.rulesOf(client_.picksEndpoint ? Text() : client_.node);
         if (const Service* service = rules.at(to)) {
             const bool ofBalancer = !(service->address == to);
             const ServicePort* found = service->port(port, protocol_);
             route_.service = service;
             if (!found) return fail(Fate::NoSuchPort);
-            if (client_.node.empty()) return fromOutside(*service, *found);
+
+            masquerades_ = ofBalancer && !service->localOutside;
+            if (client_.node.empty() || client_.picksEndpoint)
+                return toAnyBackend(*service, *found);
             return toBackends(*service, *found, !ofBalancer && service->localInside, client_.node);
         }
         const Text node = dataplane_.nodeAt(to);
         if (const Service* service = rules.atExternalIp(to, port, protocol_))
             return fromEdge(*service, *service->port(port, protocol_),
-                            client_.node.empty() ? node : client_.node);
+                            client_.node.empty() ? node : client_.node, node.empty() ? Ip() : to);
         if (!node.empty()) return toNode(node, to, port);
         return toAddress(to, port);
     }
@@ -93,9 +96,9 @@ private:
             return fail(local && UsableBackends(service, port, nullptr).count() > 0
                             ? Fate::NoLocalEndpoints
                             : Fate::NoEndpoints);
-        route_.sticky = service.sticky;
+        route_.sticky = service.sticky && !client_.picksEndpoint;
         route_.among = usable.count();
-        const std::size_t drawn = draw_ ? (*draw_)(usable.count(), service.sticky) : 0;
+        const std::size_t drawn = draw_ ? (*draw_)(usable.count(), route_.sticky) : 0;
         std::size_t number = 0;
         for (const Backend& backend : port.backends)
             if (usable.contains(backend) && (!draw_ || number++ == drawn))
@@ -104,14 +107,16 @@ private:
     }
 
     // A balancer sends to the nodes that say that they can serve: under the policy Local those with
-    // a pod of their own.
-    Route fromOutside(const Service& service, const ServicePort& port) {
+    // a pod of their own. A proxy that picks an endpoint knows no traffic policy.
+    Route toAnyBackend(const Service& service, const ServicePort& port) {
         return toBackends(service, port, false, {});
     }
 
     // The packet has come to a node by a node port or an external IP. Pods, and programs on this
-    // node, are served as inside the cluster.
-    Route fromEdge(const Service& service, const ServicePort& port, const Text& node) {
+    // node, are served as inside the cluster. Only the policy Local keeps the source address.
+    Route fromEdge(const Service& service, const ServicePort& port, const Text& node, Ip ofNode) {
+        masquerades_ = !service.localOutside;
+        entry_ = ofNode;
         route_.service = &service;
         const bool inside =
             client_.node == node || (client_.pod && !client_.pod->spec->hostNetwork);
@@ -120,11 +125,11 @@ private:
 
     Route toNode(const Text& node, Ip address, std::int32_t port) {
         if (const auto found = dataplane_.rulesOf(node).atNodePort(port, protocol_); found.service)
-            return fromEdge(*found.service, *found.port, node);
+            return fromEdge(*found.service, *found.port, node, address);
         const api::Pod* pod = dataplane_.podOnNode(node, {port, protocol_});
         if (!pod) return fail(Fate::NobodyListens);
         route_.fate = Fate::Served;
-        keep({pod, address, portBehind(*pod, port)});
+        keep({pod, address, portBehind(*pod, port), Fate::Served, client_.address});
         route_.among = 1;
         return std::move(route_);
     }
@@ -148,9 +153,17 @@ private:
                  backend.port);
     }
 
+    // The model does not choose the node behind a load balancer's address. It takes the pod's own.
+    Ip sourceFor(const api::Pod* pod) const {
+        if (!masquerades_) return client_.address;
+        if (entry_.valid()) return entry_;
+        return pod ? network::readIp(pod->status.hostIp) : client_.address;
+    }
+
     // Judges one end that may get the packet. When no end gets it, the first one gives the reason.
     void consider(const api::Pod* pod, Ip address, std::int32_t number) {
-        const Party caller{client_.pod, client_.address}, called{pod, address};
+        const Ip source = sourceFor(pod);
+        const Party caller = client_.partyAt(source), called{pod, address};
         const Port port{number, protocol_};
         Fate fate = Fate::Served;
         const api::Pod* judged = nullptr;
@@ -165,7 +178,7 @@ private:
         } else if (pod && !draw_ && !dataplane_.listens(*pod, port)) {
             fate = Fate::NobodyListens;
         }
-        keep({pod, address, number, fate});
+        keep({pod, address, number, fate, source});
         if (fate == Fate::Served) {
             route_.fate = fate;
             route_.judged = nullptr;
@@ -189,6 +202,8 @@ private:
     const Draw* draw_; // Without a draw every end counts.
     Route route_;
     bool said_ = false;
+    bool masquerades_ = false; // A node puts its own address in place of the client's (SNAT).
+    Ip entry_;                 // That address, where the client has dialled the node.
 };
 
 } // namespace

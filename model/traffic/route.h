@@ -38,7 +38,10 @@ struct Client {
     const api::Pod* pod = nullptr; // Without one, the client is on the node or outside.
     Text node;                     // Empty outside the cluster.
     Ip address;
+    bool picksEndpoint = false; // It reads a Service's endpoints, and needs no rule of kube-proxy.
 
+    // What policies see of it. They know a pod whatever its packets' source is.
+    Party partyAt(Ip source) const { return {pod, pod || !source.valid() ? address : source}; }
     // No policy keeps out a program on the pod's own node, such as the kubelet with its probes.
     bool isOnNodeOf(const api::Pod* other) const {
         return !pod && other && !node.empty() && other->nodeName == node;
@@ -63,6 +66,7 @@ struct End {
     Ip address;
     std::int32_t port = 0;
     Fate fate = Fate::Served; // What happens to a packet sent there.
+    Ip source = {};           // The address that it comes from, after any SNAT.
 };
 
 struct Route {

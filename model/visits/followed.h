@@ -46,6 +46,7 @@ struct RequestRule {
     int percent = 100;
     int status = 0;         // Of the proxy's own answer.
     bool isDefault = false; // No rule matches, and the default backend of an Ingress takes it.
+    bool lacksController = false; // The model answers for an Ingress that no controller serves.
 };
 
 struct RequestLeg {
@@ -63,6 +64,7 @@ struct RequestLeg {
     std::string toNs, toPod, toWorkload, toNode, toAddress; // The receiver.
 
     std::string fromNode, fromAddress; // A visitor and the person's computer have no node.
+    std::string source;                // The node's address, if SNAT replaces `fromAddress`.
     std::string fullName, alias;       // As DNS knows the name, and what it stands for.
     std::string triedName;             // An unknown name, as the search list has completed it.
     std::string namedNs, named;        // The Service of that name.

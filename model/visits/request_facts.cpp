@@ -1,5 +1,6 @@
 #include "visits/request_facts.h"
 
+#include "acts/container_acts.h"
 #include "api/codec/codec.h"
 #include "api/kinds/network/networking.h"
 #include "api/kinds/network/service.h"
@@ -153,6 +154,7 @@ const char* causeOfNoBackend(const traffic::HttpWay& way, const traffic::Rules& 
 // Empty where the name belongs to no Service that could explain it.
 const char* causeOfNoAddress(const RequestLeg& leg, const traffic::Resolver& resolver,
                              const traffic::Service* service) {
+    if (leg.pod.starts_with(machinePrefix)) return "machine-dns";
     if (!resolver.asksCluster) return "other-dns";
     if (!service || !leg.alias.empty()) return "";
 
@@ -210,6 +212,7 @@ RequestEvent noteRouter(RequestLeg& leg, const traffic::Proxy& proxy, const traf
                         const traffic::Rules& rules, std::string asked) {
     leg.rule = {
         std::move(asked), {}, {}, traffic::percentOf(way.weight, way.allWeights), way.status};
+    leg.rule.lacksController = proxy.standsIn();
     if (proxy.gateway)
         leg.routers.push_back(
             {"Gateway", proxy.gateway->meta.ns.str(), proxy.gateway->meta.name.str()});
@@ -235,7 +238,7 @@ RequestEvent notePolicy(RequestLeg& leg, const traffic::Policies& policies,
                         const traffic::Client& client, const traffic::End& end,
                         const base::Text& protocol) {
     using Way = traffic::Policies::Way;
-    const traffic::Party caller{client.pod, client.address}, called{end.pod, end.address};
+    const traffic::Party caller = client.partyAt(end.source), called{end.pod, end.address};
     const bool isExempt = (end.pod && end.pod == client.pod) || client.isOnNodeOf(end.pod);
     if (isExempt) return RequestEvent::Arrives;
 
@@ -319,6 +322,7 @@ void noteReceiver(RequestLeg& leg, const traffic::End& end, const store::Table& 
     const api::ClusterView view(objects);
     leg.toAddress = end.address.text();
     leg.toPort = end.port;
+    if (end.source.valid() && end.source.text() != leg.fromAddress) leg.source = end.source.text();
     leg.openPorts.clear();
 
     for (const api::Node* node : view.all<api::Node>()) {
@@ -349,6 +353,8 @@ Fields captionFieldsOf(const RequestLeg& leg) {
         {"toNode", leg.toNode},
         {"range", leg.range},
         {"rulesOf", leg.node},
+        {"source", leg.source},
+        {"lacksController", leg.rule.lacksController ? "yes" : ""},
         {"frozen", leg.frozen ? "yes" : ""},
         {"selector", leg.selector},
         {"openPorts", leg.openPorts},

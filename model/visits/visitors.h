@@ -115,6 +115,9 @@ struct Visit {
     bool wasRefusedByNewPod = false; // It has no readiness probe, and does not listen yet.
     bool seeksServer = false;        // No server has received its exchange yet.
     std::uint64_t exchange = 0;      // The connection carried (exchanges/exchange.h).
+
+    // Whether it is at an Ingress controller, which sends it to a backend.
+    bool isPassedOn() const { return pods.size() == 1 && !passesTo.empty(); }
 };
 
 // A node whose kube-proxy gets no updates, because it is down or unreachable. Its last rules stay

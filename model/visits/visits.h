@@ -121,6 +121,10 @@ private:
     void tellRule(const Visit& visit, const Entrance& entrance);
     void tellController(const Visit& visit, const traffic::Proxy& proxy,
                         const traffic::HttpWay& way, std::string asked);
+    void tellThroughApi(Visit& visit, RequestEvent way, network::MachineId from,
+                        std::string_view asks);
+    void tellForwarded(Visit& visit, const api::Pod& pod, network::MachineId machine,
+                       std::int32_t port);
     RequestEvent noteDns(RequestLeg& leg, const ServingPod& pod, const NameAnswer& name) const;
     void tellWhere(const Visit& visit, const ServingPod& pod, const NameAnswer& name,
                    std::string_view host);

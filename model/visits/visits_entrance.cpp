@@ -61,7 +61,6 @@ void Visits::enter(Visit&& visit, const Entrance& entrance) {
     traffic::Client client;
     if (destination->fromOutside) {
         client.address = {firstVisitor.value + static_cast<std::uint32_t>(state().rng.below(250))};
-        if (destination->service->localOutside) exchanges().keepSource(visit, client.address);
     } else {
         client.node = w_.machine(entry).spec.name;
         client.address = w_.machine(entry).ip;

@@ -98,7 +98,7 @@ void Visits::beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from
     if (leg.pod.starts_with(machinePrefix))
         leg.workload = leg.fromNode.empty() ? "terminal" : leg.node;
     // An Ingress controller passes the request on, by the rule that it has matched.
-    if (visit.pods.size() == 1 && !visit.passesTo.empty()) {
+    if (visit.isPassedOn()) {
         leg.routers = std::exchange(legs.front().routers, {});
         leg.rule = legs.front().rule;
         leg[Question::Where].event = RequestEvent::RouterRule;
@@ -327,6 +327,28 @@ void Visits::tellWhere(const Visit& visit, const ServingPod& pod, const NameAnsw
     }
 }
 
+// `kubectl port-forward` and `kubectl proxy` bring a request in through the API server.
+void Visits::tellThroughApi(Visit& visit, RequestEvent way, network::MachineId from,
+                            std::string_view asks) {
+    followAnew(visit);
+    beginLeg(visit, nullptr, from, asks);
+    RequestLeg& leg = *legOf(visit);
+    leg.workload = "kube-apiserver";
+    noteEvent(leg[Question::Where], way);
+    plan(visit, Question::Where, true,
+         {MAQUETA_TEXT("Interventions", "the API server passes it on")}, now() + betweenSteps);
+}
+
+// The kubelet connects to the pod's loopback address, so no rule and no policy applies.
+void Visits::tellForwarded(Visit& visit, const api::Pod& pod, network::MachineId machine,
+                           std::int32_t port) {
+    tellThroughApi(visit, RequestEvent::PortForward, machine, pod.meta.name);
+    RequestLeg& leg = *legOf(visit);
+    noteReceiver(leg, {&pod, network::readIp(pod.status.podIp), port}, seen().objects);
+    leg.dialled = leg.toAddress = leg.fromAddress = "127.0.0.1";
+    leg.port = port;
+}
+
 // --- 2. Which pod gets it?
 
 // The Service that the API has at the destination, whatever the node's rules say.
@@ -337,7 +359,7 @@ const traffic::Service* Visits::noteDestination(RequestLeg& leg, const traffic::
     leg.fromAddress = client.address.text();
     leg.dialled = destination.address.text();
     leg.port = destination.port;
-    leg.frozen = seen().stale.contains(w_.findMachine(leg.node).value);
+    leg.frozen = !client.picksEndpoint && seen().stale.contains(w_.findMachine(leg.node).value);
 
     const traffic::Rules& rules = seen().known->rules;
     return dialledNode.empty() ? rules.at(destination.address)
@@ -376,6 +398,7 @@ void Visits::tellWhich(const Visit& visit, const traffic::Client& client,
                                              tcpPort(destination.port))
                                   .candidates
                             : way.candidates);
+    if (client.picksEndpoint) return say(RequestEvent::PickedByProxy, receiverInWords(*leg, way));
     const bool onNode = w_.machine(w_.findMachine(leg->node)).spec.isNode();
     say(onNode ? RequestEvent::Picked : RequestEvent::PickedByModel, receiverInWords(*leg, way));
 }

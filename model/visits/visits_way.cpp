@@ -137,6 +137,7 @@ void Visits::sendToPod(Visit&& visit, const traffic::Client& client, network::Ma
         return giveUp(std::move(visit));
     }
 
+    if (visit.seeksServer) exchanges().noteSource(visit, chosen.source);
     visit.pods.reserve(usualPods);
     visit.pods.push_back({machine, std::move(pod), chosen.port, 0, visit.leg});
     wait(std::move(visit), Visit::Stage::Arrives, *arrives);
@@ -267,7 +268,7 @@ void Visits::worked(Visit&& visit) {
     }
     const ServingPodRef caller = pod.pod;
     const network::MachineId from = pod.machine;
-    const bool passesOn = visit.pods.size() == 1 && !visit.passesTo.empty();
+    const bool passesOn = visit.isPassedOn();
     const std::size_t next = pod.calls++;
     if (next >= (passesOn ? 1 : caller->calls.size())) return answer(std::move(visit));
     if (!passesOn) return ask(std::move(visit), *caller, from, caller->calls[next]);
@@ -304,7 +305,9 @@ void Visits::ask(Visit&& visit, const ServingPod& pod, network::MachineId from,
     const network::Ip address = name.addresses.front();
     const Destination destination{
         address, call.port != 0 ? call.port : usualPortAt(seen().known->rules, address)};
-    send(std::move(visit), clientOf(pod), from, destination, name.at);
+    traffic::Client client = clientOf(pod);
+    client.picksEndpoint = visit.isPassedOn();
+    send(std::move(visit), client, from, destination, name.at);
 }
 
 Visits::NameAnswer Visits::resolve(const ServingPod& pod, network::MachineId from,

@@ -1,4 +1,5 @@
 #include "visits/way.h"
+#include "acts/container_acts.h"
 #include "api/serving/presence.h"
 #include "api/view/cluster_view.h"
 #include "base/strings.h"
@@ -36,7 +37,8 @@ traffic::Port dnsPort() {
 }
 
 traffic::Client clientOf(const ServingPod& pod) {
-    return {pod.object.get(), pod.object->nodeName, pod.address};
+    const bool isMachine = pod.object->meta.name.view().starts_with(machinePrefix);
+    return {isMachine ? nullptr : pod.object.get(), pod.object->nodeName, pod.address};
 }
 
 std::string callTo(const traffic::Service& service, std::int32_t port) {
@@ -110,6 +112,19 @@ Entrance entranceBy(const traffic::Rules& rules, const traffic::Proxy& proxy,
     return entrance;
 }
 
+std::optional<Destination> destinationInside(const Entrance& entrance) {
+    const traffic::ServicePort* chosen = entrance.service ? servicePortOf(entrance) : nullptr;
+    if (!chosen) return std::nullopt;
+
+    const traffic::Service& service = *entrance.service;
+    if (service.address.valid()) return Destination{service.address, chosen->port, false, &service};
+    for (const traffic::Backend& backend : chosen->backends) // headless: the first that is ready
+        if (service.endpoints[backend.endpoint].ready)
+            return Destination{service.endpoints[backend.endpoint].address, backend.port, false,
+                               &service};
+    return std::nullopt;
+}
+
 // Where it can be reached from outside the visitors come by its port on the node. Else they enter
 // as a program on the node does, so that every Service can be visited.
 std::optional<Destination> destinationOf(const Entrance& entrance, const Machine& entry) {
@@ -123,12 +138,7 @@ std::optional<Destination> destinationOf(const Entrance& entrance, const Machine
     const bool proxied = entrance.service == entrance.way.service;
     if (chosen->nodePort > 0 && !(proxied && service.localOutside))
         return Destination{entry.ip, chosen->nodePort, true, &service};
-    if (service.address.valid()) return Destination{service.address, chosen->port, false, &service};
-    for (const traffic::Backend& backend : chosen->backends) // headless: the first that is ready
-        if (service.endpoints[backend.endpoint].ready)
-            return Destination{service.endpoints[backend.endpoint].address, backend.port, false,
-                               &service};
-    return std::nullopt;
+    return destinationInside(entrance);
 }
 
 network::Ip addressOutside(const traffic::Rules& rules, const api::Pod& asker,

@@ -40,6 +40,7 @@ Entrance entranceBy(const traffic::Rules& rules, const traffic::Proxy& proxy,
 // The port of the entrance's Service; null when it has no such port.
 const traffic::ServicePort* servicePortOf(const Entrance& entrance);
 std::optional<Destination> destinationOf(const Entrance& entrance, const Machine& entry);
+std::optional<Destination> destinationInside(const Entrance& entrance); // By no node's port.
 // The load balancer's machine, or else the node itself.
 network::MachineId outsideOf(const Machines& w, network::MachineId node);
 // The endpoints of the Service of the API, which a lost server leaves only after a while. An

@@ -2092,14 +2092,6 @@
         <translation>reiniciado %1 veces</translation>
     </message>
     <message>
-        <source>v%1, an old version</source>
-        <translation>v%1, una versión antigua</translation>
-    </message>
-    <message>
-        <source>v%1, the newest version</source>
-        <translation>v%1, la versión más nueva</translation>
-    </message>
-    <message>
         <source>keeps its data in the claim %1</source>
         <translation>guarda sus datos en el claim %1</translation>
     </message>
@@ -2466,6 +2458,14 @@
     <message>
         <source>its CoreDNS is not Ready</source>
         <translation>su CoreDNS no está Ready</translation>
+    </message>
+    <message>
+        <source>rev %1, an old revision</source>
+        <translation>rev %1, una revisión antigua</translation>
+    </message>
+    <message>
+        <source>rev %1, the newest revision</source>
+        <translation>rev %1, la revisión más reciente</translation>
     </message>
 </context>
 <context>
@@ -7089,10 +7089,6 @@
         <translation>antiguo</translation>
     </message>
     <message>
-        <source>was v{n}</source>
-        <translation>era v{n}</translation>
-    </message>
-    <message>
         <source>new</source>
         <translation>nuevo</translation>
     </message>
@@ -7159,6 +7155,10 @@
     <message>
         <source>Controller</source>
         <translation>Controlador</translation>
+    </message>
+    <message>
+        <source>was rev {n}</source>
+        <translation>era rev {n}</translation>
     </message>
 </context>
 <context>
@@ -7881,10 +7881,6 @@
     <message>
         <source>all pods</source>
         <translation>todos los pods</translation>
-    </message>
-    <message>
-        <source>Version</source>
-        <translation>Versión</translation>
     </message>
     <message>
         <source>Pods (%1)</source>
@@ -8952,6 +8948,10 @@
     <message>
         <source>drain and remove {machine}</source>
         <translation>vaciar y quitar {machine}</translation>
+    </message>
+    <message>
+        <source>the API server passes it on</source>
+        <translation>el API server la reenvía</translation>
     </message>
 </context>
 <context>
@@ -10869,6 +10869,26 @@
     <message>
         <source>the autoscaler finds no {kind} {name}</source>
         <translation>el autoescalador no encuentra {kind} {name}</translation>
+    </message>
+    <message>
+        <source>{type} {ports} · {n} {n|endpoint|endpoints}</source>
+        <translation>{type} {ports} · {n} {n|endpoint|endpoints}</translation>
+    </message>
+    <message>
+        <source>{n} {n|key|keys}</source>
+        <translation>{n} {n|clave|claves}</translation>
+    </message>
+    <message>
+        <source>no node yet</source>
+        <translation>aún sin nodo</translation>
+    </message>
+    <message>
+        <source>on {node}</source>
+        <translation>en {node}</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>eliminado</translation>
     </message>
 </context>
 <context>
@@ -20340,6 +20360,58 @@
         <source>No rule fits its host and path, so the default backend gets it.</source>
         <translation>Ninguna regla coincide con su host y su ruta, así que la recibe el backend por defecto.</translation>
     </message>
+    <message>
+        <source>The model serves it, but a real cluster needs an Ingress controller.</source>
+        <translation>El modelo lo atiende, pero un clúster real necesita un controlador de Ingress.</translation>
+    </message>
+    <message>
+        <source>A tunnel leads to one pod</source>
+        <translation>Un túnel lleva a un pod</translation>
+    </message>
+    <message>
+        <source>The [API server] and a kubelet carry the request to a {receiver} pod.</source>
+        <translation>El [API server] y un kubelet llevan la petición a un pod de {receiver}.</translation>
+    </message>
+    <message>
+        <source>port-forward ends inside that one pod. No Service, rule or policy applies.</source>
+        <translation>port-forward termina dentro de ese pod. No interviene ningún Service, regla ni política.</translation>
+    </message>
+    <message>
+        <source>The API server is a proxy</source>
+        <translation>El API server hace de proxy</translation>
+    </message>
+    <message>
+        <source>The [API server] takes the request, and calls {name} itself.</source>
+        <translation>El [API server] recibe la petición y llama él mismo a {name}.</translation>
+    </message>
+    <message>
+        <source>kubectl proxy leads only to the API server, which can reach pods.</source>
+        <translation>kubectl proxy solo lleva al API server, que sí puede llegar a los pods.</translation>
+    </message>
+    <message>
+        <source>The pod will see the node&apos;s address, {source}, and not the caller&apos;s (SNAT).</source>
+        <translation>El pod verá la dirección del nodo, {source}, y no la de quien llama (SNAT).</translation>
+    </message>
+    <message>
+        <source>The proxy picks a pod</source>
+        <translation>El proxy elige un pod</translation>
+    </message>
+    <message>
+        <source>[{caller}] picks an endpoint of {service} itself.</source>
+        <translation>[{caller}] elige por sí mismo un endpoint de {service}.</translation>
+    </message>
+    <message>
+        <source>It sends to the pod&apos;s address, so kube-proxy&apos;s rules play no part.</source>
+        <translation>Envía a la dirección del pod, así que las reglas de kube-proxy no intervienen.</translation>
+    </message>
+    <message>
+        <source>A machine is no pod. Only pods ask CoreDNS for the names of Services.</source>
+        <translation>Una máquina no es un pod. Solo los pods preguntan a CoreDNS por los nombres de los Services.</translation>
+    </message>
+    <message>
+        <source>Only pods know the names of Services. Call from a pod, or use an address.</source>
+        <translation>Solo los pods conocen los nombres de los Services. Llama desde un pod o usa una dirección.</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>
@@ -20697,12 +20769,12 @@
         <translation>→ puerto {port}</translation>
     </message>
     <message>
-        <source>SNAT is not simulated</source>
-        <translation>SNAT no se simula</translation>
-    </message>
-    <message>
         <source>From a node</source>
         <translation>Desde un nodo</translation>
+    </message>
+    <message>
+        <source>API server</source>
+        <translation>API server</translation>
     </message>
 </context>
 <context>
@@ -26140,6 +26212,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>%1 cannot be renamed.</source>
         <translation>No se puede cambiar el nombre de %1.</translation>
+    </message>
+    <message>
+        <source>Skip the wait</source>
+        <translation>Saltar la espera</translation>
     </message>
 </context>
 <context>

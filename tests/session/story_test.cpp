@@ -305,7 +305,7 @@ private Q_SLOTS:
     void aClientThatWatchesOneObjectIsNotHeldUpByReading() {
         app::Player player = running();
         act(player, scale(5));
-        player.setWatched(true);
+        player.setWatch(app::Player::Watch::OneObject);
         play(player, 3000, 50);
         QVERIFY(player.history().now() >= at(42.9));
     }

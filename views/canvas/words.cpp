@@ -231,8 +231,8 @@ QString podInWords(const cluster::Picture& picture, const cluster::PodPicture& p
     const cluster::Trouble trouble = picture.troubleOf(pod);
     QStringList said{trouble.empty() ? podState(picture, pod) : troubleText(trouble)};
     if (const std::int64_t version = picture.versionOf(pod); version > 0)
-        said << (picture.isOld(pod) ? CanvasText::tr("v%1, an old version")
-                                    : CanvasText::tr("v%1, the newest version"))
+        said << (picture.isOld(pod) ? CanvasText::tr("rev %1, an old revision")
+                                    : CanvasText::tr("rev %1, the newest revision"))
                     .arg(version);
     for (const cluster::ContainerPicture& c : pod.containers) {
         QStringList facts;

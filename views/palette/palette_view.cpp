@@ -180,7 +180,7 @@ QRect PaletteView::reveal(const QString& item) {
     for (int i = 0; i < list_->count(); ++i) {
         QListWidgetItem* row = list_->item(i);
         if (nameOfRow(*row) != item) continue;
-        if (all_) unfolded_.insert(row->data(paletteGroupRole).toInt());
+        unfolded_.insert(row->data(paletteGroupRole).toInt());
         arrangeRows();
         list_->setCurrentItem(row);
         list_->scrollToItem(row);
@@ -194,12 +194,19 @@ QRect PaletteView::reveal(const QString& item) {
 
 void PaletteView::showAll(bool all) {
     if (std::exchange(all_, all) == all) return;
+    if (folded_ && !all) unfolded_.clear();
     filter_->clear();
     fill();
 }
 
 void PaletteView::setBuilding(bool building) {
     if (std::exchange(building_, building) != building) showAll(building);
+}
+
+void PaletteView::setFolded(bool folded) {
+    if (std::exchange(folded_, folded) == folded || all_) return;
+    unfolded_.clear();
+    fill();
 }
 
 void PaletteView::addCard(QWidget* card) {
@@ -296,6 +303,7 @@ void PaletteView::fill() {
             return tools_ && !isAllowed(entry, *tools_);
         });
         if (group.entries.empty()) continue;
+        if (folded_ && !all_) group.folds = true;
         if (showsNames()) addHeading(group, index);
         if (!group.folds) unfolded_.insert(index);
         foldedRows_ += group.folds ? 1 : 1 + int(group.entries.size());
@@ -343,7 +351,7 @@ void PaletteView::arrangeRows() {
         row->setSizeHint({0, !showsNames() ? highestPaletteRow
                              : twoLines    ? scaled(twoLineRow)
                                            : high});
-        total += row->sizeHint().height();
+        if (heading || unfolded) total += row->sizeHint().height();
         row->setData(outlinedRole, !heading && nameOfRow(*row) == outlined_);
         row->setHidden(
             wanted.isEmpty()

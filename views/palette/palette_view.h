@@ -46,6 +46,7 @@ public:
     // In an exercise it offers only what these tools allow.
     void setTools(const std::optional<lessons::Tools>& tools);
     void setBuilding(bool building);     // An application is built from the whole list.
+    void setFolded(bool folded);         // The short list shows only its headings, until a click.
     void offerControlPlane(bool offers); // also in the short list
     void addCard(QWidget* card);         // It stands at the bottom while the names are shown.
     void outline(const QString& item);
@@ -88,6 +89,7 @@ private:
     QWidget* cards_;
     bool all_ = false;
     bool building_ = false;
+    bool folded_ = false;
     QString outlined_;
     std::optional<lessons::Tools> tools_;
     bool offersControlPlane_ = false;

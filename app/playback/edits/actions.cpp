@@ -55,6 +55,8 @@ Reply Actions::actTogether(std::vector<cluster::Intervention> acts, const Displa
     for (const cluster::Intervention& what : acts)
         if (const base::Status status = lesson_.permits(what); !status)
             return Reply::refusal(status.error());
+    // The window writes files of the terminal with commands.
+    if (!std::holds_alternative<cluster::ExecInContainer>(acts.front())) noteActionByPointer();
     // A renewal that came since the frame that the person saw does not put them into the past.
     const history::Journal& journal = history_.journal();
     const bool overtaken = !playhead_.hasFuture() && journal.forksAt(seen.at) &&
@@ -75,6 +77,11 @@ Reply Actions::actTogether(std::vector<cluster::Intervention> acts, const Displa
     return told;
 }
 
+// A student's turn counts as typing, whatever the student does.
+void Actions::noteActionByPointer() {
+    playhead_.setTyping(lesson_.exercise() && lesson_.exercise()->begun());
+}
+
 // A renewal is in the journal, so that the run can be replayed. But nobody did it: it is no edit,
 // and changes the document no more than playing on does.
 base::Status Actions::renewLease(cluster::Intervention what) {
@@ -86,8 +93,10 @@ base::Status Actions::renewLease(cluster::Intervention what) {
 base::Status Actions::actForClient(cluster::Intervention what) {
     if (base::Status status = lesson_.permits(what); !status) return status;
     if (renewsLease(what) && !playhead_.hasFuture()) return renewLease(std::move(what));
+    const bool onlyPrints = std::holds_alternative<cluster::CommandOutput>(what);
     Reply told;
     base::Status status = perform(std::move(what), playhead_.displayed(), told);
+    if (onlyPrints) lookahead_.keepLastCaption();
     if (!told.text.isEmpty()) playhead_.news_ = std::move(told);
     return status;
 }
@@ -133,6 +142,7 @@ Reply Actions::edit(cluster::EditObjects what) {
         return {};
     }
     playhead_.cancelRun();
+    noteActionByPointer();
     history_.advance(history_.now()); // An act comes after every event of its moment.
     if (!awaitedEdits_.tryOut(history_, what)) return {};
     Reply told;

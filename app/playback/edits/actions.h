@@ -47,6 +47,7 @@ public:
 
 private:
     base::Status perform(cluster::Intervention what, const Displayed& seen, Reply& told);
+    void noteActionByPointer();
     base::Status renewLease(cluster::Intervention what);
     Reply undoAct(std::uint64_t number);
     Reply redoAct(std::uint64_t number);

@@ -75,12 +75,14 @@ void LessonRun::skipToTurn() {
     playhead_.lookahead_.beginAt(turn);
     playhead_.rebuildFilmAfter(0);
     exercise_->begin(history_);
+    playhead_.setTyping(true);
     playhead_.setSpeed(diagram::Pacing::Clock, 1);
     playhead_.play();
 }
 
 bool LessonRun::resumeExercise(lessons::HandIn handIn, const document::Progress& progress) {
     exercise_ = std::make_unique<ExerciseWork>(std::move(handIn));
+    playhead_.setTyping(true);
     playhead_.setSpeed(diagram::Pacing::Clock, 1);
     return exercise_->begin(history_, progress);
 }

@@ -165,6 +165,7 @@ public:
             writer_.respond(number, failureResponse(api::internalError(*thrown)));
     }
 
+    bool watches() const { return !watches_.empty(); }
     bool watchesOneObject() const { return watches_.anyIsOfOneObject(); }
     std::size_t waiting() const {
         std::size_t count = writes_.size();
@@ -383,6 +384,10 @@ void ApiHandler::movedOn() {
 void ApiHandler::jumped() {
     work_->jumped();
 }
+bool ApiHandler::watches() const {
+    return work_->watches();
+}
+
 bool ApiHandler::watchesOneObject() const {
     return work_->watchesOneObject();
 }

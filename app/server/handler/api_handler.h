@@ -71,6 +71,7 @@ public:
 
     // The number of writes and commands that wait for the cluster. Playback must run while any do.
     std::size_t waiting() const;
+    bool watches() const;
     bool watchesOneObject() const;
 
 private:

@@ -12,6 +12,7 @@
 #include "api/view/cluster_view.h"
 #include "api/view/manifests.h"
 #include "base/strings.h"
+#include "traffic/http/ingress_controller.h"
 
 #include <set>
 
@@ -68,6 +69,9 @@ std::string modelWarning(const api::Object& stored, const store::Table& objects)
     if (api::treatmentOf(kind).treatment == api::Treatment::Stored ||
         base::isAmong(kind, api::admission::webhookKinds))
         return api::remarkOnKind(kind).text();
+    if (kind == Kind::Ingress && traffic::ingressControllersOf(objects).empty())
+        return "this cluster has no Ingress controller: the model serves the Ingress anyway, but a "
+               "real cluster needs one";
     const std::string name = stored.meta.name.str();
     const bool ofSystem = stored.meta.ns == api::names::systemNamespace;
     if (kind == Kind::ConfigMap && ofSystem &&

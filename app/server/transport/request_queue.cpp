@@ -1,5 +1,6 @@
 #include "app/server/transport/request_queue.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace maqueta::app {
@@ -10,6 +11,11 @@ void RequestQueue::ask(RequestNumber number, HttpRequest request) {
 
 bool RequestQueue::hear(RequestNumber number, std::string message) {
     return put({.number = number, .message = std::move(message)});
+}
+
+bool RequestQueue::hasRequest() {
+    const std::lock_guard lock(mutex_);
+    return std::ranges::any_of(entries_, [](const Entry& entry) { return bool(entry.request); });
 }
 
 void RequestQueue::forget(RequestNumber number) {

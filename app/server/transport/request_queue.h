@@ -20,6 +20,7 @@ public:
     bool hear(RequestNumber number, std::string message) override;
     void forget(RequestNumber number) override;
 
+    bool hasRequest();
     // Empties the queue into the handler's ask(), hear() and forget(), in the order of arrival.
     template <class Handler>
     void deliverTo(Handler& handler) {

@@ -1,6 +1,7 @@
 #include "app/session/clients/embedded_server.h"
 
 #include "app/platform/process.h"
+#include "app/server/handler/leases.h"
 #include "views/style/trace_words.h"
 
 #include <QUuid>
@@ -54,6 +55,7 @@ EmbeddedServer::~EmbeddedServer() {
 
 void EmbeddedServer::attend(Player& player) {
     player_ = &player;
+    if (requests_.hasRequest()) player.catchUp();
     seen_ && !seen_->jumped(history()) ? handler_->movedOn() : handler_->jumped();
     requests_.deliverTo(*handler_);
     seen_.emplace(history());
@@ -69,7 +71,10 @@ void EmbeddedServer::pace(Player& player) {
     // An idle server must not take back what the other one has asked for.
     const bool awaited = waits && (story_ == WallClock::duration{} || !player.playing());
     if (std::exchange(awaited_, awaited) || awaited) player.setAwaited(awaited);
-    if (std::exchange(watched_, watchesOneObject()) || watched_) player.setWatched(watched_);
+
+    using enum Player::Watch;
+    const Player::Watch watch = watchesOneObject() ? OneObject : handler_->watches() ? List : None;
+    if (std::exchange(watch_, watch) != None || watch != None) player.setWatch(watch);
 }
 
 ServedCluster::Time EmbeddedServer::time() const {
@@ -82,6 +87,8 @@ void EmbeddedServer::tell(const base::Sentence& notice) {
 }
 
 base::Status EmbeddedServer::act(cluster::Intervention what) {
+    // The terminal knows when a line is typed. Of another terminal, only the requests are seen.
+    if (clients_ == For::Anybody && !renewsLease(what)) player_->setTyping(true);
     return player_->actions().actForClient(std::move(what));
 }
 

@@ -61,8 +61,8 @@ private:
     Credentials credentials_;
     std::string relayMark_;
     bool typesLines_ = false;
-    bool awaited_ = false; // As last passed to Player::setAwaited().
-    bool watched_ = false; // As last passed to Player::setWatched().
+    bool awaited_ = false;                      // As last passed to Player::setAwaited().
+    Player::Watch watch_ = Player::Watch::None; // As last passed to Player::setWatch().
     RequestQueue requests_;
     std::optional<JumpDetector> seen_;
     WallClock::time_point paced_ = WallClock::now();

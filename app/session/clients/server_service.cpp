@@ -26,7 +26,7 @@ void ServerService::close() {
     thread_.change([this](Player& player) {
         if (!std::exchange(server_, nullptr)) return;
         player.setAwaited(false);
-        player.setWatched(false);
+        player.setWatch(Player::Watch::None);
         Q_EMIT closed({});
     });
 }

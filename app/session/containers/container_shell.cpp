@@ -203,6 +203,8 @@ base::Status ContainerShell::enter(Player& player, base::LineEditor::Typed typed
     using Sends = base::LineEditor::Typed::Sends;
     using Then = cluster::WriteToContainer::Then;
     if (typed.sends == Sends::Nothing) return {};
+    player.catchUp();
+    player.setTyping(true);
     if (isTerminal() && !isOpen(player.history().world())) {
         if (base::trimmed(typed.line).empty()) return forget(), base::Status();
         if (base::Status status = open(player); !status) return status;

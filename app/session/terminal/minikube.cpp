@@ -308,7 +308,8 @@ private:
     void addNode() {
         cluster::MachineSpec spec;
         for (int number = 2; spec.name.empty() || world().findMachine(spec.name).valid(); ++number)
-            spec.name = profile_ + (number < 10 ? "-m0" : "-m") + std::to_string(number);
+            spec.name =
+                base::lowerCase(profile_) + (number < 10 ? "-m0" : "-m") + std::to_string(number);
         if (!act(cluster::AddMachine{spec})) return;
 
         // The next line of a course labels or taints the node, so it must have registered.

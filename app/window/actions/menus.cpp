@@ -55,7 +55,8 @@ std::vector<Action> MenuTable::rows() {
         menu("arrange", tr("Arrange"), "byRole byZone byLabel inGrid - align tidyUp"),
         menu("byLabel", tr("Workers by label"), "labels"),
         menu("time", tr("Time"),
-             "play nextBeat previousBeat nextEvent previousEvent toBeginning toNewest slower "
+             "play nextBeat previousBeat nextEvent previousEvent skipWait toBeginning toNewest "
+             "slower "
              "faster - runUntil branches lanes"),
         menu("runUntil", tr("Run until"), "goals"),
         menu("branches", tr("Branches"), "branchList"),

@@ -120,6 +120,9 @@ void EditorConnections::connectBoard() {
 }
 
 void EditorConnections::takeOffer() {
+    if (QAction* skip = workspace_.registry->action("skipWait"); skip->isEnabled())
+        return skip->trigger();
+
     const views::Frame frame = workspace_.canvas->currentFrame();
     workspace_.canvas->setFocus();
     if (frame.picture->services.empty()) {

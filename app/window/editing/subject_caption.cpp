@@ -40,7 +40,7 @@ void tellOfTraffic(Display& display) {
     if (frame.step) return;
 
     if (frame.picture->services.empty()) {
-        if (!frame.picture->request.empty()) return;
+        if (!frame.picture->request.empty() || frame.picture->toldRecord()) return;
         display.tell({SubjectText::tr("There is no Service yet."),
                       SubjectText::tr("A Service gives pods one address.")});
         display.offer = hasWorkloads(display.frame) ? SubjectText::tr("Expose a workload…")
@@ -74,7 +74,7 @@ void tellOfSubject(cluster::Subject subject, const Moment& moment, const Part& s
     if (!graph->problems.empty()) {
         display.tell(problemCaption(graph->problems, selected));
         display.counts = views::CaptionStrip::Counts::Problems;
-    } else if (graph->nodes.empty()) {
+    } else if (graph->nodes.empty() && !moment.frame.picture->toldRecord()) {
         display.tell({SubjectText::tr("This cluster is empty."),
                       SubjectText::tr("Its workers wait for pods.")});
     } else if (moment.frame.caption.welcomes) {

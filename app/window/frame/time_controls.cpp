@@ -128,6 +128,12 @@ std::vector<Action> TimeControls::actions() {
          tr("One event back"),
          {Qt::SHIFT | Qt::Key_Left},
          [=] { s->stepEventBack(); }},
+        {"skipWait",
+         tr("Skip the wait"),
+         {},
+         [=] { s->change(&Playhead::skipWait); },
+         {},
+         [=] { return s->latest() && s->latest()->maySkipWait; }},
         {"toBeginning", tr("To the beginning"), {Qt::Key_Home}, [=] { s->scrub(0); }},
         {"toNewest", tr("To the newest moment"), {Qt::Key_End}, toNewest},
 

@@ -154,6 +154,7 @@ void ViewCommands::setMoment(const Moment&) {
     const bool needsMoreMembers = picture.etcdRole == cluster::Role::ControlPlane &&
                                   picture.etcdMembers == picture.etcdQuorum;
     workspace_.palette->offerControlPlane(needsMoreMembers);
+    workspace_.palette->setFolded(workspace_.dock->isOpen(DockPages::Page::Terminal));
 }
 
 // A new request brings Traffic forward. When it closes, the view before it returns, unless somebody

@@ -2,6 +2,7 @@
 
 #include "app/window/files/document_files.h"
 #include "app/window/files/picture_saver.h"
+#include "app/window/panels/dock_pages.h"
 #include "app/window/panels/window_layout.h"
 #include "app/window/preferences/preferences.h"
 #include "views/canvas/canvas_view.h"
@@ -77,7 +78,8 @@ void FirstSteps::setMoment(const Moment& moment) {
     card_->setVisible(open_ && !moment.exercise && !moment.lesson.isExercise && !moment.recording &&
                       workspace_.files->runTitle().isEmpty());
     const QAction* other = workspace_.registry->action("whatHappened");
-    card_->setCompact(!moment.actions.empty() && other->isChecked());
+    card_->setCompact((!moment.actions.empty() && other->isChecked()) ||
+                      workspace_.dock->isOpen(DockPages::Page::Terminal));
     const bool ownCluster = moment.lesson.id.isEmpty() && !moment.origin;
     // A restore shows nothing until something has changed since the snapshot.
     const bool unchanged = moment.story && moment.story->goal == story::Goal::Snapshot;

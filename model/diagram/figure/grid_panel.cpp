@@ -215,7 +215,7 @@ private:
         const auto* set = workload ? base::findBy(workload->replicaSets,
                                                   &cluster::ReplicaSetPicture::hash, row.revision)
                                    : nullptr;
-        const std::string version = row.version > 0 ? " v" + std::to_string(row.version) : "";
+        const std::string version = row.version > 0 ? " rev " + std::to_string(row.version) : "";
         const std::string name = shortened(row.workload.name, figureBold, box.w - 80) + version;
         const std::size_t card = sketch_.box(Element::Form::Card, box, name);
         sketch_[card].hollow = !workload || (workload->isDeployment() && row.version > 0 && !set);

@@ -19,6 +19,8 @@ std::pair<base::Sentence, std::string> wordsOfOutside(const cluster::RequestLeg&
     case cluster::RequestEvent::LoadBalancer:
         return {{MAQUETA_TEXT("Traffic", "Load balancer")}, leg.address};
     case cluster::RequestEvent::LetInByModel: return {{MAQUETA_TEXT("Traffic", "From a node")}, {}};
+    case cluster::RequestEvent::PortForward:
+    case cluster::RequestEvent::ApiProxy: return {{MAQUETA_TEXT("Traffic", "API server")}, {}};
     default: return {{MAQUETA_TEXT("Traffic", "Visitor")}, {}};
     }
 }

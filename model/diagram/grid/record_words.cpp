@@ -38,6 +38,7 @@ public:
         case Autoscaler: autoscaler(*row_.autoscaler); break;
         case Budget: budget(*row_.budget); break;
         case Quota: quota(*row_.quota); break;
+        case Record: out_.state = draft_.sketch.say(row_.record->summary); break;
         case Namespace:
             out_.name = say(out_.name.empty() ? MAQUETA_TEXT("Grid", "in no namespace")
                                               : MAQUETA_TEXT("Grid", "namespace {name}"),

@@ -21,14 +21,14 @@ std::string ageOfSet(const GridDraft& draft, const GridRow& row, bool hasRival) 
     if (row.set != &row.owner->workload->replicaSets.front())
         return draft.sketch.say({MAQUETA_TEXT("Grid", "old")});
     return draft.sketch.say(
-        {row.set->formerly > 0 ? MAQUETA_TEXT("Grid", "was v{n}") : MAQUETA_TEXT("Grid", "new"),
+        {row.set->formerly > 0 ? MAQUETA_TEXT("Grid", "was rev {n}") : MAQUETA_TEXT("Grid", "new"),
          {story::number("n", row.set->formerly)}});
 }
 
 void addSetRecord(GridDraft& draft, const GridRow& row, const Box& box, bool hasRival) {
     ShapeSketch& sketch = draft.sketch;
     const auto before = sizeBefore(draft, row);
-    const std::string version = 'v' + std::to_string(row.set->revision),
+    const std::string version = "rev " + std::to_string(row.set->revision),
                       name = "ReplicaSet " + version, image = shortImage(row.set->image),
                       count = "×" + std::to_string(row.set->wanted);
     const std::size_t shape = sketch.add(DrawnShape{

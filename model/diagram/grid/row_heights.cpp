@@ -26,9 +26,10 @@ double heightOfGroup(const RowGroup& group, double openness) {
     return height;
 }
 
-bool hasSeveralNamespaces(const std::vector<RowGroup>& groups) {
+bool namesNamespaces(const std::vector<RowGroup>& groups) {
     return std::ranges::any_of(groups, [&](const RowGroup& group) {
-        return !namespaceOf(group).empty() && namespaceOf(group) != namespaceOf(groups.front());
+        return group.isOutsideContext ||
+               (!namespaceOf(group).empty() && namespaceOf(group) != namespaceOf(groups.front()));
     });
 }
 
@@ -67,7 +68,7 @@ std::vector<std::size_t> candidatesOf(const std::vector<RowGroup>& groups,
 std::vector<bool> groupsThatFit(std::vector<RowGroup>& groups, double height, std::size_t most,
                                 std::optional<std::size_t> first) {
     using enum RowGroup::Rank;
-    const double heading = hasSeveralNamespaces(groups) ? namespaceRow : 0;
+    const double heading = namesNamespaces(groups) ? namespaceRow : 0;
     std::vector<bool> shown(groups.size());
     std::set<std::string> namespaces;
     std::size_t count = 0;
@@ -198,7 +199,7 @@ std::vector<GridRow> fittedRows(std::vector<RowGroup> groups, double height,
     constexpr std::size_t mostGroups = 120;
     constexpr double unlimited = 1e9;
     const bool showsAll = options.opened.contains(allGridRows),
-               hasHeadings = hasSeveralNamespaces(groups);
+               hasHeadings = namesNamespaces(groups);
     std::optional<std::size_t> first = options.firstInList;
     if (first >= groups.size() || showsAll) first.reset();
     const std::vector<bool> fits =

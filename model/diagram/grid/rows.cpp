@@ -245,6 +245,23 @@ RowGroup groupOf(const cluster::Picture& picture, const PodOwner& owner,
     return group;
 }
 
+void addTypedRecords(std::vector<RowGroup>& groups, const cluster::Picture& picture) {
+    using enum RowGroup::Rank;
+    for (const cluster::RecordPicture& record : picture.records) {
+        const auto own = std::ranges::find_if(groups, [&](const RowGroup& group) {
+            return std::ranges::count(group.rows, record.id, &GridRow::object) > 0;
+        });
+        if (own == groups.end())
+            groups.push_back({record.isTold ? Kept : System,
+                              {{.kind = RowKind::Record,
+                                .object = record.id,
+                                .most = twoLineRow,
+                                .record = &record}}});
+        else if (record.isTold)
+            own->rank = std::min(own->rank, Kept);
+    }
+}
+
 } // namespace
 
 bool canOpen(const PodOwner& owner) {
@@ -286,6 +303,9 @@ std::vector<RowGroup> rowGroupsOf(const cluster::Picture& picture, const GridOwn
         if (budget.workload.empty()) groups.push_back({Usual, {budgetRowOf(budget, nullptr)}});
     for (const cluster::ClaimPicture* claim : all.unusedClaims)
         groups.push_back({Usual, {claimRowOf(*claim, nullptr)}});
+    addTypedRecords(groups, picture);
+    for (RowGroup& group : groups)
+        group.isOutsideContext = picture.isOutsideContext(group.rows.front().object.ns);
 
     const auto isKept = [&](const GridRow& row) {
         return namesObject(options.grid.kept, row.object);
@@ -293,10 +313,10 @@ std::vector<RowGroup> rowGroupsOf(const cluster::Picture& picture, const GridOwn
     for (RowGroup& group : groups)
         if (std::ranges::any_of(group.rows, isKept)) group.rank = std::min(group.rank, Kept);
 
-    // The cluster's own namespace comes late, and volumes without one last.
-    std::ranges::stable_sort(groups, {}, [](const RowGroup& group) {
+    // The context's namespace comes first, the cluster's own late, and objects without one last.
+    std::ranges::stable_sort(groups, {}, [&](const RowGroup& group) {
         const std::string_view ns = group.rows.front().object.ns;
-        return std::tuple(ns.empty(), ns == "kube-system", ns);
+        return std::tuple(ns.empty(), picture.isOutsideContext(ns), ns == "kube-system", ns);
     });
     return groups;
 }

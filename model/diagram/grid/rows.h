@@ -24,6 +24,7 @@ struct GridRow {
         Autoscaler,
         Budget,
         Quota,
+        Record, // Any other object that was typed.
         Namespace,
         Blank, // Only the other side of a comparison has a row here.
         Rest,  // An owner's pods and claims that have no row of their own.
@@ -43,6 +44,7 @@ struct GridRow {
     const cluster::AutoscalerPicture* autoscaler = nullptr;
     const cluster::BudgetPicture* budget = nullptr;
     const cluster::QuotaPicture* quota = nullptr;
+    const cluster::RecordPicture* record = nullptr;
 
     double height = 0;
     double top = 0; // In scene units.
@@ -59,6 +61,7 @@ struct RowGroup {
     // The rows as the person has opened or closed them, or none. They replace `rows` only after
     // the rows above have their heights, so that the handle stays under the pointer.
     std::vector<GridRow> byPerson = {};
+    bool isOutsideContext = false; // Its namespace is named even if it is the only one.
 };
 
 GridOwners gridOwnersOf(const cluster::Picture& picture, const LayoutOptions& options);

@@ -111,7 +111,9 @@ bool sameOnBoard(const Picture& before, const Picture& now) {
 } // namespace
 
 LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& now) {
-    if (before.store != now.store) return LayoutReuse::None;
+    if (before.store != now.store || before.records != now.records ||
+        before.contextNamespace != now.contextNamespace)
+        return LayoutReuse::None;
     // A board has the state in its words. It finds out by itself which places it can keep.
     if (layout.as<ApplicationLayout>())
         return sameOnBoard(before, now) ? LayoutReuse::All : LayoutReuse::None;

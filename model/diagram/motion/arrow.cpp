@@ -16,8 +16,8 @@ constexpr double labelRoom = 17; // Beside a kubelet, in small words.
 class ArrowMaker {
 public:
     ArrowMaker(const cluster::Picture& picture, const Layout& layout,
-               const ControlPlaneLayout& plane)
-        : picture_(picture), layout_(layout), plane_(plane) {}
+               const ControlPlaneLayout& plane, bool trayHasRecord)
+        : picture_(picture), layout_(layout), plane_(plane), trayHasRecord_(trayHasRecord) {}
 
     void add(story::Way way) {
         // A cluster may have no load balancer.
@@ -28,6 +28,8 @@ public:
         std::vector<Point> stops;
         for (std::size_t i = 1; i < way.size(); ++i) {
             const Road leg = between(way[i - 1], way[i]);
+            const bool lacksRecord = way[i].kind == DiagramPart::Kind::Record && leg.points.empty();
+            if (lacksRecord) break; // The arrow ends at etcd.
             if (leg.points.empty()) return;
             road.to(leg);
             if (i + 1 < way.size() && way[i].process != ProcessKind::LoadBalancer)
@@ -68,8 +70,9 @@ private:
             const double x = reported.x + 0.6 * reported.w;
             return {{{x, plane_.tray.box.bottom()}, {x, lane}}};
         }
-        const auto* card =
-            base::findBy(plane_.records.cards, &RecordCard::workload, place.workload);
+        // The tray stands for a record without a card only while it shows that record.
+        const RecordCard* card = plane_.records.cardOf(place);
+        if (!card && !trayHasRecord_) return {};
         const Box& box = card ? card->box : plane_.tray.box;
         const double x = card ? box.centre().x : box.x + 0.3 * box.w;
         return {{{x, box.bottom()}, {x, lane}}};
@@ -143,6 +146,7 @@ private:
     const cluster::Picture& picture_;
     const Layout& layout_;
     const ControlPlaneLayout& plane_;
+    const bool trayHasRecord_;
     Arrow out_;
 };
 
@@ -204,7 +208,7 @@ const ProcessPicture* processAt(const DiagramPart& place, const cluster::Picture
 Arrow arrowOf(const story::Step& step, const cluster::Picture& picture, const Layout& layout) {
     const auto* plane = layout.as<ControlPlaneLayout>();
     if (!plane || plane->records.box.empty()) return {};
-    ArrowMaker maker(picture, layout, *plane);
+    ArrowMaker maker(picture, layout, *plane, !step.record.empty());
     for (const story::Way& way : waysOf(step, picture)) maker.add(way);
     for (const DiagramPart& member : confirmersOf(step, picture)) maker.addConfirmation(member);
     return maker.take();

@@ -141,6 +141,10 @@ void Director::cutAfter(double movie) {
     teller_ = tellers_.empty() ? firstTeller_ : *tellers_.back().second;
 }
 
+void Director::keepLastCaption() {
+    if (!told_.empty() && told_.back().story) film_.keepCaptionUntil(told_.back().readUntil());
+}
+
 void Director::beginAt(sim::Time at, cluster::RecordSeq last) {
     MovieMap film(at);
     film.setPacing(film_.pacing(), film_.simulatedPerSecond(), 0);

@@ -36,6 +36,8 @@ public:
     void quietUntil(sim::Time until, double shown);
     // A branch begins at that movie time.
     void cutAfter(double movie);
+    // After a cut, the next step comes at once. This lets people finish reading the last one.
+    void keepLastCaption();
     // The film begins anew at that moment, after that record. Colours and waits go on.
     void beginAt(sim::Time at, cluster::RecordSeq last);
     void setPacing(Pacing pacing, double simulatedPerSecond, double shown) {

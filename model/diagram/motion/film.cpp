@@ -178,6 +178,8 @@ void MovieMap::add(const FilmBeat& beat, double shown) {
         for (const Leg& leg : legs) waiting += leg.waiting;
         gap = storyGap(beat, waiting);
         bend(legs, gap);
+    } else if (pacing_ == Pacing::StoryByClock) {
+        gap = std::max(gap, storyGap(beat, 0));
     }
     const double appears = from + gap;
     instantHeld_ = dt.ns > 0 ? 0 : instantHeld_ + gap;
@@ -196,7 +198,7 @@ void MovieMap::quietUntil(sim::Time until, sim::Duration wait, double shown) {
     double movie = dt;
     if (pacing_ == Pacing::Clock)
         movie = dt / rate_;
-    else if (wait.ns > 0)
+    else if (pacing_ == Pacing::Story && wait.ns > 0)
         movie = dt * waitMs / ms(wait);
     knots_.push_back({until, last.movie + movie, 0});
 }

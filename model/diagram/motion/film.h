@@ -12,6 +12,7 @@
 #include "sim/time.h"
 #include "trace/trace.h"
 
+#include <algorithm>
 #include <limits>
 #include <memory>
 #include <optional>
@@ -38,7 +39,9 @@ struct FilmBeat {
     std::vector<Hop> hops = {}; // the drawn messages that led to it, in their order
 };
 
-enum class Pacing : std::uint8_t { Story, Clock };
+// StoryByClock is as slow as Story where there is something to read, but shortens nothing. Nobody
+// chooses it: it takes the place of Story while a person types commands.
+enum class Pacing : std::uint8_t { Story, Clock, StoryByClock };
 // The speeds that are offered, slowest first.
 std::span<const double> speedsOf(Pacing pacing);
 // The next one above (or below) a speed; the last one when there is none.
@@ -66,6 +69,8 @@ public:
     void quietUntil(sim::Time until, sim::Duration wait = {}, double shown = 0);
     // Forgets everything after that movie time: a branch begins there.
     void cutAfter(double movie);
+    // The next caption waits until then.
+    void keepCaptionUntil(double movie) { captionUntil_ = std::max(captionUntil_, movie); }
 
     // The same clock with the beats of another trace on it: so two branches are played in step.
     // In the order of their seq; those that lie outside of the film are left out.

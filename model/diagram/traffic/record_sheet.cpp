@@ -79,8 +79,8 @@ std::string ruleText(const cluster::RouterPicture& router, const cluster::Router
 }
 
 base::Sentence kindOf(const TrafficRecord& record) {
-    return record.router ? base::verbatim(record.id.kind)
-                         : base::Sentence{MAQUETA_TEXT("Traffic", "policy")};
+    return record.id.kind == "NetworkPolicy" ? base::Sentence{MAQUETA_TEXT("Traffic", "policy")}
+                                             : base::verbatim(record.id.kind);
 }
 
 base::Sentence summaryOf(const TrafficRecord& record) {

@@ -169,15 +169,24 @@ TrafficRecords trafficRecordsOf(const cluster::Picture& picture, const applicati
     for (const application::Node& node : graph->nodes)
         if (const auto* policy = node.as<application::Policy>())
             records.push_back(reader.read(node.id, *policy));
+    for (const cluster::RecordPicture& typed : picture.records) {
+        const auto isIts = [&](const TrafficRecord& each) {
+            return each.id.text() == typed.id.text();
+        };
+        if (typed.isTold && std::ranges::none_of(records, isIts))
+            records.push_back({.id = typed.id, .protects = typed.summary});
+    }
 
     std::map<std::string_view, std::set<std::string_view>> homes;
     for (const TrafficRecord& record : records) homes[record.id.name].insert(record.id.ns);
     // A name that was looked up in another namespace must not seem to be this record's.
     for (const cluster::RequestLeg& leg : picture.request)
         if (!leg.pod.empty()) homes[leg.asks].insert(leg.ns);
-    for (TrafficRecord& record : records)
-        record.title =
-            (homes[record.id.name].size() > 1 ? record.id.ns + '/' : "") + record.id.name;
+    for (TrafficRecord& record : records) {
+        const bool needsNamespace = picture.isOutsideContext(record.id.ns) ||
+                                    (homes[record.id.name].size() > 1 && !record.id.ns.empty());
+        record.title = (needsNamespace ? record.id.ns + '/' : "") + record.id.name;
+    }
     dropSharedPrefix(records);
     return records;
 }

@@ -16,7 +16,8 @@ struct RecordTrouble {
     bool empty() const { return word.empty(); }
 };
 
-// `service` and `router` point into the picture. Both are null for a policy.
+// `service` and `router` point into the picture. Both are null for a policy, and for
+// the object of a typed command, whose summary stands in `protects`.
 struct TrafficRecord {
     application::ObjectId id;
     const cluster::ServicePicture* service = nullptr;

@@ -92,7 +92,7 @@ RequestCloseUp ruleOfNode(const cluster::RequestLeg& leg, Event event) {
     const char* title = MAQUETA_TEXT("Traffic", "The rules on {node}");
     if (event == Event::Picked)
         title = MAQUETA_TEXT("Traffic", "The rule for {service}, on {node}");
-    if (event == Event::PickedByModel)
+    if (event == Event::PickedByModel || event == Event::PickedByProxy)
         title = MAQUETA_TEXT("Traffic", "The endpoints of {service}");
 
     const base::Sentence result{resultOfRule(leg, event),
@@ -134,11 +134,10 @@ RequestCloseUp packetOf(const cluster::RequestLeg& leg, Event event) {
     Fact from{{fromLabel}, verbatim(leg.fromAddress), verbatim(leg.workload)};
     if (leg.fromAddress.empty()) from.value = {MAQUETA_TEXT("Traffic", "a visitor")};
 
-    // A real node puts its own address on a packet that it passes on for a visitor.
-    const bool isPassedOn =
-        leg.fromNode.empty() && leg.toNode != leg.node && event >= Event::Picked;
-    if (isPassedOn && !leg.toNode.empty())
-        from.note = {MAQUETA_TEXT("Traffic", "SNAT is not simulated")};
+    if (!leg.source.empty() && event >= Event::Picked)
+        from = {{fromLabel},
+                verbatim(leg.source),
+                {MAQUETA_TEXT("Traffic", "was {address}"), {{"address", leg.fromAddress}}}};
 
     Fact to{
         {toLabel}, withPort(leg.toAddress, leg.toPort), verbatim(leg.toWorkload), isFailure(event)};

@@ -81,6 +81,9 @@ std::pair<base::Sentence, std::string> outsiderOf(const cluster::RequestLeg& fir
     const Event entry = first[cluster::Question::Where].event;
     if (entry == Event::LoadBalancer)
         return {{MAQUETA_TEXT("Traffic", "Load balancer")}, first.address};
+    if (entry == Event::PortForward || entry == Event::ApiProxy)
+        return {{MAQUETA_TEXT("Traffic", "API server")},
+                entry == Event::ApiProxy ? "proxy" : "port-forward"};
     if (entry == Event::LetInByModel)
         return {{MAQUETA_TEXT("Traffic", "From a node")}, first.fromAddress};
     if (!first.routers.empty() && entry != Event::NodePort)
@@ -144,7 +147,8 @@ void addPacketWay(TrafficDraft& draft, const ToldRequest& told, const Road& road
 
 void addRulesOnWay(TrafficDraft& draft, const ToldRequest& told) {
     const cluster::RequestLeg& leg = *told.leg;
-    const bool isBehindRule = told.event >= Event::Crosses && leg.endpointCount > 0;
+    const bool isBehindRule =
+        told.event >= Event::Crosses && leg.endpointCount > 0 && told.passesRules();
     for (const WorkerCard& card : draft.layout.workers) {
         Look look = Look::Pale;
         if (&card == draft.cardOf(leg.node) && (isBehindRule || told.to.kind == PlaceKind::Rules ||

@@ -50,8 +50,8 @@ std::pair<RequestPlace, RequestPlace> endsOf(const ToldRequest& told, bool hasRu
         leg.dnsNode.empty() ? sender
                             : RequestPlace{PlaceKind::Dns, leg.dnsNode, "kube-system", leg.dns};
     // A packet that came from elsewhere goes on from the node that has changed it.
-    const bool startsAtRules =
-        !leg.dialled.empty() && (leg.node != leg.fromNode || sender == receiver);
+    const bool startsAtRules = told.passesRules() && !leg.dialled.empty() &&
+                               (leg.node != leg.fromNode || sender == receiver);
     const RequestPlace& start = startsAtRules ? rules : sender;
 
     switch (told.event) {
@@ -65,12 +65,14 @@ std::pair<RequestPlace, RequestPlace> endsOf(const ToldRequest& told, bool hasRu
     case Event::DnsLost: return {sender, lost};
     case Event::MachineLost: return {start, lost};
     case Event::Address:
+    case Event::ApiProxy:
+    case Event::PickedByProxy:
     case Event::NoLiveNode:
     case Event::NotLetOut: return {sender, sender};
     case Event::LoadBalancer:
     case Event::NodePort:
     case Event::LetInByModel: return {sender, {PlaceKind::Machine, leg.node}};
-    case Event::RouterRule: return {sender, rules};
+    case Event::RouterRule: return {sender, leg.fromNode.empty() ? rules : sender};
     case Event::Redirect:
     case Event::NoRouterRule:
     case Event::NoBackend:
@@ -100,9 +102,16 @@ bool ToldRequest::isOfRouter() const {
 
 bool ToldRequest::isOfRule() const {
     return base::isAmong(event,
-                         std::array{Event::Picked, Event::PickedByModel, Event::NoRuleNeeded,
-                                    Event::NoEndpoint, Event::NoLocalEndpoint, Event::NoSuchPort,
-                                    Event::NoRule, Event::ClosedPort, Event::DnsWithoutRule});
+                         std::array{Event::Picked, Event::PickedByModel, Event::PickedByProxy,
+                                    Event::NoRuleNeeded, Event::NoEndpoint, Event::NoLocalEndpoint,
+                                    Event::NoSuchPort, Event::NoRule, Event::ClosedPort,
+                                    Event::DnsWithoutRule});
+}
+
+bool ToldRequest::passesRules() const {
+    const Event entry = (*leg)[cluster::Question::Where].event;
+    return entry != Event::PortForward && entry != Event::ApiProxy &&
+           (*leg)[cluster::Question::Which].event != Event::PickedByProxy;
 }
 
 bool ToldRequest::isOfPacket() const {

@@ -44,6 +44,7 @@ struct ToldRequest {
     bool isOfName() const;
     bool isOfRouter() const;
     bool isOfRule() const;
+    bool passesRules() const; // Those of kube-proxy.
     bool isOfPacket() const;
     bool isOfPolicy() const;
     // Returns the Service or router that this step uses, or an empty id.

@@ -77,6 +77,7 @@ struct SessionState : Session {
     ByteQueue input = {};
     bool inputEnded = false;
     bool endsOneRead = false;
+    std::vector<std::uint64_t> dialled = {}; // Hashes of hosts and ports since the last typed line.
 };
 
 struct Listening {

@@ -1,4 +1,5 @@
 // System calls for the process itself, other processes and the network.
+#include "base/hash.h"
 #include "base/strings.h"
 #include "shell/process/kernel.h"
 
@@ -31,6 +32,17 @@ std::string wayOnFor(std::string_view what, bool inWindow) {
     for (const auto& [programs, way] : ways)
         if (base::isListed(what, programs)) return way;
     return inWindow ? " Help > Manual > kubectl and shells lists what it has." : "";
+}
+
+// Returns whether the session has dialled the same since its last typed line.
+bool noteRepeat(SessionState& session, const Dial& dial) {
+    constexpr std::size_t mostNoted = 8;
+    const std::uint64_t hash =
+        base::hashBytes(dial.host, std::uint64_t{dial.port} << 8 | std::uint64_t(dial.kind));
+    if (session.dialled.size() == mostNoted || base::isAmong(hash, session.dialled)) return true;
+
+    session.dialled.push_back(hash);
+    return false;
 }
 
 } // namespace
@@ -256,10 +268,12 @@ Ticket System::dial(Dial dial) {
         dialed[state.lastTicket] = DialResult{DialResult::Fate::Reset};
         return state.lastTicket;
     }
-    const SessionState* session = state.session(self_.session);
+    SessionState* session = state.session(self_.session);
+    const bool byPerson = session && session->ofPerson;
+    const bool repeats = byPerson && noteRepeat(*session, dial);
     state.effects.emplace_back(effect::Dialed{state.lastTicket, configOf(kernel_, self_).name,
-                                              session && session->ofPerson, std::move(dial),
-                                              self_.login->machine});
+                                              byPerson, std::move(dial), self_.login->machine,
+                                              repeats});
     return state.lastTicket;
 }
 

@@ -208,6 +208,10 @@ Sentence whatItMeans(const Story& story, const Picture& now, const Change& chang
                     ? MAQUETA_TEXT("Story", "It stays Terminating while a pod uses it.")
                     : MAQUETA_TEXT("Story", "Its record stays until no finalizer holds it.")};
     if (kind == "Service") return whereItLeads(story, now, change);
+    if (const auto* router = now.router(kind, change.object.ns, change.object.name);
+        router && router->lacksController)
+        return {MAQUETA_TEXT(
+            "Story", "The model serves it, but a real cluster needs an Ingress controller.")};
 
     const bool mayBeAwaited = change.beat == BeatKind::ObjectCreated &&
                               base::isAmong(kind, {"ConfigMap", "Secret"}) &&

@@ -14,6 +14,7 @@ struct Proxy {
     api::gateway::Listener listener = {};
     std::vector<HttpRule> rules = {};
 
+    bool standsIn() const { return !controller && !gateway; } // For a missing Ingress controller.
     // Returns null when no rule matches.
     const HttpRule* ruleFor(const HttpRequest& request) const;
     // Returns the Service of the controller's pods, or null.

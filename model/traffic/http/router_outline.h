@@ -42,6 +42,7 @@ struct RouterOutline {
     std::vector<std::string> hosts = {}; // Empty means every host.
     std::vector<Parent> gateways = {};   // A route's parents.
     bool canary = false;
+    bool lacksController = false; // Of an Ingress in a cluster that has none.
 
     // Returns "shop.example.com, *.example.org", or "*" for every host, as kubectl does.
     std::string hostsText() const;

@@ -42,6 +42,12 @@ struct ExchangeState {
     // Only the first requests of a loop are followed, or it would fill the timeline.
     int followedInRow = 0;
     sim::Time lastByPerson;
+    // A request to localhost may come back by `kubectl port-forward` or `proxy`.
+    struct ToLocalhost {
+        sim::Time at;
+        bool isFollowed = false;
+    };
+    std::optional<ToLocalhost> toLocalhost;
     // The last DNS lookup by a user's program. The connection continues that followed request.
     struct LookedUp {
         base::Text uid;

@@ -34,8 +34,7 @@ public:
     // Called by Visits for a visit that carries an exchange.
     void atServer(Visit&& visit, const node::PodRecord& record,
                   const node::ContainerRecord& server);
-    // Under the policy Local the server sees the visitor's own address.
-    void keepSource(const Visit& visit, network::Ip visitor);
+    void noteSource(const Visit& visit, network::Ip source); // The server will see it.
     std::optional<std::size_t> turnOf(const Visit& visit) const;
     void beyondPods(Visit&& visit);
     void lost(const Visit& visit);
@@ -56,7 +55,9 @@ private:
 
     // exchanges_clients.cpp
     // Notes the time of a person's request. Returns whether the diagram may follow this request.
-    bool noteWhoDials(bool byPerson);
+    bool noteWhoDials(const shell::effect::Dialed& dialed);
+    bool followsThroughApi(const ConnectToPod& act);
+    void forward(Visit&& visit, const PodPlace& place, bool isFollowed);
     // Returns a stand-in for a pod that still runs although the API no longer has it.
     base::Ref<const api::Pod> clientPod(const node::PodRecord& record, network::MachineId machine,
                                         bool watched);
@@ -69,7 +70,7 @@ private:
     Visits::NameAnswer askNameServer(Exchange& exchange, const ServingPod& pod);
     bool lookUp(Visit& visit, const ServingPod& pod, sim::Time& at);
     void ping(shell::Ticket ticket, const ServingPod& pod, network::Ip to, sim::Time at);
-    void fromApiServer(Visit&& visit, network::Ip to, std::int32_t port);
+    void fromApiServer(Visit&& visit, network::Ip to, std::int32_t port, const std::string& asks);
     void fromOutside(Visit&& visit, const ConnectToPod& act);
 
     // exchanges_servers.cpp

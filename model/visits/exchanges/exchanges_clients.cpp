@@ -80,12 +80,19 @@ void Exchanges::expectPerson() {
     if (own_->followedInRow > 0) state().followedInRow = 0;
 }
 
-bool Exchanges::noteWhoDials(bool byPerson) {
+bool Exchanges::noteWhoDials(const shell::effect::Dialed& dialed) {
     if (now() > state().lastByPerson + endOfRow) expectPerson();
-    if (!byPerson) return false;
+    if (!dialed.byPerson || dialed.repeats) return false;
 
     state().lastByPerson = now();
     return state().followedInRow < mostFollowedInRow;
+}
+
+// Of a browser's connections through one tunnel, only the first is followed.
+bool Exchanges::followsThroughApi(const ConnectToPod& act) {
+    constexpr sim::Duration wayThroughKubectl = sim::seconds(5);
+    const auto typed = std::exchange(state().toLocalhost, std::nullopt);
+    return typed && now() - typed->at < wayThroughKubectl ? typed->isFollowed : !act.further;
 }
 
 base::Ref<const api::Pod> Exchanges::clientPod(const node::PodRecord& record,
@@ -100,7 +107,8 @@ base::Ref<const api::Pod> Exchanges::clientPod(const node::PodRecord& record,
     const base::Ref<api::Pod> bare(new api::Pod);
     bare->meta.ns = record.ns;
     bare->meta.name = record.name;
-    bare->nodeName = w_.machine(machine).spec.name;
+    bare->spec.write().hostNetwork = record.hostNetwork;
+    if (w_.machine(machine).spec.isNode()) bare->nodeName = w_.machine(machine).spec.name;
     return bare;
 }
 
@@ -119,11 +127,13 @@ void Exchanges::dial(SandboxPlace from, const shell::effect::Dialed& dialed) {
     const shell::Ticket ticket = visit.exchange;
     const network::MachineId here = visit.entry = machineOfDial(w_, from.machine, dialed);
     const bool local = dial.kind != DialKind::LookUp && isLoopback(dial.host);
+    if (local && dialed.byPerson && record->ofMachine)
+        state().toLocalhost = {now(), !dialed.repeats};
     if (local && overLoopback(ticket, from.machine, *record)) return;
     if (local && !record->hostNetwork) return finish(ticket, Fate::Refused, now());
 
     visits_.begin();
-    const bool watched = noteWhoDials(dialed.byPerson);
+    const bool watched = noteWhoDials(dialed);
     const base::Ref<const api::Pod> object = clientPod(*record, here, watched);
     ServingPod pod(*object, here);
     pod.address = record->hostNetwork ? w_.machine(here).ip : record->ip;
@@ -278,12 +288,9 @@ base::Status Exchanges::connect(const ConnectToPod& act) {
         {.personTicket = act.ticket,
          .dial = {.host = act.to, .port = port, .bytes = act.bytes, .patience = patienceOfPerson}});
     const shell::Ticket ticket = visit.exchange;
+    const bool isFollowed = act.way != Way::Outside && followsThroughApi(act);
     if (act.way == Way::PortForward) {
-        if (!w_.machine(place.machine).on)
-            finish(ticket, Fate::TimedOut, now() + patienceOfPerson);
-        else if (!forwardToController(visit, place.machine, *place.record) &&
-                 !overLoopback(ticket, place.machine, *place.record))
-            finish(ticket, Fate::Refused, now());
+        forward(std::move(visit), place, isFollowed);
         return {};
     }
     visits_.begin();
@@ -293,24 +300,45 @@ base::Status Exchanges::connect(const ConnectToPod& act) {
     } else if (toPod) {
         fromApiServer(std::move(visit),
                       place.record->hostNetwork ? w_.machine(place.machine).ip : place.record->ip,
-                      port != 0 ? port : 80);
-    } else if (const auto service =
-                   destinationOf(visits_.entranceOf(act.to, port), w_.machine({0}))) {
-        fromApiServer(std::move(visit), service->address, service->port);
+                      port != 0 ? port : 80, isFollowed ? act.pod : "");
+    } else if (const auto service = destinationInside(visits_.entranceOf(act.to, port))) {
+        fromApiServer(std::move(visit), service->address, service->port,
+                      isFollowed ? nameOfAim(act.to) : "");
     } else {
         finish(ticket, Fate::NoSuchName, now());
     }
     return {};
 }
 
-void Exchanges::fromApiServer(Visit&& visit, network::Ip to, std::int32_t port) {
+void Exchanges::forward(Visit&& visit, const PodPlace& place, bool isFollowed) {
+    const shell::Ticket ticket = visit.exchange;
+    if (!w_.machine(place.machine).on)
+        return finish(ticket, Fate::TimedOut, now() + patienceOfPerson);
+
+    const api::ClusterView view = w_.storeRoot();
+    if (const auto* pod = view.get<api::Pod>(place.record->ns, place.record->name);
+        pod && isFollowed) {
+        visits_.begin();
+        visits_.readRules();
+        visits_.tellForwarded(visit, *pod, place.machine, find(ticket)->dial.port);
+    }
+    if (forwardToController(visit, place.machine, *place.record)) return;
+    if (overLoopback(ticket, place.machine, *place.record)) return visits_.tellAnswer(visit, now());
+
+    visits_.tellEnd(visit, VisitEnd::Refused, now());
+    finish(ticket, Fate::Refused, now());
+}
+
+// The request is followed unless `asks` is empty.
+void Exchanges::fromApiServer(Visit&& visit, network::Ip to, std::int32_t port,
+                              const std::string& asks) {
     const network::ProcessId server = readyApiServer(w_);
     if (!server.valid() || !to.valid()) return finish(visit.exchange, Fate::Refused, now());
     const network::MachineId from = visit.entry = w_.process(server).machine;
     const Machine& machine = w_.machine(from);
-    find(visit.exchange)->from = machine.ip.text();
     find(visit.exchange)->result.address = to.text();
-    visits_.send(std::move(visit), {nullptr, machine.spec.name, machine.ip}, from, {to, port},
+    if (!asks.empty()) visits_.tellThroughApi(visit, RequestEvent::ApiProxy, from, asks);
+    visits_.send(std::move(visit), {nullptr, machine.spec.name, machine.ip, true}, from, {to, port},
                  now());
 }
 

@@ -87,6 +87,10 @@ void Exchanges::enterBy(Visit&& visit, const traffic::Proxy* proxy, const std::s
     if (const auto* pods = proxy ? proxy->serviceIn(visits_.seen().known->rules) : nullptr)
         return visits_.enter(std::move(visit), {host, pods, traffic::httpPortOf(*pods)});
     const auto request = shell::http::readRequest(find(visit.exchange)->dial.bytes);
+    if (proxy && proxy->standsIn() && visit.followed != 0)
+        find(visit.exchange)->result.remark =
+            "[model] This cluster has no Ingress controller. The model answers anyway, but a real "
+            "cluster needs one.\n";
     const traffic::HttpWay way = passProxy(*find(visit.exchange), proxy);
     if (!way.hasEndpoints()) finish(visit.exchange, Fate::Answered, now());
 

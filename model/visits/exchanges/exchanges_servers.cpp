@@ -89,8 +89,6 @@ void Exchanges::atServer(Visit&& visit, const node::PodRecord& record,
     const VisitedPod pod = visit.pods.back();
     visit.seeksServer = false;
     if (exchange->dial.kind == shell::Dial::Kind::Connect) return visits_.answer(std::move(visit));
-    // A visitor's address is lost on the way in, as kube-proxy masquerades it.
-    if (exchange->from.empty()) exchange->from = w_.machine(visit.entry).ip.text();
     const traffic::Known& known = *visits_.seen().known;
     if (const traffic::Proxy* proxy = known.proxies->inPod(*pod.pod->object, pod.port, known.rules);
         proxy && !exchange->toIngress) {
@@ -100,7 +98,6 @@ void Exchanges::atServer(Visit&& visit, const node::PodRecord& record,
                                request ? std::string(hostOf(*request)) + request->target : "");
         if (!way.hasEndpoints()) return visits_.answer(std::move(visit));
         visit.passesTo = callTo(*way.service, way.port);
-        exchange->from = pod.pod->address.text();
         exchange->asksOthers = visit.seeksServer = true;
         return visits_.worked(std::move(visit));
     }
@@ -115,9 +112,8 @@ void Exchanges::atServer(Visit&& visit, const node::PodRecord& record,
     visits_.giveUp(std::move(visit));
 }
 
-void Exchanges::keepSource(const Visit& visit, network::Ip visitor) {
-    if (Exchange* exchange = find(visit.exchange); exchange && exchange->from.empty())
-        exchange->from = visitor.text();
+void Exchanges::noteSource(const Visit& visit, network::Ip source) {
+    if (Exchange* exchange = find(visit.exchange)) exchange->from = source.text();
 }
 
 void Exchanges::beyondPods(Visit&& visit) {

@@ -32,14 +32,17 @@ void TrayItem::draw(Drawing& d) {
     if (box().isEmpty()) return;
 
     // In the Control plane view, the tray also shows the record that a story's step writes.
-    const story::Step* step =
-        canvas().layout().as<diagram::ControlPlaneLayout>() ? canvas().frame().step.get() : nullptr;
+    const auto* plane = canvas().layout().as<diagram::ControlPlaneLayout>();
+    const story::Step* step = plane ? canvas().frame().step.get() : nullptr;
     const bool stepReports = step && step->reports();
-    const QString record = step && !stepReports ? sentenceText(step->record) : QString();
+    const diagram::RecordCard* card =
+        step && !step->ways.empty() ? plane->records.cardOf(step->ways.front().back()) : nullptr;
+    const bool isElsewhere = stepReports || (card && card->record);
+    const QString record = step && !isElsewhere ? sentenceText(step->record) : QString();
 
     const diagram::Tray& tray = *canvas().layout().tray();
     const bool empty = tray.waiting.empty() && tray.unseen == 0 && record.isEmpty();
-    if (empty && (stepReports || !hasAttention())) return;
+    if (empty && (isElsewhere || !hasAttention())) return;
 
     if (record.isEmpty()) {
         const bool stuck = !tray.notes.empty();

@@ -1,4 +1,5 @@
 #include "views/canvas/items/application/board_items.h"
+#include "views/canvas/items/story/record_items.h"
 #include "views/canvas/sync/scene_sync.h"
 
 namespace maqueta::views {
@@ -20,6 +21,17 @@ void onBoard(SceneSync& sync, const diagram::Board& board, const Things& things,
 void syncBoard(SceneSync& sync, const diagram::Board& board) {
     onBoard<ElementItem>(sync, board, board.elements, u'e');
     onBoard<ConnectorItem>(sync, board, board.connectors, u'c');
+
+    const cluster::RecordPicture* told = sync.scene.picture().toldRecord();
+    const auto isIts = [&](const diagram::Element& element) {
+        return element.id.text() == told->id.text();
+    };
+    if (told && std::ranges::none_of(board.elements, isIts)) {
+        const QRectF seen = sync.scene.seen();
+        sync.single<ToldRecordItem>("told record",
+                                    {seen.x(), seen.y(), seen.width(), seen.height()});
+    }
+
     const WorkerLine& line = sync.scene.workerLine();
     if (line.road.empty()) return;
     sync.single<WorkerRoadItem>("workers' road", line.road);

@@ -39,6 +39,20 @@ void syncCard(SceneSync& sync, const diagram::ControlPlaneCard& card) {
     }
 }
 
+// A pod's part is its hexagon, so its record has none.
+void syncRecord(SceneSync& sync, const diagram::RecordCard& card) {
+    const std::string &ns = card.workload.ns, &name = card.workload.name;
+    const bool exists = card.record ? card.record->exists : !card.kind.empty();
+    const Part part = exists && card.kind != "Pod" ? objectPart(card.kind, ns, name) : Part{};
+    const QString key = QStringLiteral("record:%1/%2/%3/%4")
+                            .arg(toQString(card.kind), toQString(ns), toQString(name))
+                            .arg(exists);
+    if (card.record)
+        sync.keep<ObjectRecordItem>(key, part)->setCard(card);
+    else
+        sync.keep<RecordItem>(key, part)->setCard(card);
+}
+
 } // namespace
 
 void syncControlPlane(SceneSync& sync, const diagram::ControlPlaneLayout& plane) {
@@ -55,13 +69,7 @@ void syncControlPlane(SceneSync& sync, const diagram::ControlPlaneLayout& plane)
         sync.single<ArrowItem>("arrow", scene.layout().bounds);
         sync.single<ArrowLabelItem>("arrow's label", scene.layout().bounds);
     }
-    for (const diagram::RecordCard& card : plane.records.cards) {
-        const std::string &ns = card.workload.ns, &name = card.workload.name;
-        sync.keep<RecordItem>(QStringLiteral("record:%1/%2/%3")
-                                  .arg(toQString(card.kind), toQString(ns), toQString(name)),
-                              card.kind.empty() ? Part{} : objectPart(card.kind, ns, name))
-            ->setCard(card);
-    }
+    for (const diagram::RecordCard& card : plane.records.cards) syncRecord(sync, card);
     if (!plane.photo.empty()) {
         const quint32 number = scene.picture().snapshots[plane.snapshot].number;
         const Part part{.kind = Part::Kind::Snapshot, .snapshot = number};

@@ -25,6 +25,13 @@ std::vector<RecordForm> recordFormsOf(const RecordCard& card, bool twoLines, dou
     constexpr double margins = 0.7, space = 0.4, count = 1.9, noRecord = 6.2;
     const double name = labelWidth(card.shownName, 1, Typeface::Bold);
     const double kind = card.kind.empty() ? noRecord : labelWidth(card.kind, 1);
+    if (card.record && !twoLines) return {{One, false, name + space + kind + margins}};
+    if (card.record) {
+        const double summary = labelWidth(card.record->summary.text(), 1);
+        return {{CountBelow, false, std::max(name + space + kind, summary) + 2 * margins},
+                {KindBelow, false, std::max(name, kind) + margins}};
+    }
+
     const double oneLine = name + kind + count + 2 * space;
     if (!twoLines && card.kind.empty()) return {{One, false, name + margins}};
     if (!twoLines) return {{One, true, oneLine + 2 * button}, {One, false, oneLine + margins}};
@@ -50,8 +57,22 @@ std::vector<std::size_t> sortedWorkloadsOf(const cluster::Picture& picture, cons
         keys.push_back(workloadOrder(order, workload.ns, workload.name));
 
     return cluster::indicesBy(keys.size(), [&](std::size_t i) {
-        return std::pair(keys[i], api::info(picture.workloads[i].kind).name);
+        const cluster::WorkloadPicture& workload = picture.workloads[i];
+        return std::tuple(picture.isOutsideContext(workload.ns), keys[i],
+                          api::info(workload.kind).name);
     });
+}
+
+// They follow the workloads in the list.
+std::vector<RecordCard> cardsOfRecords(const cluster::Picture& picture) {
+    std::vector<RecordCard> cards;
+    for (const cluster::RecordPicture& record : picture.records)
+        if (!record.isOfWorkload())
+            cards.push_back({.workload = record.id,
+                             .kind = record.id.kind,
+                             .inList = picture.workloads.size() + cards.size(),
+                             .record = record});
+    return cards;
 }
 
 RecordCard cardInList(const cluster::Picture& picture, std::span<const std::size_t> list,
@@ -85,13 +106,22 @@ std::vector<RecordCard> preferredCards(const cluster::Picture& picture, const St
                 add(story::idOf(picture.workloads[list[i]]), false);
     };
 
+    const std::vector<RecordCard> records = cardsOfRecords(picture);
+    const auto addRecord = [&](const RecordCard& record) {
+        if (cards.size() < mostRecordCards) cards.push_back(record);
+    };
+
     for (const story::WorkloadId& name : told.workloads) add(name, false);
+    for (const RecordCard& record : records)
+        if (record.record->isTold) addRecord(record);
     for (const story::WorkloadId& name : told.deleted) add(name, true);
     for (std::size_t i = picture.pods.size(); i > 0 && picture.pods[i - 1].onlyRunning; --i)
         add(story::workloadOf(picture.pods[i - 1]), true);
     addFromList(true);
     for (const story::WorkloadId& name : told.earlier) add(name, false);
     addFromList(false);
+    for (auto record = records.rbegin(); record != records.rend(); ++record)
+        if (!record->record->isTold) addRecord(*record);
     return cards;
 }
 
@@ -137,20 +167,26 @@ std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const Sto
                                       std::optional<std::size_t> first) {
     const std::vector<std::size_t> list = sortedWorkloadsOf(picture, order);
     std::vector<RecordCard> cards;
-    if (first && *first < list.size()) {
-        for (std::size_t i = *first; i < std::min(list.size(), *first + mostRecordCards); ++i)
-            cards.push_back(cardInList(picture, list, i));
+    const std::vector<RecordCard> records = cardsOfRecords(picture);
+    const std::size_t all = list.size() + records.size();
+    if (first && *first < all) {
+        for (std::size_t i = *first; i < std::min(all, *first + mostRecordCards); ++i)
+            cards.push_back(i < list.size() ? cardInList(picture, list, i)
+                                            : records[i - list.size()]);
     } else {
         cards = preferredCards(picture, told, list);
     }
 
     for (std::size_t i = 0; i < cards.size(); ++i) {
         cards[i].rank = i;
-        cards[i].shownName = withoutPrefix(cards[i].workload.name, namePrefix);
+        const story::WorkloadId& id = cards[i].workload;
+        cards[i].shownName = (picture.isOutsideContext(id.ns) ? id.ns + '/' : "") +
+                             withoutPrefix(id.name, namePrefix);
     }
     std::ranges::sort(cards, {}, [&](const RecordCard& card) {
-        const story::WorkloadId& name = card.workload;
-        return std::pair(workloadOrder(order, name.ns, name.name), name.kind);
+        const story::WorkloadId& id = card.workload;
+        return std::tuple(picture.isOutsideContext(id.ns), card.record ? card.inList : std::nullopt,
+                          workloadOrder(order, id.ns, id.name), id.kind);
     });
     return cards;
 }
@@ -180,10 +216,16 @@ void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& pic
     double usual = (twoLines ? 13 : 15) * words;
     while (usual > 0 && !fit(usual)) usual -= words / 4;
 
-    band.others = picture.workloads.size();
-    double x = row.x;
+    band.others = picture.workloads.size() + cardsOfRecords(picture).size();
+    double x = row.x, spare = row.w;
+    for (const RecordCard& card : cards) spare -= pitchOf(card, usual);
     for (RecordCard& card : cards) {
-        card.box = {x, row.y, pitchOf(card, usual) - apart, row.h};
+        // What is left of the row lets a record show its summary.
+        const double lacking = formsOf(card).front().width * words + apart - pitchOf(card, usual);
+        const double more = card.record && lacking > 0 && lacking <= spare ? lacking : 0;
+        spare -= more;
+
+        card.box = {x, row.y, pitchOf(card, usual) + more - apart, row.h};
         card.count = {x, band.box.y - count - 3, card.box.w, count};
         x = card.box.right() + apart;
 
@@ -198,6 +240,11 @@ void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& pic
             placeScaleButtons(card, twoLines, button);
     }
     band.cards = std::move(cards);
+}
+
+const RecordCard* RecordBand::cardOf(const story::DiagramPart& record) const {
+    const api::ObjectId& id = record.workload.empty() ? record.object : record.workload;
+    return base::findBy(cards, &RecordCard::workload, id);
 }
 
 ScrolledList listOf(const RecordBand& band, std::optional<std::size_t> first) {

@@ -1,5 +1,5 @@
-// Lays out the desired state: a band with a card for each workload that etcd stores. The number of
-// running pods is shown above each card.
+// Lays out the desired state: a band with a card for each workload that etcd stores, and for each
+// other object that was typed. The number of running pods is shown above a workload's card.
 #pragma once
 
 #include "diagram/layout/geometry.h"
@@ -41,7 +41,8 @@ struct RecordCard {
     Box fewer = {}, more = {};  // The − and + buttons. Empty if not scalable, or without room.
     std::string shownName = {}; // In the band. "…" stands for a prefix that long names share.
     RecordLines lines = RecordLines::One;
-    std::optional<std::size_t> inList = {}; // Its place among all workloads that etcd has.
+    std::optional<std::size_t> inList = {}; // Its place among all workloads, and then records.
+    std::optional<cluster::RecordPicture> record = {}; // Unless it is a workload's.
 };
 
 struct RecordBand {
@@ -49,14 +50,17 @@ struct RecordBand {
     Box title;
     Box reported; // The right end of `box`. It is empty unless a step writes there.
     std::vector<RecordCard> cards;
-    std::size_t others = 0; // Workloads without a card.
+    std::size_t others = 0; // Workloads and records without a card.
     double lane = 0;        // The y at which arrows run below the band.
+
+    const RecordCard* cardOf(const story::DiagramPart& record) const; // May be null.
 };
 
 bool lacksReadyPods(const cluster::WorkloadPicture& workload);
-// Chooses up to mostRecordCards workloads: first the story's, then those that etcd lacks but whose
+// Chooses up to mostRecordCards cards: first the story's, then those that etcd lacks but whose
 // containers still run, then those that lack Ready pods, then those of earlier
-// stories, then the first in workloadOrder(). The result is sorted in that order. With `first`, it
+// stories, then the first in workloadOrder(), and last the newest other records. The result has
+// the context's namespace first, and in it the workloads in that order. With `first`, it
 // takes only the workloads from that place on.
 std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
                                       const RunOrder& order, std::string_view namePrefix = {},

@@ -63,15 +63,15 @@ TrafficRoom trafficRoomOf(const LayoutOptions& options, const TrafficRecords& re
 
 // Services follow their workloads' order. Those without a workload come last. Without a cast
 // they stay sorted by namespace and name.
-void sortServices(TrafficRecords& records, const RunOrder& order) {
+void sortServices(TrafficRecords& records, const RunOrder& order, const cluster::Picture& picture) {
     if (!order.cast) return;
 
     const auto isService = [](const TrafficRecord& record) { return record.service != nullptr; };
     const auto first = std::ranges::find_if(records, isService);
     const auto end = std::find_if_not(first, records.end(), isService);
     std::ranges::stable_sort(first, end, {}, [&](const TrafficRecord& record) {
-        return std::pair(record.workload.empty(),
-                         workloadOrder(order, record.id.ns, record.workload));
+        return std::tuple(picture.isOutsideContext(record.id.ns), record.workload.empty(),
+                          workloadOrder(order, record.id.ns, record.workload));
     });
 }
 
@@ -97,6 +97,9 @@ std::vector<const TrafficRecord*> recordsInFocus(const TrafficDraft& draft,
         return found;
     }
 
+    if (const cluster::RecordPicture* told = draft.picture.toldRecord())
+        for (const TrafficRecord& record : records)
+            if (record.id.text() == told->id.text()) found.push_back(&record);
     for (const cluster::VisitorsPicture& group : draft.picture.visitors)
         if (const auto aim = aimedAt(draft.picture, group.to); aim && found.empty())
             offer(idOfSign(draft.picture, *aim));
@@ -157,7 +160,7 @@ void addNetwork(TrafficDraft& draft, const Box& row) {
 Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& options,
                        const application::Graph* graph) {
     TrafficRecords records = trafficRecordsOf(picture, graph);
-    sortServices(records, options.order);
+    sortServices(records, options.order, picture);
     const std::optional<ToldRequest> request = toldRequestOf(picture, options.traffic.request);
     const TrafficRoom room = trafficRoomOf(options, records, options.onPaper && !request);
     const double words = room.fit.words;

@@ -172,7 +172,7 @@ std::string labelOf(const PodPicture& pod, const PodSlot& slot) {
     if (slot.withNamespace) label.insert(0, pod.ns + '/');
     if (isBelow) return label;
 
-    if (slot.version > 0) label += " v" + std::to_string(slot.version);
+    if (slot.version > 0) label += " rev " + std::to_string(slot.version);
     if (slot.standsFor > 1) label += " × " + std::to_string(slot.standsFor);
     return label;
 }

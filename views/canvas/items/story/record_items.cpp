@@ -43,6 +43,29 @@ void drawRecordLine(Drawing& d, QPointF middle, double room, QList<RecordWord> l
     }
 }
 
+void drawObjectRecord(Drawing& d, const QRectF& box, const cluster::RecordPicture& record,
+                      const QString& shownName, diagram::RecordLines lines, const QColor& edge) {
+    using enum diagram::RecordLines;
+    if (record.exists)
+        drawRecord(d, box, edge, record.isTold ? 2.6 : 1.2);
+    else
+        d.box(box, 3, d(Tone::Panel), d(Tone::InkSoft), 1.4, Qt::DashLine);
+
+    const RecordWord name{shownName, record.exists}, kind{toQString(record.id.kind)};
+    if (lines == One) return drawRecordLine(d, box.center(), box.width() - 8, {name, kind}, 12);
+
+    const QString summary = lines == CountBelow ? d.firstThatFits({sentenceText(record.summary)},
+                                                                  softWords(d), box.width() - 8)
+                                                : QString();
+    const auto at = [&](double part) {
+        return QPointF(box.center().x(), box.y() + part * box.height());
+    };
+    const bool hasSummary = !summary.isEmpty();
+    drawRecordLine(d, at(0.27), box.width() - (hasSummary ? 16 : 8),
+                   {name, hasSummary ? kind : RecordWord{}}, 16);
+    drawRecordLine(d, at(0.74), box.width() - 8, {hasSummary ? RecordWord{summary} : kind}, 16);
+}
+
 } // namespace
 
 void drawRecord(Drawing& d, const QRectF& box, const QColor& border, double width) {
@@ -262,6 +285,39 @@ void RecordItem::draw(Drawing& d) {
 
     // On the corner it takes no room from the name.
     if (outcome) drawStepDisc(d, box().topLeft() + QPointF(3, 3), 9, 0, outcome);
+}
+
+void ObjectRecordItem::setCard(const diagram::RecordCard& card) {
+    record_ = card.record.value_or(cluster::RecordPicture());
+    name_ = toQString(card.shownName);
+    lines_ = card.lines;
+    place(card.box);
+}
+
+QString ObjectRecordItem::spoken() const {
+    const QString what = toQString(record_.id.kind) + ' ' + name_;
+    return record_.summary.empty() ? what : what + ": " + sentenceText(record_.summary);
+}
+
+void ObjectRecordItem::draw(Drawing& d) {
+    drawObjectRecord(d, box(), record_, name_, lines_,
+                     border(d.look(), record_.isTold ? Tone::Ink : Tone::RecordLine));
+}
+
+void ToldRecordItem::draw(Drawing& d) {
+    const cluster::RecordPicture* record = canvas().picture().toldRecord();
+    if (!record) return;
+
+    const api::ObjectId& id = record->id;
+    const QString name =
+        toQString(canvas().picture().isOutsideContext(id.ns) ? id.ns + '/' + id.name : id.name);
+    const double line = d.look().px(16);
+    const double width =
+        d.width(name + toQString(id.kind), {.px = 16, .weight = semiBold}) + 2 * line;
+    const QRectF room = box().adjusted(line, line, -line, -line);
+    const QRectF wanted(room.topLeft(), QSizeF(std::min(width, room.width()), 3 * line));
+    drawObjectRecord(d, canvas().placer().takeNear("told record", wanted, room), *record, name,
+                     diagram::RecordLines::CountBelow, d(Tone::Ink));
 }
 
 } // namespace maqueta::views

@@ -47,4 +47,32 @@ private:
     int running_ = 0; // Pods with a container.
 };
 
+// The record of a typed object that is no workload: its name, its kind and a summary.
+class ObjectRecordItem final : public PartItem {
+public:
+    ObjectRecordItem(const CanvasScene& scene, Part part)
+        : PartItem(scene, std::move(part), Level::Card) {}
+    void setCard(const diagram::RecordCard& card);
+    QString spoken() const override;
+    bool inFocus() const override { return PartItem::inFocus() || record_.isTold; }
+
+protected:
+    void draw(Drawing& d) override;
+    double corner() const override { return 3; }
+
+private:
+    cluster::RecordPicture record_;
+    QString name_;
+    diagram::RecordLines lines_ = diagram::RecordLines::One;
+};
+
+// In the Application view, it floats in a corner while the story tells of an object without a box.
+class ToldRecordItem final : public DecorationItem {
+public:
+    explicit ToldRecordItem(const CanvasScene& scene) : DecorationItem(scene, Level::Glyph) {}
+
+protected:
+    void draw(Drawing& d) override;
+};
+
 } // namespace maqueta::views

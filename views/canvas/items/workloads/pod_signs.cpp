@@ -38,7 +38,7 @@ QPainterPath patternOf(int hue, QPointF at, double radius) {
 QString versionThatFits(const Look& look, std::int64_t version, double radius) {
     if (version <= 0 || radius < 0.58 * look.px(versionWords.px)) return {};
     const QString number = QString::number(version);
-    for (const QString& way : {QString('v' + number), number})
+    for (const QString& way : {QString("rev " + number), number})
         if (textWidth(look, way, versionWords) <= 1.73 * radius) return way;
     return {};
 }

@@ -1,0 +1,94 @@
+#include "app/playback/typed_records.h"
+
+#include "acts/container_acts.h"
+#include "api/codec/parts.h"
+#include "api/view/cluster_view.h"
+#include "machines/containers/places.h"
+#include "node/inside/volume_names.h"
+#include "yaml/yaml.h"
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+// Only the requests of a client have a session.
+bool isTyped(const story::Story& story) {
+    return story.action->get(cluster::field::isRequest) &&
+           !story.action->get(cluster::field::session).empty();
+}
+
+// A node has its machine. A pod that a workload owns has its hexagon, and that workload's record.
+bool needsRecord(const story::Written& written, const story::Story& story, bool isTold) {
+    if (written.id.kind == "Node") return false;
+    if (!written.hasOwner) return true;
+    return isTold && (written.id.kind != "Pod" || story.goal == story::Goal::Request);
+}
+
+std::string kubeconfigOfTerminal(const cluster::World& world) {
+    for (const network::MachineId id : world.existingMachines()) {
+        const cluster::MachineSpec& spec = world.machine(id).spec;
+        if (spec.role != cluster::Role::Client) continue;
+
+        const std::string pod = std::string(cluster::machinePrefix) + spec.name;
+        const shell::Sandbox* sandbox = cluster::findPod(world, {}, pod).sandbox;
+        const shell::Tree* files =
+            sandbox ? sandbox->volumes().find(node::machineVolumeName(spec.name)) : nullptr;
+        const shell::File* file = files ? files->find("/root/.kube/config") : nullptr;
+        return file ? file->content.read() : "";
+    }
+    return {};
+}
+
+std::string namespaceOfContext(const std::string& kubeconfig) {
+    using api::codec::at, api::codec::textAt;
+    const auto documents = manifest::parseYaml(kubeconfig, {}, manifest::YamlRoot::Map);
+    if (!documents || documents->empty()) return "default";
+
+    const base::Json& config = documents->front().json;
+    for (const base::Json& entry : at(config, "contexts")) {
+        const std::string ns = textAt(at(entry, "context"), "namespace").str();
+        if (textAt(entry, "name") == textAt(config, "current-context") && !ns.empty()) return ns;
+    }
+    return "default";
+}
+
+} // namespace
+
+const std::string& TypedRecords::contextNamespaceIn(const cluster::World& world) {
+    if (std::string text = kubeconfigOfTerminal(world); text != kubeconfig_) {
+        namespace_ = namespaceOfContext(text);
+        kubeconfig_ = std::move(text);
+    }
+    return namespace_;
+}
+
+void TypedRecords::addTo(cluster::Picture& picture, const cluster::World& world,
+                         const diagram::Director& director, double movie) {
+    const api::ClusterView view(world.storeRoot());
+    const std::shared_ptr<const story::Story> told = director.storyAt(movie);
+    std::vector<cluster::RecordPicture>& records = picture.records;
+
+    for (const auto& story : director.storiesAt(movie)) {
+        if (!isTyped(*story)) continue;
+        if (picture.contextNamespace.empty()) picture.contextNamespace = contextNamespaceIn(world);
+
+        const bool isTold = told && told->action == story->action;
+        for (const story::Written& written : story->written) {
+            if (!needsRecord(written, *story, isTold)) continue;
+
+            auto known = std::ranges::find(records, written.id, &cluster::RecordPicture::id);
+            if (known == records.end()) known = records.insert(known, {written.id});
+            const bool wasTold = known->isTold;
+            *known = cluster::recordPictureOf(written.id, written.isDeleted, view, picture);
+            known->isTold = wasTold || isTold;
+        }
+    }
+
+    std::erase_if(records, [&](const cluster::RecordPicture& record) {
+        const bool isInScope = record.id.ns.empty() || picture.scope.shows(record.id.ns, false);
+        return !record.isTold && (!record.exists || !isInScope || record.isOfWorkload());
+    });
+}
+
+} // namespace maqueta::app
