@@ -1,9 +1,7 @@
 #include "app/playback/typed_records.h"
 
-#include "acts/container_acts.h"
 #include "api/codec/parts.h"
 #include "api/view/cluster_view.h"
-#include "machines/containers/places.h"
 #include "node/inside/volume_names.h"
 #include "yaml/yaml.h"
 
@@ -20,7 +18,7 @@ bool isTyped(const story::Story& story) {
 
 // A node has its machine. A pod that a workload owns has its hexagon, and that workload's record.
 bool needsRecord(const story::Written& written, const story::Story& story, bool isTold) {
-    if (written.id.kind == "Node") return false;
+    if (written.id.kind == "Node") return isTold && written.isDeleted;
     if (!written.hasOwner) return true;
     return isTold && (written.id.kind != "Pod" || story.goal == story::Goal::Request);
 }
@@ -30,10 +28,7 @@ std::string kubeconfigOfTerminal(const cluster::World& world) {
         const cluster::MachineSpec& spec = world.machine(id).spec;
         if (spec.role != cluster::Role::Client) continue;
 
-        const std::string pod = std::string(cluster::machinePrefix) + spec.name;
-        const shell::Sandbox* sandbox = cluster::findPod(world, {}, pod).sandbox;
-        const shell::Tree* files =
-            sandbox ? sandbox->volumes().find(node::machineVolumeName(spec.name)) : nullptr;
+        const shell::Tree* files = world.volumes().find(node::machineVolumeName(spec.name));
         const shell::File* file = files ? files->find("/root/.kube/config") : nullptr;
         return file ? file->content.read() : "";
     }

@@ -54,8 +54,13 @@ public:
         for (attend(); !done(); attend()) {
             if (deadline.hasExpired()) qFatal("the terminal hangs:\n%s", qPrintable(printed()));
             QThread::msleep(2);
-            player_->tick(50);
+            tick();
         }
+    }
+    // The test's own wall clock, which only ticks move.
+    double wallSeconds() const { return wallMs_ / 1000; }
+    void passSeconds(int seconds) {
+        for (const double end = wallMs_ + 1000.0 * seconds; wallMs_ < end; tick()) attend();
     }
     void idle() {
         const QDeadlineTimer over(500);
@@ -76,6 +81,10 @@ private:
             cluster::findPod(player_->history().world(), {}, "node/kubectl").sandbox;
         return sandbox ? sandbox->session(cluster::sessionIdOf("terminal")) : nullptr;
     }
+    void tick() {
+        wallMs_ += 50;
+        player_->tick(50);
+    }
     void attend() {
         shell_.attend(*player_);
         if (!shell_.needsClock()) player_->setHurried(false);
@@ -87,6 +96,7 @@ private:
     std::unique_ptr<app::Player> player_;
     app::TerminalServer server_{[] {}};
     app::ContainerShell shell_;
+    double wallMs_ = 0;
 };
 
 } // namespace maqueta::tests

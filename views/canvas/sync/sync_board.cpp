@@ -16,6 +16,17 @@ void onBoard(SceneSync& sync, const diagram::Board& board, const Things& things,
     }
 }
 
+// A budget or a policy may be only a mark on its workload.
+bool isNamedOn(const diagram::Board& board, const api::ObjectId& id) {
+    // A name may have lost a prefix that others share.
+    const auto hasName = [&](const diagram::Label& label) {
+        return label.text.find(id.name.substr(id.name.rfind('-') + 1)) != std::string::npos;
+    };
+    return std::ranges::any_of(board.elements, [&](const diagram::Element& element) {
+        return element.id.text() == id.text() && std::ranges::any_of(element.labels, hasName);
+    });
+}
+
 } // namespace
 
 void syncBoard(SceneSync& sync, const diagram::Board& board) {
@@ -23,10 +34,7 @@ void syncBoard(SceneSync& sync, const diagram::Board& board) {
     onBoard<ConnectorItem>(sync, board, board.connectors, u'c');
 
     const cluster::RecordPicture* told = sync.scene.picture().toldRecord();
-    const auto isIts = [&](const diagram::Element& element) {
-        return element.id.text() == told->id.text();
-    };
-    if (told && std::ranges::none_of(board.elements, isIts)) {
+    if (told && !isNamedOn(board, told->id)) {
         const QRectF seen = sync.scene.seen();
         sync.single<ToldRecordItem>("told record",
                                     {seen.x(), seen.y(), seen.width(), seen.height()});
