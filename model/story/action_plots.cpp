@@ -107,7 +107,7 @@ constexpr Plot ofActions[] = {
      MAQUETA_TEXT("Story", "Its record leaves etcd. That alone stops no container."),
      MAQUETA_TEXT("Story", "delete {name}")},
     {BeatKind::PodCreated, byPerson, requests, Milestone::Action, Move::Asks,
-     MAQUETA_TEXT("Story", "You create a pod"),
+     MAQUETA_TEXT("Story", "You create the pod {name}"),
      MAQUETA_TEXT("Story", "[You] create the pod {name}."),
      MAQUETA_TEXT("Story",
                   "The API server stores this desired state in etcd. Nothing new runs yet."),
@@ -157,7 +157,7 @@ constexpr Plot ofActions[] = {
          "A taint keeps away the pods that do not tolerate it. NoExecute also evicts them."),
      MAQUETA_TEXT("Story", "other taints")},
     {BeatKind::ObjectCreated, byPerson, requests, Milestone::Action, Move::Asks,
-     MAQUETA_TEXT("Story", "You create {name}"),
+     MAQUETA_TEXT("Story", "You create the {kind} {name}"),
      MAQUETA_TEXT("Story", "[You] create the {kind} {name}."),
      MAQUETA_TEXT(
          "Story",

@@ -76,10 +76,11 @@ struct RequestLeg {
     std::size_t endpointCount = 0;
     bool frozen = false; // The node's rules no longer follow the API.
     bool sticky = false;
-    std::string selector;  // The Service's.
-    std::string openPorts; // Those of the Service or the pod, where another was asked for.
-    std::string range;     // The receiver's node gives its pods these addresses.
-    std::string lostOn;    // The machine at which it ends without an answer.
+    bool isHostPort = false; // The receiver has a port of its node, and an address of its own.
+    std::string selector;    // The Service's.
+    std::string openPorts;   // Those of the Service or the pod, where another was asked for.
+    std::string range;       // The receiver's node gives its pods these addresses.
+    std::string lostOn;      // The machine at which it ends without an answer.
     std::string
         cause; // Tells the causes of one failure apart. story/request_plots.cpp has the words.
     RequestPolicy policy;

@@ -333,6 +333,7 @@ void noteReceiver(RequestLeg& leg, const traffic::End& end, const store::Table& 
     }
     if (!end.pod) return;
 
+    leg.isHostPort = end.address != network::readIp(end.pod->status.podIp);
     leg.toNs = end.pod->meta.ns.str();
     leg.toPod = leg.headsForPod = end.pod->meta.name.str();
     leg.toNode = leg.headsForNode = end.pod->nodeName.str();
@@ -354,6 +355,7 @@ Fields captionFieldsOf(const RequestLeg& leg) {
         {"range", leg.range},
         {"rulesOf", leg.node},
         {"source", leg.source},
+        {"hostPort", leg.isHostPort ? "yes" : ""},
         {"lacksController", leg.rule.lacksController ? "yes" : ""},
         {"frozen", leg.frozen ? "yes" : ""},
         {"selector", leg.selector},

@@ -16456,10 +16456,6 @@
         <translation>borra {name}</translation>
     </message>
     <message>
-        <source>You create a pod</source>
-        <translation>Creas un pod</translation>
-    </message>
-    <message>
         <source>[You] create the pod {name}.</source>
         <translation>[Tú] creas el pod {name}.</translation>
     </message>
@@ -17306,10 +17302,6 @@
     <message>
         <source>other taints</source>
         <translation>otros taints</translation>
-    </message>
-    <message>
-        <source>You create {name}</source>
-        <translation>Creas {name}</translation>
     </message>
     <message>
         <source>[You] create the {kind} {name}.</source>
@@ -20393,10 +20385,6 @@
         <translation>El pod verá la dirección del nodo, {source}, y no la de quien llama (SNAT).</translation>
     </message>
     <message>
-        <source>The proxy picks a pod</source>
-        <translation>El proxy elige un pod</translation>
-    </message>
-    <message>
         <source>[{caller}] picks an endpoint of {service} itself.</source>
         <translation>[{caller}] elige por sí mismo un endpoint de {service}.</translation>
     </message>
@@ -20411,6 +20399,34 @@
     <message>
         <source>Only pods know the names of Services. Call from a pod, or use an address.</source>
         <translation>Solo los pods conocen los nombres de los Services. Llama desde un pod o usa una dirección.</translation>
+    </message>
+    <message>
+        <source>You create the pod {name}</source>
+        <translation>Creas el pod {name}</translation>
+    </message>
+    <message>
+        <source>You create the {kind} {name}</source>
+        <translation>Creas {kind} {name}</translation>
+    </message>
+    <message>
+        <source>The Ingress controller picks a pod</source>
+        <translation>El controlador de Ingress elige un pod</translation>
+    </message>
+    <message>
+        <source>The API server picks a pod</source>
+        <translation>El API server elige un pod</translation>
+    </message>
+    <message>
+        <source>A hostPort leads to a pod</source>
+        <translation>Un hostPort lleva a un pod</translation>
+    </message>
+    <message>
+        <source>[{toNode}] gives its port {port} to a {receiver} pod.</source>
+        <translation>[{toNode}] cede su puerto {port} a un pod de {receiver}.</translation>
+    </message>
+    <message>
+        <source>That pod has asked for it with hostPort. No Service takes part.</source>
+        <translation>Ese pod lo ha pedido con hostPort. No interviene ningún Service.</translation>
     </message>
 </context>
 <context>

@@ -158,10 +158,10 @@ private Q_SLOTS:
         hello.ns = "team";
         yard.add(hello, 0);
         yard.place(300, 1, 12, Fold::Line);
-        QCOMPARE(yard.namesOn(0),
-                 Names({"web v1 × 40", "web v2", "web v2 × 30", "default/hello", "team/hello"}));
+        QCOMPARE(yard.namesOn(0), Names({"web rev 1 × 40", "web rev 2", "web rev 2 × 30",
+                                         "default/hello", "team/hello"}));
         QCOMPARE(yard.layout.workers[0].notes.size(), 1U);
-        QCOMPARE(yard.layout.workers[0].notes[0].who, std::string("web v2"));
+        QCOMPARE(yard.layout.workers[0].notes[0].who, std::string("web rev 2"));
     }
 
     void aNodeSaysWhatIsWrongAtEveryFold() {

@@ -70,8 +70,9 @@ std::string modelWarning(const api::Object& stored, const store::Table& objects)
         base::isAmong(kind, api::admission::webhookKinds))
         return api::remarkOnKind(kind).text();
     if (kind == Kind::Ingress && traffic::ingressControllersOf(objects).empty())
-        return "this cluster has no Ingress controller: the model serves the Ingress anyway, but a "
-               "real cluster needs one";
+        return "this cluster has no Ingress controller, and a real one needs it (minikube addons "
+               "enable ingress). The model answers anyway, at " +
+               traffic::sharedIngressAddress.text();
     const std::string name = stored.meta.name.str();
     const bool ofSystem = stored.meta.ns == api::names::systemNamespace;
     if (kind == Kind::ConfigMap && ofSystem &&

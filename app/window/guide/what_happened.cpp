@@ -120,9 +120,11 @@ void WhatHappened::showRows(const Moment& moment) {
         return frame.story && frame.story->action == action.story->action;
     });
     const int chosen = unfolded_ >= 0 ? *unfolded_ : visited_.value_or(int(told - listed_.begin()));
-    // Once they are told, steps give way to the other actions' verdicts.
+    // Once they are told, steps give way to the other actions' verdicts. But the clock may have
+    // overtaken those of a typed command before anybody could read them.
+    const bool mayBeUnread = frame.step || moment.followsClock;
     const bool unfolds =
-        unfolded_ ? *unfolded_ >= 0 : visited_ || frame.step || listed_.size() == 1;
+        unfolded_ ? *unfolded_ >= 0 : visited_ || mayBeUnread || listed_.size() == 1;
 
     QVector<views::StoryRow> rows;
     int current = -1;

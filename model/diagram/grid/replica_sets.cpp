@@ -41,7 +41,11 @@ void addSetRecord(GridDraft& draft, const GridRow& row, const Box& box, bool has
     TextRow first(sketch, shape, lineOf(inside, 0, lines)),
         last(sketch, shape, lineOf(inside, lines - 1, lines));
     if (lines == 1) first.putRight(count, {1.17, true});
-    if (!first.putWhole(name, usualText)) first.put(version, boldText);
+    // In one line, the image's tag says more than the kind.
+    const std::string tag =
+        lines == 1 ? image.substr(std::min(image.rfind(':'), image.size())) : "";
+    const bool hasRoomForKind = first.fits(tag.empty() ? name : name + "  " + tag, boldText);
+    first.put(hasRoomForKind ? name : version, hasRoomForKind ? usualText : boldText);
     if (lines == 1) first.putWhole(imageThatFits(image, first, boldText), boldText);
     first.putWhole(ageOfSet(draft, row, hasRival), softText);
     if (lines == 1) return;

@@ -44,7 +44,8 @@ double radiusOfPods(const TrafficDraft& draft) {
 void sortByWorkload(const TrafficDraft& draft, std::span<PodCell> cells) {
     std::ranges::sort(cells, {}, [&](const PodCell& cell) {
         const cluster::PodPicture& pod = draft.picture.pods[cell.slot.pod];
-        return std::tuple(workloadOrder(draft.options.order, pod.ns, pod.workload), pod.created,
+        return std::tuple(draft.picture.isOutsideContext(pod.ns),
+                          workloadOrder(draft.options.order, pod.ns, pod.workload), pod.created,
                           cell.slot.pod);
     });
 }

@@ -181,7 +181,7 @@ TrafficRecords trafficRecordsOf(const cluster::Picture& picture, const applicati
     for (const TrafficRecord& record : records) homes[record.id.name].insert(record.id.ns);
     // A name that was looked up in another namespace must not seem to be this record's.
     for (const cluster::RequestLeg& leg : picture.request)
-        if (!leg.pod.empty()) homes[leg.asks].insert(leg.ns);
+        if (picture.pod(leg.ns, leg.pod)) homes[leg.asks].insert(leg.ns);
     for (TrafficRecord& record : records) {
         const bool needsNamespace = picture.isOutsideContext(record.id.ns) ||
                                     (homes[record.id.name].size() > 1 && !record.id.ns.empty());

@@ -134,7 +134,7 @@ RequestCloseUp packetOf(const cluster::RequestLeg& leg, Event event) {
     Fact from{{fromLabel}, verbatim(leg.fromAddress), verbatim(leg.workload)};
     if (leg.fromAddress.empty()) from.value = {MAQUETA_TEXT("Traffic", "a visitor")};
 
-    if (!leg.source.empty() && event >= Event::Picked)
+    if (!leg.source.empty() && event >= Event::Picked && event != Event::Answered)
         from = {{fromLabel},
                 verbatim(leg.source),
                 {MAQUETA_TEXT("Traffic", "was {address}"), {{"address", leg.fromAddress}}}};

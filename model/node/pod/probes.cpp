@@ -46,10 +46,6 @@ private:
     sim::Duration period_;
 };
 
-bool alwaysFails(const base::JsonRef& probe) {
-    return knownStatusOf(api::readProbe(probe).command).value_or(0) != 0;
-}
-
 } // namespace
 
 // A late answer is one where the probe waits long enough. A socket opens at once.
@@ -60,7 +56,12 @@ bool failsIn(const base::JsonRef& probe, const Silence& silence) {
 }
 
 ProbeTimes probeTimes(const api::Container& container, const Image& image, const Run& run,
-                      const Silence& silence, sim::Time seen, sim::Time ticks) {
+                      const Silence& silence, sim::Time seen, sim::Time ticks, bool readsCommands) {
+    // A dump says which of its pods are ready.
+    const auto alwaysFails = [&](const base::JsonRef& probe) {
+        return readsCommands && !image.imported &&
+               knownStatusOf(api::readProbe(probe).command).value_or(0) != 0;
+    };
     const sim::Time up = run.startedAt + image.startUp;
     const auto probing = [&](const base::JsonRef& probe) {
         return Probing(probe, run.startedAt, ticks);

@@ -273,7 +273,7 @@ void Kubelet::lookAtContainers(PodState& p, const PodRecord* record, sim::Time s
             continue;
         const sim::Time seen = std::max(relistFrom(run.startedAt), startedAt_);
         work.probes = probeTimes(c, options_->images.find(c.image), run, r->silence,
-                                 std::min(seen, s.now), p.heardAt);
+                                 std::min(seen, s.now), p.heardAt, options_->readsCommands);
         if (options_->imported)
             probeAsInDump(work.probes, pod, c, *r, std::min(seen, s.now), *options_);
         work.runId = run.id;

@@ -39,8 +39,12 @@ Result afterFollowing(const Story& story) {
     return {
         {MAQUETA_TEXT("Story", "{name} answers after {span}."),
          {{"name", who}, {"span", std::string(back.get(field::took))}}},
-        {MAQUETA_TEXT("Story",
-                      "The network has done its part. What the answer says is up to the program.")},
+        {back.field("lacksController")
+             ? MAQUETA_TEXT("Story",
+                            "The model serves it, but a real cluster needs an Ingress controller.")
+             : MAQUETA_TEXT(
+                   "Story",
+                   "The network has done its part. What the answer says is up to the program.")},
         {MAQUETA_TEXT("Story", "Answered")}};
 }
 

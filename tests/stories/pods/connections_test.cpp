@@ -137,7 +137,7 @@ private Q_SLOTS:
                  Fate::Refused);
         QVERIFY(welcomes(story.get({.way = Way::Proxy, .pod = "site", .port = 80})));
         QVERIFY(welcomes(story.get({.way = Way::Proxy, .to = "service/default/site"})));
-        QCOMPARE(story.stepsTold(), 0);
+        QVERIFY(story.stepsTold() > 0);
         QVERIFY(welcomes(story.get({.way = Way::Outside, .to = "service/default/site"})));
         QCOMPARE(story.picture().request.front().toPod, "site");
         const cluster::ConnectToPod shop{.way = Way::Outside, .to = "ingress/shop.example"};
@@ -165,7 +165,7 @@ private Q_SLOTS:
         QVERIFY(used() > 1100);
     }
 
-    void theFirstRequestsOfALoopAreFollowed() {
+    void onlyTheFirstRequestOfALoopIsFollowed() {
         tests::Street story(street);
         story.expect("wget -qO- site", welcome);
         QCOMPARE(story.stepsTold(), 4);
@@ -174,7 +174,7 @@ private Q_SLOTS:
         QCOMPARE(leg.pod + " asks " + leg.toPod, "tool asks site");
         story.start("while sleep 0.5; do wget -qO- site; done");
         story.run(sim::seconds(30));
-        QCOMPARE(story.stepsTold(), 4 + 3 * 4);
+        QCOMPARE(story.stepsTold(), 4 + 4);
     }
 
     void aServerSharesTheLoadOfABusyClientOnly() {

@@ -134,12 +134,12 @@ private Q_SLOTS:
         showGrid();
         expectOn(web_,
                  {"3 Ready", "at least 3", "ProgressDeadlineExceeded", "the rollout is stuck"});
-        expectOn(replicaSet(0), {"ReplicaSet v2", "×2", "web:missing"});
-        expectOn(replicaSet(1), {"ReplicaSet v1", "×3", "web:v1"});
+        expectOn(replicaSet(0), {"ReplicaSet rev 2", "×2", "web:missing"});
+        expectOn(replicaSet(1), {"ReplicaSet rev 1", "×3", "web:v1"});
 
         showGrid(260);
         expectOn(web_, {"web", "×4", "ProgressDeadlineExceeded"});
-        expectOn(replicaSet(0), {"v2", "×2"});
+        expectOn(replicaSet(0), {"rev 2", "×2"});
     }
 
     void aClickOrAKeyOrTheMenuOpensADeployment() {
@@ -153,8 +153,8 @@ private Q_SLOTS:
         QVERIFY(canvas_->boxOf(replicaSet(0)).isNull());
 
         click(grid().handles.at(0).box);
-        expectOn(replicaSet(0), {"ReplicaSet v3", "was v1", "×2", "web:v1"});
-        QCOMPARE(canvas_->spoken(replicaSet(1)), "ReplicaSet: v2, web:v2, ×0");
+        expectOn(replicaSet(0), {"ReplicaSet rev 3", "was rev 1", "×2", "web:v1"});
+        QCOMPARE(canvas_->spoken(replicaSet(1)), "ReplicaSet: rev 2, web:v2, ×0");
 
         canvas_->setFocusedPart(web_);
         key(Qt::Key_O);

@@ -52,9 +52,9 @@ private Q_SLOTS:
     void aPodThatServesIsSolidInEveryVersion() {
         const QPoint aboveTheText(25, 14);
         const QImage old = paint(readyPod(), {.old = true, .version = 1});
-        QCOMPARE(words_, QStringList{"v1"});
+        QCOMPARE(words_, QStringList{"1"});
         const QImage newest = paint(readyPod(), {.version = 2});
-        QCOMPARE(words_, QStringList{"v2"});
+        QCOMPARE(words_, QStringList{"2"});
         QCOMPARE(old.pixelColor(aboveTheText), newest.pixelColor(aboveTheText));
         QVERIFY(newest.pixelColor(aboveTheText).lightness() < 140);
     }

@@ -66,6 +66,8 @@ private Q_SLOTS:
         expect(stage, "", "ingress/a.example/db/1", {RouterRule, Picked}, "db answers");
         QCOMPARE(stage.lastStory()->steps[0]->why.text(),
                  "Of all rules, a.example/db fits a.example/db/1 best.");
+        expect(stage, "", "ingress/a.example/db", {RouterRule, Picked},
+               "a real cluster needs an Ingress controller");
         expect(stage, "", "ingress/a.example/old", {NoBackend},
                "names gone:80, and there is no such Service");
         expect(stage, "", "ingress/a.example/x", {NoRouterRule}, "takes a.example/x");

@@ -63,14 +63,14 @@ TrafficRoom trafficRoomOf(const LayoutOptions& options, const TrafficRecords& re
 
 // Services follow their workloads' order. Those without a workload come last. Without a cast
 // they stay sorted by namespace and name.
-void sortServices(TrafficRecords& records, const RunOrder& order, const cluster::Picture& picture) {
+void sortServices(TrafficRecords& records, const RunOrder& order) {
     if (!order.cast) return;
 
     const auto isService = [](const TrafficRecord& record) { return record.service != nullptr; };
     const auto first = std::ranges::find_if(records, isService);
     const auto end = std::find_if_not(first, records.end(), isService);
     std::ranges::stable_sort(first, end, {}, [&](const TrafficRecord& record) {
-        return std::tuple(picture.isOutsideContext(record.id.ns), record.workload.empty(),
+        return std::tuple(record.workload.empty(),
                           workloadOrder(order, record.id.ns, record.workload));
     });
 }
@@ -160,7 +160,10 @@ void addNetwork(TrafficDraft& draft, const Box& row) {
 Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& options,
                        const application::Graph* graph) {
     TrafficRecords records = trafficRecordsOf(picture, graph);
-    sortServices(records, options.order, picture);
+    sortServices(records, options.order);
+    std::stable_partition(records.begin(), records.end(), [&](const TrafficRecord& record) {
+        return !picture.isOutsideContext(record.id.ns);
+    });
     const std::optional<ToldRequest> request = toldRequestOf(picture, options.traffic.request);
     const TrafficRoom room = trafficRoomOf(options, records, options.onPaper && !request);
     const double words = room.fit.words;

@@ -311,13 +311,18 @@ void ToldRecordItem::draw(Drawing& d) {
     const api::ObjectId& id = record->id;
     const QString name =
         toQString(canvas().picture().isOutsideContext(id.ns) ? id.ns + '/' + id.name : id.name);
-    const double line = d.look().px(16);
+    const double line = d.look().px(12);
     const double width =
-        d.width(name + toQString(id.kind), {.px = 16, .weight = semiBold}) + 2 * line;
-    const QRectF room = box().adjusted(line, line, -line, -line);
-    const QRectF wanted(room.topLeft(), QSizeF(std::min(width, room.width()), 3 * line));
+        d.width(name + toQString(id.kind), {.px = 12, .weight = semiBold}) + 2 * line;
+
+    // The workers' row is free of the application, and seldom full.
+    const diagram::Box& road = canvas().workerLine().road;
+    const QRectF room = box().adjusted(line, 0, -line, 0);
+    const QRectF wanted(road.right() + line, road.centre().y - line, std::min(width, room.width()),
+                        2 * line);
+    canvas().placer().take(toQt(road));
     drawObjectRecord(d, canvas().placer().takeNear("told record", wanted, room), *record, name,
-                     diagram::RecordLines::CountBelow, d(Tone::Ink));
+                     diagram::RecordLines::One, d(Tone::Ink));
 }
 
 } // namespace maqueta::views

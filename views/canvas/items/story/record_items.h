@@ -66,8 +66,8 @@ private:
     diagram::RecordLines lines_ = diagram::RecordLines::One;
 };
 
-// In the Application view, it floats in a corner while the story tells of an object that it does
-// not name.
+// In the Application view, it stands beside the workers while the story tells of an object that it
+// does not name.
 class ToldRecordItem final : public DecorationItem {
 public:
     explicit ToldRecordItem(const CanvasScene& scene) : DecorationItem(scene, Level::Glyph) {}

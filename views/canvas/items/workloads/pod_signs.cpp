@@ -38,9 +38,9 @@ QPainterPath patternOf(int hue, QPointF at, double radius) {
 QString versionThatFits(const Look& look, std::int64_t version, double radius) {
     if (version <= 0 || radius < 0.58 * look.px(versionWords.px)) return {};
     const QString number = QString::number(version);
-    for (const QString& way : {QString("rev " + number), number})
-        if (textWidth(look, way, versionWords) <= 1.73 * radius) return way;
-    return {};
+    const QString widest = "rev " + QString(number.size(), '0'); // Neighbours get the same form.
+    if (textWidth(look, widest, versionWords) <= 1.45 * radius) return "rev " + number;
+    return textWidth(look, number, versionWords) <= 1.73 * radius ? number : QString();
 }
 
 void drawVersion(Drawing& d, QPointF at, double radius, const QString& version, const QColor& ink) {
