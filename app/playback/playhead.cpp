@@ -186,11 +186,12 @@ void Playhead::passTime(double wallMs) {
 void Playhead::skipWait() {
     catchUp();
     const sim::Duration wait = lookahead_.director().waits().inForce(history_.now());
-    const sim::Time end = history_.now() + std::max(wait, Lookahead::farthestAhead);
-    if (const std::optional<double> step = findNextStop())
-        advanceTo(*step);
-    else
-        goTo(end);
+    if (const std::optional<double> step = findNextStop()) return advanceTo(*step);
+
+    // Without a timer, the wait is over with the last thing that happens soon.
+    const double last = film().previousBeat(film().end()).value_or(0);
+    if (wait == sim::Duration{} && last > movie_) return advanceTo(last);
+    goTo(history_.now() + std::max(wait, Lookahead::farthestAhead));
 }
 
 // A film that plays by the clock at full speed or more is quick enough as it is.

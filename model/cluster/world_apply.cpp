@@ -356,6 +356,19 @@ void addLabel(Beat& acted, const Intervention& act) {
         acted.fields.emplace_back(field::removed, Names{label.key()});
 }
 
+// `kubectl drain` of a node that is cordoned already begins with an eviction.
+void addDrainedNode(Beat& acted, const Intervention& act, const api::ClusterView& view) {
+    const auto* request = std::get_if<ClientRequest>(&act);
+    if (!request) return;
+
+    // "api", "v1", "namespaces", the namespace, "pods", the name, "eviction"
+    const auto parts = base::wordsOf(base::cut(request->path, '?').first, "/");
+    if (parts.size() != 7 || parts[6] != "eviction") return;
+    const auto* pod = view.get<api::Pod>(parts[3], parts[5]);
+    const api::Node* node = pod ? view.node(pod->nodeName) : nullptr;
+    if (node && node->unschedulable) acted.fields.emplace_back(field::node, pod->nodeName.str());
+}
+
 } // namespace
 
 Status World::carryOut(const Intervention& act, std::uint64_t number, Observer& observer) {
@@ -373,6 +386,7 @@ Status World::carryOut(const Intervention& act, std::uint64_t number, Observer& 
         b.fields.emplace_back(field::workloadKind, workload.kind);
     }
     addLabel(b, act);
+    addDrainedNode(b, act, storeRoot());
     std::int64_t lost = 0;
     for (const VisitorGroup& group : traffic()->groups)
         if (group.wish.perSecond > 0) lost += group.all.timedOut + group.all.refused;

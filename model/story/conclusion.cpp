@@ -204,7 +204,9 @@ std::optional<Conclusion> otherUnmetWish(const Story& told, const Verdict& own, 
             words.says = {MAQUETA_TEXT("Story", "This request has failed: {act}."),
                           {},
                           {{"act", sentenceIn(*story->action)}}};
-            if (told.goal == Goal::Repair) words.why = {MAQUETA_TEXT("Story", "Send it again.")};
+            words.why = told.goal == Goal::Repair
+                            ? Sentence{MAQUETA_TEXT("Story", "Send it again.")}
+                            : afterRefusal(*story, now).why;
         }
         if (!words.says.empty() && (!worst || words.outcome >= worst->outcome))
             worst = std::move(words);
@@ -267,6 +269,9 @@ Sentence shortTitleOf(const Story& story) {
         return {MAQUETA_TEXT("Story", "{machine}: {process} crashes"),
                 {{"machine", std::string(cause.get(cluster::field::machine))}},
                 {{"process", nameOf(processCalled(cause.get(cluster::field::process)))}}};
+
+    if (story.goal != Goal::Drain && std::ranges::count_if(story.written, &Written::isDeleted) > 1)
+        return {MAQUETA_TEXT("Story", "You delete several objects")};
 
     const std::string name = namedIn(cluster::valueOf("object", cause)).name;
     const bool rollsBack = cause.get(cluster::field::how) == "undo";

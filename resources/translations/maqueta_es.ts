@@ -20428,6 +20428,10 @@
         <source>That pod has asked for it with hostPort. No Service takes part.</source>
         <translation>Ese pod lo ha pedido con hostPort. No interviene ningún Service.</translation>
     </message>
+    <message>
+        <source>You delete several objects</source>
+        <translation>Borras varios objetos</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>

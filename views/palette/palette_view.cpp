@@ -35,6 +35,11 @@ QString nameOfRow(const QListWidgetItem& row) {
     return row.data(Qt::UserRole).toString();
 }
 
+std::vector<PaletteGroup> foldedIf(bool folds, std::vector<PaletteGroup> groups) {
+    for (PaletteGroup& group : groups) group.folds = group.folds || folds;
+    return groups;
+}
+
 QIcon foldIcon(bool unfolded) {
     QPixmap pixmap(40, 40);
     pixmap.setDevicePixelRatio(2);
@@ -286,7 +291,7 @@ void PaletteView::fill() {
         for (const PaletteEntry& entry : group.entries)
             namesWidth_ =
                 std::max(namesWidth_, letters.horizontalAdvance(entry.name) + besideAName);
-    if (!all_) groups = shortPaletteGroups(offersControlPlane_);
+    if (!all_) groups = foldedIf(folded_, shortPaletteGroups(offersControlPlane_));
     const auto machines = std::ranges::find_if(groups, [](const PaletteGroup& group) {
         return std::holds_alternative<NewMachine>(itemNamed(group.entries.front().item));
     });
@@ -303,7 +308,6 @@ void PaletteView::fill() {
             return tools_ && !isAllowed(entry, *tools_);
         });
         if (group.entries.empty()) continue;
-        if (folded_ && !all_) group.folds = true;
         if (showsNames()) addHeading(group, index);
         if (!group.folds) unfolded_.insert(index);
         foldedRows_ += group.folds ? 1 : 1 + int(group.entries.size());

@@ -60,7 +60,9 @@ requestsThrough(const application::ObjectId& router, const cluster::Picture& now
     if (const cluster::RouterPicture* found = now.router(router.kind, router.ns, router.name))
         for (const auto& [host, path] : now.placesBehind(*found))
             requests.push_back({labelOfPlace(host, path),
-                                {.pod = {}, .workload = {}, .to = "ingress/" + host + path}});
+                                {.pod = {},
+                                 .workload = {},
+                                 .to = std::string("ingress/").append(host).append(path)}});
     return requests;
 }
 

@@ -225,8 +225,8 @@ private:
     std::vector<GridRow> rows_;
 };
 
-RowGroup groupOf(const cluster::Picture& picture, const PodOwner& owner,
-                 const LayoutOptions& options) {
+RowGroup rowGroupOf(const cluster::Picture& picture, const PodOwner& owner,
+                    const LayoutOptions& options) {
     const auto chosen = options.opened.find(owner.id.text());
     const bool isChosen = chosen != options.opened.end();
     // Both sides of a comparison need the same rows from the start.
@@ -298,7 +298,7 @@ std::vector<RowGroup> rowGroupsOf(const cluster::Picture& picture, const GridOwn
                           {{.kind = RowKind::Quota,
                             .object = {"ResourceQuota", quota.ns, quota.name},
                             .quota = &quota}}});
-    for (const PodOwner& owner : all.owners) groups.push_back(groupOf(picture, owner, options));
+    for (const PodOwner& owner : all.owners) groups.push_back(rowGroupOf(picture, owner, options));
     for (const cluster::BudgetPicture& budget : picture.budgets)
         if (budget.workload.empty()) groups.push_back({Usual, {budgetRowOf(budget, nullptr)}});
     for (const cluster::ClaimPicture* claim : all.unusedClaims)

@@ -33,46 +33,48 @@ bool standsBelow(const TrafficDraft& draft, const MachinePicture& machine) {
            isOnWayOf(*draft.request->leg, machine.spec.name);
 }
 
+enum CardClaim : std::uint8_t {
+    HasEndpoint = 1,
+    HasDns,
+    HasMark,
+    HasTrouble,
+    AskedFor,
+    PassedBefore,
+    OnRequestsWay,
+    InThisStep
+};
+
+int claimOfState(const MachinePicture& machine) {
+    if (isInTrouble(machine)) return machine.exists ? HasTrouble : -1;
+    if (!marksOf(machine).empty()) return HasMark;
+    return machine.dnsPods > 0 ? HasDns : 0;
+}
+
 // The higher, the sooner it gets a card.
 std::vector<int> claimsToCards(const TrafficDraft& draft) {
-    enum Claim : std::uint8_t {
-        HasEndpoint = 1,
-        HasDns,
-        Marked,
-        Troubled,
-        Asked,
-        PassedBefore,
-        OnTheWay,
-        InThisStep
-    };
     std::vector<int> claims(draft.picture.machines.size());
     const auto raise = [&](std::string_view name, int claim) {
         if (const std::int32_t at = draft.picture.machineIndex(name); at >= 0)
             claims[std::size_t(at)] = std::max(claims[std::size_t(at)], claim);
     };
 
-    for (std::size_t i = 0; i < claims.size(); ++i) {
-        if (draft.picture.machines[i].dnsPods > 0) claims[i] = HasDns;
-        if (!marksOf(draft.picture.machines[i]).empty()) claims[i] = Marked;
-        if (isInTrouble(draft.picture.machines[i]))
-            claims[i] = draft.picture.machines[i].exists ? Troubled : -1;
-    }
+    std::ranges::transform(draft.picture.machines, claims.begin(), claimOfState);
     for (const cluster::FaultPicture& fault : draft.picture.faults)
         if (fault.others.empty())
-            raise(draft.picture.machines[fault.machines.front()].spec.name, Marked);
+            raise(draft.picture.machines[fault.machines.front()].spec.name, HasMark);
     for (const cluster::ServicePicture* service : draft.services)
         for (const cluster::EndpointPicture& endpoint : service->endpoints)
             raise(endpoint.node, HasEndpoint);
     if (draft.options.compared) // Both sides of a comparison draw the same machines.
         for (const MachinePicture& other : draft.options.compared->machines)
-            if (other.exists && isInTrouble(other)) raise(other.spec.name, Troubled);
-    for (const std::string& machine : draft.options.traffic.machines) raise(machine, Asked);
+            if (other.exists && isInTrouble(other)) raise(other.spec.name, HasTrouble);
+    for (const std::string& machine : draft.options.traffic.machines) raise(machine, AskedFor);
     if (!draft.request) return claims;
 
     for (const cluster::RequestLeg& leg : draft.picture.request)
         for (const std::string* machine :
              {&leg.fromNode, &leg.node, &leg.headsForNode, &leg.dnsNode, &leg.lostOn})
-            raise(*machine, &leg == draft.request->leg ? OnTheWay : PassedBefore);
+            raise(*machine, &leg == draft.request->leg ? OnRequestsWay : PassedBefore);
     raise(draft.request->from.machine, InThisStep);
     raise(draft.request->to.machine, InThisStep);
     return claims;

@@ -36,7 +36,7 @@ private Q_SLOTS:
         };
         const std::string before = uid();
 
-        story.act(cluster::DeleteObject{.kind = "Service", .name = "kubernetes"});
+        story.act(cluster::DeleteObject{"Service", "default", "kubernetes", {}});
         story.run(sim::seconds(12));
         QVERIFY(!uid().empty() && uid() != before);
     }

@@ -111,7 +111,7 @@ class ButtonsStayTest : public QObject {
         const QMap<QString, QList<Intervention>> acts{
             {"scaling", {ScaleObject{.name = "orders", .replicas = 4}}},
             {"update", {SetImage{.name = "orders", .container = {}, .image = "orders:2.0"}}},
-            {"deleted pod", {DeleteObject{.kind = "Pod", .ns = "default", .name = "db-0"}}},
+            {"deleted pod", {DeleteObject{"Pod", "default", "db-0", {}}}},
             {"drain", {Drain{"worker-1"}}},
             {"new worker", {AddMachine{shop_.picture().another(Role::Worker)}}},
             {"power cut", {PowerOff{"worker-2"}}},

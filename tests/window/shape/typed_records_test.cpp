@@ -93,15 +93,16 @@ private Q_SLOTS:
             base::Json& name = object["metadata"]["name"];
             if (name == "sample") name = "s" + std::to_string(tried.size() + 10);
             const std::string own = name, path = pathOf(object);
+            const std::string ownPath = (path + '/').append(own);
             const auto look = [&](const char* verb) {
                 lookFor(QString::fromStdString(own), QString::fromStdString(verb + kind));
             };
 
             type("POST", path, object);
             look("create ");
-            type("PATCH", path + '/' + own, {{"metadata", {{"labels", {{"typed", "yes"}}}}}});
+            type("PATCH", ownPath, {{"metadata", {{"labels", {{"typed", "yes"}}}}}});
             look("change ");
-            type("DELETE", path + '/' + own);
+            type("DELETE", ownPath);
             look("delete ");
             if (kind == "CustomResourceDefinition") type("POST", path, object);
             QVERIFY2(!QTest::currentTestFailed(), kind.c_str());
@@ -142,6 +143,18 @@ private Q_SLOTS:
                         "/root/.kube/config"}});
         shop_.wait(1);
         QCOMPARE(shownNames(), "notes default/front default/db");
+    }
+
+    void aDrainOfACordonedNodeIsToldAsADrain() {
+        const cluster::PodPicture pod = shop_.picture().pods[0];
+        shop_.act(cluster::Cordon{shop_.picture().machineAt(pod.machine)->spec.name});
+        shop_.wait(1);
+
+        type("POST", "/api/v1/namespaces/default/pods/" + pod.name + "/eviction",
+             {{"apiVersion", "policy/v1"},
+              {"kind", "Eviction"},
+              {"metadata", {{"name", pod.name}}}});
+        QCOMPARE(shop_.now().frame.story->goal, story::Goal::Drain);
     }
 
     void theTerminalFoldsThePalette() {

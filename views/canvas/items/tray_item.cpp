@@ -9,6 +9,15 @@
 #include "views/style/trace_words.h"
 
 namespace maqueta::views {
+namespace {
+
+bool hasCardOfItsOwn(const story::Step& step, const diagram::RecordBand& band) {
+    if (step.ways.empty()) return false;
+    const api::ObjectId& written = step.ways.front().back().object;
+    return !written.empty() && band.cardOf({.object = written});
+}
+
+} // namespace
 
 QString TrayItem::spoken() const {
     const diagram::Tray& tray = *canvas().layout().tray();
@@ -35,9 +44,7 @@ void TrayItem::draw(Drawing& d) {
     const auto* plane = canvas().layout().as<diagram::ControlPlaneLayout>();
     const story::Step* step = plane ? canvas().frame().step.get() : nullptr;
     const bool stepReports = step && step->reports();
-    const diagram::RecordCard* card =
-        step && !step->ways.empty() ? plane->records.cardOf(step->ways.front().back()) : nullptr;
-    const bool isElsewhere = stepReports || (card && card->record);
+    const bool isElsewhere = stepReports || (step && hasCardOfItsOwn(*step, plane->records));
     const QString record = step && !isElsewhere ? sentenceText(step->record) : QString();
 
     const diagram::Tray& tray = *canvas().layout().tray();

@@ -81,6 +81,14 @@ RecordCard cardInList(const cluster::Picture& picture, std::span<const std::size
     return {.workload = story::idOf(workload), .kind = workload.kindName(), .inList = place};
 }
 
+// A story tells of its first object, and otherwise the newest matter most.
+void addRecordCards(std::vector<RecordCard>& cards, std::vector<RecordCard> records, bool areTold) {
+    if (!areTold) std::ranges::reverse(records);
+    for (const RecordCard& card : records)
+        if (cards.size() < mostRecordCards && card.record && card.record->isTold == areTold)
+            cards.push_back(card);
+}
+
 // Returns the workloads that matter most, the most important first. `list` has all.
 std::vector<RecordCard> preferredCards(const cluster::Picture& picture, const StoryParts& told,
                                        std::span<const std::size_t> list) {
@@ -107,21 +115,16 @@ std::vector<RecordCard> preferredCards(const cluster::Picture& picture, const St
     };
 
     const std::vector<RecordCard> records = cardsOfRecords(picture);
-    const auto addRecord = [&](const RecordCard& record) {
-        if (cards.size() < mostRecordCards) cards.push_back(record);
-    };
 
     for (const story::WorkloadId& name : told.workloads) add(name, false);
-    for (const RecordCard& record : records)
-        if (record.record->isTold) addRecord(record);
+    addRecordCards(cards, records, true);
     for (const story::WorkloadId& name : told.deleted) add(name, true);
     for (std::size_t i = picture.pods.size(); i > 0 && picture.pods[i - 1].onlyRunning; --i)
         add(story::workloadOf(picture.pods[i - 1]), true);
     addFromList(true);
     for (const story::WorkloadId& name : told.earlier) add(name, false);
     addFromList(false);
-    for (auto record = records.rbegin(); record != records.rend(); ++record)
-        if (!record->record->isTold) addRecord(*record);
+    addRecordCards(cards, records, false);
     return cards;
 }
 

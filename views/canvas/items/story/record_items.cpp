@@ -315,12 +315,13 @@ void ToldRecordItem::draw(Drawing& d) {
     const double width =
         d.width(name + toQString(id.kind), {.px = 12, .weight = semiBold}) + 2 * line;
 
-    // The workers' row is free of the application, and seldom full.
+    // Above the workers, the line of the corner buttons is free of the application.
+    constexpr double cornerButtons = 14; // In font sizes.
     const diagram::Box& road = canvas().workerLine().road;
-    const QRectF room = box().adjusted(line, 0, -line, 0);
-    const QRectF wanted(road.right() + line, road.centre().y - line, std::min(width, room.width()),
+    QRectF room = box().adjusted(line, 0, -cornerButtons * line, 0);
+    if (!road.empty()) room.setBottom(road.y - 2);
+    const QRectF wanted(room.x(), room.bottom() - 2 * line, std::min(width, room.width()),
                         2 * line);
-    canvas().placer().take(toQt(road));
     drawObjectRecord(d, canvas().placer().takeNear("told record", wanted, room), *record, name,
                      diagram::RecordLines::One, d(Tone::Ink));
 }

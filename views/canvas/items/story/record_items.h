@@ -66,7 +66,7 @@ private:
     diagram::RecordLines lines_ = diagram::RecordLines::One;
 };
 
-// In the Application view, it stands beside the workers while the story tells of an object that it
+// In the Application view, it stands above the workers while the story tells of an object that it
 // does not name.
 class ToldRecordItem final : public DecorationItem {
 public:
