@@ -223,6 +223,7 @@ class PicturesTest : public QObject {
         QVERIFY(document && app::saveDocument(*document, path.toStdString()));
         session().open(path);
         QTRY_VERIFY_WITH_TIMEOUT(now().origin, waitMs);
+        stage_.settle();
         stage_.trigger("weakSpots");
         QTRY_VERIFY_WITH_TIMEOUT(now().whatIf->spots, waitMs);
         stage_.trigger("whatIfLost");

@@ -99,6 +99,10 @@ bool sameInGrid(const Picture& before, const Picture& now) {
                                &cluster::AutoscalerPicture::waitsUntil);
 }
 
+bool sameTyped(const Picture& before, const Picture& now) {
+    return before.records == now.records && before.contextNamespace == now.contextNamespace;
+}
+
 bool sameOnBoard(const Picture& before, const Picture& now) {
     return podsStand(before, now) && before.workloads == now.workloads &&
            before.autoscalers == now.autoscalers && allStand(before.machines, now.machines) &&
@@ -111,9 +115,7 @@ bool sameOnBoard(const Picture& before, const Picture& now) {
 } // namespace
 
 LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& now) {
-    if (before.store != now.store || before.records != now.records ||
-        before.contextNamespace != now.contextNamespace)
-        return LayoutReuse::None;
+    if (before.store != now.store || !sameTyped(before, now)) return LayoutReuse::None;
     // A board has the state in its words. It finds out by itself which places it can keep.
     if (layout.as<ApplicationLayout>())
         return sameOnBoard(before, now) ? LayoutReuse::All : LayoutReuse::None;

@@ -131,7 +131,7 @@ private:
     }
 
     void judgeOwners(const DrawnObject& machine) {
-        static const QRegularExpression behindName("( v\\d+| × \\d+| ↻\\d+)+$");
+        static const QRegularExpression behindName("( rev \\d+| × \\d+| ↻\\d+)+$");
         QStringList texts = textsIn(machine.box);
         texts.replaceInStrings(behindName, "");
         for (const QString& owner : machine.owners)

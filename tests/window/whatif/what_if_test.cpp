@@ -99,6 +99,7 @@ private Q_SLOTS:
         QVERIFY(app::saveDocument(*document, path.toStdString()));
         stage_.session().open(path);
         QTRY_VERIFY_WITH_TIMEOUT(stage_.now().origin, tests::waitMs);
+        stage_.settle();
         QVERIFY(!state().spots);
         stage_.trigger("weakSpots");
         QTRY_VERIFY_WITH_TIMEOUT(state().spots, tests::waitMs);
