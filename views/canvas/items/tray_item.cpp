@@ -73,11 +73,12 @@ void TrayItem::drawAsRecord(Drawing& d, const QString& record) const {
     if (!d.fits(record, words, room)) words.px = 12;
 
     const bool isTitleWider = tray.notes.empty() && tray.unseen == 0 && tray.title.w > room;
-    if (isTitleWider && !d.fits(record, words, room))
-        d.label({b.x() + 8, b.center().y()}, d.shortened(record, words, tray.title.w),
-                boldWords(d));
-    else
-        d.label({b.right() - 14, b.center().y()}, d.shortened(record, words, room), words);
+    const bool takesTitle = isTitleWider && !d.fits(record, words, room);
+    if (takesTitle) words.align = Qt::AlignLeft;
+    words.widest = std::max(1.0, takesTitle ? tray.title.w : room);
+
+    const double x = takesTitle ? b.x() + 8 : b.right() - 14;
+    d.label({x, b.center().y()}, d.shortened(record, words, words.widest), words);
 }
 
 void TrayItem::drawLabels(Drawing& d, bool withTitle) const {
