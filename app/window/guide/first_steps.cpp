@@ -14,6 +14,24 @@ namespace {
 
 const QLatin1String stepsOpenKey("firstSteps/open"), stepsDoneKey("firstSteps/done");
 
+bool hasTaskOfItsOwn(const Workspace& workspace, const Moment& moment) {
+    return moment.exercise || moment.lesson.isExercise || moment.recording ||
+           !workspace.files->runTitle().isEmpty();
+}
+
+bool isShortOfRoom(const Workspace& workspace, const Moment& moment) {
+    const bool showsWhatHappened =
+        !moment.actions.empty() && workspace.registry->action("whatHappened")->isChecked();
+    return showsWhatHappened || workspace.dock->isOpen(DockPages::Page::Terminal);
+}
+
+bool canOutlineStep(const Moment& moment) {
+    const bool isOwnCluster = moment.lesson.id.isEmpty() && !moment.origin;
+    // A restore shows nothing until something has changed since the snapshot.
+    const bool isUnchanged = moment.story && moment.story->goal == story::Goal::Snapshot;
+    return isOwnCluster && !isUnchanged && !moment.frame.step;
+}
+
 } // namespace
 
 FirstSteps::FirstSteps(Workspace& workspace)
@@ -70,28 +88,25 @@ void FirstSteps::tick(Step step) {
     QMetaObject::invokeMethod(this, workspace_.refresh, Qt::QueuedConnection);
 }
 
-// An exercise has a task of its own.
 void FirstSteps::setMoment(const Moment& moment) {
     const cluster::Picture& now = *moment.frame.picture;
     if (!moment.changed) editsAtOpening_.reset(); // A file's first moment comes before opened().
     editsAtOpening_ = std::min(editsAtOpening_.value_or(SIZE_MAX), moment.edits.size());
-    card_->setVisible(open_ && !moment.exercise && !moment.lesson.isExercise && !moment.recording &&
-                      workspace_.files->runTitle().isEmpty());
-    const QAction* other = workspace_.registry->action("whatHappened");
-    card_->setCompact((!moment.actions.empty() && other->isChecked()) ||
-                      workspace_.dock->isOpen(DockPages::Page::Terminal));
-    const bool ownCluster = moment.lesson.id.isEmpty() && !moment.origin;
-    // A restore shows nothing until something has changed since the snapshot.
-    const bool unchanged = moment.story && moment.story->goal == story::Goal::Snapshot;
-    outline(card_->isVisible() && ownCluster && !unchanged && !moment.frame.step ? card_->next()
-                                                                                 : Step::StepCount,
-            !now.snapshots.empty());
+
+    card_->setVisible(open_ && !hasTaskOfItsOwn(workspace_, moment));
+    card_->setCompact(isShortOfRoom(workspace_, moment));
+    const bool showsNextStep = card_->isVisible() && canOutlineStep(moment);
+    outline(showsNextStep ? card_->next() : Step::StepCount, !now.snapshots.empty());
+
     // What a lesson's script does is not the person's.
-    if (card_->isHidden() || !moment.lesson.id.isEmpty() || moment.lesson.isLeft) return;
+    const bool isScripted = !moment.lesson.id.isEmpty() || moment.lesson.isLeft;
+    if (card_->isHidden() || isScripted) return;
+
     const auto* leader = now.machine(leader_);
     if (leader && !leader->on && moment.changed) tick(Step::Failover);
     if (now.etcdLeader >= 0)
         leader_ = now.machines[now.processes[std::size_t(now.etcdLeader)].machine].spec.name;
+
     if (std::exchange(read_, moment.frame.beats) != moment.frame.beats) readBeats(moment);
 }
 
