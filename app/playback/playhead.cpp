@@ -168,7 +168,7 @@ void Playhead::paceFilm() {
     lookahead_.setPacing(skipsNothing ? diagram::Pacing::StoryByClock : pacing_, rate_);
 }
 
-// An action follows, which makes the film anew.
+// The film is not rebuilt here, because the action that follows rebuilds it.
 void Playhead::setTyping(bool typing) {
     if (std::exchange(typing_, typing) == typing) return;
     byClock_.reset();

@@ -74,8 +74,10 @@ public:
     // A pause, another speed and a lesson keep their own time.
     void setTyping(bool typing);
     bool followsClock() const { return byClock_.has_value(); }
-    void catchUp();               // with the wall clock. Call it before a client's request.
-    void passTime(double wallMs); // Wall time that no tick has got.
+    // Advances the cluster to the wall clock. Call it before a client's request.
+    void catchUp();
+    // Counts wall time that passed outside of a tick.
+    void passTime(double wallMs);
     // Goes on at the story's next step, or else at the end of the wait.
     void skipWait();
 
