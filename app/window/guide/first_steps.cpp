@@ -49,6 +49,9 @@ FirstSteps::FirstSteps(Workspace& workspace)
         if (const QAction* lessons = workspace_.registry->action("demonstrations"))
             lessons->menu()->popup(card_->mapToGlobal(card_->rect().topRight()));
     });
+    // A step may be ticked in the middle of a refresh.
+    connect(
+        this, &FirstSteps::ticked, this, [this] { workspace_.refresh(); }, Qt::QueuedConnection);
     connect(workspace.pictures, &PictureSaver::exported, this, [this] { tick(Step::Export); });
     connect(&session(), &Session::opened, this, [this] {
         leader_.clear();
@@ -85,7 +88,7 @@ void FirstSteps::tick(Step step) {
     if (done_[step]) return;
     card_->setDone(done_.set(step));
     workspace_.preferences->settings().setValue(stepsDoneKey, uint(done_.to_ulong()));
-    QMetaObject::invokeMethod(this, workspace_.refresh, Qt::QueuedConnection);
+    Q_EMIT ticked();
 }
 
 void FirstSteps::setMoment(const Moment& moment) {

@@ -16,6 +16,9 @@ public:
     std::vector<Action> actions() override;
     void setMoment(const Moment& moment) override;
 
+Q_SIGNALS:
+    void ticked();
+
 private:
     using Step = views::FirstStepsCard::Step;
 
