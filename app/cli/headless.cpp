@@ -21,6 +21,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <map>
+#include <span>
 #include <sstream>
 
 namespace maqueta::app {
@@ -74,18 +75,6 @@ void addTargetNamespace(HeadlessPlan& plan, const store::Root& cluster) {
     plan.objects.insert(plan.objects.begin(), json);
 }
 
-// One faulty file must not cost a whole repository its figure. Design::of() keeps them from the
-// cluster.
-void drawRefusedAsWritten(const std::vector<manifest::ManifestObject>& objects,
-                          HeadlessPlan& plan) {
-    if (plan.review.refused.empty() || plan.review.accepted.empty()) return;
-    for (Error& refusal : std::exchange(plan.review.refused, {}))
-        plan.review.warnings.push_back(std::move(refusal));
-
-    plan.objects.clear();
-    for (const manifest::ManifestObject& object : objects) plan.objects.push_back(object.json);
-}
-
 // May give the plan a later version of Kubernetes, if the input allows that.
 base::Status planManifests(HeadlessPlan& plan, const HeadlessInput& input) {
     const std::vector<std::filesystem::path> paths(input.manifests.begin(), input.manifests.end());
@@ -93,7 +82,7 @@ base::Status planManifests(HeadlessPlan& plan, const HeadlessInput& input) {
     api::Version& version = plan.document.settings.version;
     InputOptions options = input.options;
     options.version = version;
-    options.adapts = input.partOfWhole;
+    options.adapts = input.forDrawing;
     std::string said; // What helm says of a version that is not taken is no news.
     const auto keep = [&](const std::string& piece) { said += piece; };
     ManifestInput read =
@@ -105,11 +94,11 @@ base::Status planManifests(HeadlessPlan& plan, const HeadlessInput& input) {
         printChildErrors(said);
     }
     if (!read.objects) return read.objects.error();
-    // A part of a whole gets stand-ins for all the namespaces that it lacks.
-    if (!input.partOfWhole) plan.targetNamespace = input.options.targetNamespace;
+    // A drawing gets stand-ins for all the namespaces that it lacks.
+    if (!input.forDrawing) plan.targetNamespace = input.options.targetNamespace;
     // What the API server would refuse is refused before anything runs, with its place. What the
     // document did before may have defined more kinds.
-    const auto definitions = plan.document.journal.path().empty() && !input.partOfWhole
+    const auto definitions = plan.document.journal.path().empty() && !input.forDrawing
                                  ? manifest::Definitions::AllKnown
                                  : manifest::Definitions::OthersMayExist;
     plan.review = manifest::review(*read.objects, nullptr, definitions, version);
@@ -122,19 +111,11 @@ base::Status planManifests(HeadlessPlan& plan, const HeadlessInput& input) {
     }
     plan.review.warnings = std::move(read.warnings);
     plan.objects = plan.review.objects();
-    std::error_code ignored;
-    if (input.partOfWhole && std::filesystem::is_directory(paths.front(), ignored))
-        drawRefusedAsWritten(*read.objects, plan);
-
-    if (!plan.review.refused.empty()) {
-        printWarnings(plan.review.warnings); // one of them may be the cause
-        // All are told, so that they can be mended at once; the caller tells the last.
-        std::vector<Error>& refused = plan.review.refused;
-        for (std::size_t i = 0; i + 1 < refused.size(); ++i) complain(refused[i], workFailed);
-        return refused.back();
-    }
     plan.title = paths.size() == 1 ? inputName(paths.front())
                                    : std::to_string(plan.objects.size()) + " objects";
+    if (!input.forDrawing) return checkAccepted(plan.review);
+
+    plan.toDraw = *std::move(read.objects);
     return {};
 }
 
@@ -280,6 +261,15 @@ void awaitNodes(history::History& history) {
         history.advance(std::min(latest, history.now() + sim::milliseconds(500)));
 }
 
+base::Status checkAccepted(const manifest::Review& review) {
+    if (review.refused.empty()) return {};
+
+    printWarnings(review.warnings); // one of them may be the cause
+    for (const Error& refusal : std::span(review.refused).first(review.refused.size() - 1))
+        complain(refusal, workFailed);
+    return review.refused.back();
+}
+
 void tellReview(manifest::Review& review, const cluster::World& world) {
     printWarnings(review.warnings);
     review.remarkFor(world.storeRoot());
@@ -321,6 +311,13 @@ void tellBrokenRules(const cluster::World& world) {
         if (traffic::isRouterKind(problem.object.kind) &&
             problem.kind != application::Problem::Kind::Data)
             print(stderr, "%s\n", problem.message.text().c_str());
+}
+
+bool areAllAnswered(const history::History& history, const HeadlessPlan& plan, sim::Time since) {
+    const auto isAnswer = [&](const cluster::Beat& beat) {
+        return beat.kind == cluster::BeatKind::RequestAnswered && beat.at >= since;
+    };
+    return std::ranges::count_if(history.beats(), isAnswer) >= std::ssize(plan.objects);
 }
 
 base::Status checkAnswers(const history::History& history, const HeadlessPlan& plan,
@@ -381,9 +378,7 @@ base::Result<std::vector<Checked>> runPlan(history::History& history, const Head
                     script.runTo(std::min(latest, history.now() + sim::milliseconds(500)));
                 !status)
                 return status.error();
-        if (base::Status status = history.act(cluster::ApplyObjects{
-                .objects = plan.objects, .title = plan.title, .texts = plan.review.texts()});
-            !status)
+        if (base::Status status = history.act(plan.review.act(plan.title)); !status)
             return status.error();
     }
     if (base::Status status = script.runTo(end); !status) return status.error();

@@ -20,7 +20,7 @@ struct HeadlessInput {
     std::vector<std::string> manifests; // files and folders
     std::string script;                 // a file of acts; empty = none
     std::optional<std::uint64_t> seed;
-    bool partOfWhole = false; // Other files may define the kinds that these manifests use.
+    bool forDrawing = false; // The manifests are adapted, and left to app/picture/design.h.
     InputOptions options = {};
     bool course = false;     // Without a file, the course cluster instead of the default one.
     bool anyVersion = false; // Without a file or a version, take the one that the manifests need.
@@ -33,8 +33,9 @@ struct HeadlessPlan {
     std::string file; // The document was read from here. It is empty without one.
     document::Document document;
     cluster::Configuration configuration;
-    std::vector<base::Json> objects; // to apply once every node is Ready
-    manifest::Review review;         // of them: what the model leaves out
+    std::vector<base::Json> objects;              // to apply once every node is Ready
+    manifest::Review review;                      // of them: what the model leaves out
+    std::vector<manifest::ManifestObject> toDraw; // All that was read, if it is for a drawing.
     std::string title;
     std::string targetNamespace; // beginHistory() adds it to the objects if it is missing.
     Script script;
@@ -56,6 +57,8 @@ base::Status saveAndWarn(const document::Document& document, const std::string& 
 base::Status canBecomeDocument(const std::string& path);
 // Runs until every machine that is on has a Ready node, for 60 s at the latest.
 void awaitNodes(history::History& history);
+// Returns the last refusal. The others go to standard error, so that all can be mended at once.
+base::Status checkAccepted(const manifest::Review& review);
 // Says on standard error what the readers of manifests noticed, and what the model leaves out.
 void tellReview(manifest::Review& review, const cluster::World& world);
 // Says on standard error what became of the acts of a document that this run could not repeat:
@@ -74,6 +77,8 @@ base::Result<std::vector<Checked>> runPlan(history::History& history, const Head
 // A line on standard error for each that failed; the exit status.
 int complainOfChecks(const std::vector<Checked>& checks, const std::string& script);
 
+// Whether each object of the plan has had an answer since then, be it a refusal.
+bool areAllAnswered(const history::History& history, const HeadlessPlan& plan, sim::Time since);
 // Whether all that was applied since then was answered, nothing was refused for what it says, and
 // the plan's manifests were accepted. A request of the script that the cluster could not serve is
 // no failure of the run: that is what it shows.

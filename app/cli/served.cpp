@@ -41,9 +41,7 @@ void ServedHistory::prepare(HeadlessPlan& plan) {
     tellOtherCourse(history_);
     if (plan.objects.empty()) return;
     const sim::Time begin = history_.now();
-    if (base::Status applied = history_.act(cluster::ApplyObjects{
-            .objects = plan.objects, .title = plan.title, .texts = plan.review.texts()});
-        !applied) {
+    if (base::Status applied = history_.act(plan.review.act(plan.title)); !applied) {
         complain(applied.error(), workFailed);
         return;
     }

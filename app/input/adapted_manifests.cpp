@@ -3,6 +3,7 @@
 #include "api/view/manifests.h"
 #include "base/strings.h"
 #include "dump/read/old_versions.h"
+#include "manifest/folder.h"
 
 #include <algorithm>
 
@@ -37,6 +38,19 @@ bool convertOldVersion(manifest::ManifestObject& object, base::Warnings& warning
                        "Kubernetes no longer serves {kind} of {old}, so it is read as {new}"),
              {{"kind", name}, {"old", version}, {"new", object.json["apiVersion"]}}}));
     return kind != api::Kind::Other;
+}
+
+// Skaffold, kind and kubectl write their settings like a manifest. A misspelt kind of Kubernetes
+// has one of its API versions, and a misspelt API version has one of its kinds.
+bool isSettingOfTool(const base::Json& manifest) {
+    const std::string version = manifest["apiVersion"], name = manifest["kind"];
+    if (api::kindOf(manifest) != api::Kind::Other || api::info(name).kind != api::Kind::Other)
+        return false;
+
+    const std::string_view group = base::cut(version, '/').first;
+    const bool isOfKubernetes = !base::contains(version, '/') ||
+                                base::isListed(group, "apps autoscaling batch extensions policy");
+    return !isOfKubernetes && !base::contains(group, '.');
 }
 
 // As in ${REGISTRY}, <your-id> and PROJECT_ID. A single capital is a mistake, and stays one.
@@ -111,6 +125,10 @@ void fillPlaceholders(manifest::ManifestObject& object, base::Warnings& warnings
 
 void adaptForDrawing(std::vector<manifest::ManifestObject>& objects, base::Warnings& warnings) {
     for (manifest::ManifestObject& object : std::exchange(objects, {})) {
+        if (isSettingOfTool(object.json)) {
+            base::warn(warnings, manifest::skippedFile(object.file));
+            continue;
+        }
         if (hasOldVersion(object.json) && !convertOldVersion(object, warnings)) continue;
         fillPlaceholders(object, warnings);
         objects.push_back(std::move(object));
@@ -129,7 +147,8 @@ std::set<std::string> imageNamesIn(const std::vector<manifest::ManifestObject>& 
 }
 
 bool needsAdapting(const manifest::ManifestObject& object) {
-    return hasOldVersion(object.json) || !placeholdersIn(object.json).empty();
+    return isSettingOfTool(object.json) || hasOldVersion(object.json) ||
+           !placeholdersIn(object.json).empty();
 }
 
 } // namespace maqueta::app

@@ -8,8 +8,8 @@
 
 namespace maqueta::app {
 
-// Converts old API versions, drops kinds that are gone, and fills placeholders in images,
-// namespaces, replicas and ports.
+// Converts old API versions, drops kinds that are gone and the settings of tools, and fills
+// placeholders in images, namespaces, replicas and ports.
 void adaptForDrawing(std::vector<manifest::ManifestObject>& objects, base::Warnings& warnings);
 bool needsAdapting(const manifest::ManifestObject& object);
 

@@ -1,12 +1,12 @@
 #include "app/picture/design.h"
 
-#include "api/discovery.h"
 #include "api/view/cluster_view.h"
 #include "api/view/manifests.h"
+#include "app/cli/headless.h"
 #include "app/platform/files.h"
 #include "application/graph_maker.h"
+#include "cluster/defaults.h"
 #include "document/side_file_text.h"
-#include "kubectl/dry_run.h"
 #include "picture/picture.h"
 
 #include <algorithm>
@@ -18,7 +18,7 @@ namespace {
 using application::ObjectId;
 
 constexpr sim::Duration designStep = sim::minutes(1);
-constexpr int mostDesignSteps = 5;
+constexpr int mostDesignSteps = 4;
 constexpr int mostGrowths = 3;
 
 std::string designText(const base::Json& object, const std::string& pointer) {
@@ -65,7 +65,7 @@ bool waitsForRoom(const cluster::PodPicture& pod) {
 }
 
 // Each waiting pod gets a worker of its own, up to a few. Beyond that the workers are larger.
-std::size_t addWorkersFor(history::History& history, const cluster::Picture& picture) {
+std::vector<cluster::MachineSpec> workersFor(const cluster::Picture& picture) {
     constexpr std::int64_t few = 8, podsAWorker = 100;
     std::int64_t waiting = 0, cpu = 0, memory = 0;
     for (const cluster::PodPicture& pod : picture.pods) {
@@ -76,17 +76,19 @@ std::size_t addWorkersFor(history::History& history, const cluster::Picture& pic
     }
     // No machine is as large as that, so such a pod is a mistake and shall be seen as one.
     constexpr std::int64_t mostCpu = 256'000, mostMemory = 4096LL << 30;
-    if (waiting == 0 || cpu > mostCpu || memory > mostMemory) return 0;
+    if (waiting == 0 || cpu > mostCpu || memory > mostMemory) return {};
     const std::int64_t workers = std::max(std::min(waiting, few), waiting / podsAWorker + 1);
     const std::int64_t each = (waiting + workers - 1) / workers;
     cluster::MachineSpec spec;
     spec.cpuMilli = std::min(mostCpu, spec.cpuMilli + each * cpu);
     spec.memoryBytes = std::min(mostMemory, spec.memoryBytes + each * memory);
+
+    std::vector<cluster::MachineSpec> specs;
     for (std::int64_t i = 0; i < workers; ++i) {
         spec.zone = std::string(1, "cab"[i % 3]); // The default cluster lacks a third zone.
-        if (!history.act(cluster::AddMachine{spec})) return std::size_t(i);
+        specs.push_back(spec);
     }
-    return std::size_t(workers);
+    return specs;
 }
 
 // Manifests that are made for `kubectl apply -n` often name the namespace only in some objects.
@@ -104,112 +106,106 @@ std::optional<std::string> namespaceMeant(const application::Graph& graph) {
     return *names.begin();
 }
 
-} // namespace
+// The namespaces and accounts that the objects need, and that neither they nor the cluster have.
+std::set<ObjectId> lackingOf(const application::Graph& written, const store::Root& cluster) {
+    std::set<ObjectId> present(written.leftOut.begin(), written.leftOut.end());
+    for (const application::Node& node : written.nodes) present.insert(node.id);
 
-base::Result<Design> Design::of(HeadlessPlan& plan, const store::Root& cluster) {
-    Design design;
-    design.manifests_ = plan.objects;
-    design.written_ = application::graphOf(design.manifests_);
-    std::vector<manifest::ManifestObject> objects;
-    for (manifest::ReviewedObject& each : plan.review.accepted)
-        objects.push_back(std::move(each.manifest));
-    if (const auto meant = namespaceMeant(*design.written_))
-        design.remarks_ << QString::fromStdString(
-            "Some objects are in the default namespace. If they belong to " + *meant +
-            ", add --target-namespace " + *meant + '.');
-    design.takeOutUndefined(objects, cluster);
-    design.addStandIns(objects, cluster);
-    std::ranges::stable_sort(objects, {}, designOrderOf);
-    manifest::Review review = manifest::review(
-        std::move(objects), nullptr,
-        plan.file.empty() ? manifest::Definitions::AllKnown : manifest::Definitions::OthersMayExist,
-        plan.document.settings.version);
-    if (!review.refused.empty()) return review.refused.front();
-    review.warnings = std::move(plan.review.warnings);
-    plan.review = std::move(review);
-    plan.objects = plan.review.objects();
-    return design;
-}
-
-// No definition can have a group without a dot, so an unknown kind of such a group is a mistake.
-void Design::takeOutUndefined(std::vector<manifest::ManifestObject>& objects,
-                              const store::Root& cluster) {
-    std::set<std::string> kinds;
-    cluster::DryRun run(nullptr);
-    std::erase_if(objects, [&](const manifest::ManifestObject& object) {
-        const std::string version = designText(object.json, "/apiVersion");
-        const std::string kind = designText(object.json, "/kind");
-        const bool custom = api::findKind(version, kind) == api::Kind::Other &&
-                            version.find('.') != std::string::npos;
-        if (!custom && kind != "CustomResourceDefinition") return false;
-        const auto requests =
-            cluster::requestsOf(cluster::ApplyObjects{.objects = {object.json}, .title = {}}, 0);
-        const auto refusal = requests ? run.apply(requests->front()) : std::nullopt;
-        if (!refusal || !refusal->unknownKind || api::findCustomKind(cluster.table, version, kind))
-            return false;
-        kinds.insert(kind + " of " + version);
-        undefined_.push_back(object.json);
-        return true;
-    });
-    for (const std::string& kind : kinds)
-        remarks_ << QString::fromStdString("The manifests lack the definition of " + kind +
-                                           ". Its objects are not simulated.");
-}
-
-void Design::addStandIns(std::vector<manifest::ManifestObject>& objects,
-                         const store::Root& cluster) {
-    std::set<ObjectId> present(written_->leftOut.begin(), written_->leftOut.end());
-    for (const application::Node& node : written_->nodes) present.insert(node.id);
     std::set<ObjectId> needed;
     for (const ObjectId& id : present)
         if (!id.ns.empty()) needed.insert({.kind = "Namespace", .name = id.ns});
-    for (const application::Node& node : written_->nodes)
+    for (const application::Node& node : written.nodes)
         if (node.as<application::Workload>())
             needed.insert({"ServiceAccount", node.id.ns, accountOf(*node.manifest)});
+
     // A cluster that has not started yet will make these by itself.
     for (const char* name : {"kube-system", "kube-public", "kube-node-lease"})
         present.insert({.kind = "Namespace", .name = name});
-    for (const ObjectId& id : needed) {
-        const api::Kind kind = api::findKind("v1", id.kind);
-        if (id.name == "default" || present.contains(id) ||
-            api::ClusterView(cluster.table).get(kind, id.ns, id.name))
-            continue;
-        manifest::ManifestObject& object = objects.emplace_back();
-        object.json = {{"apiVersion", "v1"}, {"kind", id.kind}, {"metadata", {{"name", id.name}}}};
-        if (!id.ns.empty()) object.json["metadata"]["namespace"] = id.ns;
-        standIns_.push_back(id);
-        remarks_ << QString::fromStdString("The manifests lack the " + id.kind + " " + id.name +
-                                           ". The diagram is drawn as if it were there.");
-    }
+    std::erase_if(needed, [&](const ObjectId& id) {
+        return id.name == "default" || present.contains(id) ||
+               api::ClusterView(cluster.table).get(api::findKind("v1", id.kind), id.ns, id.name);
+    });
+    return needed;
 }
 
-std::shared_ptr<application::Graph> Design::graphIn(const store::Root& cluster,
-                                                    bool scripted) const {
-    application::Graph graph =
-        *application::GraphMaker(scripted ? undefined_ : manifests_).make(cluster, {});
-    for (const ObjectId& id : standIns_) {
-        for (auto* nodes : {&graph.nodes, &graph.others})
-            std::erase_if(*nodes, [&](const application::Node& node) { return node.id == id; });
-        std::erase(graph.leftOut, id);
-    }
-    return std::make_shared<application::Graph>(std::move(graph));
+manifest::ManifestObject standInFor(const ObjectId& id) {
+    manifest::ManifestObject object;
+    object.json = {{"apiVersion", "v1"}, {"kind", id.kind}, {"metadata", {{"name", id.name}}}};
+    if (!id.ns.empty()) object.json["metadata"]["namespace"] = id.ns;
+    return object;
 }
 
-base::Result<std::size_t> runUntilSettled(history::History& history, const HeadlessPlan& plan) {
-    const sim::Time from = history.now();
-    if (const auto run = runPlan(history, plan, designStep); !run) return run.error();
-    std::size_t workers = 0;
-    for (int step = 1, growths = 0; step < mostDesignSteps; ++step) {
+// Each kind gets one warning in place of the refusals of its objects.
+void warnOfUndefined(manifest::Review& review) {
+    std::set<std::pair<std::string, std::string>> kinds;
+    const std::vector<base::Error> refused = std::exchange(review.refused, {});
+    for (std::size_t i = 0; i < refused.size(); ++i)
+        if (const manifest::RefusedObject& object = review.refusedObjects.at(i);
+            object.lacksDefinition)
+            kinds.emplace(designText(object.json, "/kind"), designText(object.json, "/apiVersion"));
+        else
+            review.refused.push_back(refused[i]);
+
+    for (const auto& [kind, version] : kinds)
+        review.warnings.push_back(base::refusal(
+            {MAQUETA_TEXT("Refusals", "the manifests lack the definition of {kind} of {version}, "
+                                      "so its objects are drawn, but not simulated"),
+             {{"kind", kind}, {"version", version}}}));
+}
+
+} // namespace
+
+manifest::Review reviewOfDesign(std::vector<manifest::ManifestObject> objects,
+                                const store::Root& cluster, api::Version version) {
+    std::vector<base::Json> manifests;
+    manifests.reserve(objects.size());
+    for (const manifest::ManifestObject& object : objects) manifests.push_back(object.json);
+    const auto written = application::graphOf(manifests);
+
+    for (const ObjectId& id : lackingOf(*written, cluster)) objects.push_back(standInFor(id));
+    std::ranges::stable_sort(objects, {}, designOrderOf);
+    const bool runs = api::ClusterView(cluster.table).get(api::Kind::Namespace, "", "default");
+    manifest::Review review = manifest::review(std::move(objects), runs ? &cluster : nullptr,
+                                               manifest::Definitions::AllKnown, version);
+    review.drawsRefused = review.isDesign = true;
+
+    warnOfUndefined(review);
+    if (const auto meant = namespaceMeant(*written))
+        review.warnings.push_back(base::refusal(
+            {MAQUETA_TEXT("Refusals", "some objects are in the default namespace: if they belong "
+                                      "to {name}, give them that one (--target-namespace {name})"),
+             {{"name", *meant}}}));
+    return review;
+}
+
+std::vector<cluster::MachineSpec> runUntilSettled(history::History& history,
+                                                  const std::atomic<bool>* stop) {
+    std::vector<cluster::MachineSpec> added;
+    for (int step = 0, growths = 0; step < mostDesignSteps && !(stop && *stop); ++step) {
         const cluster::Picture picture = cluster::pictureOf(history.world());
-        if (hasSettled(picture) && checkAnswers(history, plan, from)) break;
-        if (growths < mostGrowths) {
-            const std::size_t added = addWorkersFor(history, picture);
-            workers += added;
-            growths += added > 0;
-        }
+        if (hasSettled(picture)) break;
+
+        const auto workers = growths < mostGrowths ? workersFor(picture) : decltype(added)();
+        for (const cluster::MachineSpec& worker : workers)
+            if (history.act(cluster::AddMachine{worker})) added.push_back(worker);
+        growths += !workers.empty();
         history.advance(history.now() + designStep);
     }
-    return workers;
+    return added;
+}
+
+std::vector<cluster::MachineSpec> workersLackingFor(const manifest::Review& design,
+                                                    const std::atomic<bool>* stop) {
+    HeadlessPlan plan;
+    plan.document.topology = cluster::defaultTopology();
+    plan.document.settings.version = design.version;
+    plan.configuration = plan.document.settings.configuration().value();
+    plan.review = design;
+    plan.objects = design.objects();
+
+    history::History history = beginHistory(plan).value();
+    if (!runPlan(history, plan, designStep)) return {};
+    return runUntilSettled(history, stop);
 }
 
 QStringList waitingInModelOnly(const cluster::World& world) {
@@ -226,7 +222,10 @@ QStringList waitingInModelOnly(const cluster::World& world) {
     for (const cluster::PodPicture& pod : picture.pods) {
         if (pod.isFine()) continue;
         const std::string why = picture.why(pod).text();
-        if (waitsForRoom(pod) || base::contains(pod.reason, "Image")) return {};
+        // An image that is never pulled is built on the user's machine.
+        const bool hasWrongImage =
+            base::contains(pod.reason, "Image") && pod.reason != "ErrImageNeverPull";
+        if (waitsForRoom(pod) || hasWrongImage) return {};
         reasons.emplace(pod.workload, why.empty() ? pod.reason : why);
     }
     QStringList lines;

@@ -1,4 +1,5 @@
 // maqueta export: a picture of the cluster at a moment, without a window.
+#include "api/view/manifests.h"
 #include "app/cli/headless.h"
 #include "app/console/commands.h"
 #include "app/console/output.h"
@@ -109,7 +110,7 @@ For the application view only:
   --namespace NAME  draw only this namespace; can be repeated
   --group-by G      draw a frame for each value of the label G (default: for each namespace; on
                     several pages, by the app.kubernetes.io labels where there are few calls)
-  --no-state        draw the manifests as written, without a run or counts of ready pods
+  --no-state        draw the manifests as written, without counts of ready pods
   --detail D        overview (names and calls), normal (the default: also ports and what is
                     unusual) or full (a card with every object)
   --split           use several pages, where one is too small. --detail full always does
@@ -132,7 +133,7 @@ workers are added if the pods need them. If some still do not get ready, the man
 written. Old API versions, placeholders in images and charts in subfolders are adapted, with a
 warning.
 
-An .svg or .png of a run contains the simulation file, so Maqueta can open it again:
+An .svg or .png contains the simulation file, so Maqueta can open it again:
 
   --no-document    do not embed the simulation file
   --with-document  embed it in an .html too (--with-secrets implies this)
@@ -165,9 +166,9 @@ void tellLines(const QString& lines) {
 }
 
 base::Status checkNamespaces(const views::Frame& frame, const views::PictureOptions& options) {
-    if (!options.figure || !frame.application) return {};
+    if (!options.figure || !frame.figureApplication()) return {};
     QStringList known;
-    for (const std::string& name : views::namespacesIn(*frame.application))
+    for (const std::string& name : views::namespacesIn(*frame.figureApplication()))
         known << QString::fromStdString(name);
     for (const std::string& name : options.figure->namespaces)
         if (!known.contains(QString::fromStdString(name)))
@@ -210,7 +211,7 @@ void tellOfPicture(const views::Frame& frame, const ExportWish& wish) {
     if (sheets.wantsOverview()) tellLines("It does not fit one page. Try --detail overview.");
     if (wish.options.isPaperBoard() && sheets.wantsSplit())
         tellLines("Try --split, or draw less with --namespace or --side-file.");
-    const auto& graph = frame.application;
+    const auto& graph = frame.figureApplication();
     if (wish.options.isPaperBoard() && wish.options.figure->sideFile.calls.empty() && graph &&
         std::ranges::count(graph->edges, application::EdgeType::Calls, &application::Edge::type) ==
             0 &&
@@ -230,8 +231,7 @@ views::ExportOutcome exportAsPage(Player& player, const views::ExportSource& sou
     return views::exportWebPage(page, wish.options, wish.path, platform::replaceFile);
 }
 
-// Writes the file, and says on standard error what it lacks. The document is that of the run,
-// and is empty when nothing ran.
+// Writes the file, and says on standard error what it lacks.
 int writeExport(const views::ExportSource& source, ExportWish& wish,
                 const document::Document& document) {
     auto only = partsCalled(wish.only, *source.frame.picture);
@@ -264,24 +264,12 @@ int writeExport(const views::ExportSource& source, ExportWish& wish,
     if (outcome.kind == views::ExportOutcome::Kind::Failed)
         return complain(base::Error{.message = outcome.why.toStdString()}, workFailed);
     tellOfPicture(source.frame, wish);
-    if (!source.withoutSecrets.empty() && outcome.why.isEmpty())
+    if ((source.hasSecrets || source.hasTyping) && outcome.why.isEmpty())
         print(stderr, "%s\n",
               secretsNotice(source, wish.options.secrets, document.journal).c_str());
     if (!outcome.why.isEmpty())
         complain(base::Error{.message = outcome.why.toStdString()}, success);
     return success;
-}
-
-int exportAsWritten(HeadlessPlan& plan, ExportWish& wish) {
-    const auto design = Design::of(plan, {});
-    if (!design) return complain(design.error(), workFailed);
-    printWarnings(plan.review.warnings);
-    tellLines(design->remarks().join('\n'));
-    const OffscreenApplication application(wish.language);
-    views::ExportSource source;
-    source.frame.picture = std::make_shared<const cluster::Picture>();
-    source.frame.application = design->written();
-    return writeExport(source, wish, {});
 }
 
 views::ExportSource sourceOf(const document::Document& document, history::History& history,
@@ -312,6 +300,7 @@ base::Status addFrame(document::Document document, const HeadlessPlan& plan,
     player.moments().setSubject(wish.options.subject);
     player.moments().setScope(scopeFor(wish, player.history().world()));
     source.frame = player.moment()->frame;
+    if (wish.options.isPaperBoard()) putApplication(source, player.history());
     if (!wish.options.figure || wish.options.figure->kind != views::Figure::Storyboard) return {};
     const auto storyboard = storyboardOf(player.history(), source.frame);
     if (!storyboard) return storyboard.error();
@@ -330,37 +319,71 @@ sim::Duration lengthToRun(const HeadlessPlan& plan, const ExportWish& wish, sim:
     return length;
 }
 
+// One faulty file must not cost a whole repository its figure.
+base::Status planDesign(HeadlessPlan& plan, const cluster::World& world, bool isRepository) {
+    base::Warnings warnings = std::move(plan.review.warnings);
+    plan.review =
+        reviewOfDesign(std::move(plan.toDraw), world.storeRoot(), plan.document.settings.version);
+    plan.objects = plan.review.objects();
+
+    std::ranges::move(plan.review.warnings, std::back_inserter(warnings));
+    if (isRepository && !plan.objects.empty())
+        std::ranges::move(std::exchange(plan.review.refused, {}), std::back_inserter(warnings));
+    plan.review.warnings = std::move(warnings);
+    if (base::Status accepted = checkAccepted(plan.review); !accepted) return accepted;
+
+    for (const manifest::ReviewedObject& object : plan.review.accepted)
+        if (const api::ObjectId id = api::idOf(object.manifest.json); object.isStandIn())
+            print(stderr,
+                  "The manifests lack the %s %s. The diagram is drawn as if it were there.\n",
+                  id.kind.c_str(), id.name.c_str());
+    return {};
+}
+
+// A figure with state waits for its pods. It is drawn as written if the model cannot run them.
+base::Status runDesign(history::History& history, const HeadlessPlan& plan,
+                       views::FigureOptions& figure) {
+    const sim::Time from = history.now();
+    if (const auto run = runPlan(history, plan, sim::minutes(1)); !run) return run.error();
+    while (!areAllAnswered(history, plan, from) && history.now() < from + usualRun)
+        history.advance(history.now() + sim::minutes(1));
+    if (!figure.state) return {};
+
+    const std::size_t added = runUntilSettled(history).size();
+    if (const QStringList waiting = waitingInModelOnly(history.world()); !waiting.isEmpty()) {
+        figure.state = false;
+        tellLines("The manifests are drawn as written, because some pods do not get ready in the "
+                  "model:\n  " +
+                  waiting.join("\n  "));
+    } else if (added > 0) {
+        tellLines(moreWorkersText(added));
+        if (figure.detail == application::Detail::Full) figure.remarks << moreWorkersText(added);
+    }
+    return {};
+}
+
 // `length` is empty when the person has not said how long to run.
 int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration> length) {
     const bool scripted = !plan.script.file.empty();
+    const bool isDesign = !plan.toDraw.empty() && plan.file.empty() && !scripted && !length;
     history::History history = beginHistory(plan).value();
-    std::optional<Design> design;
-    if (wish.options.isPaperBoard() && !plan.objects.empty()) {
-        auto made = Design::of(plan, history.world().storeRoot());
-        if (!made) return complain(made.error(), workFailed);
-        design = *std::move(made);
-        tellLines(design->remarks().join('\n'));
+    if (!plan.toDraw.empty()) {
+        if (const auto planned = planDesign(plan, history.world(), wish.drawsFolder); !planned)
+            return complain(planned.error(), workFailed);
+        // An example of the program is a running cluster, as in the window.
+        plan.review.isDesign = isDesign && !wish.options.figure->source.startsWith("example:");
+        if (plan.file.empty()) plan.title = wish.options.figure->source.toStdString();
     }
-    tellReview(plan.review, history.world());
+    // What the model leaves out is no news in a figure that nothing runs in.
+    const bool isAsWritten = isDesign && !wish.options.figure->state;
+    isAsWritten ? printWarnings(plan.review.warnings) : tellReview(plan.review, history.world());
+
     const sim::Time from = history.now();
     std::vector<Checked> checks;
     std::optional<sim::Time> cursor;
-    if (design && plan.file.empty() && !scripted && !length) {
-        const auto added = runUntilSettled(history, plan);
-        if (!added) return complain(added.error(), workFailed);
-        const QStringList waiting = waitingInModelOnly(history.world());
-        wish.options.figure->state = wish.options.figure->state && waiting.isEmpty();
-        if (!waiting.isEmpty())
-            tellLines("The manifests are drawn as written, because some pods do not get ready in "
-                      "the model:\n  " +
-                      waiting.join("\n  "));
-        else if (*added > 0)
-            tellLines(moreWorkersText(*added));
-        if (waiting.isEmpty() && *added > 0 &&
-            wish.options.figure->detail == application::Detail::Full)
-            wish.options.figure->remarks << moreWorkersText(*added);
-        // An example of the program is a running cluster, as in the window.
-        wish.options.figure->hues = wish.options.figure->source.startsWith("example:");
+    if (isDesign) {
+        if (const auto run = runDesign(history, plan, *wish.options.figure); !run)
+            return complain(run.error(), workFailed);
     } else if (plan.file.empty() || !plan.title.empty() || scripted || length) {
         auto run = runPlan(history, plan, lengthToRun(plan, wish, length.value_or(usualRun)));
         if (!run) return complain(run.error(), workFailed);
@@ -370,12 +393,18 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
 
     const OffscreenApplication application(wish.language);
     document::Document document = plan.document;
+    if (wish.options.isPaperBoard()) {
+        document.figure = wish.options.figure->corrections();
+        document.keepsFigureSettings = true;
+    }
     document.journal = history.journal();
     document.cursor = std::min(history.now(), cursor.value_or(history.now()));
     views::ExportSource source = sourceOf(document, history, wish);
     tellOtherCourse(history);
-    tellApiWarnings(history, from);
-    tellBrokenRules(history.world());
+    if (!isAsWritten) {
+        tellApiWarnings(history, from);
+        tellBrokenRules(history.world());
+    }
     const base::Status answers =
         scripted ? checkAnswers(history, plan, from, "--at") : base::Status();
     const auto statusOfScript = [&] {
@@ -389,19 +418,18 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
         return written ? statusOfScript() : complain(written.error(), workFailed);
     }
 
-    const auto drawn = design ? design->graphIn(history.world().storeRoot(), scripted) : nullptr;
     // Manifests alone have no notes, and their figure needs no film.
-    if (design && plan.file.empty())
+    if (isDesign) {
         source.frame.picture =
             std::make_shared<const cluster::Picture>(cluster::pictureOf(history.world()));
-    else if (const base::Status added = addFrame(document, plan, std::move(history), source, wish);
-             !added)
+        putApplication(source, history);
+    } else if (const auto added = addFrame(document, plan, std::move(history), source, wish);
+               !added) {
         return complain(added.error(), workFailed);
-    if (drawn) {
-        // The problems that only the run has shown stay, such as a full quota.
-        if (plan.file.empty()) drawn->running = wish.options.figure->state;
-        source.frame.application = drawn;
     }
+    // A picture's own name says nothing of the application in it.
+    if (wish.options.isPaperBoard() && views::formatOfFile(QString::fromStdString(plan.file)))
+        wish.options.figure->source = source.appliedNames;
     if (plan.file.empty() && !scripted)
         source.frame.cast = views::castOf(*application::graphOf(plan.objects));
     if (const int status = writeExport(source, wish, document); status != success) return status;
@@ -410,7 +438,7 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
 
 // A side file replaces the document's corrections, and the options that are given replace its
 // settings.
-base::Status takeCorrections(const Arguments& arguments, document::Document& document,
+base::Status takeCorrections(const Arguments& arguments, const document::Document& document,
                              ExportWish& wish) {
     if (!wish.options.isPaperBoard()) return {};
     const auto side = wish.sideFile ? loadSideFile(*wish.sideFile) : document.figure;
@@ -425,8 +453,6 @@ base::Status takeCorrections(const Arguments& arguments, document::Document& doc
     if (arguments.has("--namespace")) figure.namespaces = given.namespaces;
     figure.state = figure.state && given.state;
     figure.problems = figure.problems && given.problems;
-
-    document.figure = figure.corrections();
     return {};
 }
 
@@ -454,7 +480,7 @@ int exportCommand(const std::vector<std::string>& words) {
                               .manifests = arguments->values("--apply"),
                               .script = arguments->value("--script").value_or(""),
                               .seed = {},
-                              .partOfWhole = wish->options.isPaperBoard(),
+                              .forDrawing = wish->options.isPaperBoard(),
                               .options = *input,
                               .anyVersion = true});
     if (!plan) return complain(plan.error(), workFailed);
@@ -464,7 +490,6 @@ int exportCommand(const std::vector<std::string>& words) {
         return complain(fits.error(), workFailed);
     if (const base::Status read = takeCorrections(*arguments, plan->document, *wish); !read)
         return complain(read.error(), workFailed);
-    if (file.empty() && arguments->has("--no-state")) return exportAsWritten(*plan, *wish);
     return exportRun(*plan, *wish, length);
 }
 

@@ -5,6 +5,7 @@
 #include "views/canvas/words.h"
 #include "views/charts/chart_export.h"
 
+#include <QFileInfo>
 #include <QStringList>
 
 #include <algorithm>
@@ -125,7 +126,7 @@ std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& inf
         return against("--no-caption", "a print layout has no caption");
     if (const char* name = firstGiven(arguments, {"--at", "--script"});
         name && arguments.has("--no-state"))
-        return std::string(name) + " cannot be used with --no-state: nothing runs";
+        return std::string(name) + " cannot be used with --no-state: the figure has no state";
     return {};
 }
 
@@ -294,6 +295,10 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     options.secrets = arguments.has("--with-secrets");
     wish.sideFile = arguments.value("--side-file");
     wish.strict = arguments.has("--strict");
+    wish.drawsFolder =
+        std::ranges::any_of(arguments.values("--apply"), [](const std::string& path) {
+            return QFileInfo(QString::fromStdString(path)).isDir();
+        });
     wish.only = arguments.values("--only");
     if (const auto text = arguments.value("--view")) {
         if (!wish.only.empty())

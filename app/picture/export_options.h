@@ -22,6 +22,7 @@ struct ExportWish {
     std::optional<views::Theme> theme; // Without one a web page follows the reader's system.
     std::string language = "en";
     std::optional<std::string> sideFile;
+    bool drawsFolder = false;         // An object that the cluster refuses is then only a warning.
     bool strict = false;              // A correction that matches nothing is an error.
     std::optional<ChartChoice> chart; // It is written in place of a picture.
     QString chartTitle;

@@ -1,5 +1,6 @@
 #include "app/picture/picture_document.h"
 
+#include "document/application_graph.h"
 #include "document/secrets.h"
 
 namespace maqueta::app {
@@ -13,8 +14,14 @@ void putDocument(views::ExportSource& source, document::Document kept) {
     const document::SharedDocument shared = document::forSharing(kept);
     source.hasSecrets = shared.lacksSecrets;
     source.hasTyping = shared.lacksTyping;
-    if (source.hasSecrets || source.hasTyping)
+    if (source.hasSecrets || source.hasTyping || shared.lacksCustomFields)
         source.withoutSecrets = document::toText(shared.document);
+}
+
+void putApplication(views::ExportSource& source, const history::History& history) {
+    source.frame.wholeApplication =
+        document::applicationGraphOf(history, source.frame.picture->scope);
+    source.appliedNames = QString::fromStdString(document::appliedNamesOf(history));
 }
 
 } // namespace maqueta::app

@@ -1,4 +1,4 @@
-// The document that goes into a picture, for the command line and the window alike.
+// What the command line and the window alike put into the source of a picture.
 #pragma once
 
 #include "document/document.h"
@@ -8,5 +8,7 @@ namespace maqueta::app {
 
 // Gives the source the text of what document::kept() made, whole and as it may be shared.
 void putDocument(views::ExportSource& source, document::Document kept);
+// Gives it what a figure of the application needs. Its frame must have a picture.
+void putApplication(views::ExportSource& source, const history::History& history);
 
 } // namespace maqueta::app

@@ -1,5 +1,6 @@
 #include "app/session/questions.h"
 
+#include "app/picture/design.h"
 #include "app/picture/film.h"
 #include "app/picture/picture_document.h"
 #include "app/playback/told_write.h"
@@ -49,23 +50,29 @@ manifest::Review reviewWithNamespaces(std::vector<manifest::ManifestObject> mani
 } // namespace
 
 manifest::Review reviewOf(const base::Result<std::vector<manifest::ManifestObject>>& manifests,
-                          const base::Warnings& warnings, const Player& player) {
+                          const base::Warnings& warnings, bool isDesign, const Player& player) {
     const store::Root cluster = player.history().world().storeRoot();
     manifest::Review review;
+    const api::Version version = player.history().world().configuration().version();
     if (manifests)
-        review = reviewWithNamespaces(*manifests, cluster,
-                                      player.history().world().configuration().version());
+        review = (isDesign ? reviewOfDesign : reviewWithNamespaces)(*manifests, cluster, version);
     else
         review.refused.push_back(manifests.error());
-    review.warnings = warnings;
+    review.warnings.insert(review.warnings.begin(), warnings.begin(), warnings.end());
     manifest::addImageRemarks(review, player.history().world());
     return review;
 }
 
-std::shared_ptr<const views::ExportSource> exportSourceOf(ClusterThread& thread) {
-    Player& player = *thread.player();
+std::shared_ptr<views::ExportSource> clipboardSourceOf(ClusterThread& thread) {
     auto source = std::make_shared<views::ExportSource>();
     source->frame = thread.moment()->frame;
+    putApplication(*source, thread.player()->history());
+    return source;
+}
+
+std::shared_ptr<const views::ExportSource> exportSourceOf(ClusterThread& thread) {
+    Player& player = *thread.player();
+    const std::shared_ptr<views::ExportSource> source = clipboardSourceOf(thread);
     if (!source->frame.picture->store) { // The dialog offers every view.
         const auto opened = std::make_shared<cluster::Picture>(*source->frame.picture);
         opened->store = cluster::StorePictureMaker().make(player.history().world(), *opened, {},

@@ -7,10 +7,13 @@
 
 namespace maqueta::app {
 
-// Predicts what applying the manifests would do. An unreadable file is reported as a refusal.
+// Predicts what applying the manifests would do. An unreadable file is reported as a refusal. A
+// design is adapted as app/picture/design.h says.
 manifest::Review reviewOf(const base::Result<std::vector<manifest::ManifestObject>>& manifests,
-                          const base::Warnings& warnings, const Player& player);
+                          const base::Warnings& warnings, bool isDesign, const Player& player);
 
+// Returns the displayed moment without its document.
+std::shared_ptr<views::ExportSource> clipboardSourceOf(ClusterThread& thread);
 // Collects the data for exporting the displayed moment as a picture or as text.
 std::shared_ptr<const views::ExportSource> exportSourceOf(ClusterThread& thread);
 

@@ -209,8 +209,13 @@ struct ApplyObjects {
     // AsBefore: of documents that were saved before objects were checked to the last field. What
     // ran then runs again; only what would be read as another type is refused.
     enum class Validation : std::uint8_t { Strict, AsBefore } validation = Validation::Strict;
-    // Each object had this text in its file. The list may be empty, and a run does not read it.
-    std::vector<std::string> texts = {};
+
+    // A run reads none of the following.
+    std::vector<std::string> texts = {};    // Of each object in its file. The list may be empty.
+    std::vector<base::Json> unapplied = {}; // The cluster refuses them, so only figures show them.
+    // Objects that stand in no file, and that the others need, as in "Namespace/shop".
+    std::vector<std::string> standIns = {};
+    bool forDrawing = false; // The cluster only tries the manifests out.
     friend bool operator==(const ApplyObjects&, const ApplyObjects&) = default;
 };
 struct ScaleObject {

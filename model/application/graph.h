@@ -86,6 +86,8 @@ struct Workload {
 // A ConfigMap or a Secret.
 struct Data {
     std::vector<std::string> keys = {};
+    // The Services that a Secret's values lead to, by key: "postgres://db.shop.svc:5432".
+    std::map<std::string, std::set<std::string>> calls = {};
 };
 struct Claim {
     std::int64_t bytes = 0;
@@ -230,6 +232,7 @@ struct Graph {
     bool running = false;               // Read from a cluster, so it has state.
     std::vector<Node> others = {};      // Ids and manifests of the objects whose kind is not drawn.
     bool hidesCalls = false;            // A side file has removed some calls.
+    bool isDesign = false;              // Its cluster has only tried the manifests out.
 
     // Returns null when there is no such node.
     const Node* find(const ObjectId& id) const;

@@ -144,6 +144,10 @@ public:
         describe(field, "list of objects", {}, true);
         io_.field(required(field.name), value);
     }
+    void someObjects(const Field& field, std::vector<base::Json>& value) { // It may be missing.
+        describe(field, "list of objects");
+        if (isThere(field, value, {})) io_.field(field.name, value);
+    }
     void json(const Field& field, base::Json& value) {
         describe(field, "JSON");
         if (io_.has(field.name, !value.is_null())) io_.field(field.name, value);

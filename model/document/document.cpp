@@ -234,7 +234,7 @@ Json toJson(const Document& d) {
     if (!d.handIn.is_null()) json["handIn"] = d.handIn;
     if (!d.recording.is_null()) json["recording"] = d.recording;
     if (!d.typedTexts.empty()) json["editors"] = typedTextsToJson(d.typedTexts);
-    if (!d.figure.empty()) json["figure"] = sideFileToJson(d.figure);
+    if (d.hasFigure()) json["figure"] = sideFileToJson(d.figure);
     if (d.origin) json["origin"] = originToJson(*d.origin);
     return json;
 }
@@ -245,8 +245,7 @@ std::string toText(const Document& document) {
 
 std::string withFigure(const std::string& text, const application::SideFile& figure) {
     Json json = Json::parse(text);
-    json.erase("figure");
-    if (!figure.empty()) json["figure"] = sideFileToJson(figure);
+    json["figure"] = sideFileToJson(figure);
     return json.dump(-1, ' ', true, Json::error_handler_t::replace);
 }
 
@@ -328,6 +327,7 @@ base::Result<Document> fromJson(const Json& json, const std::string& file) {
         auto figure = sideFileFromJson(*corrections);
         if (!figure) return refuse(figure.error());
         d.figure = *std::move(figure);
+        d.keepsFigureSettings = d.figure.empty();
     }
     d.groupBy = f.text("groupBy");
     d.fleet = {f.text("nodeColumns"), f.text("nodeRows")};

@@ -66,6 +66,10 @@ struct Document {
     std::shared_ptr<const Origin> origin = {}; // Only an imported cluster has one (origin.h).
     TypedTexts typedTexts = {};
     application::SideFile figure = {};
+    // The settings of a figure are saved only beside corrections, except in its own picture.
+    bool keepsFigureSettings = false;
+
+    bool hasFigure() const { return !figure.empty() || keepsFigureSettings; }
 
     friend bool operator==(const Document&, const Document&) = default;
 };
@@ -79,7 +83,7 @@ std::optional<base::Error> warningOfSave(const Document& document, const std::st
 base::Json toJson(const Document& document);
 // As one line of ASCII.
 std::string toText(const Document& document);
-// Returns a result of toText() with other corrections of its figure.
+// Returns a result of toText() with the corrections and the settings of a figure.
 std::string withFigure(const std::string& text, const application::SideFile& figure);
 base::Result<Document> fromJson(const base::Json& json, const std::string& file);
 base::Result<Document> fromText(std::string_view text, const std::string& path);

@@ -317,6 +317,11 @@ constexpr auto tableOfActs = std::tuple(
             io.text({"title", "the label on the timeline"}, a.title);
             io.objects({"objects", "the manifests, as JSON"}, a.objects);
             io.texts({"texts", "the original text of each manifest", true}, a.texts);
+            io.someObjects({"unapplied", "manifests that only figures show", true}, a.unapplied);
+            io.texts({"standIns", "objects that figures leave out, as KIND/NAMESPACE/NAME", true},
+                     a.standIns);
+            io.flag({"forDrawing", "draw a design, whose pods are all blue", true}, a.forDrawing,
+                    false);
             io.choice({"validation",
                        "refuse unknown fields, or accept them as older versions of Maqueta did"},
                       a.validation, ApplyObjects::Validation::Strict);

@@ -5,9 +5,12 @@
 #include "api/codec/parts.h"
 #include "api/http/route.h"
 #include "api/patching/patch.h"
+#include "application/figure/drawn_part.h"
+#include "application/graph_maker.h"
 #include "base/bytes/base64.h"
 #include "base/saved_json.h"
 #include "base/strings.h"
+#include "document/application_graph.h"
 #include "document/program_output.h"
 #include "document/saved_states.h"
 #include "machines/etcd/snapshot_bytes.h"
@@ -70,9 +73,23 @@ bool commentsOutSecret(std::string_view text) {
     return false;
 }
 
+// The graph of a store, with all that the journal has ever applied or drawn.
+std::shared_ptr<const application::Graph> graphWithJournal(const store::Root& store,
+                                                           const history::Journal& journal) {
+    std::vector<Json> manifests;
+    for (const history::Branch& branch : journal.branches())
+        for (const history::Act& act : branch.acts)
+            if (const auto* apply = std::get_if<cluster::ApplyObjects>(&act.what))
+                for (const auto* objects : {&apply->objects, &apply->unapplied})
+                    std::ranges::copy_if(*objects, std::back_inserter(manifests), namesObject);
+    return application::GraphMaker(manifests).make(store, {.system = true});
+}
+
 // Replaces values, and remembers them: what comes later may quote one.
 class SecretRemover {
 public:
+    explicit SecretRemover(const history::Journal& journal) : journal_(journal) {}
+
     // How many values were met. A placeholder counts, too.
     std::size_t found() const { return found_; }
 
@@ -103,6 +120,7 @@ public:
 private:
     void inObjectsOf(cluster::ApplyObjects& apply) {
         for (Json& object : apply.objects) inTree(object);
+        for (Json& object : apply.unapplied) inTree(object);
         if (std::ranges::any_of(apply.texts, commentsOutSecret)) ++found_;
     }
 
@@ -258,8 +276,18 @@ private:
                 snapshot ? cluster::packSnapshot(*snapshot) : std::string());
     }
 
+    // The graph is made for the first Secret of a store.
+    void keepCalls(const api::Object& secret, const store::Root& store, Json& rest) {
+        if (!graph_) graph_ = graphWithJournal(store, journal_);
+        const application::Node* node = graph_->find(api::idOf(secret));
+        if (!node || !api::codec::at(rest, "data").is_object()) return;
+
+        for (const auto& [key, addresses] : node->as<application::Data>()->calls)
+            rest["data"][key] = base::encodeBase64(manifest::placeholderWithCalls(addresses));
+    }
+
     // Null when the object has no value.
-    api::ObjectRef replacementOf(const api::Object& object) {
+    api::ObjectRef replacementOf(const api::Object& object, const store::Root& store) {
         const Holder holder = holderOf(object.kind, object.meta.name.view());
         base::Ref<api::Object> copy;
         const auto edited = [&]() -> api::Object& { return *(copy ? copy : copy = object.copy()); };
@@ -268,6 +296,7 @@ private:
             Json rest = object.rest->value;
             const std::size_t before = found_;
             holder == Holder::None ? inTree(rest) : inHolder(rest, holder);
+            if (holder == Holder::Secret) keepCalls(object, store, rest);
             if (found_ > before) edited().rest = base::shareJson(std::move(rest));
         }
         for (const auto& [name, value] : object.meta.annotations) {
@@ -279,10 +308,11 @@ private:
     }
 
     void inStore(store::Snapshot& content) {
-        const store::Table before = content.root.table;
-        for (auto it = before.begin(); !it.atEnd(); ++it) {
+        const store::Root before = content.root;
+        graph_ = nullptr;
+        for (auto it = before.table.begin(); !it.atEnd(); ++it) {
             store::KeyValue entry = it.value();
-            const auto other = replacementOf(static_cast<const api::Object&>(*entry.value));
+            const auto other = replacementOf(static_cast<const api::Object&>(*entry.value), before);
             if (!other) continue;
             entry.value = other;
             content.root.table.set(it.key(), std::move(entry));
@@ -322,6 +352,8 @@ private:
             if (*conclusion && std::ranges::any_of((*conclusion)->why, quotes)) conclusion->reset();
     }
 
+    const history::Journal& journal_;
+    std::shared_ptr<const application::Graph> graph_; // Of the store that is being read.
     std::size_t found_ = 0;
     std::set<std::string> hiddenMessages_;
     std::set<std::string> known_; // as they were written, and in or out of base64
@@ -341,9 +373,34 @@ void forEachBeginning(std::vector<history::Branch>& branches, const auto& change
     }
 }
 
-// A text may hold a value in any spelling, in a comment, or as an anchor.
+// A text may hold a value in any spelling, in a comment, or as an anchor. An empty one still
+// says that its object came from a file.
 void dropAppliedTexts(cluster::Intervention& act) {
-    if (auto* apply = std::get_if<cluster::ApplyObjects>(&act)) apply->texts.clear();
+    if (auto* apply = std::get_if<cluster::ApplyObjects>(&act))
+        for (std::string& text : apply->texts) text.clear();
+}
+
+// It is empty when the branch that is shown has no save point.
+store::Root lastStoreOf(const history::Journal& journal) {
+    const auto saved = fromSavedStates(journal, history::BeginReason::WithoutSecrets);
+    return saved && saved->begin() ? saved->begin()->state.store.root : store::Root();
+}
+
+// Returns whether there is any.
+bool reduceUndefinedObjects(std::vector<history::Branch>& branches,
+                            const history::Journal& journal) {
+    std::shared_ptr<const application::Graph> graph;
+    forEachAct(branches, [&](cluster::Intervention& act) {
+        auto* apply = std::get_if<cluster::ApplyObjects>(&act);
+        if (!apply) return;
+
+        for (Json& object : apply->unapplied) {
+            if (!namesObject(object) || api::idOf(object).group.empty()) continue;
+            if (!graph) graph = graphWithJournal(lastStoreOf(journal), journal);
+            object = application::drawnPartOf(object, *graph);
+        }
+    });
+    return graph != nullptr;
 }
 
 } // namespace
@@ -355,9 +412,13 @@ SharedDocument forSharing(const Document& document) {
                                           document.journal.nextNumber());
     };
     SharedDocument shared{document};
-    SecretRemover remover;
+    SecretRemover remover(document.journal);
 
+    // No run reads such objects, so the journal can still be replayed.
     std::vector<history::Branch> branches = document.journal.branches();
+    shared.lacksCustomFields = reduceUndefinedObjects(branches, document.journal);
+    if (shared.lacksCustomFields) shared.document.journal = journalOf(branches);
+
     forEachAct(branches, [&](cluster::Intervention& act) {
         remover.inAct(act);
         if (cluster::leaveOutTypedText(act)) shared.lacksTyping = true;

@@ -1,5 +1,6 @@
 // A document for a picture. People share pictures without knowing what is embedded, so it has the
-// names and keys of Secrets, and a placeholder for each value.
+// names and keys of Secrets, and a placeholder for each value. That names the Services to which the
+// value led, so that diagrams keep their calls.
 //
 // In a Secret (in an action, a list, a custom object, a save point's store or a snapshot), all
 // members but apiVersion, kind, metadata, type and immutable are replaced, and the keys stay. So
@@ -22,7 +23,8 @@ namespace maqueta::document {
 struct SharedDocument {
     Document document;
     bool lacksSecrets = false;
-    bool lacksTyping = false; // in a shell, or sent to a pod
+    bool lacksTyping = false;       // in a shell, or sent to a pod
+    bool lacksCustomFields = false; // Of objects without a definition (application::drawnPartOf()).
 };
 
 // `document` is one that kept() made. A journal that lacks something would lead to another run, so

@@ -69,11 +69,10 @@ bool isMadeBySet(const api::Object& claim, const std::set<std::string>& names) {
 
 // Applied to a real cluster, it would replace a value with the placeholder.
 bool hasPlaceholder(const Json& json) {
-    static const std::string encoded = base::encodeBase64(secretPlaceholder);
     if (json.is_structured()) return std::any_of(json.begin(), json.end(), hasPlaceholder);
     if (!json.is_string()) return false;
     const auto& text = json.get_ref<const std::string&>();
-    return text == secretPlaceholder || text == encoded;
+    return callsInPlaceholder(text) || callsInPlaceholder(base::decodeBase64(text).value_or(""));
 }
 
 // Gives the fields that an autoscaler, admission or a controller fills their applied values.

@@ -64,6 +64,10 @@ base::Result<FolderFiles> findManifests(const fs::path& folder) {
     return found;
 }
 
+base::Error skippedFile(const std::string& file) {
+    return base::refusal({MAQUETA_TEXT("Refusals", "skipped, because it holds no manifest")}, file);
+}
+
 base::Sentence mustBeBuilt(FolderKind kind) {
     if (kind == FolderKind::HelmChart)
         return {MAQUETA_TEXT("Refusals", "a Helm chart below the folder is passed over: name it "

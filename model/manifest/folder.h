@@ -25,6 +25,9 @@ struct FolderFiles {
 // folders are left out.
 base::Result<FolderFiles> findManifests(const std::filesystem::path& folder);
 
+// The warning for a file that holds something else.
+base::Error skippedFile(const std::string& file);
+
 // Why the files of a folder that has to be built are not read.
 base::Sentence mustBeBuilt(FolderKind kind);
 

@@ -278,10 +278,7 @@ Result<Objects> readAll(const std::vector<fs::path>& paths, Warnings& warnings, 
             const Status read = readOneFile(file, out, warnings);
             if (read) continue;
             if (!maySkip || file == path || !holdsNoManifest(file)) return read.error();
-            base::warn(
-                warnings,
-                base::refusal({MAQUETA_TEXT("Refusals", "skipped, because it holds no manifest")},
-                              file.string()));
+            base::warn(warnings, skippedFile(file.string()));
         }
         if (out.size() == before)
             return base::refusal({MAQUETA_TEXT("Refusals", "no manifest found")}, path.string());

@@ -34,6 +34,14 @@ api::ObjectId secretMadeBy(const Json& object) {
     return {};
 }
 
+// No definition can have a group without a dot, so an unknown kind of such a group is a mistake.
+bool isOfCustomGroup(const Json& object) {
+    const api::Located manifest{object};
+    const std::string version = manifest.text("apiVersion");
+    return api::findKind(version, manifest.text("kind")) == Kind::Other &&
+           base::contains(version, '.');
+}
+
 // What is in the cluster, and what is in the files.
 class Present final : public api::StoredObjects {
 public:
@@ -95,10 +103,17 @@ std::vector<Json> Review::objects() const {
     return out;
 }
 
-std::vector<std::string> Review::texts() const {
-    std::vector<std::string> out;
-    for (const ReviewedObject& each : accepted) out.push_back(each.manifest.text);
-    return out;
+cluster::ApplyObjects Review::act(std::string title) const {
+    cluster::ApplyObjects apply{.objects = objects(), .title = std::move(title)};
+    for (const ReviewedObject& each : accepted) {
+        apply.texts.push_back(each.manifest.text);
+        if (each.isStandIn()) apply.standIns.push_back(api::idOf(each.manifest.json).text());
+    }
+
+    for (const RefusedObject& each : refusedObjects)
+        if (drawsRefused || each.lacksDefinition) apply.unapplied.push_back(each.json);
+    apply.forDrawing = isDesign;
+    return apply;
 }
 
 std::vector<ToldRemark> Review::remarks() const {
@@ -134,6 +149,7 @@ Review review(std::vector<ManifestObject> manifests, const store::Root* cluster,
         why.fields.emplace_back("refusedObject", object.json.value("kind", "") + " " +
                                                      object.json["metadata"].value("name", ""));
         out.refused.push_back(object.errorAt(pointer, std::move(why)));
+        out.refusedObjects.push_back({object.json});
     };
     std::vector<std::pair<ManifestObject, cluster::KubectlRequest>> asked;
     for (ManifestObject& manifest : manifests) {
@@ -155,6 +171,8 @@ Review review(std::vector<ManifestObject> manifests, const store::Root* cluster,
                 why = api::withAdviceToChoose(*refusal->acceptedBy, std::move(why));
             out.needed = std::max(out.needed, refusal->acceptedBy.value_or(version));
             refuse(manifest, pointerOfField(refusal->field), std::move(why));
+            out.refusedObjects.back().lacksDefinition =
+                refusal->unknownKind && isOfCustomGroup(manifest.json);
             continue;
         }
 

@@ -7,6 +7,7 @@
 // thread.
 #pragma once
 
+#include "acts/intervention.h"
 #include "api/treatment.h"
 #include "manifest/manifest.h"
 #include "store/value.h"
@@ -23,6 +24,8 @@ struct ReviewedObject {
 
     const api::KindTreatment& treatment() const;
     bool isStored() const { return treatment().treatment == api::Treatment::Stored; }
+    // It stands in no file, and was added because other objects need it.
+    bool isStandIn() const { return manifest.file.empty() && manifest.line == 0; }
     std::vector<api::Remark> remarks;
 };
 
@@ -42,11 +45,19 @@ struct ToldRemark {
     std::string text() const;
 };
 
+struct RefusedObject {
+    base::Json json;
+    bool lacksDefinition = false; // It is of a custom kind that nothing defines.
+};
+
 struct Review {
     std::vector<ReviewedObject> accepted; // in the order in which they are applied
     std::vector<base::Error> refused;     // each with its place
     std::vector<base::Error> warnings;    // of the readers of files
-    api::Version version;                 // of the cluster
+    std::vector<RefusedObject> refusedObjects;
+    bool drawsRefused = false; // Otherwise figures show only those that lack a definition.
+    bool isDesign = false;     // See ApplyObjects::forDrawing.
+    api::Version version;      // of the cluster
     api::Version
         needed; // The oldest one, from `version` on, that refuses and drops as little as any.
 
@@ -54,7 +65,7 @@ struct Review {
     // have an image that the model does not know, so that alone is no reason to ask.
     bool isPlain() const;
     std::vector<base::Json> objects() const;
-    std::vector<std::string> texts() const; // The objects stand so in their files.
+    cluster::ApplyObjects act(std::string title) const;
     std::vector<ToldRemark> remarks() const;
     // Finds the remarks anew: which objects are missing depends on the cluster.
     void remarkFor(const store::Root& cluster);

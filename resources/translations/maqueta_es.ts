@@ -13301,6 +13301,14 @@
         <source>a name of this kind has at most 52 characters</source>
         <translation>un nombre de este tipo tiene como máximo 52 caracteres</translation>
     </message>
+    <message>
+        <source>the manifests lack the definition of {kind} of {version}, so its objects are drawn, but not simulated</source>
+        <translation>a los manifiestos les falta la definición de {kind} de {version}, así que sus objetos se dibujan, pero no se simulan</translation>
+    </message>
+    <message>
+        <source>some objects are in the default namespace: if they belong to {name}, give them that one (--target-namespace {name})</source>
+        <translation>algunos objetos están en el namespace default: si pertenecen a {name}, dales ese (--target-namespace {name})</translation>
+    </message>
 </context>
 <context>
     <name>ReportWriter</name>
@@ -24548,8 +24556,12 @@ GPL-3.0-or-later</translation>
         <translation>Más versiones de la API</translation>
     </message>
     <message>
-        <source>Adapt for a drawing: old API versions, placeholders, charts in subfolders</source>
-        <translation>Adaptar para dibujar: API antiguas, marcadores, charts en subcarpetas</translation>
+        <source>Adapt for a drawing, and add what the objects need</source>
+        <translation>Adaptar para un dibujo y añadir lo que necesitan los objetos</translation>
+    </message>
+    <message>
+        <source>Converts old API versions, fills placeholders and builds charts in subfolders. Adds the accounts and workers that are missing.</source>
+        <translation>Convierte las versiones antiguas de la API, rellena los marcadores y construye los charts de las subcarpetas. Añade las cuentas y los workers que faltan.</translation>
     </message>
 </context>
 <context>
@@ -24643,16 +24655,24 @@ GPL-3.0-or-later</translation>
         <translation>También se crea</translation>
     </message>
     <message>
-        <source>The files use this namespace, and the cluster does not have it yet.</source>
-        <translation>Los archivos usan este namespace y el clúster aún no lo tiene.</translation>
-    </message>
-    <message>
         <source>Will not work as written</source>
         <translation>No funcionará tal como está</translation>
     </message>
     <message>
         <source>Assumed to work</source>
         <translation>Se supone que funciona</translation>
+    </message>
+    <message>
+        <source>The files use it, and the cluster does not have it yet.</source>
+        <translation>Los archivos lo usan, y el clúster aún no lo tiene.</translation>
+    </message>
+    <message>
+        <source>More workers: %1</source>
+        <translation>Más workers: %1</translation>
+    </message>
+    <message>
+        <source>Some pods do not fit on the usual ones.</source>
+        <translation>Algunos pods no caben en los habituales.</translation>
     </message>
 </context>
 <context>

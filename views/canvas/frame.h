@@ -36,6 +36,8 @@ struct Frame {
     std::shared_ptr<const cluster::Picture> picture; // at film->simulatedAt(movieMs)
     // It is the same pointer for as long as nothing in it changes. It may be null.
     std::shared_ptr<const application::Graph> application;
+    // For figures, which also show what the cluster has refused. Only an export's frame has it.
+    std::shared_ptr<const application::Graph> wholeApplication;
     // Sorted by seq. What was sent or happened shortly before the picture's moment, and the beats
     // that opened waits which still run; more does no harm.
     std::shared_ptr<const std::vector<cluster::Transit>> transits;
@@ -73,6 +75,9 @@ struct Frame {
     bool switches = true; // An exercise may forbid switching machines off.
     bool machines = true; // It may also forbid adding machines, and snapshots.
 
+    const std::shared_ptr<const application::Graph>& figureApplication() const {
+        return wholeApplication ? wholeApplication : application;
+    }
     diagram::StoreFocus storeFocus() const {
         return {story, step, stories.empty() ? nullptr : stories.back(), asks, machines};
     }

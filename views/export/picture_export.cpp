@@ -182,7 +182,8 @@ QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFo
         return {};
     if (options.isPaperBoard()) {
         QStringList told{notDrawnText(*figureFrame(frame, options).application, *options.figure)};
-        if (frame.application) told << crossingCallsText(*frame.application, *options.figure);
+        if (const auto& whole = frame.figureApplication())
+            told << crossingCallsText(*whole, *options.figure);
         told.removeAll(QString());
         return told.join('\n');
     }

@@ -32,6 +32,7 @@ struct ExportSource {
     std::string withoutSecrets = {}; // See document::forSharing(). Empty if nothing is left out.
     bool hasSecrets = false;
     bool hasTyping = false;
+    QString appliedNames = {};    // Of the files that were applied. They name the application.
     QString whyNoStoryboard = {}; // Set when the last action reaches into an unknown past.
 
     const std::string& documentText(bool withSecrets) const {

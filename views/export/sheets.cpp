@@ -100,8 +100,8 @@ Sheets::Sheets(const Frame& frame, const PictureOptions& wanted, const Progress&
     if (options.figure) {
         const Frame still = figureFrame(frame, options);
         title_ = toQString(diagram::plainText(figureTitle(still, *options.figure).toStdString()));
-        if (options.isPaperBoard() && frame.application) {
-            const QString calls = crossingCallsText(*frame.application, *options.figure);
+        if (options.isPaperBoard() && frame.figureApplication()) {
+            const QString calls = crossingCallsText(*frame.figureApplication(), *options.figure);
             if (!calls.isEmpty()) options_.figure->remarks << calls;
         }
         pages_ = figurePages(still, options_,

@@ -45,7 +45,8 @@ void DocumentEditor::showCanvas() {
     for (const auto& [key, at] : document_.layout) layout.positions[key] = {at.first, at.second};
     layout.notes = document_.notes;
     layout.groupBy = document_.groupBy;
-    layout.sideFile = std::make_shared<const application::SideFile>(document_.figure);
+    if (document_.hasFigure())
+        layout.sideFile = std::make_shared<const application::SideFile>(document_.figure);
     layout.fleet = document_.fleet;
     layout_ = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
 }
@@ -112,7 +113,7 @@ Reply DocumentEditor::setNotes(std::vector<diagram::Note> notes, const QString& 
 }
 
 void DocumentEditor::setFigure(application::SideFile figure) {
-    figure = asSaved(std::move(figure));
+    if (!document_.keepsFigureSettings) figure = asSaved(std::move(figure));
     if (figure == document_.figure) return;
 
     if (continuesTitle(figure)) {

@@ -229,10 +229,11 @@ void ObjectActs::applyFiles(const QStringList& paths, ImportOccasion occasion,
                             const InputOptions& options) {
     if (paths.isEmpty()) return;
     auto* review = new ImportReview(session(), paths, occasion, options, workspace_.window);
-    const auto take = [this, review](const cluster::ApplyObjects& objects, bool toNewCluster) {
-        const auto apply = [this, objects, read = review->review()] {
+    const auto take = [this, review](const std::vector<cluster::Intervention>& acts,
+                                     bool toNewCluster) {
+        const auto apply = [this, acts, read = review->review()] {
             workspace_.files->manifests().add(read);
-            act(objects);
+            for (const cluster::Intervention& each : acts) act(each);
             workspace_.view->show(cluster::Subject::Application);
         };
         if (!toNewCluster) return apply();

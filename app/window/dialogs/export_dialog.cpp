@@ -220,7 +220,9 @@ void ExportDialog::keepCorrections() {
 void ExportDialog::showDocumentsFigure() {
     kept_.reset();
     titles_.remove(titleOfApplication);
-    corrections_->sideFile().empty() ? changed() : showSettingsOfSideFile();
+    const auto& saved = scene_.source->frame.options().sideFile;
+    const bool hasSettings = !corrections_->sideFile().empty() || (saved && saved->empty());
+    hasSettings ? showSettingsOfSideFile() : changed();
     kept_ = corrections();
 }
 
@@ -260,6 +262,7 @@ void ExportDialog::fill() {
     detail_->addItems({tr("Overview"), tr("Normal"), tr("Every object")});
     detail_->setCurrentIndex(int(application::Detail::Normal));
     problems_->setChecked(true);
+    stateless_->setChecked(true);
     for (const views::FormatInfo& info : views::pictureFormats())
         format_->addItem(views::ExportText::tr(info.says), int(info.format));
     subject_->addItems({tr("Control plane"), tr("Workloads"), tr("Traffic"), tr("Application"),
@@ -269,7 +272,7 @@ void ExportDialog::fill() {
     fromAction_->setChecked(true);
     for (const views::PageInfo& info : views::figurePageTable)
         page_->addItem(views::ExportText::tr(info.says));
-    if (const auto& graph = scene_.source->frame.application)
+    if (const auto& graph = scene_.source->frame.figureApplication())
         for (const std::string& name : views::namespacesIn(*graph))
             (new QListWidgetItem(QString::fromStdString(name), namespaces_))
                 ->setCheckState(Qt::Checked);
@@ -443,7 +446,9 @@ views::FigureOptions ExportDialog::figure() const {
                                 title_->text()};
     if (subject() == cluster::Subject::Application) chosen = applicationFigure();
 
-    chosen.source = scene_.name;
+    const bool isUnnamedApplication =
+        scene_.name.isEmpty() && subject() == cluster::Subject::Application;
+    chosen.source = isUnnamedApplication ? scene_.source->appliedNames : scene_.name;
     chosen.titled = titled_->isChecked();
     chosen.foot = foot_->isChecked();
     chosen.storyboard = scene_.source->storyboard;

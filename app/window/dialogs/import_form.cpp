@@ -49,13 +49,16 @@ ImportForm::ImportForm(ImportOccasion occasion, const InputOptions& options, QWi
     rows_->addRow(tr("More API versions"), versions_);
     rows_->addRow(helm_);
     adapt_ = views::newNamed<QCheckBox>(
-        "adapt", tr("Adapt for a drawing: old API versions, placeholders, charts in subfolders"),
-        this);
+        "adapt", tr("Adapt for a drawing, and add what the objects need"), this);
+    adapt_->setToolTip(tr("Converts old API versions, fills placeholders and builds charts in "
+                          "subfolders. Adds the accounts and workers that are missing."));
+    adapt_->setChecked(options.adapts);
     rows_->addRow(adapt_);
     connect(adapt_, &QCheckBox::toggled, this, &ImportForm::changed);
 
     rows_->setRowVisible(ClusterRow, occasion != ImportOccasion::Start);
     for (int row = NamespaceRow; row <= AdaptRow; ++row) rows_->setRowVisible(row, false);
+    rows_->setRowVisible(AdaptRow, options.adapts);
     connect(cluster_, &QComboBox::currentIndexChanged, this, &ImportForm::changed);
     connect(helm_, &QCheckBox::toggled, this, &ImportForm::changed);
     connect(add, &QPushButton::clicked, this, [this] {

@@ -19,6 +19,7 @@ class ImportForm : public QWidget {
 public:
     ImportForm(ImportOccasion occasion, const InputOptions& options, QWidget* parent);
 
+    void chooseNewCluster() { cluster_->setCurrentIndex(1); }
     void showRowsFor(const ManifestInput& input);
     InputOptions options() const;
     bool wantsNewCluster() const { return cluster_->currentIndex() == 1; }

@@ -1,6 +1,7 @@
 #include "app/window/dialogs/import_review.h"
 
 #include "app/input/manifests.h"
+#include "app/picture/design.h"
 #include "app/session/questions.h"
 #include "app/session/ready_made_clusters.h"
 #include "app/window/dialogs/common.h"
@@ -37,14 +38,25 @@ QString kindOf(const manifest::ReviewedObject& object) {
     return views::toQString(object.manifest.json["kind"].get_ref<const std::string&>());
 }
 
-// The session adds the namespaces that the files need and the cluster lacks.
-QStringList addedNamespaces(const manifest::Review& review) {
-    QStringList names;
+std::vector<const manifest::ReviewedObject*> standInsOf(const manifest::Review& review) {
+    std::vector<const manifest::ReviewedObject*> standIns;
     for (const manifest::ReviewedObject& object : review.accepted)
-        if (object.kind == api::Kind::Namespace && object.manifest.file.empty() &&
-            object.manifest.line == 0)
-            names << nameIn(object.title);
-    return names;
+        if (object.isStandIn()) standIns.push_back(&object);
+    return standIns;
+}
+
+// What is opened is mostly to be looked at, and a folder is mostly a repository.
+InputOptions firstOptions(InputOptions options, ImportOccasion occasion, const QString& path) {
+    options.adapts = occasion == ImportOccasion::Open ||
+                     (occasion == ImportOccasion::Start && QFileInfo(path).isDir());
+    return options;
+}
+
+// It holds an application, and nobody has done anything to it.
+bool isUnusedCluster(const Moment& moment) {
+    const bool isOfCourse = !moment.lesson.id.isEmpty() || moment.exercise;
+    return !moment.frame.picture->workloads.empty() && moment.undoText.isEmpty() &&
+           !moment.changed && !moment.origin && !isOfCourse;
 }
 
 } // namespace
@@ -59,10 +71,14 @@ ImportReview::ImportReview(Session& session, QStringList files, ImportOccasion o
     , asks_(occasion == ImportOccasion::Open)
     , title_(views::newNamed<QLabel>("sideTitle", this))
     , summary_(views::newNamed<QLabel>("soft", this))
-    , form_(new ImportForm(occasion, options, this))
+    , form_(new ImportForm(occasion, firstOptions(options, occasion, files_.constFirst()), this))
     , page_(new QTextBrowser(this))
     , cancel_(new QPushButton(this))
     , apply_(new QPushButton(this)) {
+    const auto moment = session.latest();
+    if (occasion == ImportOccasion::Open && moment && isUnusedCluster(*moment))
+        form_->chooseNewCluster();
+
     title_->setTextFormat(Qt::PlainText);
     page_->setOpenLinks(false);
     page_->setFrameShape(QFrame::NoFrame);
@@ -99,14 +115,15 @@ ImportReview::ImportReview(Session& session, QStringList files, ImportOccasion o
 void ImportReview::read() {
     std::vector<std::filesystem::path> paths;
     for (const QString& file : std::as_const(files_)) paths.emplace_back(file.toStdString());
-    using Named = std::pair<ManifestInput, std::string>;
     jobs_.cancel();
     InputOptions options = form_->options();
     const auto moment = session_.latest();
     options.version = moment && !form_->wantsNewCluster() ? moment->frame.picture->version
                                                           : session_.newVersion();
+    const bool addsWorkers =
+        options.adapts && (form_->wantsNewCluster() || occasion_ == ImportOccasion::Start);
     jobs_.start(
-        [this, paths, options](Job& job) -> base::Result<Named> {
+        [this, paths, options, addsWorkers](Job& job) -> base::Result<Read> {
             QString said;
             const auto hear = [&](const std::string& piece) {
                 said = lastMessages(said, piece);
@@ -121,12 +138,18 @@ void ImportReview::read() {
             if (input.objects)
                 for (const QString& line : said.split('\n', Qt::SkipEmptyParts))
                     input.warnings.push_back({.message = line.toStdString()});
-            return Named{std::move(input), inputName(paths.front())};
+
+            Read all{std::move(input), inputName(paths.front())};
+            if (addsWorkers && all.input.objects)
+                all.workers = workersLackingFor(
+                    reviewOfDesign(*all.input.objects, {}, *options.version), job.cancelled());
+            return all;
         },
-        [this](base::Result<Named> named) {
-            if (!named) return judge({.objects = named.error()});
-            name_ = views::toQString(named->second);
-            judge(std::move(named->first));
+        [this](base::Result<Read> all) {
+            if (!all) return judge({.objects = all.error()});
+            name_ = views::toQString(all->name);
+            workers_ = std::move(all->workers);
+            judge(std::move(all->input));
         });
 }
 
@@ -135,9 +158,9 @@ void ImportReview::judge(ManifestInput input) {
     asks_ |= input.hasChart && occasion_ != ImportOccasion::Start;
     session_.ask(
         [read = std::move(input), isNew = form_->wantsNewCluster(),
-         version = session_.newVersion()](const Player& player) {
-            return std::make_shared<const manifest::Review>(
-                reviewOf(read.objects, read.warnings, isNew ? *playerOf({}, version) : player));
+         adapts = form_->options().adapts, version = session_.newVersion()](const Player& player) {
+            return std::make_shared<const manifest::Review>(reviewOf(
+                read.objects, read.warnings, adapts, isNew ? *playerOf({}, version) : player));
         },
         this,
         [this, edits = edits_](std::shared_ptr<const manifest::Review> review) {
@@ -149,9 +172,12 @@ void ImportReview::take(std::shared_ptr<const manifest::Review> review) {
     const bool first = !review_;
     review_ = std::move(review);
     waiting_ = false;
-    QStringList unasked = addedNamespaces(*review_);
-    unasked.removeAll(views::toQString(form_->options().targetNamespace));
-    if (first && !asks_ && review_->isPlain() && unasked.isEmpty()) {
+    const auto isTarget = [&](const manifest::ReviewedObject* object) {
+        return object->title == "namespace/" + form_->options().targetNamespace;
+    };
+    const bool addsNothing =
+        workers_.empty() && std::ranges::all_of(standInsOf(*review_), isTarget);
+    if (first && !asks_ && review_->isPlain() && addsNothing) {
         apply();
         // No box told what the file brings.
         QStringList brought;
@@ -174,11 +200,15 @@ void ImportReview::take(std::shared_ptr<const manifest::Review> review) {
 }
 
 void ImportReview::apply() {
-    const std::vector<base::Json> objects = review_->objects();
-    if (objects.empty()) return;
+    if (review_->accepted.empty()) return;
+
+    std::vector<cluster::Intervention> acts;
+    for (const cluster::MachineSpec& worker : workers_)
+        acts.emplace_back(cluster::AddMachine{worker});
+    acts.emplace_back(review_->act(called().toStdString()));
+
     accept();
-    Q_EMIT applied({.objects = objects, .title = called().toStdString(), .texts = review_->texts()},
-                   form_->wantsNewCluster());
+    Q_EMIT applied(acts, form_->wantsNewCluster());
 }
 
 void ImportReview::changeEvent(QEvent* event) {
@@ -300,12 +330,16 @@ QString ImportReview::page() const {
         heading(QStringLiteral("!"), views::Tone::Pending, tr("Warnings"));
         errors(review_->warnings);
     }
-    if (const QStringList added = addedNamespaces(*review_); !added.isEmpty()) {
+    const auto standIns = standInsOf(*review_);
+    if (!standIns.empty() || !workers_.empty())
         heading(QStringLiteral("+"), views::Tone::Running, tr("Also created"));
-        for (const QString& name : added)
-            line(QStringLiteral("Namespace <b>%1</b>").arg(name.toHtmlEscaped()),
-                 tr("The files use this namespace, and the cluster does not have it yet."));
-    }
+    for (const manifest::ReviewedObject* object : standIns)
+        line(QStringLiteral("%1 <b>%2</b>")
+                 .arg(kindOf(*object), nameIn(object->title).toHtmlEscaped()),
+             tr("The files use it, and the cluster does not have it yet."));
+    if (!workers_.empty())
+        line(tr("More workers: %1").arg(workers_.size()),
+             tr("Some pods do not fit on the usual ones."));
     const auto any = [&](bool stored) {
         return std::ranges::count(review_->accepted, stored, &manifest::ReviewedObject::isStored) >
                0;

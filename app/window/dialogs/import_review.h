@@ -33,12 +33,19 @@ public:
     const manifest::Review& review() const { return *review_; } // when applied() is emitted
 
 Q_SIGNALS:
-    void applied(const maqueta::cluster::ApplyObjects& objects, bool toNewCluster);
+    // The last act applies the objects. Those before it add workers.
+    void applied(const std::vector<maqueta::cluster::Intervention>& acts, bool toNewCluster);
 
 protected:
     void changeEvent(QEvent* event) override;
 
 private:
+    struct Read {
+        ManifestInput input;
+        std::string name = {};
+        std::vector<cluster::MachineSpec> workers = {};
+    };
+
     void judge(ManifestInput input);
     void take(std::shared_ptr<const manifest::Review> review);
     void retranslate();
@@ -58,6 +65,7 @@ private:
     bool waiting_ = true; // No review fits the form yet.
     QTimer afterTyping_;
     std::shared_ptr<const manifest::Review> review_;
+    std::vector<cluster::MachineSpec> workers_; // A design needs them beside the usual ones.
     QLabel* title_;
     QLabel* summary_;
     ImportForm* form_;

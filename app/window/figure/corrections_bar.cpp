@@ -42,7 +42,8 @@ QString askForSourceFolder(QWidget* parent, const QString& title) {
 CorrectionsBar::CorrectionsBar(const views::Frame& frame, Session& session,
                                views::FigureCanvas& canvas, QWidget* parent)
     : QWidget(parent)
-    , graph_(frame.application ? frame.application : std::make_shared<const application::Graph>())
+    , graph_(frame.figureApplication() ? frame.figureApplication()
+                                       : std::make_shared<const application::Graph>())
     , session_(session)
     , canvas_(canvas)
     , hasArrangement_(views::hasMovedUnits(frame)) {

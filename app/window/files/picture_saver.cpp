@@ -158,12 +158,13 @@ PageWork pageWorkOf(const views::ExportSource& source, const views::PictureOptio
 }
 
 // The documents were written before the dialog opened.
-views::ExportSource withCorrections(views::ExportSource source, const application::SideFile& side) {
-    const auto& before = source.frame.options().sideFile;
-    if (before && (*before == side || (before->empty() && side.empty()))) return source;
+views::ExportSource withCorrections(views::ExportSource source, const ExportDialog& dialog) {
+    const application::SideFile side = dialog.corrections();
+    const bool isNeeded =
+        dialog.options().isPaperBoard() || !side.empty() || source.frame.options().sideFile;
 
     for (std::string* text : {&source.document, &source.withoutSecrets})
-        if (!text->empty()) *text = document::withFigure(*text, side);
+        if (isNeeded && !text->empty()) *text = document::withFigure(*text, side);
     return source;
 }
 
@@ -219,9 +220,8 @@ void PictureSaver::ask(bool storyboard, std::shared_ptr<const views::ExportSourc
     connect(dialog, &QDialog::finished, this, [this, dialog, source, lesson](int result) {
         titles_ = dialog->titles();
         if (result == QDialog::Accepted)
-            lesson && dialog->wantsLesson()
-                ? exportLesson(*lesson)
-                : write(withCorrections(*source, dialog->corrections()), *dialog);
+            lesson && dialog->wantsLesson() ? exportLesson(*lesson)
+                                            : write(withCorrections(*source, *dialog), *dialog);
         dialog->deleteLater();
     });
     connect(dialog, &ExportDialog::copyWanted, this,
@@ -310,9 +310,14 @@ void PictureSaver::exportSheet(const LessonToExport& lesson, bool withAnswers) {
 }
 
 void PictureSaver::copy() {
-    const auto moment = session().latest();
-    if (!moment) return;
-    const views::Frame& frame = moment->frame;
+    if (!session().latest()) return;
+    session().ask(
+        [&thread = session().clusterThread()](Player&) { return clipboardSourceOf(thread); }, this,
+        [this](const std::shared_ptr<views::ExportSource>& source) { copyOf(*source); });
+}
+
+void PictureSaver::copyOf(const views::ExportSource& source) {
+    const views::Frame& frame = source.frame;
     views::PictureOptions options;
     options.subject = canvas_->subject();
     options.figure = ExportDialog::lastFigure(preferences_, options.subject);
@@ -320,9 +325,12 @@ void PictureSaver::copy() {
         const auto& side = frame.options().sideFile;
         if (!options.isPaperBoard())
             options.figure->title = titles_.value({options.subject, options.figure->kind});
-        else if (side && !side->empty())
+        else if (side)
             options.figure->correctBy(*side);
-        options.figure->source = name_;
+        else
+            options.figure->state = false;
+        options.figure->source =
+            options.isPaperBoard() && name_.isEmpty() ? source.appliedNames : name_;
     } else {
         options.theme = canvas_->theme();
         options.size = canvas_->size();

@@ -44,6 +44,7 @@ Q_SIGNALS:
 
 private:
     void ask(bool storyboard, std::shared_ptr<const views::ExportSource> source);
+    void copyOf(const views::ExportSource& source);
     void putOnClipboard(const views::Frame& frame, views::PictureOptions options);
     void write(const views::ExportSource& source, const ExportDialog& wish);
     // Returns an empty path when the person cancelled.

@@ -15,27 +15,6 @@ bool asksForPods(const base::Json& spec) {
         [&](std::string_view path) { return !Located{spec}.at(path).value.is_null(); });
 }
 
-Other factsOfOther(const Node& node) {
-    const Located spec = Located{*node.manifest}.at("spec");
-    Other facts;
-    for (const std::string_view end : base::wordsOf(
-             "APIService Gateway HTTPProxy Mapping Route VirtualService WebhookConfiguration"))
-        facts.routes = facts.routes || node.id.kind.ends_with(end);
-    // Without a gateway, it only tunes the calls inside the mesh.
-    if (node.id.kind == "VirtualService" && node.id.group.ends_with("istio.io"))
-        facts.routes = std::ranges::any_of(
-            spec.all("gateways"), [](const Located& gateway) { return gateway.text() != "mesh"; });
-
-    facts.runsPods =
-        !node.id.group.empty() &&
-        (asksForPods(spec.value) || std::any_of(spec.value.begin(), spec.value.end(), asksForPods));
-    if (!facts.runsPods) return facts;
-    facts.podLabels = labelsAt(spec.at("template.metadata.labels"));
-    facts.podLabels.merge(labelsAt(spec.at("podMetadata.labels")));
-    facts.podLabels.merge(Labels(node.labels));
-    return facts;
-}
-
 // Whether a field such as secretName, issuerRef or gateways may name an object of this kind.
 bool fieldMeans(std::string_view field, const std::string& kind) {
     if (base::isListed(field, "alertmanagers backendRefs host to")) return kind == "Service";
@@ -48,6 +27,22 @@ bool fieldMeans(std::string_view field, const std::string& kind) {
     return base::lowerCase(field).ends_with(base::lowerCase(kind));
 }
 
+void walkNamedParts(const std::string& field, const base::Json& value,
+                    const std::function<void(const NamedPart&)>& use) {
+    const Located part{value};
+    ObjectId wanted{part.text("kind"), part.text("namespace"),
+                    value.is_string() ? part.text() : part.text("name")};
+    if (const auto words = base::split(wanted.name, '.'); field == "host" && words.size() > 1)
+        wanted = {{}, std::string(words[1]), std::string(words[0])};
+    if (const auto [ns, name] = base::cut(wanted.name, '/'); !name.empty())
+        wanted = {wanted.kind, std::string(ns), std::string(name)};
+    use({value, field, std::move(wanted)});
+
+    if (!value.is_structured() || base::isListed(field, "metadata selector matchLabels")) return;
+    for (const auto& item : value.items())
+        walkNamedParts(value.is_array() ? field : item.key(), item.value(), use);
+}
+
 class OtherLinker {
 public:
     explicit OtherLinker(Graph& graph) : graph_(graph) {
@@ -56,9 +51,11 @@ public:
 
     void link(const Node& node) {
         if (!node.manifest || node.as<Data>()) return;
-        for (const auto& item : node.manifest->items())
-            if (!base::isListed(item.key(), "metadata status rules"))
-                walk(node, item.key(), item.value());
+        forEachNamedPart(*node.manifest, [&](const NamedPart& part) {
+            if (const auto namesakes = byName_.find(part.wanted.name); namesakes != byName_.end())
+                for (const Node* to : namesakes->second)
+                    if (part.means(to->id, node.id.ns)) join(node, *to);
+        });
         for (const Node* owner : named(node.owner.name, node.id.ns))
             if (owner->id.kind == node.owner.kind && owner->as<Other>())
                 graph_.edges.push_back({EdgeType::Owns, owner->id, node.id});
@@ -72,23 +69,6 @@ private:
             for (const Node* node : found->second)
                 if (node->id.ns.empty() || node->id.ns == ns) nodes.push_back(node);
         return nodes;
-    }
-
-    void walk(const Node& from, const std::string& field, const base::Json& value) {
-        const Located part{value};
-        ObjectId wanted{part.text("kind"), part.text("namespace"),
-                        value.is_string() ? part.text() : part.text("name")};
-        if (const auto words = base::split(wanted.name, '.'); field == "host" && words.size() > 1)
-            wanted = {{}, std::string(words[1]), std::string(words[0])};
-        if (const auto [ns, name] = base::cut(wanted.name, '/'); !name.empty())
-            wanted = {wanted.kind, std::string(ns), std::string(name)};
-        for (const Node* to : named(wanted.name, wanted.ns.empty() ? from.id.ns : wanted.ns))
-            if (wanted.kind.empty() ? fieldMeans(field, to->id.kind) : wanted.kind == to->id.kind)
-                join(from, *to);
-        if (!value.is_structured() || base::isListed(field, "metadata selector matchLabels"))
-            return;
-        for (const auto& item : value.items())
-            walk(from, value.is_array() ? field : item.key(), item.value());
     }
 
     void followSelector(const Node& from) {
@@ -173,6 +153,42 @@ void replaceProblemsByEdges(Graph& graph, const Node& resource) {
 }
 
 } // namespace
+
+bool NamedPart::means(const ObjectId& id, const std::string& ownNamespace) const {
+    const bool isInReach = id.ns.empty() || id.ns == (wanted.ns.empty() ? ownNamespace : wanted.ns);
+    return id.name == wanted.name && isInReach &&
+           (wanted.kind.empty() ? fieldMeans(field, id.kind) : wanted.kind == id.kind);
+}
+
+void forEachNamedPart(const base::Json& manifest,
+                      const std::function<void(const NamedPart&)>& use) {
+    for (const auto& item : manifest.items())
+        if (!base::isListed(item.key(), "metadata status rules"))
+            walkNamedParts(item.key(), item.value(), use);
+}
+
+Other factsOfOther(const Node& node) {
+    const Located spec = Located{*node.manifest}.at("spec");
+    Other facts;
+    for (const std::string_view end : base::wordsOf(
+             "APIService Gateway HTTPProxy Mapping Route VirtualService WebhookConfiguration"))
+        facts.routes = facts.routes || node.id.kind.ends_with(end);
+    // Without a gateway, it only tunes the calls inside the mesh.
+    if (node.id.kind == "VirtualService" && node.id.group.ends_with("istio.io"))
+        facts.routes = std::ranges::any_of(
+            spec.all("gateways"), [](const Located& gateway) { return gateway.text() != "mesh"; });
+
+    const bool isNoted =
+        labelsAt(Located{*node.manifest}.at("metadata.annotations")).contains(runsPodsNote);
+    facts.runsPods =
+        !node.id.group.empty() && (isNoted || asksForPods(spec.value) ||
+                                   std::any_of(spec.value.begin(), spec.value.end(), asksForPods));
+    if (!facts.runsPods) return facts;
+    facts.podLabels = labelsAt(spec.at("template.metadata.labels"));
+    facts.podLabels.merge(labelsAt(spec.at("podMetadata.labels")));
+    facts.podLabels.merge(Labels(node.labels));
+    return facts;
+}
 
 Labels labelsAt(const Located& map) {
     Labels labels;

@@ -17,6 +17,21 @@ void addOtherKinds(Graph& graph, bool all);
 // a certain problem.
 void resolveByOperators(Graph& graph);
 
+// A part of a manifest that may name an object: a text, or a map with a name.
+struct NamedPart {
+    const base::Json& value;
+    const std::string& field;
+    ObjectId wanted; // Its kind and its namespace may be empty.
+
+    bool means(const ObjectId& id, const std::string& ownNamespace) const;
+};
+void forEachNamedPart(const base::Json& manifest, const std::function<void(const NamedPart&)>& use);
+
+// A picture leaves out the fields that tell whether an object runs pods (drawn_part.h). This
+// annotation stands for them.
+inline constexpr const char* runsPodsNote = "maqueta.dev/runs-pods";
+Other factsOfOther(const Node& node);
+
 Labels labelsAt(const api::Located& map);
 
 } // namespace maqueta::application

@@ -254,6 +254,16 @@ private:
                mention.address.host == caller.node.id.name;
     }
 
+    void noteCallInSecret(const Mention& mention, const ObjectId& service, std::int32_t port) {
+        const Entry* secret = findings_.find(mention.source);
+        if (!secret) return;
+
+        std::string address = service.name + '.' + service.ns + ".svc";
+        if (port != 0) address += ':' + std::to_string(port);
+        if (!mention.address.scheme.empty()) address.insert(0, mention.address.scheme + "://");
+        findings_.factsOf<Data>(*secret).calls[mention.key].insert(address);
+    }
+
     void call(const Entry& caller, const Mention& mention, const Entry& called) {
         const Service& service = *called.node.as<Service>();
         const Address& address = mention.address;
@@ -266,7 +276,9 @@ private:
         const bool open = address.port == 0 || (address.portImplied && !web);
         if (!port && open && !service.ports.empty()) port = &service.ports.front();
         if (!port && !open && (!address.sure || secret)) return;
-        if (!secret)
+        if (secret)
+            noteCallInSecret(mention, called.node.id, port ? port->port : address.port);
+        else
             findings_.factsOf<Service>(called).mentions.insert(
                 nameIn(mention, called.node.id).firstRange());
         for (const Entry* workload : behind)

@@ -3,6 +3,7 @@
 #include "api/codec/parts.h"
 #include "base/bytes/base64.h"
 #include "base/strings.h"
+#include "manifest/secret_placeholder.h"
 #include "visits/visitors.h"
 
 #include <algorithm>
@@ -23,6 +24,12 @@ struct Variable {
     Mention source = {}; // Only `origin` and `found`.
 };
 using Variables = std::map<std::string, Variable, std::less<>>;
+
+// Of a value that a picture has left out, only the calls are known.
+std::string readableSecretValue(const std::string& encoded) {
+    const std::string value = base::decodeBase64(encoded).value_or("");
+    return manifest::callsInPlaceholder(value).value_or(value);
+}
 
 std::string pointerToken(const std::string& key) {
     return (Json::json_pointer() / key).to_string();
@@ -142,11 +149,12 @@ private:
         const std::string text = textAt(dataOf(source), key).str();
         const base::SentenceFields fields{{"key", key}, {"name", source.name}};
         if (source.kind == "Secret")
-            return {ExpandedText(base::decodeBase64(text).value_or("")),
+            return {ExpandedText(readableSecretValue(text)),
                     {{},
                      EdgeOrigin::Secret,
                      {MAQUETA_TEXT("Application", "in the key {key} of the Secret {name}"), fields},
-                     source}};
+                     source,
+                     key}};
         return {ExpandedText(text, source, "/data" + pointerToken(key)),
                 {{},
                  EdgeOrigin::ConfigMap,

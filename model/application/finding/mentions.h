@@ -14,6 +14,7 @@ struct Mention {
     EdgeOrigin origin = EdgeOrigin::Variable;
     base::Sentence found = {};
     ObjectId source = {}; // The ConfigMap or Secret that contains the address.
+    std::string key = {}; // Within `source`.
     ExpandedText host = {};
     ExpandedText port = {}; // Empty unless the port is written.
 };

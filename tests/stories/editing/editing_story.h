@@ -27,8 +27,7 @@ public:
         const manifest::Review review = manifest::review(*read, &root);
         QVERIFY2(review.refused.empty(),
                  review.refused.empty() ? "" : review.refused[0].text().c_str());
-        act(cluster::ApplyObjects{
-            .objects = review.objects(), .title = "file", .texts = review.texts()});
+        act(review.act("file"));
         run(sim::seconds(3));
     }
     // Returns the API's refusal, or "" when it took every edit.

@@ -142,7 +142,7 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
     auto picture = std::make_shared<cluster::Picture>();
     if (frame.picture && figure.state) *picture = *frame.picture;
 
-    auto graph = frame.application;
+    auto graph = frame.figureApplication();
     const auto share = [](application::Graph made) {
         return std::make_shared<const application::Graph>(std::move(made));
     };
@@ -159,7 +159,7 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
 
     const diagram::Point room = roomForDiagram(options);
     auto layout = figureLayoutOptions(frame, options, *graph, room);
-    if (figure.hues && (graph->running || !options.isPaperBoard())) {
+    if ((graph->running && !graph->isDesign) || !options.isPaperBoard()) {
         layout->hueOf = std::bind_front(hueIn, coloured);
         layout->order = runOrderOf(coloured);
     }
@@ -227,11 +227,11 @@ QString lostArrangementText(const Frame& frame, const PictureOptions& options) {
 
 QString unmatchedText(const Frame& frame, const PictureOptions& options) {
     constexpr qsizetype mostNamed = 12;
-    if (!options.isPaperBoard() || !frame.application) return {};
+    if (!options.isPaperBoard() || !frame.figureApplication()) return {};
 
     QStringList names;
     for (const std::string& name :
-         application::unmatchedNames(options.figure->sideFile, *frame.application))
+         application::unmatchedNames(options.figure->sideFile, *frame.figureApplication()))
         names << QString::fromStdString(name);
     if (names.isEmpty()) return {};
     if (names.size() > mostNamed) names = names.first(mostNamed) << QStringLiteral("…");

@@ -71,8 +71,7 @@ struct FigureOptions {
     application::Detail detail = application::Detail::Normal;
     bool problems = true;
     application::SideFile sideFile = {};
-    bool split = false; // What is higher than the page gets several.
-    bool hues = true;   // Each workload has its own, as in the window. Otherwise all pods are blue.
+    bool split = false;                               // What is higher than the page gets several.
     std::shared_ptr<diagram::BoardCache> boards = {}; // Without it, each use lays the figure out.
 
     // Takes a side file with its title and its settings.
