@@ -16,8 +16,8 @@ struct InputOptions {
     bool enableHelm = false;
     bool skipTests = false;                   // Also in YAML that helm rendered earlier.
     std::optional<api::Version> version = {}; // of Kubernetes
-    bool adapts =
-        false; // For a drawing: see adapted_manifests.h. Charts in subfolders are built, too.
+    bool adapts = false;      // For a drawing: see adapted_manifests.h and repository.h.
+    std::string variant = {}; // The folder to draw, of several that define the same workloads.
 };
 
 inline constexpr Option inputFlags[] = {

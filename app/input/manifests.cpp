@@ -8,6 +8,8 @@
 #include "app/input/built_in_files.h"
 #include "app/input/helm.h"
 #include "app/input/links.h"
+#include "app/input/repository.h"
+#include "app/input/variants.h"
 #include "app/platform/files.h"
 #include "app/platform/folders.h"
 #include "app/platform/paths.h"
@@ -189,79 +191,45 @@ base::Result<Objects> readPath(const fs::path& path, const InputOptions& options
     return objects;
 }
 
-// Reads what can be read of a folder, and warns of the rest.
-class RepositoryReader {
-public:
-    using Read = std::function<base::Result<Objects>(const fs::path&)>;
-    RepositoryReader(Read read, base::Warnings& warnings)
-        : read_(std::move(read)), warnings_(warnings) {}
+// Returns nothing where reading the path as it is gives the better message.
+Objects readForDrawing(const fs::path& path, const InputOptions& options, const ReadPath& read,
+                       ManifestInput& input) {
+    const auto files = manifest::findManifests(path);
+    if (!files || manifest::folderKind(path) != FolderKind::Plain) return {};
 
-    Objects run(const manifest::FolderFiles& files) {
-        constexpr std::size_t largestFile = 64 << 20, mostBuilt = 40;
-        for (const fs::path& file : files.manifests)
-            if (const auto text = platform::readPlainFile(file.string(), largestFile);
-                !text || base::contains(base::toUtf8(*text), "apiVersion"))
-                add(file);
-
-        // Overlays repeat their base, which therefore comes first.
-        std::vector<fs::path> folders = files.passedOver;
-        std::ranges::stable_sort(
-            folders, {}, [](const fs::path& folder) { return folder.filename() != "base"; });
-        for (std::size_t i = 0; i < folders.size(); ++i)
-            if (i >= mostBuilt || !addFolder(folders[i]))
-                warn(manifest::mustBeBuilt(manifest::folderKind(folders[i])), folders[i]);
-        return std::move(all_);
-    }
-
-private:
-    void warn(Sentence says, const fs::path& path) {
-        base::warn(warnings_, base::refusal(std::move(says), path.string()));
-    }
-
-    Objects objectsOf(const fs::path& path) {
-        base::Result<Objects> objects = read_(path);
-        if (!objects) base::warn(warnings_, objects.error());
-        return objects ? *std::move(objects) : Objects();
-    }
-
-    void add(const fs::path& file) { std::ranges::move(objectsOf(file), std::back_inserter(all_)); }
-
-    // Many repositories offer one application in several ways. Returns false for a further way.
-    bool addFolder(const fs::path& folder) {
-        Objects built = objectsOf(folder);
-        const std::set<std::string> known = imageNamesIn(all_), own = imageNamesIn(built);
-        const auto repeated = std::ranges::count_if(
-            own, [&](const std::string& image) { return known.contains(image); });
-        if (2 * repeated > std::ssize(own)) return false;
-
-        if (!built.empty())
-            warn({MAQUETA_TEXT("Refusals", "this folder was built and included")}, folder);
-        std::ranges::move(built, std::back_inserter(all_));
-        return true;
-    }
-
-    Read read_;
-    base::Warnings& warnings_;
-    Objects all_;
-};
+    const base::Warnings before = input.warnings;
+    warnOfLinks(path, input.warnings);
+    Objects objects = readRepository(path, *files, options.variant, read, input);
+    if (objects.empty()) input.warnings = before;
+    return objects;
+}
 
 base::Result<Objects> readAdapted(const fs::path& path, const InputOptions& options,
-                                  const RepositoryReader::Read& read, ManifestInput& input) {
-    const base::Warnings before = input.warnings;
-    base::Result<Objects> objects = read(path);
-    const auto files = manifest::findManifests(path);
-    const bool hasMore = files && manifest::folderKind(path) == FolderKind::Plain &&
-                         (!objects || !files->passedOver.empty());
-    if (hasMore && options.adapts) {
-        input.warnings = before;
-        warnOfLinks(path, input.warnings);
-        if (Objects all = RepositoryReader(read, input.warnings).run(*files); !all.empty())
-            objects = std::move(all);
+                                  const ReadPath& read, ManifestInput& input) {
+    std::error_code ignored;
+    const bool isFolder = fs::is_directory(path, ignored);
+    base::Result<Objects> objects =
+        isFolder && options.adapts ? readForDrawing(path, options, read, input) : Objects();
+    if (objects->empty()) objects = read(path);
+
+    input.gainsByAdapting |= isFolder || (objects && std::ranges::any_of(*objects, needsAdapting));
+    if (objects && options.adapts) adaptForDrawing(*objects, input.warnings);
+    return objects;
+}
+
+base::Status checkVariant(const std::string& wanted, ManifestInput& input) {
+    if (wanted.empty()) return {};
+    if (input.variants.contains(lastNameOf(wanted))) {
+        input.chosenVariant = lastNameOf(wanted);
+        return {};
     }
 
-    if (objects && options.adapts) adaptForDrawing(*objects, input.warnings);
-    input.gainsByAdapting |= hasMore || (objects && std::ranges::any_of(*objects, needsAdapting));
-    return objects;
+    return base::refusal(
+        {input.variants.empty()
+             ? MAQUETA_TEXT("Refusals", "there is no variant {name}: no two folders define the "
+                                        "same workload")
+             : MAQUETA_TEXT("Refusals", "there is no variant {name}; there are {known}"),
+         {{"name", wanted}, {"known", base::joined(input.variants, ", ")}}});
 }
 
 // A custom kind whose definition is elsewhere counts as namespaced, as most are.
@@ -296,9 +264,19 @@ base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputO
     Objects all;
     for (const fs::path& path : paths) {
         base::Result<Objects> objects = readAdapted(path, options, read, input);
+        // A pattern such as *.yaml also brings a chart's values.
+        if (!objects && options.adapts && paths.size() > 1 && !mayHoldManifests(path)) {
+            base::warn(input.warnings, manifest::skippedFile(path.string()));
+            continue;
+        }
         if (!objects) return objects;
         std::move(objects->begin(), objects->end(), std::back_inserter(all));
     }
+    if (all.empty() && options.adapts)
+        return base::refusal({MAQUETA_TEXT("Refusals", "no manifest found")},
+                             paths.front().string());
+    if (const base::Status known = checkVariant(options.variant, input); !known)
+        return known.error();
     if (!input.hasChart && !(options.values.empty() && options.set.empty()))
         base::warn(
             input.warnings,
@@ -345,9 +323,7 @@ ManifestInput readInput(const std::vector<fs::path>& paths, const InputOptions& 
 std::string inputName(const fs::path& path) {
     if (path == "-") return "standard input";
     if (std::string chart = chartName(path); !chart.empty()) return chart;
-    const fs::path whole = platform::wholePath(path.string());
-    return base::validUtf8(
-        (whole.has_filename() ? whole : whole.parent_path()).filename().string());
+    return lastNameOf(path);
 }
 
 void printWarnings(const base::Warnings& warnings) {

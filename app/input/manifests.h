@@ -9,6 +9,7 @@
 
 #include <chrono>
 #include <filesystem>
+#include <set>
 #include <stop_token>
 #include <vector>
 
@@ -25,6 +26,8 @@ struct ManifestInput {
     bool lacksNamespace = false;
     bool gainsByAdapting = false;
     bool needsEnableHelm = false;
+    std::set<std::string> variants = {}; // The names of the folders among which one was chosen.
+    std::string chosenVariant = {};
     std::optional<api::Version> needsVersion = {}; // A chart refuses that of the options.
 };
 

@@ -110,6 +110,7 @@ For the application view only:
   --namespace NAME  draw only this namespace; can be repeated
   --group-by G      draw a frame for each value of the label G (default: for each namespace; on
                     several pages, by the app.kubernetes.io labels where there are few calls)
+  --variant NAME    of several folders below --apply that define the same workloads, draw this one
   --no-state        draw the manifests as written, without counts of ready pods
   --detail D        overview (names and calls), normal (the default: also ports and what is
                     unusual) or full (a card with every object)
@@ -476,6 +477,7 @@ int exportCommand(const std::vector<std::string>& words) {
     auto input = inputOptions(*arguments);
     if (!input) return complainUsage("export", input.error().message);
     input->skipTests = true;
+    input->variant = arguments->value("--variant").value_or("");
     auto plan = planHeadless({.file = file,
                               .manifests = arguments->values("--apply"),
                               .script = arguments->value("--script").value_or(""),

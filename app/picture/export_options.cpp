@@ -61,14 +61,15 @@ const char* uselessFor(const views::FormatInfo& info, const Arguments& arguments
     if (info.format == views::PictureFormat::Html)
         return given({"--fps", "--page", "--namespace", "--group-by", "--no-state", "--detail",
                       "--no-problems", "--side-file", "--transparent", "--no-caption", "--no-title",
-                      "--no-footer", "--split", "--strict"});
+                      "--no-footer", "--split", "--strict", "--variant"});
     if (const char* name = given({"--with-document"})) return name;
     if (!film)
         if (const char* name = given({"--film", "--fps"})) return name;
     if (film || info.nature == views::Nature::Objects)
-        if (const char* name = given({"--title", "--page", "--namespace", "--group-by",
-                                      "--no-state", "--detail", "--no-problems", "--side-file",
-                                      "--no-title", "--no-footer", "--split", "--strict"}))
+        if (const char* name =
+                given({"--title", "--page", "--namespace", "--group-by", "--no-state", "--detail",
+                       "--no-problems", "--side-file", "--no-title", "--no-footer", "--split",
+                       "--strict", "--variant"}))
             return name;
     if (film && arguments.has("--transparent")) return "--transparent";
     if (!info.opens)
@@ -105,9 +106,9 @@ std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& inf
     if (!application) {
         if (info.format == views::PictureFormat::Json)
             return "a .json file describes the application, so it needs --subject application";
-        if (const char* name =
-                firstGiven(arguments, {"--namespace", "--group-by", "--no-state", "--detail",
-                                       "--no-problems", "--side-file", "--split", "--strict"}))
+        if (const char* name = firstGiven(arguments, {"--namespace", "--group-by", "--no-state",
+                                                      "--detail", "--no-problems", "--side-file",
+                                                      "--split", "--strict", "--variant"}))
             return std::string(name) + " needs --subject application";
     }
     const char* cause =
@@ -181,7 +182,7 @@ base::Result<ExportWish> chartWish(const Arguments& arguments, ExportWish wish) 
                                "--detail",    "--no-problems", "--side-file",     "--size",
                                "--scale",     "--only",        "--view",          "--transparent",
                                "--no-legend", "--no-caption",  "--with-document", "--with-secrets",
-                               "--film",      "--fps",         "--strict"});
+                               "--film",      "--fps",         "--strict",        "--variant"});
     if (useless) return Error{.message = std::string(useless) + " cannot be used with --chart"};
 
     const auto choice = chartNamed(arguments.value("--chart").value_or(""));
@@ -216,6 +217,7 @@ base::Result<Arguments> exportArguments(const std::vector<std::string>& words) {
                              {"--detail"},
                              {"--no-problems", false},
                              {"--side-file"},
+                             {"--variant"},
                              {"--strict", false},
                              {"--size"},
                              {"--scale"},
@@ -239,6 +241,8 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     const auto to = arguments.value("--to");
     if (!to) return Error{.message = "--to is missing: name the file to write"};
     wish.path = QString::fromStdString(*to);
+    if (arguments.has("--variant") && arguments.values("--apply").empty())
+        return Error{.message = "--variant chooses among the folders of --apply"};
     if (arguments.has("--chart")) return chartWish(arguments, std::move(wish));
     if (views::chartEndingOf(wish.path) == "csv")
         return Error{.message = "a .csv file has the values of a chart, so it needs --chart"};

@@ -13309,6 +13309,22 @@
         <source>some objects are in the default namespace: if they belong to {name}, give them that one (--target-namespace {name})</source>
         <translation>algunos objetos están en el namespace default: si pertenecen a {name}, dales ese (--target-namespace {name})</translation>
     </message>
+    <message>
+        <source>there is no variant {name}: no two folders define the same workload</source>
+        <translation>no existe la variante {name}: no hay dos carpetas que definan la misma carga</translation>
+    </message>
+    <message>
+        <source>there is no variant {name}; there are {known}</source>
+        <translation>no existe la variante {name}; existen {known}</translation>
+    </message>
+    <message>
+        <source>more files that hold no manifest are skipped: {count}</source>
+        <translation>se omiten más archivos que no contienen manifiestos: {count}</translation>
+    </message>
+    <message>
+        <source>this variant is drawn. These folders define its workloads too, and are left out: {others} (--variant NAME takes one of them)</source>
+        <translation>se dibuja esta variante. Estas carpetas también definen sus cargas, y se omiten: {others} (--variant NOMBRE elige una de ellas)</translation>
+    </message>
 </context>
 <context>
     <name>ReportWriter</name>
@@ -24562,6 +24578,14 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Converts old API versions, fills placeholders and builds charts in subfolders. Adds the accounts and workers that are missing.</source>
         <translation>Convierte las versiones antiguas de la API, rellena los marcadores y construye los charts de las subcarpetas. Añade las cuentas y los workers que faltan.</translation>
+    </message>
+    <message>
+        <source>Variant</source>
+        <translation>Variante</translation>
+    </message>
+    <message>
+        <source>These folders define the same workloads, so only one is applied</source>
+        <translation>Estas carpetas definen las mismas cargas, así que solo se aplica una</translation>
     </message>
 </context>
 <context>

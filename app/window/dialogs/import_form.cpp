@@ -11,6 +11,7 @@ namespace {
 
 enum ImportRow : std::uint8_t {
     ClusterRow,
+    VariantRow,
     NamespaceRow,
     ValuesRow,
     SetRow,
@@ -29,7 +30,10 @@ std::vector<std::string> entriesOfField(const QLineEdit* field) {
 } // namespace
 
 ImportForm::ImportForm(ImportOccasion occasion, const InputOptions& options, QWidget* parent)
-    : QWidget(parent), rows_(new QFormLayout(this)), cluster_(new QComboBox(this)) {
+    : QWidget(parent)
+    , rows_(new QFormLayout(this))
+    , cluster_(new QComboBox(this))
+    , variant_(views::newNamed<QComboBox>("variant", this)) {
     cluster_->addItems({tr("The current cluster"), tr("A new cluster")});
     namespace_ = newField("namespace", options.targetNamespace, "default");
     namespace_->setToolTip(tr("For the objects that name no namespace"));
@@ -43,6 +47,9 @@ ImportForm::ImportForm(ImportOccasion occasion, const InputOptions& options, QWi
     helm_->setChecked(options.enableHelm);
     rows_->setContentsMargins(0, 8, 0, 8);
     rows_->addRow(tr("Apply to"), cluster_);
+    rows_->addRow(tr("Variant"), variant_);
+    variant_->setToolTip(tr("These folders define the same workloads, so only one is applied"));
+    variant_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     rows_->addRow(tr("Namespace"), namespace_);
     rows_->addRow(tr("Values files"), views::newRow({values_, add}));
     rows_->addRow(tr("Set values"), set_);
@@ -57,9 +64,13 @@ ImportForm::ImportForm(ImportOccasion occasion, const InputOptions& options, QWi
     connect(adapt_, &QCheckBox::toggled, this, &ImportForm::changed);
 
     rows_->setRowVisible(ClusterRow, occasion != ImportOccasion::Start);
-    for (int row = NamespaceRow; row <= AdaptRow; ++row) rows_->setRowVisible(row, false);
+    for (int row = VariantRow; row <= AdaptRow; ++row) rows_->setRowVisible(row, false);
     rows_->setRowVisible(AdaptRow, options.adapts);
     connect(cluster_, &QComboBox::currentIndexChanged, this, &ImportForm::changed);
+    connect(variant_, &QComboBox::activated, this, [this] {
+        wantedVariant_ = variant_->currentText();
+        Q_EMIT changed();
+    });
     connect(helm_, &QCheckBox::toggled, this, &ImportForm::changed);
     connect(add, &QPushButton::clicked, this, [this] {
         for (const QString& file : QFileDialog::getOpenFileNames(this, tr("Values files")))
@@ -75,6 +86,11 @@ QLineEdit* ImportForm::newField(const char* name, const std::string& text, const
 }
 
 void ImportForm::showRowsFor(const ManifestInput& input) {
+    variant_->clear();
+    for (const std::string& name : input.variants) variant_->addItem(QString::fromStdString(name));
+    variant_->setCurrentText(QString::fromStdString(input.chosenVariant));
+    rows_->setRowVisible(VariantRow, !input.variants.empty());
+
     if (input.hasChart || input.lacksNamespace || !namespace_->text().isEmpty())
         rows_->setRowVisible(NamespaceRow, true);
     if (input.hasChart)
@@ -90,7 +106,8 @@ InputOptions ImportForm::options() const {
             .apiVersions = entriesOfField(versions_),
             .enableHelm = helm_->isChecked(),
             .skipTests = true,
-            .adapts = adapt_->isChecked()};
+            .adapts = adapt_->isChecked(),
+            .variant = adapt_->isChecked() ? wantedVariant_.toStdString() : std::string()};
 }
 
 } // namespace maqueta::app

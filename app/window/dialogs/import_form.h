@@ -32,8 +32,10 @@ private:
 
     QFormLayout* rows_;
     QComboBox* cluster_;
+    QComboBox* variant_;
     QLineEdit *namespace_, *values_, *set_, *versions_;
     QCheckBox *helm_, *adapt_;
+    QString wantedVariant_; // Empty until a person chooses one.
 };
 
 } // namespace maqueta::app

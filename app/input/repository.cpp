@@ -1,0 +1,105 @@
+#include "app/input/repository.h"
+
+#include "app/input/variants.h"
+#include "app/platform/files.h"
+#include "base/bytes/encoding.h"
+#include "base/strings.h"
+#include "base/utf8.h"
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+constexpr std::size_t largestTriedFile = 64 << 20; // bytes
+constexpr std::size_t mostBuiltFolders = 40, mostNamedFiles = 10;
+
+class RepositoryReader {
+public:
+    RepositoryReader(const ReadPath& read, ManifestInput& input) : read_(read), input_(input) {}
+
+    void readFiles(const std::vector<std::filesystem::path>& files) {
+        std::vector<std::filesystem::path> skipped;
+        for (const std::filesystem::path& file : files)
+            mayHoldManifests(file) ? add(file, file.parent_path()) : skipped.push_back(file);
+
+        for (std::size_t i = 0; i < std::min(skipped.size(), mostNamedFiles); ++i)
+            base::warn(input_.warnings, manifest::skippedFile(skipped[i].string()));
+        if (skipped.size() > mostNamedFiles)
+            warn({MAQUETA_TEXT("Refusals", "more files that hold no manifest are skipped: {count}"),
+                  {{"count", std::to_string(skipped.size() - mostNamedFiles)}}},
+                 {});
+    }
+
+    void buildFolders(std::vector<std::filesystem::path> folders) {
+        // Overlays repeat their base, so that one must not fall beyond the limit.
+        std::ranges::stable_sort(folders, {},
+                                 [](const auto& folder) { return folder.filename() != "base"; });
+        for (std::size_t i = 0; i < folders.size(); ++i)
+            if (i < mostBuiltFolders)
+                add(folders[i], folders[i]);
+            else
+                warn(manifest::mustBeBuilt(manifest::folderKind(folders[i])), folders[i]);
+    }
+
+    std::vector<manifest::ManifestObject> choose(const std::filesystem::path& root,
+                                                 const std::string& wanted) {
+        for (const Variants& choice : chooseVariants(root, wanted, sources_)) tell(choice);
+
+        std::vector<manifest::ManifestObject> objects;
+        for (ManifestSource& source : sources_) {
+            if (source.isBuilt)
+                warn({MAQUETA_TEXT("Refusals", "this folder was built and included")},
+                     source.folder);
+            std::ranges::move(source.objects, std::back_inserter(objects));
+        }
+        return objects;
+    }
+
+private:
+    void warn(base::Sentence says, const std::filesystem::path& path) {
+        base::warn(input_.warnings, base::refusal(std::move(says), path.string()));
+    }
+
+    void add(const std::filesystem::path& path, const std::filesystem::path& folder) {
+        auto objects = read_(path);
+        if (!objects) return base::warn(input_.warnings, objects.error());
+        sources_.push_back({folder, *std::move(objects), path == folder});
+    }
+
+    void tell(const Variants& choice) {
+        input_.variants.insert(lastNameOf(choice.chosen));
+        for (const std::filesystem::path& other : choice.others)
+            input_.variants.insert(lastNameOf(other));
+        if (input_.chosenVariant.empty()) input_.chosenVariant = lastNameOf(choice.chosen);
+
+        warn({MAQUETA_TEXT("Refusals", "this variant is drawn. These folders define its workloads "
+                                       "too, and are left out: {others} (--variant NAME takes "
+                                       "one of them)"),
+              {{"others", base::joined(choice.others, ", ", lastNameOf)}}},
+             choice.chosen);
+    }
+
+    const ReadPath& read_;
+    ManifestInput& input_;
+    std::vector<ManifestSource> sources_;
+};
+
+} // namespace
+
+bool mayHoldManifests(const std::filesystem::path& file) {
+    const auto text = platform::readPlainFile(file.string(), largestTriedFile);
+    return !text || base::contains(base::toUtf8(*text), "apiVersion");
+}
+
+std::vector<manifest::ManifestObject> readRepository(const std::filesystem::path& root,
+                                                     const manifest::FolderFiles& files,
+                                                     const std::string& wantedVariant,
+                                                     const ReadPath& read, ManifestInput& input) {
+    RepositoryReader reader(read, input);
+    reader.readFiles(files.manifests);
+    reader.buildFolders(files.passedOver);
+    return reader.choose(root, wantedVariant);
+}
+
+} // namespace maqueta::app

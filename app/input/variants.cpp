@@ -1,0 +1,148 @@
+#include "app/input/variants.h"
+
+#include "api/view/manifests.h"
+#include "app/input/adapted_manifests.h"
+#include "app/platform/paths.h"
+#include "base/strings.h"
+#include "base/utf8.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace maqueta::app {
+namespace {
+
+using Folder = std::filesystem::path;
+
+// The files of a folder, or one of its subfolders with all that is chosen within it.
+struct Candidate {
+    Folder folder;
+    std::vector<const ManifestSource*> sources = {};
+    std::set<std::pair<std::string, std::string>> workloads = {}; // Namespace and name.
+    std::set<std::string> images = {};
+    bool isBuilt = false;
+    bool isWanted = false;
+
+    void add(const ManifestSource& source) {
+        sources.push_back(&source);
+        for (const manifest::ManifestObject& object : source.objects)
+            if (const api::ObjectId id = api::idOf(object.json); api::info(id.kind).hasPods())
+                workloads.emplace(id.ns, id.name);
+        images.merge(imageNamesIn(source.objects));
+        isBuilt = isBuilt || source.isBuilt;
+    }
+
+    // A chart or an overlay gives the same workloads other names, so its images tell.
+    bool repeats(const Candidate& other) const {
+        const auto hasWorkload = [&](const auto& id) { return other.workloads.contains(id); };
+        if (std::ranges::any_of(workloads, hasWorkload)) return true;
+
+        const auto repeatsImages = [](const Candidate& built, const Candidate& known) {
+            const auto isKnown = [&](const std::string& name) {
+                return known.images.contains(name);
+            };
+            return built.isBuilt &&
+                   2 * std::ranges::count_if(built.images, isKnown) > std::ssize(built.images);
+        };
+        return repeatsImages(*this, other) || (other.isWanted && repeatsImages(other, *this));
+    }
+};
+
+class VariantChooser {
+public:
+    explicit VariantChooser(std::string wanted) : wanted_(std::move(wanted)) {}
+
+    // `sources` all lie in the folder or below it.
+    Candidate chooseIn(const Folder& folder, const std::vector<const ManifestSource*>& sources) {
+        std::vector<Candidate> candidates = candidatesIn(folder, sources);
+        rank(candidates);
+
+        Candidate whole{folder};
+        std::vector<const Candidate*> taken;
+        for (const Candidate& candidate : candidates) {
+            const auto same = std::ranges::find_if(
+                taken, [&](const Candidate* other) { return candidate.repeats(*other); });
+            if (same != taken.end()) {
+                leaveOut(candidate.folder, (*same)->folder);
+                continue;
+            }
+
+            taken.push_back(&candidate);
+            for (const ManifestSource* source : candidate.sources) whole.add(*source);
+            whole.isWanted = whole.isWanted || candidate.isWanted;
+        }
+        whole.isWanted = whole.isWanted || lastNameOf(folder) == wanted_;
+        return whole;
+    }
+
+    const std::vector<Variants>& choices() const { return choices_; }
+
+private:
+    std::vector<Candidate> candidatesIn(const Folder& folder,
+                                        const std::vector<const ManifestSource*>& sources) {
+        Candidate own{.folder = folder, .isWanted = lastNameOf(folder) == wanted_};
+        std::map<Folder, std::vector<const ManifestSource*>> bySubfolder;
+        for (const ManifestSource* source : sources)
+            if (const Folder below = source->folder.lexically_relative(folder);
+                below.empty() || below == ".")
+                own.add(*source);
+            else
+                bySubfolder[folder / *below.begin()].push_back(source);
+
+        std::vector<Candidate> candidates{std::move(own)};
+        for (const auto& [subfolder, inside] : bySubfolder)
+            candidates.push_back(chooseIn(subfolder, inside));
+        return candidates;
+    }
+
+    // A sample with one workload must not take the place of a whole chart.
+    static void rank(std::vector<Candidate>& candidates) {
+        std::size_t most = 0;
+        for (const Candidate& each : candidates) most = std::max(most, each.workloads.size());
+
+        std::ranges::stable_sort(candidates, std::greater(), [&](const Candidate& each) {
+            const std::size_t size = each.workloads.size();
+            return std::tuple(each.isWanted, 2 * size >= most, !each.isBuilt,
+                              each.folder.filename() == "base", size);
+        });
+    }
+
+    void leaveOut(const Folder& folder, const Folder& chosen) {
+        if (const auto known = std::ranges::find(choices_, chosen, &Variants::chosen);
+            known != choices_.end())
+            known->others.push_back(folder);
+        else
+            choices_.push_back({chosen, {folder}});
+    }
+
+    const std::string wanted_;
+    std::vector<Variants> choices_;
+};
+
+} // namespace
+
+std::string lastNameOf(const std::filesystem::path& path) {
+    const Folder whole = Folder(platform::wholePath(path.string())).lexically_normal();
+    return base::validUtf8(
+        (whole.has_filename() ? whole : whole.parent_path()).filename().string());
+}
+
+std::vector<Variants> chooseVariants(const Folder& root, const std::string& wanted,
+                                     std::vector<ManifestSource>& sources) {
+    std::vector<const ManifestSource*> all;
+    all.reserve(sources.size());
+    for (const ManifestSource& source : sources) all.push_back(&source);
+
+    VariantChooser chooser(wanted.empty() ? wanted : lastNameOf(wanted));
+    const Candidate chosen = chooser.chooseIn(root, all);
+
+    // Of two objects with one name the later counts, so the order of the files stays.
+    std::vector<ManifestSource> kept;
+    for (ManifestSource& source : sources)
+        if (base::isAmong(&source, chosen.sources)) kept.push_back(std::move(source));
+    sources = std::move(kept);
+    return chooser.choices();
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,32 @@
+// Many repositories offer one application in several ways: for development and for production, or
+// as plain files and as a chart. Merged, they describe an application that none of them is.
+#pragma once
+
+#include "manifest/manifest.h"
+
+#include <filesystem>
+#include <vector>
+
+namespace maqueta::app {
+
+struct ManifestSource {
+    std::filesystem::path folder; // That of a file, or the one that was built.
+    std::vector<manifest::ManifestObject> objects;
+    bool isBuilt = false;
+};
+
+// Folders side by side that define the same workload.
+struct Variants {
+    std::filesystem::path chosen;
+    std::vector<std::filesystem::path> others;
+};
+
+// Removes the sources of the variants that are not chosen, and returns each such choice. A folder
+// whose name is `wanted` is chosen first. Then come plain files, a base, and the most workloads.
+std::vector<Variants> chooseVariants(const std::filesystem::path& root, const std::string& wanted,
+                                     std::vector<ManifestSource>& sources);
+
+// Returns the name of a file or a folder, also for "." and "shop/". It names a variant.
+std::string lastNameOf(const std::filesystem::path& path);
+
+} // namespace maqueta::app
