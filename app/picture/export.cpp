@@ -21,6 +21,7 @@
 #include "picture/picture.h"
 #include "views/canvas/hues.h"
 #include "views/export/figure/figure_frame.h"
+#include "views/export/figure/unused_corrections.h"
 #include "views/export/picture_export.h"
 #include "views/export/sheets.h"
 #include "views/export/slides.h"
@@ -202,7 +203,7 @@ QString whyNothingIsGrouped(const views::Frame& frame, const views::PictureOptio
 
 void tellOfPicture(const views::Frame& frame, const ExportWish& wish) {
     tellLines(whyNothingIsGrouped(frame, wish.options));
-    tellLines(views::unmatchedText(frame, wish.options));
+    tellLines(views::unusedCorrectionsText(frame, wish.options));
     tellLines(views::leftOutText(frame, wish.options, wish.format));
     const views::Nature nature = views::infoOf(wish.format).nature;
     if (!wish.options.figure || nature != views::Nature::Drawn) return;
@@ -240,7 +241,7 @@ int writeExport(const views::ExportSource& source, ExportWish& wish,
     wish.options.only = *std::move(only);
     if (base::Status known = checkNamespaces(source.frame, wish.options); !known)
         return complain(known.error(), workFailed);
-    if (const QString unused = views::unmatchedText(source.frame, wish.options);
+    if (const QString unused = views::unmatchedText(source.frame, wish.options, false);
         wish.strict && !unused.isEmpty())
         return complain(base::Error{.message = unused.toStdString()}, workFailed);
     if (wish.options.figure) wish.options.figure->boards = std::make_shared<diagram::BoardCache>();

@@ -4709,6 +4709,18 @@
         <source>A layout for several pages does not keep your arrangement.</source>
         <translation>Un diseño de varias páginas no conserva tu disposición.</translation>
     </message>
+    <message>
+        <source>Corrections of these are not used, because they have no box in this figure: %1</source>
+        <translation>No se usan las correcciones de estos, porque no tienen caja en esta figura: %1</translation>
+    </message>
+    <message>
+        <source>These corrections are not used, because there is no such call between two boxes: %1</source>
+        <translation>No se usan estas correcciones, porque no existe esa llamada entre dos cajas: %1</translation>
+    </message>
+    <message>
+        <source>The full detail uses no labels and no roles: %1</source>
+        <translation>El detalle completo no usa nombres propios ni papeles: %1</translation>
+    </message>
 </context>
 <context>
     <name>ExternalCommands</name>

@@ -2,6 +2,7 @@
 
 #include "acts/edit_summary.h"
 #include "app/server/handler/leases.h"
+#include "application/figure/corrections.h"
 #include "application/object_id.h"
 #include "base/check.h"
 #include "views/canvas/wiring/moved_places.h"
@@ -24,9 +25,9 @@ QString undoneOnCanvas(const Edit& edit, const history::Journal& journal) {
                        static_cast<int>(places.size()));
 }
 
-// A renamed object keeps its place and its notes.
+// A renamed object keeps its place, its notes and its corrections in the figure.
 CanvasChange afterRenaming(const document::Document& document, const cluster::EditObjects& act) {
-    CanvasChange change{.notes = document.notes};
+    CanvasChange change{.notes = document.notes, .figure = document.figure};
     for (const auto& [old, name] : cluster::renamedIn(act)) {
         const std::string from = application::ObjectId{old.kind, old.ns, old.name}.text();
         const std::string to = application::ObjectId{old.kind, old.ns, name}.text();
@@ -35,6 +36,7 @@ CanvasChange afterRenaming(const document::Document& document, const cluster::Ed
                 place != document.layout.end())
                 change.places.insert(change.places.end(),
                                      {{prefix + to, place->second}, {prefix + from, {}}});
+        application::followRenaming({old.kind, old.ns, old.name}, name, *change.figure);
         for (diagram::Note& note : *change.notes) {
             if (note.from.thing == from) note.from.thing = to;
             if (note.to.thing == from) note.to.thing = to;

@@ -132,7 +132,7 @@ bool DocumentEditor::continuesTitle(const application::SideFile& figure) const {
 
 FigureSteps DocumentEditor::figureSteps() const {
     const auto endsWithFigure = [](const std::vector<Edit>& stack) {
-        return !stack.empty() && stack.back().after.figure;
+        return !stack.empty() && stack.back().after.figure && stack.back().act == 0;
     };
     return {document_.figure, endsWithFigure(edits_.done()), endsWithFigure(edits_.undone())};
 }

@@ -4,6 +4,7 @@
 #include "views/chrome/widgets.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/figure/figure_page.h"
+#include "views/export/figure/unused_corrections.h"
 #include "views/export/sheets.h"
 #include "views/style/fonts.h"
 #include "views/style/trace_words.h"
@@ -106,7 +107,7 @@ void ExportPreview::attempt() {
     if (awaitsBoard_) return size_->setText(tr("Arranging the diagram…"));
 
     remark_.prepend(views::lostArrangementText(frame, options) + '\n');
-    showRemark(remark_.trimmed() + '\n' + views::unmatchedText(frame, options));
+    showRemark(remark_.trimmed() + '\n' + views::unusedCorrectionsText(frame, options));
 }
 
 // Only the first missing board is ordered, because it decides which others are needed.

@@ -37,6 +37,22 @@ QString askForSourceFolder(QWidget* parent, const QString& title) {
     return QFileInfo(typed).isDir() && QFileInfo(typed).path() == chosen ? typed : chosen;
 }
 
+// Removing a call that only a person had drawn leaves nothing to hide.
+SideFile withoutIdleHiding(SideFile side, const SideFile& before, const application::Graph& graph) {
+    const auto isNewHiding = [&](const SideFile::Call& call) {
+        return call.hide && std::ranges::count(before.calls, call) == 0;
+    };
+    SideFile unhidden = side;
+    if (std::erase_if(unhidden.calls, isNewHiding) == 0) return side;
+
+    const application::Graph whole =
+        application::figureGraph(graph, application::Detail::Normal, true, unhidden);
+    std::erase_if(side.calls, [&](const SideFile::Call& call) {
+        return isNewHiding(call) && application::hidesNothing(call, whole);
+    });
+    return side;
+}
+
 } // namespace
 
 CorrectionsBar::CorrectionsBar(const views::Frame& frame, Session& session,
@@ -73,7 +89,8 @@ CorrectionsBar::CorrectionsBar(const views::Frame& frame, Session& session,
 
     add_->setEnabled(false);
     canvas.installEventFilter(this);
-    connect(&canvas.edits(), &views::FigureEdits::corrected, this, &CorrectionsBar::take);
+    connect(&canvas.edits(), &views::FigureEdits::corrected, this,
+            [this](const SideFile& side) { take(withoutIdleHiding(side, sideFile(), *graph_)); });
     showFigure(frame.options().sideFile ? *frame.options().sideFile : SideFile());
     askDocument();
 }

@@ -7,10 +7,18 @@
 
 namespace maqueta::application {
 
+// What a name means in every member of a side file. A workload and its Services are one box, so
+// they stand for one another.
+std::set<ObjectId> objectsCalled(const Graph& graph, const std::string& name);
+
 void applySideFile(const SideFile& file, Graph& graph);
+// Whether a call with `hide` finds nothing to hide. The graph must still have all its calls.
+bool hidesNothing(const SideFile::Call& call, const Graph& graph);
 
 // Returns the names in the file that match nothing. The file must not have been applied to `graph`.
 std::set<std::string> unmatchedNames(const SideFile& file, const Graph& graph);
 void forgetNames(const std::set<std::string>& names, SideFile& file);
+// Lets the corrections of an object follow it to its new name.
+void followRenaming(const ObjectId& object, const std::string& name, SideFile& file);
 
 } // namespace maqueta::application

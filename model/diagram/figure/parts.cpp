@@ -81,9 +81,19 @@ private:
                                    [&](std::size_t i) { return !survey_.isHint(i); });
     }
 
+    // A person has given the Service a role, or has drawn a call from it.
+    bool isChosen(const ObjectId& id) const {
+        const auto& side = survey_.options().sideFile;
+        const auto isOfIt = [&](const auto& role) { return application::isCalled(id, role.first); };
+        return side && id.kind == "Service" &&
+               (std::ranges::any_of(side->roles, isOfIt) ||
+                !survey_.from(id, EdgeType::Calls).empty());
+    }
+
     bool getsBox(const Plan& plan) const {
         const application::Node& node = *plan.main;
         if (node.podLabels() || isAsked(node.id) || hasCertainProblem(plan)) return true;
+        if (isChosen(node.id)) return true;
         if (node.as<application::Service>()) return !plan.problems.empty() && hasPodsIn(node.id.ns);
 
         const auto* other = node.as<application::Other>();
@@ -124,6 +134,7 @@ private:
         const application::Node& node = *plan.main;
         const auto* other = node.as<application::Other>();
         if (const auto* service = node.as<application::Service>()) {
+            if (!node.manifest) return; // Only a side file knows of it.
             part.lacksPods =
                 !service->selector.empty() && survey_.from(node.id, EdgeType::Selects).empty();
             const char* kind = part.lacksPods ? MAQUETA_TEXT("Board", "Service without pods")

@@ -1,7 +1,6 @@
 #include "views/export/figure/figure_frame.h"
 #include "views/canvas/wiring/moved_places.h"
 
-#include "application/figure/corrections.h"
 #include "application/figure/figure_graph.h"
 #include "application/figure/guesses.h"
 #include "application/graph_maker.h"
@@ -223,20 +222,6 @@ QString lostArrangementText(const Frame& frame, const PictureOptions& options) {
     if (!isLost) return {};
     return ExportText::tr(
         "Your arrangement does not fit this page, so the diagram was arranged anew.");
-}
-
-QString unmatchedText(const Frame& frame, const PictureOptions& options) {
-    constexpr qsizetype mostNamed = 12;
-    if (!options.isPaperBoard() || !frame.figureApplication()) return {};
-
-    QStringList names;
-    for (const std::string& name :
-         application::unmatchedNames(options.figure->sideFile, *frame.figureApplication()))
-        names << QString::fromStdString(name);
-    if (names.isEmpty()) return {};
-    if (names.size() > mostNamed) names = names.first(mostNamed) << QStringLiteral("…");
-    return ExportText::tr("Corrections of these are not used, because nothing has that name: %1")
-        .arg(names.join(", "));
 }
 
 } // namespace maqueta::views

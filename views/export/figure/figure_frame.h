@@ -24,7 +24,5 @@ std::vector<std::string> namespacesIn(const application::Graph& graph);
 // Says that the figure does not keep the window's arrangement. It is empty when it does, or need
 // not.
 QString lostArrangementText(const Frame& frame, const PictureOptions& options);
-// Names the corrections that match nothing. It is empty when there are none.
-QString unmatchedText(const Frame& frame, const PictureOptions& options);
 
 } // namespace maqueta::views

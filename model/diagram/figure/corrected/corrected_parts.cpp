@@ -1,6 +1,6 @@
 #include "diagram/figure/corrected/corrected_parts.h"
 
-#include "application/figure/side_file.h"
+#include "application/figure/corrections.h"
 #include "base/strings.h"
 #include "picture/indices.h"
 
@@ -17,15 +17,6 @@ FigurePart::Role shapeOfRole(application::Role role) {
     }
 }
 
-// The full name of a box goes before a short one. Returns null when none means it.
-template <class Value>
-const Value* correctionOf(const FigurePart& part, const std::map<std::string, Value>& byName) {
-    if (const auto own = byName.find(part.id.text()); own != byName.end()) return &own->second;
-    for (const auto& [name, value] : byName)
-        if (application::isCalled(part.id, name)) return &value;
-    return nullptr;
-}
-
 class PartCorrector {
 public:
     PartCorrector(const Survey& survey, FigureParts& figure)
@@ -39,12 +30,46 @@ public:
 
         if (survey_.options().groupBy == application::sideGroupLabel) regroup();
         for (FigurePart& part : figure_.parts) {
-            if (const auto* role = correctionOf(part, side_.roles)) setRole(part, *role);
-            if (const auto* label = correctionOf(part, side_.labels)) part.name = *label;
+            if (const auto* role = correctionOf(part, side_.roles)) setRole(part, role->second);
+            if (const auto* label = correctionOf(part, side_.labels)) setLabel(part, *label);
         }
     }
 
 private:
+    template <class Value>
+    using Correction = std::pair<const std::string, Value>;
+
+    // The full name of a box goes before a short one, and that before the name of its Service.
+    // Returns null when none means it.
+    template <class Value>
+    const Correction<Value>* correctionOf(const FigurePart& part,
+                                          const std::map<std::string, Value>& byName) {
+        if (const auto own = byName.find(part.id.text()); own != byName.end()) return &*own;
+        for (const Correction<Value>& each : byName)
+            if (application::isCalled(part.id, each.first)) return &each;
+        for (const Correction<Value>& each : byName)
+            if (workloadsCalled(each.first).contains(part.id)) return &each;
+        return nullptr;
+    }
+
+    const std::set<application::ObjectId>& workloadsCalled(const std::string& name) {
+        const application::Graph& graph = survey_.graph();
+        const auto [known, isNew] = workloads_.try_emplace(name);
+        if (isNew) {
+            known->second = application::objectsCalled(graph, name);
+            std::erase_if(known->second,
+                          [&](const auto& id) { return !graph.find(id)->podLabels(); });
+        }
+        return known->second;
+    }
+
+    // The workloads behind one Service stay apart.
+    void setLabel(FigurePart& part, const Correction<std::string>& label) {
+        const bool isOneOfSeveral =
+            !application::isCalled(part.id, label.first) && workloadsCalled(label.first).size() > 1;
+        part.name = isOneOfSeveral ? label.second + " (" + part.name + ')' : label.second;
+    }
+
     // The graph has dealt with "*", which means no entry.
     std::vector<std::size_t> partsCalled(const std::string& name) const {
         std::vector<std::size_t> parts = cluster::allIndices(figure_.parts.size());
@@ -98,7 +123,7 @@ private:
         figure_.frames.clear();
         for (FigurePart& part : figure_.parts) {
             if (const auto* group = correctionOf(part, side_.groups))
-                part.group = "Group/" + *group;
+                part.group = "Group/" + group->second;
             else if (!part.node || part.id.kind == "Entry/Service")
                 part.group.clear();
             if (!part.group.empty()) figure_.frames[part.group] = base::cut(part.group, '/').second;
@@ -106,10 +131,6 @@ private:
     }
 
     void setRole(FigurePart& part, application::Role role) const {
-        if (part.role == FigurePart::Role::Missing && !part.broken) {
-            part.facts = {survey_.say({MAQUETA_TEXT("Board", "external")})};
-            part.problem.reset();
-        }
         if (role == application::Role::Person) {
             part.facts.clear();
             part.bytes = part.pods = 0;
@@ -132,6 +153,7 @@ private:
     const Survey& survey_;
     const application::SideFile& side_;
     FigureParts& figure_;
+    std::map<std::string, std::set<application::ObjectId>> workloads_; // By a name that means them.
 };
 
 } // namespace
