@@ -20,6 +20,7 @@ struct Candidate {
     Folder folder;
     std::vector<const ManifestSource*> sources = {};
     std::set<std::pair<std::string, std::string>> workloads = {}; // Namespace and name.
+    std::map<api::ObjectId, base::Json> services = {};            // What each one selects.
     std::set<std::string> images = {};
     bool isBuilt = false;
     bool isWanted = false;
@@ -29,14 +30,23 @@ struct Candidate {
         for (const manifest::ManifestObject& object : source.objects)
             if (const api::ObjectId id = api::idOf(object.json); api::info(id.kind).hasPods())
                 workloads.emplace(id.ns, id.name);
+            else if (id.kind == "Service")
+                services[id] = api::Located{object.json}.at("spec.selector").value;
         images.merge(imageNamesIn(source.objects));
         isBuilt = isBuilt || source.isBuilt;
     }
 
-    // A chart or an overlay gives the same workloads other names, so its images tell.
+    // A variant may put another workload behind a Service. A chart or an overlay gives the same
+    // workloads other names, so its images tell.
     bool repeats(const Candidate& other) const {
         const auto hasWorkload = [&](const auto& id) { return other.workloads.contains(id); };
-        if (std::ranges::any_of(workloads, hasWorkload)) return true;
+        const auto leadsElsewhere = [&](const auto& service) {
+            const auto same = other.services.find(service.first);
+            return same != other.services.end() && same->second != service.second;
+        };
+        if (std::ranges::any_of(workloads, hasWorkload) ||
+            std::ranges::any_of(services, leadsElsewhere))
+            return true;
 
         const auto repeatsImages = [](const Candidate& built, const Candidate& known) {
             const auto isKnown = [&](const std::string& name) {

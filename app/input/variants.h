@@ -15,7 +15,7 @@ struct ManifestSource {
     bool isBuilt = false;
 };
 
-// Folders side by side that define the same workload.
+// Folders side by side that define the same workload, or put different ones behind one Service.
 struct Variants {
     std::filesystem::path chosen;
     std::vector<std::filesystem::path> others;
