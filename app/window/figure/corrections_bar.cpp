@@ -166,12 +166,10 @@ void CorrectionsBar::searchIn(const QString& folder) {
                            this);
     box->setAttribute(Qt::WA_DeleteOnClose);
 
-    // Many new calls ask for another order of the boxes, unless that is the person's own.
     connect(box, &QDialog::accepted, this, [this, box] {
         change([calls = box->chosen()](SideFile& side) {
             for (const application::FoundCall& call : calls)
-                side.setCall({call.from.text(), call.to.text()});
-            if (!calls.empty() && !side.layout.isMoved) side.layout = {};
+                application::drawCall(call.from, call.to, side);
         });
     });
     box->open();

@@ -66,6 +66,20 @@ bool isCommentLine(std::string_view line) {
                                [&](const char* sign) { return line.starts_with(sign); });
 }
 
+// Returns the word behind the first such key of a YAML text.
+std::string_view valueAfter(std::string_view text, std::string_view key) {
+    const std::size_t at = text.find(key);
+    if (at == std::string_view::npos) return {};
+
+    const std::string_view rest = text.substr(at + key.size());
+    return base::trimmed(rest.substr(0, rest.find_first_of(",}\n")), " \t\r\"'");
+}
+
+bool isCustomVersion(std::string_view apiVersion) {
+    const std::string_view group = base::cut(apiVersion, '/').first;
+    return base::contains(group, '.') && !group.ends_with(".k8s.io");
+}
+
 } // namespace
 
 CallSearch::CallSearch(const Graph& graph) : graph_(graph) {
@@ -85,10 +99,33 @@ CallSearch::CallSearch(const Graph& graph) : graph_(graph) {
     for (const Edge& edge : graph.edges)
         if (edge.type == EdgeType::Selects && !isKnownStore(*graph.find(edge.to)))
             callIt(edge.from.name, edge.to);
+    addShortNames();
+}
+
+void CallSearch::addShortNames() {
+    std::vector<const Node*> workloads;
+    for (const Node& node : graph_.nodes)
+        if (node.as<Workload>() && !isKnownStore(node)) workloads.push_back(&node);
+
+    std::map<std::string, std::vector<const Node*>> byPrefix;
+    for (const Node* node : workloads)
+        for (std::size_t dash = node->id.name.find('-'); dash != std::string::npos;
+             dash = node->id.name.find('-', dash + 1))
+            byPrefix[node->id.name.substr(0, dash + 1)].push_back(node);
+
+    for (const auto& [prefix, nodes] : byPrefix) {
+        if (2 * nodes.size() < workloads.size()) continue;
+        for (const Node* node : nodes) {
+            const std::string rest = node->id.name.substr(prefix.size());
+            workloads_[2][lettersOfName(rest)].insert(node->id);
+            workloads_[3][stemOfName(rest)].insert(node->id);
+        }
+    }
 }
 
 ObjectId CallSearch::workloadNamed(std::string_view name) const {
-    const std::array keys{lettersOfName(name), stemOfName(name)};
+    const std::array keys{lettersOfName(name), stemOfName(name), lettersOfName(name),
+                          stemOfName(name)};
     for (std::size_t i = 0; i < keys.size(); ++i)
         if (const auto found = workloads_.at(i).find(keys.at(i));
             found != workloads_.at(i).end() && found->second.size() == 1 && !found->first.empty())
@@ -110,21 +147,40 @@ ObjectId CallSearch::serviceAt(std::string_view host, const ObjectId& caller) co
     return found;
 }
 
-void CallSearch::read(const std::string& path, std::string_view text) {
-    const bool isManifest =
-        base::contains(text, "apiVersion:") && base::contains(text, "\nmetadata:");
-    if (isManifest) return;
-
+ObjectId CallSearch::ownerOf(const std::string& path) const {
     ObjectId owner;
     const auto [top, below] = base::cut(path, '/');
     for (const std::string_view folder : base::split(below, '/'))
         if (owner.empty()) owner = workloadNamed(folder);
     if (owner.empty())
         owner = workloadNamed(base::cut(below.substr(below.rfind('/') + 1), '.').first);
-    if (owner.empty()) owner = workloadNamed(top);
+    return owner.empty() ? workloadNamed(top) : owner;
+}
 
-    // A file for several programs has a heading for each, as in "web:".
-    FoundCall find{owner, {}, path, 0, {}};
+void CallSearch::read(const std::string& path, std::string_view text) {
+    const bool isManifest =
+        base::contains(text, "apiVersion:") && base::contains(text, "\nmetadata:");
+    const FoundCall find{ownerOf(path), {}, path, 0, {}};
+    isManifest ? readCustomObjects(text, find) : readText(text, find);
+}
+
+// The graph has the calls of Kubernetes' own kinds already.
+void CallSearch::readCustomObjects(std::string_view text, FoundCall find) {
+    for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end + 1) {
+        end = std::min(text.find("\n---", begin), text.size());
+        const std::string_view object = text.substr(begin, end - begin);
+
+        FoundCall inObject = find;
+        if (const ObjectId named = workloadNamed(valueAfter(object, "name:")); !named.empty())
+            inObject.from = named;
+        if (isCustomVersion(valueAfter(object, "apiVersion:"))) readText(object, inObject);
+        find.line += std::size_t(std::ranges::count(object, '\n')) + 1;
+    }
+}
+
+// A text for several programs has a heading for each, as in "web:".
+void CallSearch::readText(std::string_view text, FoundCall find) {
+    const bool hasOwner = !find.from.empty();
     std::size_t headingIndent = 0;
     for (const std::string_view whole : base::split(text, '\n')) {
         const std::string_view line = base::trimmed(whole);
@@ -132,7 +188,7 @@ void CallSearch::read(const std::string& path, std::string_view text) {
         if (line.empty() || isCommentLine(line)) continue;
 
         const auto indent = std::size_t(line.data() - whole.data());
-        if (owner.empty() && (find.from.empty() || indent <= headingIndent)) {
+        if (!hasOwner && (find.from.empty() || indent <= headingIndent)) {
             find.from = line.ends_with(':') ? workloadNamed(line) : ObjectId();
             headingIndent = indent;
         }

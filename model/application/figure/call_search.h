@@ -31,6 +31,10 @@ public:
     std::vector<FoundCall> finds() const;
 
 private:
+    void addShortNames();
+    ObjectId ownerOf(const std::string& path) const;
+    void readText(std::string_view text, FoundCall find);
+    void readCustomObjects(std::string_view text, FoundCall find);
     ObjectId workloadNamed(std::string_view name) const;
     ObjectId serviceAt(std::string_view host, const ObjectId& caller) const;
     void readLine(std::string_view line, FoundCall find);
@@ -38,8 +42,9 @@ private:
 
     const Graph& graph_;
     std::multimap<std::string, ObjectId> services_; // By name.
-    // Indexed by lettersOfName() in the first map, and by stemOfName() in the second.
-    std::array<std::map<std::string, std::set<ObjectId>>, 2> workloads_;
+    // Indexed by lettersOfName() and by stemOfName(). The last two have the names without a prefix
+    // that most share, as a figure shows them.
+    std::array<std::map<std::string, std::set<ObjectId>>, 4> workloads_;
     std::map<std::pair<std::string, ObjectId>, FoundCall> finds_; // By caller or file, and target.
 };
 

@@ -205,6 +205,11 @@ bool hidesNothing(const SideFile::Call& call, const Graph& graph) {
            std::ranges::none_of(graph.edges, isOtherLine);
 }
 
+void drawCall(const ObjectId& from, const ObjectId& to, SideFile& file) {
+    file.setCall({from.text(), to.text()});
+    if (!file.layout.isMoved) file.layout = {};
+}
+
 std::set<std::string> unmatchedNames(const SideFile& file, const Graph& graph) {
     std::set<std::string> names = file.hidden;
     for (const SideFile::Call& call : file.calls) names.insert({call.from, call.to});

@@ -15,6 +15,10 @@ void applySideFile(const SideFile& file, Graph& graph);
 // Whether a call with `hide` finds nothing to hide. The graph must still have all its calls.
 bool hidesNothing(const SideFile::Call& call, const Graph& graph);
 
+// Adds a call that a person has drawn. It may ask for another order of the boxes, so the figure is
+// arranged anew, unless the person has moved one.
+void drawCall(const ObjectId& from, const ObjectId& to, SideFile& file);
+
 // Returns the names in the file that match nothing. The file must not have been applied to `graph`.
 std::set<std::string> unmatchedNames(const SideFile& file, const Graph& graph);
 void forgetNames(const std::set<std::string>& names, SideFile& file);

@@ -1,5 +1,6 @@
 #include "views/canvas/figure/box_commands.h"
 
+#include "application/figure/corrections.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/object_ids.h"
@@ -83,7 +84,7 @@ void BoxCommands::addExternal(std::optional<QPointF> place, const application::O
     edits_.correct([&](SideFile& side) {
         side.externals.insert(id.name);
         side.hidden.erase(id.text());
-        if (!caller.empty()) side.setCall({caller.text(), id.text()});
+        if (!caller.empty()) application::drawCall(caller, id, side);
         if (place && !side.layout.empty())
             side.layout.boxes.insert(
                 {id.text(), {std::round(place->x()), std::round(place->y()), 0, 0}});

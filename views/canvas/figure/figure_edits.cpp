@@ -1,5 +1,6 @@
 #include "views/canvas/figure/figure_edits.h"
 
+#include "application/figure/corrections.h"
 #include "base/strings.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
@@ -85,7 +86,7 @@ application::Wire FigureEdits::wire(const application::ObjectId& from,
             .correction = [=](SideFile& side) {
                 for (const application::ObjectId& caller : callers)
                     for (const application::ObjectId& target : targets)
-                        side.setCall({caller.text(), target.text()});
+                        application::drawCall(caller, target, side);
             }};
 }
 
