@@ -180,16 +180,16 @@ private Q_SLOTS:
         }
     }
 
-    void theTrayCostsAFoldedPictureARowOnlyWhileAPodIsStuck() {
+    void theTrayNamesThePodsThatAreStuck() {
         Yard yard(1);
         PodPicture passing = Yard::podOf("web");
         passing.look = PodLook::Assigned;
         yard.add(passing, 0);
-        const diagram::Band band{0, 50, 1100, 16, false, Fold::Low};
-        diagram::Tray tray;
-        QCOMPARE(diagram::sizeTray(diagram::waitingPodsOf(yard.picture), band, tray), 50.0);
         yard.add(Yard::troubled("report", PodLook::Waiting, "Pending"), -1, 20);
-        QVERIFY(diagram::sizeTray(diagram::waitingPodsOf(yard.picture), band, tray) > 50);
+
+        const diagram::Band band{0, 50, 1100, 16};
+        diagram::Tray tray;
+        tray.box = {band.x, band.y, band.width, 30};
         diagram::fillTray(diagram::waitingPodsOf(yard.picture), band.words, tray);
         QCOMPARE(tray.notes.size(), 1U);
         QCOMPARE(tray.notes[0].who, std::string("report × 20"));

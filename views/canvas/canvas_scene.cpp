@@ -25,6 +25,16 @@ CanvasScene::CanvasScene(QObject* parent) : QGraphicsScene(parent) {
     look_.names = &names_;
 }
 
+CanvasChoices CanvasScene::choices() const {
+    return {marks_.selected, frame_.options().opened, gridFocus_, firstInList_};
+}
+
+void CanvasScene::takeChoices(const CanvasChoices& choices) {
+    taken_ = choices;
+    gridFocus_ = choices.grid;
+    firstInList_ = choices.firstInList;
+}
+
 void CanvasScene::setFrame(const Frame& frame) {
     const std::shared_ptr<const cluster::Picture> before = frame_.picture;
     const bool ofPlane = frame.options().subject == cluster::Subject::ControlPlane;
@@ -56,16 +66,17 @@ void CanvasScene::setFrame(const Frame& frame) {
 }
 
 bool CanvasScene::takeFocus() {
+    const QVector<Part>& selected = taken_ ? taken_->selected : marks_.selected;
     if (frame_.options().subject == cluster::Subject::Store)
         return std::exchange(storeFocus_, frame_.storeFocus()) != frame_.storeFocus();
 
     if (frame_.options().subject == cluster::Subject::Workloads) {
-        const diagram::GridFocus focus = gridFocusOf(frame_, marks_.selected, gridFocus_);
+        const diagram::GridFocus focus = gridFocusOf(frame_, selected, gridFocus_);
         return std::exchange(gridFocus_, focus) != focus && !layout_.fleetAlone();
     }
 
     if (frame_.options().subject != cluster::Subject::Traffic) return false;
-    const diagram::TrafficFocus focus = trafficFocusOf(frame_, marks_.selected);
+    const diagram::TrafficFocus focus = trafficFocusOf(frame_, selected);
     return std::exchange(trafficFocus_, focus) != focus;
 }
 
@@ -124,6 +135,8 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
     options.compared = frame_.compared;
     options.whatIf = frame_.whatIf;
     options.told = told_;
+    options.controls = look_.controls;
+    if (taken_) options.opened = taken_->opened;
     options.traffic = trafficFocus_;
     options.grid = gridFocus_;
     options.store = storeFocus_;

@@ -7,6 +7,7 @@
 #include "diagram/motion/pose.h"
 #include "views/canvas/arrange.h"
 #include "views/canvas/board_zoom.h"
+#include "views/canvas/canvas_choices.h"
 #include "views/canvas/drag/drop.h"
 #include "views/canvas/frame.h"
 #include "views/canvas/items/application/worker_line.h"
@@ -45,6 +46,9 @@ class CanvasScene : public QGraphicsScene {
 public:
     explicit CanvasScene(QObject* parent = nullptr);
 
+    CanvasChoices choices() const;
+    // For an export, before its frame is set. What was selected is not marked.
+    void takeChoices(const CanvasChoices& choices);
     void setFrame(const Frame& frame);
     const Frame& frame() const { return frame_; }
     const cluster::Picture& picture() const { return *frame_.picture; }
@@ -74,6 +78,7 @@ public:
     const application::Remedy* remedyAt(QPointF at) const;
     // Returns all that is drawn: the bounds of the layout, and the notes.
     QRectF extent() const;
+    static constexpr double largestFitted = 1.6; // The scale of a window that has room to spare.
     struct Fit {
         double scale = 1;
         QRectF seen;
@@ -180,6 +185,7 @@ private:
     Marks marks_;
     QRectF newcomer_;
     QVector<Part> only_;
+    std::optional<CanvasChoices> taken_;
     QStringList zones_;
     SceneItems items_{*this};
     diagram::Room room_;

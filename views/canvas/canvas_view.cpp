@@ -259,6 +259,12 @@ QRectF CanvasView::seen() const {
     return mapToScene(viewport()->rect()).boundingRect();
 }
 
+CanvasChoices CanvasView::choices() const {
+    CanvasChoices choices = scene_->choices();
+    choices.opened = opener_->opened(); // Only the grid's frame has them.
+    return choices;
+}
+
 double CanvasView::wider() const {
     return scene_->wider();
 }

@@ -7,6 +7,7 @@
 
 #include "acts/edit_objects.h"
 #include "views/canvas/arrange.h"
+#include "views/canvas/canvas_choices.h"
 #include "views/canvas/drag/drop.h"
 #include "views/canvas/frame.h"
 #include "views/canvas/part.h"
@@ -65,6 +66,7 @@ public:
     // What is in sight, in units of the scene, and how many pixels one of them has.
     QRectF seen() const;
     double zoom() const;
+    CanvasChoices choices() const;
     double wider() const;       // The units of its board are so much wider than usual.
     diagram::Room room() const; // What it shows was laid out for this room.
     // A canvas of that width would show the picture as large as it is.

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "diagram/layout/layout.h"
-#include "views/canvas/part.h"
+#include "views/canvas/canvas_choices.h"
 #include "views/export/figure/figure_options.h"
 #include "views/style/theme.h"
 
@@ -14,6 +14,7 @@
 
 namespace maqueta::views {
 
+struct PaintedShape;
 struct Written;
 
 struct PictureOptions {
@@ -30,19 +31,24 @@ struct PictureOptions {
         1; // of PNG and films: 2 = twice as many pixels each way, up to largestScale
     bool transparent = false; // no ground below the parts
     cluster::Subject subject = cluster::Subject::ControlPlane;
-    bool legend = true;   // where the whole cluster is drawn
-    bool caption = true;  // the strip below, when the frame has a caption
-    bool film = false;    // It is a frame of an animation, and has a clock.
+    bool legend = true;        // where the whole cluster is drawn
+    bool caption = true;       // the strip below, when the frame has a caption
+    bool film = false;         // It is a frame of an animation, and has a clock.
+    bool presented = false;    // The slide that presenting shows, in place of `size`.
+    bool addsServices = false; // See LayoutOptions::addsServices.
+    CanvasChoices choices = {};
     bool document = true; // inside the picture, where there is room for one
     bool secrets = false; // that document has the values of Secrets
     // With these it is a figure for a document. Its page then decides the size and what is drawn.
     std::optional<FigureOptions> figure = {};
-    std::vector<Written>* words =
-        nullptr; // It collects the texts of a figure, as Look::words does.
+    // They collect what is drawn, as those of Look do.
+    std::vector<Written>* words = nullptr;
+    std::vector<PaintedShape>* shapes = nullptr;
 
     bool isPaperBoard() const { return figure && subject == cluster::Subject::Application; }
     // It is drawn for the page alone, and is no view of the window.
     bool isOwnFigure() const { return figure && figure->kind != Figure::View; }
+    bool isViewOnPage() const { return figure && !isPaperBoard() && !isOwnFigure(); }
 };
 
 } // namespace maqueta::views

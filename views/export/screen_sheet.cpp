@@ -15,7 +15,8 @@
 namespace maqueta::views {
 namespace {
 
-constexpr double stripHeight = 66;
+constexpr double usualStrip = 66;
+constexpr double presentedStrip = 102;
 constexpr double largestPaperScale = 100; // a picture fills its page
 constexpr double narrowestStrip = 240;    // a sentence has no room in a narrower one
 constexpr double marginAround = 12;       // around what is selected
@@ -48,20 +49,20 @@ public:
         if (!frame.picture) return;
         frame_.layout =
             std::make_shared<const diagram::LayoutOptions>(screenLayout(frame, options));
+        if (options.presented) scene_.leaveRoomForButtons();
+        scene_.takeChoices(options.choices);
+        scene_.setLook(lookAt(options.zoom));
         scene_.setFrame(frame_);
-        scene_.setLook({.theme = options.theme,
-                        .scale = options.zoom,
-                        .controls = false,
-                        .film = options.film});
         scene_.showOnly(options.only);
         source_ = wanted();
         if (source_.isEmpty()) return;
+
+        size_ = options.presented ? presentedSize : options.size;
         const double wide =
-            options.size.isEmpty() ? source_.width() * options.zoom : double(options.size.width());
+            size_.isEmpty() ? source_.width() * options.zoom : double(size_.width());
         hasStrip_ = options.caption && wide >= narrowestStrip &&
                     (options.film || !frame.caption.bold.isEmpty());
-        const double strip = hasStrip_ ? stripHeight : 0;
-        size_ = options.size;
+        const double strip = options.presented ? presentedStrip : hasStrip_ ? usualStrip : 0;
         if (size_.isEmpty()) {
             const double most = mostSide / std::max(source_.width(), source_.height());
             const double zoom = std::min(options.zoom, most);
@@ -70,7 +71,8 @@ public:
         }
         page_ = QRectF(0, 0, size_.width(), std::max(1.0, size_.height() - strip));
         if (isWhole()) {
-            const CanvasScene::Fit fit = scene_.fitInto(page_.size(), largestPaperScale);
+            const CanvasScene::Fit fit = scene_.fitInto(
+                page_.size(), options.presented ? CanvasScene::largestFitted : largestPaperScale);
             scale_ = fit.scale;
             source_ = fit.seen;
             return;
@@ -79,15 +81,18 @@ public:
         const QSizeF seen = page_.size() / scale_;
         source_ = QRectF(source_.center().x() - seen.width() / 2,
                          source_.center().y() - seen.height() / 2, seen.width(), seen.height());
-        scene_.setLook(
-            {.theme = options.theme, .scale = scale_, .controls = false, .film = options.film});
+        scene_.setLook(lookAt(scale_));
     }
+
     QSizeF size() const override { return size_; }
+    PlacedScene placedScene() const override {
+        return {&scene_,
+                QTransform::fromScale(scale_, scale_).translate(-source_.x(), -source_.y())};
+    }
 
     bool draw(QPainter& painter, const Progress& progress) override {
         painter.save();
-        painter.scale(scale_, scale_);
-        painter.translate(-source_.topLeft());
+        painter.setWorldTransform(placedScene().toSheet, true);
         const bool all = scene_.paintInto(painter, source_, !options_.transparent, progress);
         painter.restore();
         if (!all) return false;
@@ -96,13 +101,15 @@ public:
         // An animation runs at changing speeds, so it shows the model's time.
         constexpr double clockRoom = 72;
         const Words clock{.px = 14, .ink = d(Tone::InkSoft), .align = Qt::AlignRight, .mono = true};
-        const QPointF clockAt(size_.width() - 12,
-                              size_.height() - (hasStrip_ ? stripHeight / 2 : 12));
+        const QPointF clockAt(size_.width() - 12, hasStrip_ ? (page_.bottom() + size_.height()) / 2
+                                                            : size_.height() - 12);
         const auto drawClock = qScopeGuard([&] {
             if (options_.film) d.label(clockAt, clockLabel(frame_.picture->now, 1), clock);
         });
-        if (!hasStrip_) return true;
         const QRectF strip(0, page_.bottom(), size_.width(), size_.height() - page_.bottom());
+        if (!hasStrip_ && !options_.transparent) painter.fillRect(strip, d(Tone::Canvas));
+        if (!hasStrip_) return true;
+
         d.box(strip, 0, d(Tone::Panel));
         d.stroke(polyline({strip.topLeft(), strip.topRight()}), d(Tone::Line), 1);
         drawCaption(d, frame_.caption,
@@ -124,6 +131,17 @@ public:
     }
 
 private:
+    // A slide of a story has the clock of an animation, and all else of a still picture.
+    Look lookAt(double scale) const {
+        return {.theme = options_.theme,
+                .scale = scale,
+                .presenting = options_.presented,
+                .words = options_.words,
+                .controls = false,
+                .shapes = options_.shapes,
+                .film = options_.film && !options_.presented};
+    }
+
     // A process without a machine stands for all of its kind.
     bool isFocused(const Part& part) const {
         Part everywhere = part;
@@ -175,7 +193,7 @@ diagram::LayoutOptions screenLayout(const Frame& frame, const PictureOptions& op
     using enum cluster::Subject;
     diagram::LayoutOptions layout = frame.options();
     // People move cards on the other two subjects alone.
-    if (options.subject == Workloads || options.subject == Traffic) layout.positions.clear();
+    if (options.subject != ControlPlane && options.subject != Application) layout.positions.clear();
     layout.legend = options.legend;
     layout.subject = subjectThatDraws(frame, options);
     layout.store = frame.storeFocus();
@@ -186,7 +204,9 @@ diagram::LayoutOptions screenLayout(const Frame& frame, const PictureOptions& op
         layout.room = options.room;
     }
     // A view and a film show what the window shows.
-    layout.onPaper = options.view.isNull() && !options.film;
+    layout.onPaper = options.view.isNull() && !options.film && !options.presented;
+    layout.addsServices = options.addsServices && layout.onPaper;
+    layout.controls = false;
     return layout;
 }
 

@@ -9,6 +9,8 @@
 
 namespace maqueta::views {
 
+inline constexpr QSize presentedSize{1280, 720}; // 13⅓ × 7½ inches, as slides usually are.
+
 diagram::LayoutOptions screenLayout(const Frame& frame, const PictureOptions& options);
 std::unique_ptr<Sheet> screenSheet(const Frame& frame, const PictureOptions& options);
 

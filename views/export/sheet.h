@@ -5,12 +5,21 @@
 
 #include <QRectF>
 #include <QString>
+#include <QTransform>
 
 #include <vector>
 
 class QPainter;
 
 namespace maqueta::views {
+
+class CanvasScene;
+
+// The scene that a sheet draws, and where it stands on the sheet.
+struct PlacedScene {
+    const CanvasScene* scene = nullptr;
+    QTransform toSheet = {};
+};
 
 // A part of the cluster on a sheet, with its text for screen readers.
 struct SpokenPart {
@@ -28,6 +37,7 @@ public:
     virtual double smallestText() const { return 0; }
     // Draws from the origin on. Returns false when `progress` cancelled it.
     virtual bool draw(QPainter& painter, const Progress& progress) = 0;
+    virtual PlacedScene placedScene() const { return {}; }
     // Returns the parts in the order in which one reads them. Only a sheet of the screen has any.
     virtual std::vector<SpokenPart> spoken() const { return {}; }
 };

@@ -13,7 +13,7 @@ public:
     StepSlide(const WebStep& step, PictureOptions options)
         : step_(step), options_(std::move(options)) {
         options_.subject = step.subject;
-        options_.size = {1120, 630};
+        options_.presented = true;
         options_.film = true;
     }
 
@@ -24,7 +24,7 @@ public:
         frame.settled = true;
         if (frame.caption.bold != step_.bold) frame.caption = {step_.bold, step_.rest};
 
-        const double scale = size().width() / options_.size.width();
+        const double scale = size().width() / presentedSize.width();
         painter.scale(scale, scale);
         return screenSheet(frame, options_)->draw(painter, progress);
     }

@@ -61,7 +61,7 @@ struct Look {
     std::vector<Written>* words = nullptr; // collects what is written; null = nobody asks
     Stock* stock = nullptr;                // of the window; null = all is drawn anew
     bool paper = false;                    // A figure has a white ground and larger words.
-    bool controls = true;                  // An animation has no switches, buttons or bars.
+    bool controls = true;                  // An export has no switches and no buttons.
     std::vector<PaintedShape>* shapes = nullptr; // Filled only together with `words`.
     double slide = 1;  // While presenting, the pixels of the screen for each one of the slide.
     bool film = false; // It is one frame of many.

@@ -375,6 +375,7 @@ views::PictureOptions ExportDialog::options() const {
     views::PictureOptions options;
     options.theme = scene_.theme;
     options.subject = subject();
+    options.choices = scene_.choices;
     const QString theme = theme_->currentData().toString();
     if (theme == "light") options.theme = views::Theme::Light;
     if (theme == "dark") options.theme = views::Theme::Dark;

@@ -42,6 +42,7 @@ struct ExportScene {
     FigureTitles titles = {};
     bool hasLesson = false; // A lesson is shown or being recorded.
     bool wantsStoryboard = false;
+    views::CanvasChoices choices = {};
 };
 
 class ExportDialog : public QDialog {

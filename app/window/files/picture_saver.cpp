@@ -214,7 +214,8 @@ void PictureSaver::ask(bool storyboard, std::shared_ptr<const views::ExportSourc
                                      .name = name_,
                                      .titles = titles_,
                                      .hasLesson = lesson.has_value(),
-                                     .wantsStoryboard = storyboard},
+                                     .wantsStoryboard = storyboard,
+                                     .choices = canvas_->choices()},
                                     workspace_.window);
     // The dialog is deleted last, because the boxes that follow run their own event loops.
     connect(dialog, &QDialog::finished, this, [this, dialog, source, lesson](int result) {
@@ -320,6 +321,7 @@ void PictureSaver::copyOf(const views::ExportSource& source) {
     const views::Frame& frame = source.frame;
     views::PictureOptions options;
     options.subject = canvas_->subject();
+    options.choices = canvas_->choices();
     options.figure = ExportDialog::lastFigure(preferences_, options.subject);
     if (options.figure) {
         const auto& side = frame.options().sideFile;

@@ -2,6 +2,8 @@
 
 #include "diagram/board/text_layout.h"
 #include "diagram/figure/machine_cards.h"
+#include "picture/machine_state.h"
+#include "picture/words/workload_trouble.h"
 #include "story/workload_pods.h"
 
 #include <algorithm>
@@ -24,13 +26,25 @@ std::string countOf(const Sketch& sketch, const story::Pods& pods) {
                        {{"n", std::to_string(pods.serving)}, {"all", wanted}}});
 }
 
+// Pods that only start, as in an update, are no fault.
+bool isFailing(const cluster::Picture& now, const story::Pods& pods) {
+    if (!pods.lacks()) return false;
+
+    const auto isOnFailedMachine = [&](std::uint32_t pod) {
+        const cluster::MachinePicture* machine = now.machineAt(now.pods[pod].machine);
+        return machine && hasFailed(*machine);
+    };
+    return cluster::isFailure(troubleOfWorkload(now, *pods.workload, pods.all)) || pods.unheard ||
+           std::ranges::any_of(pods.all, isOnFailedMachine);
+}
+
 // A low box has no second line, and so does not say the kind.
-void sketchWorkload(Sketch& sketch, const story::Pods& pods, const Box& box) {
+void sketchWorkload(Sketch& sketch, const story::Pods& pods, bool fails, const Box& box) {
     const cluster::WorkloadPicture& workload = *pods.workload;
     const std::size_t card = sketch.box(Element::Form::Card, box, workload.name,
-                                        pods.lacks() ? Element::Mark::Failed : Element::Mark::None);
+                                        fails ? Element::Mark::Failed : Element::Mark::None);
     const std::string count = countOf(sketch, pods);
-    const Label::Style style = pods.lacks() ? tinted(figurePlain, Tint::Failed) : figureSoft;
+    const Label::Style style = fails ? tinted(figurePlain, Tint::Failed) : figureSoft;
     const double y = box.y + oneLineBox / 2;
     sketch.pod({box.x + 13, y}, 7, workload.ns, workload.name, false);
     sketch.write(card, {box.x + 24, y},
@@ -71,7 +85,8 @@ double sketchWorkloads(Sketch& sketch, const cluster::Picture& now, double width
                       figurePlain, Label::Align::Middle);
     }
     sketch.remark({0, 9}, sketch.say({MAQUETA_TEXT("Board", "Desired state")}), figureName);
-    for (std::size_t i = 0; i < shown; ++i) sketchWorkload(sketch, all[i], boxes[i]);
+    for (std::size_t i = 0; i < shown; ++i)
+        sketchWorkload(sketch, all[i], isFailing(now, all[i]), boxes[i]);
     return boxes[count - 1].bottom() + placementGap;
 }
 

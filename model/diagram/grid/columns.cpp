@@ -26,7 +26,7 @@ constexpr double columnGap = 0.45, addColumn = 2.4, nameLine = 2.1;
 constexpr double leastRecords = 17, usualRecords = 26.7, leastNoNode = 4.6, usualNoNode = 6.5,
                  narrowestColumn = 5.2, usualColumn = 9.2, widestColumn = 22;
 constexpr double columnMargins = 0.9, gridMargins = 1.8, badgeRow = 1.75;
-constexpr std::size_t mostZoneColumns = 5, mostPickedWorkers = 3, mostColumnsOnPage = 6;
+constexpr std::size_t mostZoneColumns = 5, mostPickedWorkers = 3;
 
 struct ColumnWidths {
     double records, noNode, worker; // In scene units.
@@ -191,7 +191,6 @@ ColumnHead headOfColumn(const GridDraft& draft, const Box& column, bool hasSwitc
                     {},
                     {inside.x, inside.y + draft.em(nameLine - 0.15), inside.w, draft.em(headLine)}};
     head.state.h *= markLinesOf(draft);
-    if (draft.options.pageWidth > 0) return head;
 
     if (hasSwitchBesideName(draft, column.w)) {
         head.name.w -= 39;
@@ -213,7 +212,6 @@ WorkerCard workerColumnAt(const GridDraft& draft, std::uint32_t machine, const B
     card.machine = machine;
     card.box = box;
     card.words = draft.em(1);
-    card.onPage = draft.options.pageWidth > 0;
     card.entry = card.ear = {box.right() - draft.em(0.8), box.y};
 
     const Box inside = inset(box, draft.em(0.4), 0);
@@ -316,8 +314,7 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
     const bool isTooWide =
         !options.room.empty() && columns.workers.size() > mostPickedWorkers + 1 &&
         columns.leastWidth(narrowestRecords) > options.room.w / options.room.lettering.smallest;
-    const bool areMany =
-        columns.workers.size() > (options.pageWidth > 0 ? mostColumnsOnPage : mostWorkerColumns);
+    const bool areMany = columns.workers.size() > mostWorkerColumns;
     if (areMany || isTooWide) {
         std::vector<std::uint32_t> grouped =
             std::exchange(columns.workers, pickedWorkers(picture, options, !areMany));

@@ -15,12 +15,10 @@ constexpr double bandInset = 0.7, partIndent = 2.2, leastRecordLine = 1.3, betwe
 constexpr double roomyThreeLines = 5;
 
 void addHandle(GridDraft& draft, TextRow& line, const GridRow& row) {
-    if (draft.options.onPaper || draft.options.pageWidth > 0) return;
-
     const Box box = line.take(draft.em(1.3));
     const bool opensOwner = row.owner && canOpen(*row.owner),
                isRecord = row.kind == GridRow::Kind::Owner;
-    if (isRecord && !opensOwner) return;
+    if (!draft.options.controls || (isRecord && !opensOwner)) return;
 
     const bool isOpen = row.isOpen && row.kind != GridRow::Kind::Rest;
     const api::ObjectId object = opensOwner ? row.owner->id : api::ObjectId{};
@@ -178,6 +176,8 @@ private:
 
     Box addButton(TextRow& line, DrawnShape::Form form) {
         const Box box = line.takeRight(draft_.em(1.7));
+        if (!draft_.options.controls) return box;
+
         sketch_.add(DrawnShape{form,
                                squareAround(box.centre(), std::min(draft_.em(0.7), 0.45 * box.h)),
                                draft_.lookOf(row_)});

@@ -203,8 +203,7 @@ std::vector<GridRow> fittedRows(std::vector<RowGroup> groups, double height,
     std::optional<std::size_t> first = options.firstInList;
     if (first >= groups.size() || showsAll) first.reset();
     const std::vector<bool> fits =
-        groupsThatFit(groups, showsAll || height == 0 ? unlimited : height,
-                      options.pageWidth > 0 ? groups.size() : mostGroups, first);
+        groupsThatFit(groups, showsAll || height == 0 ? unlimited : height, mostGroups, first);
     if (!showsAll) list = listOfRows(groups, fits, first.value_or(0));
 
     std::vector<RowGroup> shown;

@@ -7,7 +7,6 @@
 #include "diagram/layout/named_parts.h"
 #include "diagram/layout/workers/card_plan.h"
 #include "diagram/layout/workers/card_words.h"
-#include "diagram/layout/workers/tray.h"
 #include "diagram/text/picture_names.h"
 #include "diagram/traffic/service_band.h"
 
@@ -89,18 +88,16 @@ FrameBuilder::FrameBuilder(const cluster::Picture& of, const LayoutOptions& with
                            Counted& kept)
     : picture(of), options(with), words(fit.words), counted(kept), width_(baseWidth) {
     layout.fit = fit;
-    if (!onPage() && !with.onPaper)
+    if (!with.addsServices)
         layout.namePrefix =
             counted.once<NamePrefix>([&] { return NamePrefix{namePrefixOf(of)}; }).text;
-    if (onPage())
-        width_ = with.pageWidth;
-    else if (!with.room.empty())
+    if (!with.room.empty())
         width_ = std::max(leastWidth,
                           std::floor(with.room.w / fit.scale) - 2 * (frameMargin + highwayEnd));
 }
 
 void FrameBuilder::widenTo(double least) {
-    if (!onPage() && options.room.empty()) width_ = std::max(width_, least);
+    if (options.room.empty()) width_ = std::max(width_, least);
 }
 
 double FrameBuilder::legendHeight() const {
@@ -127,7 +124,7 @@ Fitting FrameBuilder::fitting() const {
 
 Band FrameBuilder::bandAt(double y) const {
     constexpr double mostOfRoom = 0.5;
-    return {left, y, width_, words, options.onPaper, layout.fit.band, mostOfRoom * lowest()};
+    return {left, y, width_, words, layout.fit.band, mostOfRoom * lowest()};
 }
 
 const CardContents& FrameBuilder::contents() const {
@@ -163,7 +160,7 @@ void FrameBuilder::sizeWorkers(WorkerRows rows) {
         std::erase_if(workers_, isPlane);
     }
 
-    if (workers_.empty() || asTiles() || onPage() || !options.room.empty()) return;
+    if (workers_.empty() || asTiles() || !options.room.empty()) return;
     const CardGrid usual = workerGridOf(contents(), rows, {left, 0, baseWidth, words});
     widenTo(usual.width(std::min(workers_.size(), usual.columns)));
 }
@@ -180,7 +177,6 @@ double FrameBuilder::heightOfCardsInside(double width) const {
     });
     WorkerCard like = workerCardAt(picture, inside_.front(), {0, 0, width, 0}, rows_, bandAt(0));
     like.isInside = true;
-    like.onPage = onPage();
     like.words = words;
     return CardPlan(contents, like, layout.fit.workers).leastHeight();
 }
@@ -189,17 +185,6 @@ void FrameBuilder::addCardInside(std::uint32_t machine, const Box& box) {
     WorkerCard& card =
         cardsInside_.emplace_back(workerCardAt(picture, machine, box, rows_, bandAt(box.y)));
     card.isInside = true;
-    card.onPage = onPage();
-}
-
-double FrameBuilder::placeTray(Tray& tray, double y) const {
-    const auto waits = [](const cluster::PodPicture& pod) {
-        return pod.look == cluster::PodLook::Waiting;
-    };
-    if (onPage() && std::none_of(picture.pods.begin(), picture.pods.end(), waits)) return y;
-    const auto& waiting = counted.once<WaitingPods>([&] { return waitingPodsOf(picture); });
-    const double below = sizeTray(waiting, bandAt(y), tray);
-    return tray.box.empty() ? y : below + (layout.fit.band == Fold::None ? cardGap : cardGap / 2);
 }
 
 void FrameBuilder::placeHighway(const Box& box) {
@@ -262,16 +247,13 @@ CardGrid FrameBuilder::gridBeside(double button, const Band& band) const {
 double FrameBuilder::placeCards(const Band& band) {
     const bool adds = options.room.addWorker && layout.fit.band == Fold::None && !workers_.empty();
     const double button = adds ? addButtonColumn(workers_.size(), band) : 0;
-    const CardGrid grid =
-        onPage() ? workerGridOnPage(picture, workers_, rows_, band) : gridBeside(button, band);
+    const CardGrid grid = gridBeside(button, band);
     cards_ = grid.fitting;
     measured.pitch = {grid.cellW + grid.columnGap, grid.cellH + grid.rowGap};
     const double bottom =
         band.y + std::max(grid.height(workers_.size()), inside_.empty() ? 40.0 : 0.0);
     if (measuring) return bottom;
-    // On a page the last row keeps to the columns, so that its ramps find their gutters.
-    const std::size_t full = grid.rows(workers_.size()) * grid.columns;
-    auto boxes = block(grid, onPage() ? full : workers_.size(), band.y);
+    auto boxes = block(grid, workers_.size(), band.y);
     if (adds) {
         const bool column = !hasSpareCell(grid, workers_.size(), button);
         for (Box& box : boxes)
@@ -302,18 +284,18 @@ void FrameBuilder::placeRamps() {
     }
 }
 
-// Paper has no tabs, so it shows all. A window shows only what belongs to a Gateway.
+// A window shows only what belongs to a Gateway.
 TrafficRecords FrameBuilder::recordsBelow() const {
     const bool hasGateway = base::findBy(picture.routers, &cluster::RouterPicture::kind, "Gateway");
-    if (onPage() || roadless() || (!options.onPaper && !hasGateway)) return {};
+    if (roadless() || (!options.addsServices && !hasGateway)) return {};
 
     const auto& all =
         counted.once<TrafficRecords>([&] { return trafficRecordsOf(picture, graph); });
-    return options.onPaper ? all : behindGateways(all, picture);
+    return options.addsServices ? all : behindGateways(all, picture);
 }
 
 bool FrameBuilder::opensRecordsBelow() const {
-    return options.onPaper && layout.fit.band == Fold::None;
+    return options.addsServices && layout.fit.band == Fold::None;
 }
 
 double FrameBuilder::placeRecordsBelow(double y) {
@@ -336,7 +318,7 @@ void FrameBuilder::placeWorkers() {
                                                 : asTiles() ? rampHeight / 2
                                                             : rampHeight);
     const double free = options.room.empty() ? 0 : std::max(1.0, lowest() - y);
-    const Band band{left, y, width_, words, onPage(), layout.fit.workers, free};
+    const Band band{left, y, width_, words, layout.fit.workers, free};
     measured = {width_, y};
     if (asTiles()) {
         const auto& groups = counted.once<FleetGroups>([&] {
@@ -404,10 +386,6 @@ void FrameBuilder::finish() {
     for (const auto& card : layout.controlPlanes()) include(card.box);
     for (const auto& card : layout.workers) include(card.box);
     all = united(all, layout.addWorker);
-    if (onPage()) {
-        layout.bounds = all;
-        return;
-    }
     if (recordsHeight_ > 0) all.h = placeRecordsBelow(all.bottom()) - all.y;
     // The legend also stays below whatever the user has moved down.
     if (!layout.legend.empty())

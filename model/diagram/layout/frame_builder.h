@@ -43,17 +43,13 @@ public:
     bool hasCardInside(std::uint32_t machine) const;
     double heightOfCardsInside(double width) const; // 0 if there are none.
     void addCardInside(std::uint32_t machine, const Box& box);
-    // Does nothing if a page or a Room fixes the width.
+    // Does nothing if a Room fixes the width.
     void widenTo(double least);
-    // Reserves width beside the cards, for a page, which cannot grow.
-    void narrowBy(double length) { width_ -= length; }
-    // Centres the tray at that height, and returns the y below it. A page has no empty tray.
-    double placeTray(Tray& tray, double y) const;
     // Places the network. Its two lanes run through the middle of the box.
     void placeHighway(const Box& box);
     // Places the cards, their links to the network, and the legend. Links avoid existing cards.
     void placeWorkers();
-    // Adds gaps, pods, zones and the Services of a picture on paper, and measures the bounds.
+    // Adds gaps, pods, zones and the Services below the workers, and measures the bounds.
     void finish();
 
     // Reports that the part above the network fits no better than this. The worst report counts.
@@ -62,7 +58,6 @@ public:
     Fitting fitting() const;
     double bottom() const { return bottom_; }
 
-    bool onPage() const { return options.pageWidth > 0; }
     double width() const { return width_; }
     double centre() const { return left + width_ / 2; }
     // Returns the space for a part that starts at `y`, above the network.
@@ -70,7 +65,6 @@ public:
     double lowest() const; // The y above which the workers must end; 0 without a room.
     // Returns the box of a network that reaches beyond the cards at both ends.
     Box across(double y, double height) const {
-        if (onPage()) return {left, y, options.pageWidth, height};
         return {left - highwayEnd, y, width_ + 2 * highwayEnd, height};
     }
     // Returns the boxes of n cells, with each row centred.

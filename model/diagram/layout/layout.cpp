@@ -62,17 +62,12 @@ Layout layoutOf(const Picture& picture, const LayoutOptions& options,
         layOut(frame);
         return frame;
     };
-    const Fit usual{.words = options.pageWidth > 0 ? pageWords : unfoldedWords};
-    Fit fit = options.room.empty() ? usual : fitFor(options.room, [&](const Fit& tried) {
+    const Fit usual{.words = unfoldedWords};
+    const Fit fit = options.room.empty() ? usual : fitFor(options.room, [&](const Fit& tried) {
         return measure(options, tried).fitting();
     });
-    // On a page that is too low, first the workers and then the band above them fold.
-    for (Fold* part : {&fit.workers, &fit.band})
-        if (options.pageHeight > 0 && !options.fillsPage &&
-            measure(options, fit).bottom() > options.pageHeight)
-            *part = Fold::Line;
     FrameBuilder frame(picture, options, fit, counted);
-    if (options.subject == cluster::Subject::ControlPlane && options.pageWidth == 0) {
+    if (options.subject == cluster::Subject::ControlPlane) {
         const Stretch::Rows rows = measure({}, usual).measured;
         frame.layout.stretch = {{rows.width, rows.top}, measure(options, fit).measured};
     }

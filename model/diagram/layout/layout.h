@@ -72,18 +72,18 @@ struct LayoutOptions {
     Room room;
     bool legend = true;
     cluster::Subject subject = cluster::Subject::ControlPlane;
-    // Paper has no tabs and more room, so it shows more workloads, and the Services in every view.
-    bool onPaper = false;
-    // Width of the page; 0 means a window. On a page, cards fill the width in rows and keep their
-    // names whole. Scaling the window's layout instead would shrink text to 4 pt.
-    double pageWidth = 0;
+    bool onPaper = false; // The picture cannot scroll, so all of it is fitted in, notes included.
+    bool controls = true; // An export keeps the places of the buttons, and draws none.
+    // The command line's plain picture has the Services in every view, and whole names.
+    bool addsServices = false;
+    // The rest concerns the application and the figures of the cluster.
+    double pageWidth = 0;   // 0 means a window. On a page, cards fill the width in rows.
     double pageHeight = 0;  // What the page leaves for the diagram. 0 means any height.
     bool fillsPage = false; // The diagram will be enlarged to the page, so it takes its shape.
-    // The rest concerns the application alone.
-    double wider = 1;     // Factor for the width of units and the x of `positions`.
-    double larger = 1;    // Factor for the text of a diagram that is zoomed out.
-    std::string selected; // The id whose calls are drawn when there are too many to draw all.
-    LocalPattern local;   // Empty: English.
+    double wider = 1;       // Factor for the width of units and the x of `positions`.
+    double larger = 1;      // Factor for the text of a diagram that is zoomed out.
+    std::string selected;   // The id whose calls are drawn when there are too many to draw all.
+    LocalPattern local;     // Empty: English.
     application::Detail detail = application::Detail::Normal; // Of a page.
     bool troubles = true; // Cards say why their pods do not run.
     std::function<int(const std::string& ns, const std::string& workload)> hueOf;
@@ -95,8 +95,7 @@ struct LayoutOptions {
     std::shared_ptr<BoardCache> boards;                    // If set, boardOf() asks it.
     const std::atomic<bool>* stop = nullptr; // Once set, a figure is finished without any search.
 
-    // A window has a button for it, and a page has its own.
-    bool drawsLegend() const { return legend && !room.buttons && pageWidth == 0; }
+    bool drawsLegend() const { return legend && !room.buttons; } // A window has a button for it.
 };
 
 // Where a cut of the network is seen: a gap in the network between the two sides, or where they do
@@ -124,7 +123,7 @@ struct Layout {
 
     Fit fit;
     Stretch stretch;
-    std::string namePrefix; // Records and pods are named without it. Paper has whole names.
+    std::string namePrefix; // Records and pods are named without it.
     Box bounds;             // Holds everything, with a margin.
     // Tells a note which drawn thing is nearest to its object. It may be null.
     std::shared_ptr<const application::Graph> graph;

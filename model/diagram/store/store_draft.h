@@ -26,7 +26,7 @@ struct StoreDraft {
     std::map<std::string, Box> keyRows = {};     // By key.
     std::vector<LogRow> logRows = {};            // One for each member.
 
-    bool isInWindow() const { return options.room.buttons; }
+    bool isInWindow() const { return options.room.buttons && options.controls; }
     const cluster::ProcessPicture& processOf(std::size_t member) const {
         return picture.processes[store.members[member].process];
     }

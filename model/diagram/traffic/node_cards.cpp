@@ -103,11 +103,9 @@ WorkerCard nodeCardAt(const TrafficDraft& draft, std::uint32_t machine, const Bo
     card.machine = machine;
     card.box = box;
     card.words = words;
-    card.onPage = draft.options.pageWidth > 0;
     card.head = {box.x, box.y, box.w - (isAbove ? 0 : wayRoom * words - 6), draft.size(2.3, 2.8)};
     card.ear = {card.head.right() - 64, box.y};
-    if (exists && !card.onPage)
-        card.power = {card.head.right() - 50, card.head.centre().y - 16, 44, 32};
+    if (exists) card.power = {card.head.right() - 50, card.head.centre().y - 16, 44, 32};
 
     card.entry = {box.right() - (isAbove ? 3 : 1.3) * words, isAbove ? box.bottom() : box.y};
     if (exists) card.ramp = {{card.entry, {card.entry.x, isAbove ? network.y : network.bottom()}}};
@@ -199,7 +197,7 @@ void addNamedCards(TrafficDraft& draft, Box row) {
 void addWorkerRow(TrafficDraft& draft, std::vector<std::uint32_t> workers,
                   const std::vector<int>& claims, Box row) {
     const double words = draft.sketch.words(), gap = nodeGap * words;
-    const double least = (draft.options.pageWidth > 0 ? 13 : 12.5) * words + gap;
+    const double least = 12.5 * words + gap;
     const auto fitting = [&](double width) {
         return std::clamp<std::size_t>(std::size_t((width + gap) / least), 2, mostNodeCards);
     };

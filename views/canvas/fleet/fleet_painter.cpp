@@ -116,8 +116,7 @@ void FleetPainter::drawHead(std::size_t zone) {
 void FleetPainter::drawZoneSwitch(std::size_t zone) {
     const diagram::FleetZone& place = fleet_.zones[zone];
     const diagram::FleetCount& count = census_.zones[zone];
-    const bool hasSwitch =
-        !place.power.empty() && !look_.paper && look_.controls && count.off + count.powered > 0;
+    const bool hasSwitch = !place.power.empty() && look_.controls && count.off + count.powered > 0;
     if (!hasSwitch) return;
 
     const QRectF power = at(place.power);

@@ -19,7 +19,7 @@ QString sufferer(const cluster::FaultPicture& fault, const cluster::Picture& pic
 
 // The x that heals the fault stands behind the words, but not on paper.
 double besideWordsIn(const Look& look) {
-    return look.paper || !look.controls ? 12 + 10 : 12 + 28;
+    return !look.controls ? 12 + 10 : 12 + 28;
 }
 
 } // namespace
@@ -52,7 +52,7 @@ void FaultItem::drawBadge(Drawing& d, const QRectF& b, const QStringList& ways, 
                           bool lit) {
     const Look& look = d.look();
     d.pill(b, look(Tone::Panel), look(tone), look.stroke(1.8));
-    if (!look.paper && look.controls) {
+    if (look.controls) {
         const QPointF cross(b.right() - 14, b.center().y());
         d.dot(cross, 8, lit ? look(tone) : QColor());
         d.strokeAt(cross, crossGlyph(3.6), look(lit ? Tone::Panel : Tone::Ink), look.stroke(1.8));

@@ -136,7 +136,7 @@ void MachineItem::drawGround(Drawing& d) {
 }
 
 void MachineItem::drawSwitch(Drawing& d, QPointF at) {
-    if (!d.look().paper && d.look().controls) drawPowerSwitch(d, at, machine().on);
+    if (d.look().controls) drawPowerSwitch(d, at, machine().on);
 }
 
 void drawPowerSwitch(Drawing& d, QPointF at, bool on) {
@@ -216,21 +216,6 @@ QString MachineItem::badgeBeside(Drawing& d, double room, Tone& tone) const {
     return d.fits(withWideDigits(says), words, room - nodeBadgeRoom) ? says : badge(tone, true);
 }
 
-double MachineItem::drawPageHead(Drawing& d, double line, double& right) {
-    Tone tone = Tone::Running;
-    const QString says = machine().exists && !machine().on
-                             ? sentenceText(shortWordsFor(cluster::MachineState::Off))
-                             : badge(tone, true);
-    if (!says.isEmpty()) {
-        drawNodeBadge(d, {right + 4, line - 5}, says, machine().on ? tone : Tone::NotReady);
-        right -= d.width(says, {.px = 12, .weight = semiBold}) + nodeBadgeRoom;
-    }
-    const double x = box().x() + diagram::nameAt;
-    Words name{.px = 15, .weight = semiBold, .ink = d(Tone::Ink), .widest = right - x};
-    if (!d.fits(toQString(machine().spec.name), name, right - x)) name.px = 13;
-    return x + d.text({x, line}, toQString(machine().spec.name), name);
-}
-
 // --- control plane
 
 void ControlPlaneItem::draw(Drawing& d) {
@@ -240,11 +225,6 @@ void ControlPlaneItem::draw(Drawing& d) {
     const auto* card = canvas().layout().controlPlane(index());
     const QRectF b = card ? toQt(card->plane) : box();
     if (card && card->store) return drawStore(d, *card);
-    if (look.paper) {
-        double right = b.right() - 12;
-        drawPageHead(d, b.y() + 25, right);
-        return;
-    }
     if (!card) return;
     const QPointF power = toQt(card->power).center();
     const double nameX = b.x() + 12;
@@ -291,7 +271,7 @@ void ControlPlaneItem::draw(Drawing& d) {
 void ControlPlaneItem::drawStore(Drawing& d, const diagram::ControlPlaneCard& card) {
     const QRectF b = box();
     const double x = b.x() + 14;
-    const double room = (d.look().paper ? card.power.right() - 8 : card.power.x + 4) - x;
+    const double room = card.power.x + 4 - x;
     const double line = b.center().y() + 5;
     const double w = d.text({x, line}, toQString(machine().spec.name),
                             {.px = 16, .weight = semiBold, .ink = d(Tone::Ink), .widest = room});
@@ -445,7 +425,7 @@ void PillItem::draw(Drawing& d) {
                       .weight = semiBold,
                       .ink = look(acts() ? Tone::Panel : Tone::Ink),
                       .align = Qt::AlignHCenter};
-    const double taken = machine().on || look.paper ? 0 : 44; // by the switch
+    const double taken = machine().on ? 0 : 44; // by the switch
     const QString text = d.firstThatFits(ways, words, b.width() - 20 - taken);
     d.label({b.center().x() - taken / 2, b.center().y()}, text, words);
     if (!machine().on) drawSwitch(d, {b.right() - 30, b.center().y()});

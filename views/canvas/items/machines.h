@@ -45,9 +45,6 @@ protected:
     // The longer one that leaves room for so much of the width.
     QString badgeBeside(Drawing& d, double room, Tone& tone) const;
     QString saysReady() const;
-    // A card on paper has its whole name at this baseline, and its badge at `right`, which then
-    // moves left of it. Returns where the name ends.
-    double drawPageHead(Drawing& d, double line, double& right);
 
 private:
     std::uint32_t machine_ = 0;

@@ -189,27 +189,6 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
         d.text(at, textOf(toQString(m.spec.zone)), soft);
 }
 
-void WorkerItem::drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card) {
-    const double line = card.head.centre().y + 5, edge = card.head.right() - 12;
-    double right = edge;
-    const double nameEnd = drawPageHead(d, line, right);
-    const auto* kubelet = findKubelet();
-    if (right == edge && kubelet && canvas().layout().as<diagram::ControlPlaneLayout>()) {
-        const double x = card.ear.x + 4;
-        d.strokeAt({x, line - 6}, earGlyph(), d(kubelet->running ? Tone::Running : Tone::NotReady),
-                   1.9);
-        d.text({x + 15, line}, QStringLiteral("kubelet"), {.weight = medium, .ink = d(Tone::Ink)});
-        right = x - 4;
-    }
-    const Words soft{.ink = d(Tone::InkSoft)};
-    const QString zone = toQString(machine().spec.zone);
-    if (!zone.isEmpty())
-        d.text(
-            {nameEnd + 8, line},
-            d.firstThatFits({CanvasText::tr("zone %1").arg(zone), zone}, soft, right - nameEnd - 8),
-            soft);
-}
-
 // The solid bar is what was promised, the needle what is used.
 void WorkerItem::drawBar(Drawing& d, const QRectF& line, const QString& name, const Load& load,
                          const QString& percent) {
@@ -362,7 +341,7 @@ void WorkerItem::drawFrame(Drawing& d, const diagram::WorkerCard& card) {
 
     if (machine().unschedulable)
         drawCordonTape(d, {box().x() + corner(), box().y() + 1, box().width() - 2 * corner(), 5});
-    d.look().paper ? drawHeaderOnPage(d, card) : drawHeader(d, card);
+    drawHeader(d, card);
 }
 
 void WorkerItem::draw(Drawing& d) {
@@ -375,7 +354,7 @@ void WorkerItem::draw(Drawing& d) {
         Drawing undimmed(d.painter(), d.look());
         if (shownChoice(canvas()))
             drawRequests(undimmed, *card);
-        else if (d.look().controls)
+        else if (!d.look().film)
             drawRequests(d, *card);
     }
     if (drawsNotes(*card)) drawNotes(d, *card);

@@ -24,7 +24,6 @@ private:
     double drawStatus(Drawing& d, const diagram::WorkerCard& card, double nameEnd);
     QList<Badge> drawKubeletLine(Drawing& d, const diagram::WorkerCard& card, QList<Badge> marks);
     void drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool hears);
-    void drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card);
     void drawFloor(Drawing& d, const QRectF& floor);
     void drawBars(Drawing& d, const diagram::WorkerCard& card);
     void drawRequests(Drawing& d, const diagram::WorkerCard& card);

@@ -72,7 +72,8 @@ void seePodTraffic(SeenKeys& seen, const cluster::PodPicture& pod) {
 void seePods(SeenKeys& seen, const CanvasScene& scene) {
     const cluster::Picture& picture = scene.picture();
     const diagram::Layout& layout = scene.layout();
-    const bool traffic = layout.as<diagram::TrafficLayout>() || scene.frame().options().onPaper;
+    const bool traffic =
+        layout.as<diagram::TrafficLayout>() || scene.frame().options().addsServices;
 
     for (const std::uint32_t index : podsSampledForLegend(picture)) {
         const cluster::PodPicture& pod = picture.pods[index];
@@ -124,19 +125,20 @@ void seeWhatMoves(SeenKeys& seen, const CanvasScene& scene) {
     if (scene.layout().grid()) return;
 
     const cluster::Picture& picture = scene.picture();
-    if (scene.layout().as<diagram::ControlPlaneLayout>())
+    const bool hasMessages = !scene.look().paper || !pose.tokens.empty();
+    if (scene.layout().as<diagram::ControlPlaneLayout>() && hasMessages)
         seen.insert({"Request", "Reply", "Heartbeat", "Replication", "Watch"});
     if (!picture.visitors.empty()) seen.insert("Visit");
     if (picture.visits().lately.failed > 0) seen.insert("LostVisit");
     // The sign comes and goes with each heartbeat, and the legend would flicker with it.
     for (const cluster::ProcessPicture& process : picture.processes)
-        if (diagram::mayBeMissed(picture, process)) seen.insert("Missed");
+        if (diagram::mayBeMissed(picture, process) && (!scene.look().paper || !pose.missed.empty()))
+            seen.insert("Missed");
 }
 
 void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
     const cluster::Picture& picture = scene.picture();
     const diagram::Layout& layout = scene.layout();
-    const bool paper = scene.look().paper;
     // Nobody can click a picture that has left the window.
     if (scene.look().stock && scene.frame().switches && !layout.workers.empty())
         seen.insert("Switch");
@@ -150,12 +152,12 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
     if (const auto* grid = layout.grid()) seeGrid(seen, *grid, picture);
 
     const bool hasServices =
-        layout.grid() ? scene.frame().options().onPaper && !paper : !layout.shapes.shapes.empty();
+        layout.grid() ? scene.frame().options().addsServices : !layout.shapes.shapes.empty();
     if (hasServices && !picture.services.empty()) seen.insert("Endpoint");
     for (const diagram::DrawnLine& line : layout.shapes.lines)
         if (line.kind == diagram::DrawnLine::Kind::Packet) seen.insert("Packet");
 
-    if (!paper) seeWhatMoves(seen, scene);
+    seeWhatMoves(seen, scene);
 }
 
 std::vector<std::string> keysSeen(const CanvasScene& scene) {
@@ -206,7 +208,8 @@ std::vector<CanvasSign> faultSignsSeen(const CanvasScene& scene, const Look& loo
     const auto cross = [](Drawing& d, QPointF at, double) {
         d.strokeAt(at, crossGlyph(3.6), d(Tone::Ink), d.look().stroke(1.8));
     };
-    if (!entries.empty()) entries.push_back({{}, {}, cross, {}, CanvasText::tr("repairs it"), 0.6});
+    if (!entries.empty() && scene.look().controls)
+        entries.push_back({{}, {}, cross, {}, CanvasText::tr("repairs it"), 0.6});
     return entries;
 }
 

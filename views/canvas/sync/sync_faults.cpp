@@ -51,12 +51,7 @@ diagram::Box homeOfBadge(const CanvasScene& scene, std::size_t index) {
         if (const diagram::WorkerCard* card = layout.worker(fault.machines[0])) return card->why;
     }
 
-    if (fault.isCut()) {
-        // A page lists its faults, so a cut that is seen nowhere needs no badge.
-        const auto* gap = base::findBy(layout.gaps, &diagram::Gap::fault, std::uint32_t(index));
-        const bool isSeen = gap && gap->x;
-        return isSeen || !scene.look().paper ? layout.highway : diagram::Box{};
-    }
+    if (fault.isCut()) return layout.highway;
 
     // A tile has a sign instead.
     const std::uint32_t machine = fault.machines[0];

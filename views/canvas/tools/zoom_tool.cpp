@@ -15,7 +15,6 @@ namespace {
 
 constexpr double smallestScale = 0.08;
 constexpr double largestScale = 4;
-constexpr double largestFitted = 1.6;
 constexpr double zoomStep = 1.0015; // per unit of the wheel's angle
 
 // Returns the shortest shift that brings a box into a room, or else its top left corner.
@@ -48,7 +47,7 @@ void ZoomTool::show(double scale, const QRectF& seen) {
 void ZoomTool::fit() {
     fitted_ = true;
     if (scene().empty()) return;
-    const double largest = largestFitted * scene().look().slide;
+    const double largest = CanvasScene::largestFitted * scene().look().slide;
     const CanvasScene::Fit fit = scene().fitInto(view().viewport()->size(), largest);
     show(fit.scale, fit.seen);
     if (const diagram::Board* board = scene().board()) {

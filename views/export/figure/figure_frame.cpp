@@ -8,6 +8,7 @@
 #include "diagram/figure/placement.h"
 #include "diagram/figure/storyboard_figure.h"
 #include "views/canvas/hues.h"
+#include "views/export/figure/view_page.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -25,40 +26,6 @@ application::Graph graphAsWritten(const application::Graph& running) {
     written.leftOut = running.leftOut;
     written.others = running.others;
     return written;
-}
-
-// A view of the machines gets higher as it gets narrower. Returns the page width whose layout can
-// be enlarged most within `room`.
-double widthThatFills(diagram::Point room, const Frame& frame) {
-    diagram::LayoutOptions tried = frame.options();
-    double best = room.x, most = 1;
-    for (const double scale : {leastSlideScale, 1.9, 1.65, 1.45, 1.25}) {
-        tried.pageWidth = room.x / scale;
-        const diagram::Box all = diagram::layoutOf(*frame.picture, tried, frame.application).bounds;
-        const double grows = std::min(room.x / all.w, (room.y - slideLegend) / all.h);
-        if (grows <= most) continue;
-        most = grows;
-        best = tried.pageWidth;
-    }
-    return best;
-}
-
-// The view of etcd's contents depends on the story, so the still frame keeps the story. The view
-// already has the proportions of a slide.
-void keepStoryOfStore(const Frame& frame, Frame& still, diagram::LayoutOptions& layout) {
-    constexpr double onSlide = 1.6;
-    still.story = frame.story;
-    still.stories = frame.stories;
-    still.step = frame.step;
-    layout.store = still.storeFocus();
-    if (!layout.fillsPage) return;
-
-    layout.pageWidth /= onSlide;
-    layout.pageHeight /= onSlide;
-}
-
-bool isBoardFigure(const PictureOptions& options) {
-    return options.isOwnFigure() || options.isPaperBoard();
 }
 
 // Returns the label by which workloads are grouped, or an empty string.
@@ -80,7 +47,7 @@ diagram::Point roomForDiagram(const PictureOptions& options) {
     const double titleHeight = options.figure->title.isEmpty() ? 0 : 90;
     const diagram::Point room{page.width - 2 * slideMargin,
                               page.height - 2 * slideMargin - slideLegend - titleHeight};
-    return isBoardFigure(options) ? room * (1 / leastSlideScale) : room;
+    return room * (1 / leastSlideScale);
 }
 
 std::shared_ptr<diagram::LayoutOptions> figureLayoutOptions(const Frame& frame,
@@ -137,6 +104,8 @@ PictureOptions fittedToSlide(const Frame& frame, PictureOptions options) {
 }
 
 Frame figureFrame(const Frame& frame, const PictureOptions& options) {
+    if (options.isViewOnPage()) return frameOnPage(frame, options);
+
     const FigureOptions& figure = *options.figure;
     auto picture = std::make_shared<cluster::Picture>();
     if (frame.picture && figure.state) *picture = *frame.picture;
@@ -171,10 +140,6 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
     still.settled = true;
     still.choice = nullptr;
 
-    if (options.subject == cluster::Subject::Store)
-        keepStoryOfStore(frame, still, *layout);
-    else if (infoOf(figure.page).filled && !isBoardFigure(options))
-        layout->pageWidth = widthThatFills(room, still);
     if (!wantsArrangement(frame, still, options)) return still;
 
     // Only the full detail has the cards of the window.

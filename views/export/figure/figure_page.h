@@ -14,6 +14,7 @@ struct FigureDrawing {
     std::vector<CanvasSign> signs;
     std::function<bool(QPainter&, const Progress&)> draw;
     double smallestText = 13;
+    PlacedScene placed = {}; // In the units of `bounds`.
 };
 
 class FigurePage final : public Sheet {
@@ -25,6 +26,9 @@ public:
     QSizeF size() const override { return size_; }
     double smallestText() const override { return drawing_.smallestText * scale_; }
     bool draw(QPainter& painter, const Progress& progress) override;
+    PlacedScene placedScene() const override {
+        return {drawing_.placed.scene, drawing_.placed.toSheet * drawingTransform()};
+    }
     // The title and the legend.
     void drawWords(QPainter& painter) const;
     // From the units of the drawing to those of the page.

@@ -136,7 +136,7 @@ QStringList podTroubles(const Frame& frame) {
         const base::Sentence why = frame.picture->why(pod);
         if (why.empty() || (board && !graph.find(workloadOf(pod)))) continue;
         const std::array index{std::uint32_t(frame.picture->podIndex(pod.ns, pod.name))};
-        if (board && troubleAmong(*frame.picture, index, true).empty()) continue; // It only starts.
+        if (troubleAmong(*frame.picture, index, true).empty()) continue; // It only starts.
         if (!told.insert(workloadOf(pod)).second) continue;
         const std::string whole = sentenceText(why).toStdString();
         const QString reason = toQString(cluster::withoutPreemption(whole))
@@ -393,6 +393,9 @@ FigureWords figureWords(const Frame& frame, const diagram::Board* board,
     if (!board || options.kind == Figure::Architecture) {
         words.counts = clusterCounts(frame);
         words.foot = board ? QString() : dotted({options.source, clusterFoot(frame)});
+        // A step dims the rest of the view, so the page says why.
+        if (!board && frame.step)
+            words.remarks.prepend(frame.caption.bold + ' ' + frame.caption.rest);
     } else if (board->isFigure) {
         words.counts = toQString(board->common);
         words.foot = figureFoot(*board, 2);

@@ -10,6 +10,7 @@
 #include "views/canvas/words.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/figure/figure_page.h"
+#include "views/export/figure/view_page.h"
 #include "views/style/texts.h"
 
 #include <algorithm>
@@ -93,12 +94,13 @@ public:
         , options_(options)
         , progress_(progress)
         , page_(infoOf(options.figure->page))
-
-        , look_{.theme = options.theme, .words = options.words, .paper = true} {}
+        , look_{.theme = options.theme, .words = options.words, .paper = true, .controls = false} {}
 
     std::vector<std::unique_ptr<Sheet>> run() {
         if (options_.isOwnFigure()) {
             addOwnFigure();
+        } else if (options_.isViewOnPage()) {
+            pages_.push_back(viewPage(frame_, options_));
         } else {
             const auto scene = sceneOf(frame_);
             board_ = scene->board();
@@ -106,7 +108,7 @@ public:
                             .standIns;
             words_ = figureWords(frame_, board_, *options_.figure);
             auto whole = pageOf(scene, words_);
-            if (!board_ || !options_.figure->splits() || excessOf(*whole, page_.height) <= 1 ||
+            if (!options_.figure->splits() || excessOf(*whole, page_.height) <= 1 ||
                 !part(*board_, *whole))
                 pages_.push_back(std::move(whole));
         }
@@ -161,7 +163,7 @@ private:
         FigureDrawing drawing;
         drawing.bounds = toQt(scene->layout().bounds);
         drawing.bounds.setBottom(scene->extent().bottom()); // with the notes as they are drawn
-        if (board && board->isFigure)
+        if (board->isFigure)
             drawing = withSignsOf(*board, std::move(drawing));
         else
             drawing.signs = signsSeen(*scene, look_);

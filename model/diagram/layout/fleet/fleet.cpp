@@ -216,7 +216,7 @@ private:
 
     void placeZones(const FleetStep& step, double bottom, Fleet& fleet) const {
         const double title = titleOf(step);
-        const double power = band_.onPaper ? 0 : zoneOf(step) < zoneWithOneLine ? 20 : 40;
+        const double power = zoneOf(step) < zoneWithOneLine ? 20 : 40;
         for (std::size_t i = 0; i < zones_.groups.size(); ++i) {
             const double x = sideOf(step) + static_cast<double>(i) * (zoneOf(step) + apart_);
             fleet.zones.push_back(

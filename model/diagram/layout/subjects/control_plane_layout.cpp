@@ -38,13 +38,11 @@ public:
 
     void build() {
         sort();
-        if (frame_.onPage()) frame_.narrowBy(FrameBuilder::highwayEnd);
         frame_.sizeWorkers({.kubelet = true});
-        side_ =
-            frame_.onPage() && frame_.picture.snapshots.empty() ? 0 : 11 * frame_.words + cardGap;
-        frame_.onPage() ? chooseGridsOfPage() : chooseGrids();
+        side_ = 11 * frame_.words + cardGap;
+        chooseGrids();
         makeRoomForPods();
-        const double top = frame_.onPage() ? topOfPage() : records();
+        const double top = records();
         const double bottom = controlPlanes(stores(top));
         shelf(top, bottom);
         network(bottom);
@@ -118,28 +116,6 @@ private:
         storeGrid_.rowGap = 1.5 * cardGap;
     }
 
-    // Each card has room for its whole name, in smaller letters beside a badge. So a failure moves
-    // no card.
-    void chooseGridsOfPage() {
-        constexpr double leastCard = 224, besideName = 26, badge = 88;
-        double plane = leastCard, store = leastCard;
-        for (const std::uint32_t index : controlPlanes_) {
-            const std::string& name = frame_.picture.machines[index].spec.name;
-            plane = std::max({plane, machineNameWidth(name, 15) + besideName,
-                              machineNameWidth(name, 13) + besideName + badge});
-        }
-        for (const std::uint32_t index : stores_)
-            store =
-                std::max(store, (machineNameWidth(frame_.picture.machines[index].spec.name, 16) +
-                                 besideName) /
-                                    storeNameShare);
-        cpGrid_ = gridAcross(width(), controlPlanes_.size(), plane);
-        cpGrid_.cellH = members_ == stores_.size() ? 123 : 150;
-        cpGrid_.rowGap = 2 * cardGap;
-        storeGrid_ = gridAcross(width(), stores_.size(), store);
-        storeGrid_.cellH = storeHeight;
-    }
-
     // The pods of a single control plane stand beside its chips, and those of several below them.
     void makeRoomForPods() {
         planeSize_ = {cpGrid_.cellW, cpGrid_.cellH};
@@ -167,14 +143,8 @@ private:
                lampRoom * static_cast<double>(std::clamp<std::size_t>(members_, 3, 7) - 3);
     }
 
-    // Both return the y at which the machines begin.
-    double topOfPage() {
-        out_.clientMachine = -1;
-        out_.rail = {FrameBuilder::left, 10, railWidth() + 100, 32};
-        return out_.rail.bottom() + 1.5 * cardGap;
-    }
-
-    // The tray and the rail keep their place at the right, whatever the workloads are.
+    // The tray and the rail keep their place at the right, whatever the workloads are. Returns the
+    // y at which the machines begin.
     double records() {
         const double words = frame_.words;
         const double right = std::clamp(width() - 9.5 * words * mostRecordCards, railWidth(),
@@ -223,9 +193,8 @@ private:
     void shelf(double top, double bottom) {
         const auto& all = frame_.picture.snapshots;
         const double words = frame_.words, wide = side_ - cardGap, line = 1.2 * words + 10;
-        if (!frame_.onPage())
-            out_.shelf =
-                out_.camera = {FrameBuilder::left, topRow, wide + cardGap / 2, out_.rail.h - 2};
+        out_.shelf =
+            out_.camera = {FrameBuilder::left, topRow, wide + cardGap / 2, out_.rail.h - 2};
         if (all.empty()) return;
 
         const auto told =
@@ -256,7 +225,7 @@ private:
         std::vector<ControlPlaneCard> cards;
         for (std::size_t i = 0; i < boxes.size(); ++i) {
             ControlPlaneCard card = cardAt(boxes[i], controlPlanes_[i], planeSize_);
-            card.slim = slim_ || frame_.onPage();
+            card.slim = slim_;
             card.low = folded() && !card.slim;
             card.slim ? placeInColumn(card) : placeInRows(card);
             cards.push_back(card);
@@ -288,7 +257,7 @@ private:
     void placeInColumn(ControlPlaneCard& card) const {
         const Box& b = card.plane;
         card.power = {b.right() - innerRoadRoom - 56, b.y + 4, 52, 32};
-        const double high = frame_.onPage() ? 24 : oneLine() - 2;
+        const double high = oneLine() - 2;
         double y = b.y + chipsAt;
         for (const Chip each :
              {Chip::Etcd, Chip::ControllerManager, Chip::Scheduler, Chip::ApiServer}) {
@@ -319,16 +288,14 @@ private:
         return frame_.picture.machines[machine].spec.hostsMember(frame_.picture.etcdRole);
     }
 
-    // On a page the tray has a row of its own while pods wait.
     void network(double bottom) {
         const double words = frame_.words, high = 1.2 * words + (folded() ? 14 : 24);
-        const double y =
-            frame_.onPage() ? frame_.placeTray(out_.tray, bottom + cardGap) : bottom + words + 9;
+        const double y = bottom + words + 9;
         const Box road = frame_.across(y, high);
         frame_.placeHighway(road);
         const double balancer = 10.5 * words;
         out_.loadBalancer = {road.centre().x - balancer / 2, y + 3, balancer, high - 6};
-        if (!frame_.onPage()) out_.client = {road.x + 3, y + 3, 9.5 * words, high - 6};
+        out_.client = {road.x + 3, y + 3, 9.5 * words, high - 6};
     }
 
     void roads() {
@@ -339,8 +306,7 @@ private:
             card.ramp = frame_.vertical(below ? top : bottom, below ? highway.bottom() : highway.y,
                                         card.box);
             if (!card.chip(Chip::Etcd).empty())
-                card.riser = frame_.vertical(
-                    top, frame_.onPage() ? top.y - 8 : out_.records.box.bottom(), card.box);
+                card.riser = frame_.vertical(top, out_.records.box.bottom(), card.box);
         }
     }
 

@@ -28,11 +28,6 @@ StoreRoom storeRoomOf(const LayoutOptions& options, std::size_t members) {
     const double least =
         fixedStoreHeight + leastKeyBand + leastLogRow * std::max(3.0, double(members));
     const double full = std::max(usualStoreHeight, least + sizesHeight + storeGap);
-    if (options.pageWidth > 0)
-        return {{.words = pageWords},
-                options.pageWidth / pageWords,
-                options.pageHeight > 0 ? std::clamp(options.pageHeight / pageWords, least, full)
-                                       : full};
 
     const Room& room = options.room;
     if (room.empty()) return {{.words = unfoldedWords}, usualStoreWidth, full};
@@ -150,8 +145,7 @@ Layout storeLayoutOf(const cluster::Picture& picture, const LayoutOptions& optio
                      layout,
                      layout.subject.emplace<StoreLayout>(),
                      {layout.shapes, 1, options.local}};
-    Box free = inset(layout.bounds, options.pageWidth > 0 ? 0.1 : storeMargin, storeGap / 2)
-                   .movedBy({0, storeGap / 2});
+    Box free = inset(layout.bounds, storeMargin, storeGap / 2).movedBy({0, storeGap / 2});
     draft.foot = takeBottom(free, storeFoot, 0);
     draft.foot.w -= draft.isInWindow() ? 20 : 0; // for the buttons in the corner
     draft.out.body = free;

@@ -32,11 +32,6 @@ struct TrafficRoom {
 
 TrafficRoom trafficRoomOf(const LayoutOptions& options, const TrafficRecords& records,
                           bool mayOpenAll) {
-    if (options.pageWidth > 0)
-        return {{.words = pageWords},
-                options.pageWidth / pageWords + 2 * trafficMargin,
-                0.7,
-                mayOpenAll};
     const Room& room = options.room;
     if (room.empty()) return {{.words = unfoldedWords}, usualColumns, 1, mayOpenAll};
 
@@ -165,12 +160,12 @@ Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& opt
         return !picture.isOutsideContext(record.id.ns);
     });
     const std::optional<ToldRequest> request = toldRequestOf(picture, options.traffic.request);
-    const TrafficRoom room = trafficRoomOf(options, records, options.onPaper && !request);
+    const TrafficRoom room = trafficRoomOf(options, records, options.addsServices && !request);
     const double words = room.fit.words;
 
     Layout layout;
     layout.fit = room.fit;
-    if (!options.onPaper && options.pageWidth == 0) layout.namePrefix = namePrefixOf(picture);
+    if (!options.addsServices) layout.namePrefix = namePrefixOf(picture);
     layout.fit.legend = room.roomy > 0.5;
     TrafficDraft draft{picture,
                        options,
@@ -206,8 +201,7 @@ Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& opt
 
     next({}, footRow);
     if (options.drawsLegend()) layout.legend = next({}, {legendRows, legendRows});
-    layout.bounds =
-        inset({0, 0, room.width * words, row.bottom()}, options.pageWidth > 0 ? row.x : 0, 0);
+    layout.bounds = {0, 0, room.width * words, row.bottom()};
     return layout;
 }
 

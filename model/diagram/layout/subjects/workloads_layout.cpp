@@ -20,10 +20,9 @@ constexpr double narrowRecords = 21, networkRow = 3;
 Fit gridFitOf(const LayoutOptions& options, const GridColumns& columns, const RecordNeeds& needs,
               double height) {
     const Room& room = options.room;
-    if (options.pageWidth > 0) return {.words = pageWords};
     if (room.empty()) return {.words = unfoldedWords};
 
-    const double readable = options.onPaper ? 0 : 15 * room.lettering.letters;
+    const double readable = options.addsServices ? 0 : 15 * room.lettering.letters;
     const double whole =
         std::max(0.75 * usualGridWidth, columns.widthWithWholeNames(needs.inTwoLines));
     const double wanted = std::max(readable, std::min(room.h / height, room.w / whole));
@@ -98,7 +97,7 @@ double placeGrid(GridDraft& draft, const GridOwners& owners, Box room) {
 bool showsFleetAlone(const cluster::Picture& picture, const LayoutOptions& options) {
     constexpr std::size_t mostWorkloads = 60;
     const auto workers = std::size_t(std::ranges::count_if(picture.machines, takesWorkloads));
-    if (options.pageWidth > 0 || workers == 0 || !options.only.empty()) return false;
+    if (workers == 0 || !options.only.empty()) return false;
     if (options.whatIf) return options.whatIf->alwaysTiles || workers > mostWorkerColumns;
     return workers > mostCards && picture.workloads.size() > mostWorkloads;
 }
@@ -121,12 +120,10 @@ Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& option
     const GridOwners owners = gridOwnersOf(picture, options);
     RecordNeeds needs = recordNeedsOf(owners, options);
 
-    // Paper has no tabs, so the Services stand below the grid.
-    const bool onPage = options.pageWidth > 0;
     const TrafficRecords services =
-        options.onPaper && !onPage ? trafficRecordsOf(picture, graph) : TrafficRecords();
-    const auto heightOfServices = [&](double width) {
-        return services.empty() ? 0 : 1 + openBandHeight(services, width - 2 * gridMargin, 1);
+        options.addsServices ? trafficRecordsOf(picture, graph) : TrafficRecords();
+    const auto heightOfServices = [&](double all) {
+        return services.empty() ? 0 : 1 + openBandHeight(services, all - 2 * gridMargin, 1);
     };
     const double legend = options.drawsLegend() ? gridLegend : 0,
                  buttons = options.room.buttons ? 1.3 : 0.4;
@@ -135,11 +132,11 @@ Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& option
                            usualGridHeight + legend + heightOfServices(usualGridWidth));
     layout.fit.legend = false;
     const double words = layout.fit.words, pixels = words * layout.fit.scale;
-    double width = options.room.empty()
-                       ? std::max({usualGridWidth, columns.roomyWidth(),
-                                   columns.widthWithWholeNames(needs.inTwoLines)})
-                       : std::max(columns.leastWidth(narrowestRecords), options.room.w / pixels);
-    if (onPage) width = options.pageWidth / words + 2 * gridMargin;
+    const double width =
+        options.room.empty()
+            ? std::max({usualGridWidth, columns.roomyWidth(),
+                        columns.widthWithWholeNames(needs.inTwoLines)})
+            : std::max(columns.leastWidth(narrowestRecords), options.room.w / pixels);
 
     GridDraft draft{picture,
                     options,
@@ -163,7 +160,7 @@ Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& option
                     {room.x, y + words, room.w, (heightOfServices(width) - 1) * words});
     y += (heightOfServices(width) + buttons) * words;
     layout.legend = {room.x, y, room.w, legend * words};
-    layout.bounds = inset({0, 0, width * words, layout.legend.bottom()}, onPage ? room.x : 0, 0);
+    layout.bounds = {0, 0, width * words, layout.legend.bottom()};
     return layout;
 }
 

@@ -66,11 +66,10 @@ CardPlan::CardPlan(const CardContents& contents, const WorkerCard& like, Fold fo
     : contents_(contents), fold_(fold), inside_(like.box.w - 2 * cardInset) {
     like_.box = {0, 0, like.box.w, 0};
     like_.rows = like.rows;
-    like_.onPage = like.onPage;
     like_.isInside = like.isInside;
     like_.words = like.words;
     measures_ = {like.words};
-    if (contents.daemons && !like.onPage && fold < Fold::Line) {
+    if (contents.daemons && fold < Fold::Line) {
         const PodRows rows = rowsOf(0);
         std::size_t lines = 1;
         for (const CardContent& card : contents.cards)
@@ -82,9 +81,9 @@ CardPlan::CardPlan(const CardContents& contents, const WorkerCard& like, Fold fo
         pods_ = std::max(pods_, podsOf(card).staying);
         workloads_ = std::max(workloads_, podsOf(card).workloads);
     }
-    // A rollout needs one more row. A page does not change, and a line is too dear to keep free.
-    pods_ = like.onPage ? 1 : roundedUp(pods_, 3);
-    workloads_ = like.onPage || fold >= Fold::Line ? 2 : roundedUp(workloads_ + 1, 2);
+    // A rollout needs one more row. A line is too dear to keep free.
+    pods_ = roundedUp(pods_, 3);
+    workloads_ = fold >= Fold::Line ? 2 : roundedUp(workloads_ + 1, 2);
 }
 
 const PodSet& CardPlan::podsOf(const CardContent& content) const {
@@ -97,7 +96,7 @@ double CardPlan::leastRadius() const {
 
 double CardPlan::largestRadius() const {
     const double largest = std::max(32.0, 2 * like_.words);
-    if (like_.onPage || !like_.rows.kubelet) return largest;
+    if (!like_.rows.kubelet) return largest;
 
     // Pods shrink with a card that narrows, so that they stay in their rows.
     constexpr double podsInRow = 4;
@@ -108,8 +107,7 @@ double CardPlan::largestRadius() const {
 // The line is the least one of the fold, or higher.
 PodRows CardPlan::rowsOf(double line) const {
     const auto step = static_cast<std::size_t>(fold_);
-    return {measures_, std::max(line, rowLines[step] * like_.words),
-            like_.onPage ? wholeName : rowNames[step]};
+    return {measures_, std::max(line, rowLines[step] * like_.words), rowNames[step]};
 }
 
 // Taints and troubles stand below the pods, so that those keep their places when one comes.
@@ -150,14 +148,14 @@ void CardPlan::divide(const CardContent& content, WorkerCard& card) const {
     const Box& b = card.box;
     const double words = card.words, line = linePitch * words, x = b.x + cardInset;
     const bool roomy = fold_ < Fold::Line;
-    const bool kubelet = card.rows.kubelet && !card.onPage;
+    const bool kubelet = card.rows.kubelet;
     const bool highHead = roomy && !kubelet;
     card.head = {b.x, b.y, b.w, std::max(highHead ? 42.0 : 30.0, words + (highHead ? 18 : 12))};
     if (kubelet && roomy) card.head.h += 3;
     card.kubelet = kubelet
                        ? Box{x, card.head.bottom() - 5, 4.2 * words + 22, roomy ? line : words + 1}
                        : Box{};
-    card.power = card.onPage ? Box{} : Box{b.right() - 50, card.head.centre().y - 16, 44, 32};
+    card.power = {b.right() - 50, card.head.centre().y - 16, 44, 32};
     if (card.isInside) {
         card.kubelet = {x, b.y + 8, 4.2 * words + 22, line};
         card.head.h = line + 16;
@@ -169,10 +167,9 @@ void CardPlan::divide(const CardContent& content, WorkerCard& card) const {
     const double top =
         kubelet && !card.isInside ? card.kubelet.bottom() + ring : card.head.bottom();
     double bottom = card.floor.y - (roomy ? 6 : 4);
-    card.bars = fold_ == Fold::None && !card.onPage;
+    card.bars = fold_ == Fold::None;
     card.load = card.why = card.taintBox = card.more = {};
-    // On a page only the Workloads view says what is requested.
-    if (roomy && !(card.onPage && card.rows.kubelet)) {
+    if (roomy) {
         const double height = card.bars ? 2 * std::max(17.0, line) : line, apart = 5;
         card.load = {x + 4, bottom - height, inside_ - 6, height};
         bottom -= height + apart;

@@ -56,11 +56,6 @@ std::size_t trayLinesFor(const WaitingPods& waiting, double words, double width)
     return lines;
 }
 
-std::size_t mostTrayLines(const Band& band) {
-    if (band.onPaper) return mostStuckGroups;
-    return band.fold < Fold::Line ? 3 : 2;
-}
-
 // Fills a tray from left to right, line by line. `words` is the small font size.
 class TrayFiller {
 public:
@@ -199,23 +194,6 @@ Point Tray::placeOf(std::size_t nth) const {
         !notes.empty() && notes.back().box.x > last.at.x && notes.back().box.bottom() > last.at.y;
     return {(said ? notes.back().box.right() : last.at.x + last.radius) + 1.3 * last.radius,
             last.at.y};
-}
-
-double sizeTray(const WaitingPods& waiting, const Band& band, Tray& tray) {
-    constexpr double narrowestTray = 28;
-    const double words = band.words;
-    const double edges = 2 * trayInset + trayCount * words;
-    double width = edges + trayTitle * words;
-    for (const StuckPods& each : waiting.stuck) width += stuckWidth(each, words);
-    width = std::min(band.width, std::max(width, narrowestTray * words));
-
-    const std::size_t most = mostTrayLines(band);
-    const std::size_t lines = waiting.stuck.empty() && band.fold != Fold::None
-                                  ? 0
-                                  : std::min(most, trayLinesFor(waiting, words, width - edges));
-    tray.box = {band.x + (band.width - width) / 2, band.y, width,
-                trayLine(words) * static_cast<double>(lines)};
-    return tray.box.bottom();
 }
 
 void fillTray(const WaitingPods& waiting, double words, Tray& tray) {

@@ -23,9 +23,6 @@ struct WaitingPods {
 
 WaitingPods waitingPodsOf(const cluster::Picture& picture);
 
-// Centres the tray's box at the top of the band, and returns its bottom. A folded diagram has a
-// tray only while a pod is stuck. On screen, a tray has at most three lines.
-double sizeTray(const WaitingPods& waiting, const Band& band, Tray& tray);
 // Places the pods and their notes in the tray's box. `words` is the small font size.
 void fillTray(const WaitingPods& waiting, double words, Tray& tray);
 

@@ -20,7 +20,6 @@ struct WorkerCard {
     Box box;
     WorkerLook look = WorkerLook::Cards;
     WorkerRows rows;
-    bool onPage = false;
     // It lies in the card of its control plane, which has the frame, name, switch and cable.
     bool isInside = false;
     Point entry; // Where the link from the network ends.

@@ -18,7 +18,6 @@ CardPlan planFor(const CardContents& contents, WorkerRows rows, double width, co
     WorkerCard like;
     like.box.w = width;
     like.rows = rows;
-    like.onPage = band.onPaper;
     like.words = band.words;
     return {contents, like, band.fold};
 }
@@ -130,25 +129,6 @@ CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band
     return withHeightOfBand(*best, contents, extra, band);
 }
 
-CardGrid workerGridOnPage(const cluster::Picture& picture,
-                          const std::vector<std::uint32_t>& workers, WorkerRows extra,
-                          const Band& band) {
-    constexpr double leastCard = 210, badge = 100, edges = 28;
-    const CardContents contents = contentsOf(picture, workers);
-    double least = std::max(leastCard, longestRowOf(contents) * pageWords + edges);
-    for (const std::uint32_t index : workers) {
-        const cluster::MachinePicture& m = picture.machines[index];
-        // A badge takes the place of the zone. The width depends on no state, so a failure moves no
-        // card.
-        const double zone = labelWidth(m.spec.zone.empty() ? "" : "zone " + m.spec.zone, pageWords);
-        least = std::max(least, nameAt + machineNameWidth(m.spec.name, 15) + 12 +
-                                    std::max(badge, zone + (extra.kubelet ? earInside : nameAt)));
-    }
-    CardGrid grid = gridAcross(band.width, workers.size(), least);
-    grid.cellH = planFor(contents, extra, grid.cellW, band).leastHeight();
-    return grid;
-}
-
 WorkerCard workerCardAt(const cluster::Picture& picture, std::uint32_t machine, const Box& box,
                         WorkerRows rows, const Band& band) {
     constexpr double cardEdge = 6; // Tokens pass there, above what is written on a card.
@@ -156,15 +136,13 @@ WorkerCard workerCardAt(const cluster::Picture& picture, std::uint32_t machine, 
     card.machine = machine;
     card.box = box;
     card.rows = rows;
-    card.onPage = band.onPaper;
     card.entry = {box.centre().x, box.y};
     // The ear does without its word where that would take the room of the name.
     const double word = std::max(earInside, 4.2 * band.words + 27);
     const double name = machineNameWidth(hostOf(picture.machines[machine].spec.name),
                                          std::max(smallWords * projectorWords, band.words));
     const bool named = nameAt + switchRoom + name + band.words + word <= box.w;
-    card.ear = {box.right() - (band.onPaper ? earInside : switchRoom + (named ? word : 22)),
-                box.y + cardEdge};
+    card.ear = {box.right() - switchRoom - (named ? word : 22), box.y + cardEdge};
     return card;
 }
 

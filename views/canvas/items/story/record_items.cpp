@@ -152,7 +152,8 @@ void RecordBandItem::draw(Drawing& d) {
         d.label({title.x(), title.y() + 0.72 * title.height()},
                 band.others > 0 ? others : CanvasText::tr("etcd's records"),
                 {.px = 13, .ink = d(Tone::InkSoft), .widest = title.width()});
-    if (canvas().hasButtons()) drawHandle(d, {title.right() - 6, title.center().y()}, 14, false);
+    if (canvas().hasButtons() && d.look().controls)
+        drawHandle(d, {title.right() - 6, title.center().y()}, 14, false);
     if (const auto& step = canvas().frame().step; step && !band.reported.empty())
         drawReported(d, toQt(band.reported), sentenceText(step->record));
     if (canvas().hasButtons() && !layout.legend.empty()) drawKey(d, toQt(layout.legend));
@@ -213,7 +214,7 @@ bool RecordItem::inFocus() const {
 void RecordItem::drawCount(Drawing& d, const QColor& hue) {
     const cluster::WorkloadPicture* known = workload();
     const bool differs = known ? known->lasts() && running_ != known->wanted : running_ > 0;
-    if (!differs && !d.look().controls) return;
+    if (!differs && d.look().film) return;
     const QRectF room = toQt(card_.count);
     Words words{.px = 14,
                 .weight = differs ? semiBold : regular,
@@ -280,7 +281,7 @@ void RecordItem::draw(Drawing& d) {
         d.box(box(), corner(), {}, d(Tone::InkSoft), 1.4, Qt::DashLine);
 
     const bool hasButtons = workload() && canvas().hasButtons() && !card_.more.empty();
-    if (hasButtons) drawButtons(d);
+    if (hasButtons && d.look().controls) drawButtons(d);
     drawWords(d, hasButtons);
 
     // On the corner it takes no room from the name.

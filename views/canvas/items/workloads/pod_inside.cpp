@@ -84,7 +84,7 @@ void drawContainers(Drawing& d, const cluster::PodPicture& pod, QPointF at, doub
 }
 
 bool showsNames(const Look& look, const cluster::PodPicture& pod, double radius) {
-    return !look.paper && !pod.containers.empty() &&
+    return !pod.containers.empty() &&
            radius * look.scale >= 3.8 * look.smallestText() * look.letters;
 }
 

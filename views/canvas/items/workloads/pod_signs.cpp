@@ -110,7 +110,7 @@ void drawMark(Drawing& d, QPointF at, double radius, const QString& sign, const 
 
 bool showsSign(const Look& look, const cluster::PodPicture& pod, double radius) {
     if (signOf(pod) == PodSign::None || radius <= 7.5) return false;
-    return signOf(pod) == PodSign::Flag || look.paper || radius >= 0.95 * look.px(12);
+    return signOf(pod) == PodSign::Flag || radius >= 0.95 * look.px(12);
 }
 
 void drawFlag(Drawing& d, QPointF at, double radius, const QColor& ink) {
@@ -153,8 +153,7 @@ void drawSign(Drawing& d, const cluster::PodPicture& pod, QPointF at, double rad
     case PodSign::Ordinal:
         if (const int number = ordinalOf(pod); number >= 0)
             drawMark(d, at - QPointF(0, radius * 0.1),
-                     number > 9 || d.look().paper ? radius
-                                                  : std::max(radius, d.look().px(12) / 0.9),
+                     number > 9 ? radius : std::max(radius, d.look().px(12) / 0.9),
                      QString::number(number), ink);
         break;
     case PodSign::Flag: drawFlag(d, at, radius, ink); break;
