@@ -106,6 +106,12 @@ The application and the two figures always use it. The other views use it when y
   --no-title      omit the title
   --no-footer     omit the footer
 
+As a slide, control-plane is the architecture, workloads the placement of the pods, and traffic the
+application. For the view itself:
+
+  --page presented  the slide that presenting shows, with its caption and without buttons. A .png
+                    has 3840x2160 pixels. The slides of --film story are made so
+
 For the application view only:
 
   --namespace NAME  draw only this namespace; can be repeated

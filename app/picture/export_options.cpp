@@ -4,6 +4,7 @@
 #include "app/picture/chart_file.h"
 #include "views/canvas/words.h"
 #include "views/charts/chart_export.h"
+#include "views/export/screen_sheet.h"
 
 #include <QFileInfo>
 #include <QStringList>
@@ -50,14 +51,39 @@ const char* firstGiven(const Arguments& arguments, std::initializer_list<const c
     return nullptr;
 }
 
+bool isPresented(const Arguments& arguments) {
+    return arguments.value("--page") == "presented";
+}
+
+// Returns why the other options do not go with the slide that presenting shows.
+std::string whyNotPresented(const Arguments& arguments, const views::FormatInfo& info,
+                            views::Figure kind) {
+    if (kind != views::Figure::View)
+        return "--page presented shows a view of the window, and this --subject is a figure";
+    if (info.nature == views::Nature::Outline)
+        return "--page presented does not apply to a ." + std::string(info.name) + " file";
+
+    const char* other =
+        firstGiven(arguments, {"--title", "--size", "--only", "--view", "--namespace", "--group-by",
+                               "--no-state", "--detail", "--no-problems", "--side-file", "--split",
+                               "--strict", "--variant"});
+    return other ? std::string(other) + " cannot be used with --page presented: it is the "
+                                        "window's own slide, with its caption"
+                 : std::string();
+}
+
 // An option that is given and means nothing to the format; null = there is none.
 const char* uselessFor(const views::FormatInfo& info, const Arguments& arguments) {
     const auto given = [&](std::initializer_list<const char*> names) {
         return firstGiven(arguments, names);
     };
     const bool film = info.nature == views::Nature::Film;
-    if (film && info.format == views::PictureFormat::Pdf)
+    const bool isSlides = film && info.format == views::PictureFormat::Pdf;
+    if (isSlides)
         if (const char* name = given({"--fps", "--size"})) return name;
+    if (arguments.has("--page") && (film || info.nature == views::Nature::Objects) &&
+        !(isSlides && isPresented(arguments)))
+        return "--page";
     if (info.format == views::PictureFormat::Html)
         return given({"--fps", "--page", "--namespace", "--group-by", "--no-state", "--detail",
                       "--no-problems", "--side-file", "--transparent", "--no-caption", "--no-title",
@@ -66,10 +92,9 @@ const char* uselessFor(const views::FormatInfo& info, const Arguments& arguments
     if (!film)
         if (const char* name = given({"--film", "--fps"})) return name;
     if (film || info.nature == views::Nature::Objects)
-        if (const char* name =
-                given({"--title", "--page", "--namespace", "--group-by", "--no-state", "--detail",
-                       "--no-problems", "--side-file", "--no-title", "--no-footer", "--split",
-                       "--strict", "--variant"}))
+        if (const char* name = given({"--title", "--namespace", "--group-by", "--no-state",
+                                      "--detail", "--no-problems", "--side-file", "--no-title",
+                                      "--no-footer", "--split", "--strict", "--variant"}))
             return name;
     if (film && arguments.has("--transparent")) return "--transparent";
     if (!info.opens)
@@ -95,6 +120,7 @@ QString sourceText(const Arguments& arguments) {
 // Returns why the options of a figure do not go with the others, or nothing when they do.
 std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& info, bool application,
                         views::Figure kind) {
+    if (isPresented(arguments)) return whyNotPresented(arguments, info, kind);
     if (kind != views::Figure::View && info.nature != views::Nature::Drawn &&
         (info.nature != views::Nature::Outline ||
          (kind == views::Figure::Storyboard && info.format != views::PictureFormat::DrawIo)))
@@ -137,7 +163,8 @@ base::Result<views::FigureOptions> figureWish(const Arguments& arguments) {
     const auto* page =
         std::ranges::find_if(pages, [&](const views::PageInfo& each) { return each.name == name; });
     if (page == pages.end())
-        return Error{.message = "--page is a4, a4-landscape or slide, not \"" + name + "\""};
+        return Error{.message = "--page is a4, a4-landscape or slide, or else presented, not \"" +
+                                name + "\""};
     views::FigureOptions figure{.page = page->page,
                                 .title = views::toQString(arguments.value("--title").value_or("")),
                                 .source = sourceText(arguments),
@@ -283,6 +310,9 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     const bool web = info->format == views::PictureFormat::Html;
     if (web) {
         wish.film.title = views::toQString(arguments.value("--title").value_or(""));
+    } else if (isPresented(arguments)) {
+        options.presented = true;
+        if (info->pixels) options.pixelRatio = views::presentedPixelRatio;
     } else if ((application && info->nature != views::Nature::Film) ||
                kind != views::Figure::View ||
                firstGiven(arguments, {"--title", "--page", "--no-title", "--no-footer"})) {

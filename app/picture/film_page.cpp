@@ -48,6 +48,38 @@ void addVerdicts(views::WebPage& page, const Moment& end, sim::Time begin) {
     page.steps.push_back(std::move(summary));
 }
 
+// A restore's story begins with the snapshot, long before its action.
+std::vector<views::WebStep> stepsBeforeAction(Player& player, double end, sim::Time begin,
+                                              cluster::Subject subject) {
+    player.scrub(end);
+    const auto last = player.moment();
+    const std::shared_ptr<const story::Story> story = last->frame.story;
+    if (!story || story->action->at < begin) return {};
+
+    std::vector<views::WebStep> steps;
+    int number = 0;
+    for (const std::shared_ptr<const story::Step>& step : story->steps) {
+        ++number;
+        if (step->beat->seq >= story->action->seq) break;
+        if (last->unknownPast.contains(*step->beat)) continue;
+
+        const diagram::MovieMap& film = *last->frame.film;
+        player.scrub(film.movieOf(step->beat->seq).value_or(film.movieAt(step->beat->at)));
+        views::Frame frame = player.moment()->frame;
+        frame.step = step;
+        frame.caption = views::captionText(*step);
+        frame.caption.beat = number;
+
+        const views::Caption said = frame.caption;
+        steps.push_back({.frame = std::move(frame),
+                         .subject = subject,
+                         .heading = views::clockLabel(step->beat->at),
+                         .bold = said.bold,
+                         .rest = said.rest});
+    }
+    return steps;
+}
+
 } // namespace
 
 double stillAfter(const diagram::MovieMap& film, double movie) {
@@ -68,12 +100,16 @@ views::WebPage filmPage(Player& player, const FilmOptions& film, cluster::Subjec
     views::WebPage page{.title = film.title.trimmed().isEmpty()
                                      ? ExportText::tr("A Kubernetes cluster")
                                      : film.title};
+    if (film.wholeStory) page.steps = stepsBeforeAction(player, end, beginsAt, subject);
+    const bool hasBegun = !page.steps.empty();
+
     for (std::size_t i = 0; i < stops.size() && !(stop && *stop); ++i) {
         player.scrub(stops[i]);
         views::Frame frame = player.moment()->frame;
         const QString clock = views::clockLabel(player.displayed().at);
         views::Caption said = frame.caption;
         const bool isBefore = !frame.story || frame.story->action->at <= beginsAt;
+        if (hasBegun && isBefore) continue;
         if (film.wholeStory && hasBefore && isBefore && page.steps.size() < 2 &&
             i + 1 < stops.size())
             said = {ExportText::tr("Before the action"), {}};

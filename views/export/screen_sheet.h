@@ -10,6 +10,7 @@
 namespace maqueta::views {
 
 inline constexpr QSize presentedSize{1280, 720}; // 13⅓ × 7½ inches, as slides usually are.
+inline constexpr double presentedPixelRatio = 3; // Of its PNG, which then has 288 dpi.
 
 diagram::LayoutOptions screenLayout(const Frame& frame, const PictureOptions& options);
 std::unique_ptr<Sheet> screenSheet(const Frame& frame, const PictureOptions& options);

@@ -5,6 +5,7 @@
 #include "document/side_file_text.h"
 #include "views/chrome/widgets.h"
 #include "views/export/figure/figure_frame.h"
+#include "views/export/screen_sheet.h"
 #include "views/export/web/web_page.h"
 #include "views/style/file_names.h"
 #include "views/style/texts.h"
@@ -381,11 +382,13 @@ views::PictureOptions ExportDialog::options() const {
     if (theme == "dark") options.theme = views::Theme::Dark;
     switch (what()) {
     case What::Everything:
-    case What::Slides:
     case What::Lesson: break;
+    case What::Slides: options.presented = true; break;
     case What::Architecture:
     case What::Storyboard:
     case What::Figure:
+        options.presented = isPresented();
+        if (options.presented) break;
         options.figure = figure();
         options.theme = views::Theme::Light; // Paper is white, whatever the window is.
         break;
@@ -398,13 +401,14 @@ views::PictureOptions ExportDialog::options() const {
         break;
     }
     if (views::infoOf(format()).pixels && !options.figure)
-        options.pixelRatio = scale_->currentData().toInt();
+        options.pixelRatio =
+            options.presented ? views::presentedPixelRatio : scale_->currentData().toInt();
     options.transparent =
         transparent_->isChecked() && views::infoOf(format()).nature == views::Nature::Drawn;
     options.film = views::infoOf(format()).nature == views::Nature::Film && !isWebPage();
     options.legend = legend_->isChecked();
     options.caption = caption_->isChecked() && !isWebPage();
-    if (wantsLesson() || what() == What::Slides || (isWebPage() && what() == What::Everything))
+    if (wantsLesson() || (isWebPage() && what() == What::Everything))
         options.size = views::webPictureSize;
     // An animation may open on an empty cluster, and keeps one size.
     if (options.film) options.size = views::sizeOf(scene_.source->frame, options);
@@ -430,7 +434,13 @@ QString ExportDialog::unknownStoryText() const {
 }
 
 bool ExportDialog::isFigure() const {
-    return what() == What::Figure || what() == What::Architecture || what() == What::Storyboard;
+    return (what() == What::Figure && !isPresented()) || what() == What::Architecture ||
+           what() == What::Storyboard;
+}
+
+bool ExportDialog::isPresented() const {
+    return what() == What::Figure && subject() != cluster::Subject::Application &&
+           otherPage_ == views::Page::Slide;
 }
 
 cluster::Subject ExportDialog::subject() const {
@@ -547,10 +557,10 @@ void ExportDialog::showRows() {
     subject_->setEnabled(info.format != views::PictureFormat::Json);
     form_->setRowVisible(what_, info.nature != views::Nature::Objects);
     form_->setRowVisible(title_, (paper && drawn) || (film && isWebPage()));
-    form_->setRowVisible(page_, paper && what() != What::Storyboard);
+    form_->setRowVisible(page_, (paper || isPresented()) && what() != What::Storyboard);
     const bool slide = paper && figure().page == views::Page::Slide;
     form_->setRowVisible(titled_, paper && drawn && !slide);
-    form_->setRowVisible(foot_, what() == What::Figure && drawn && !slide);
+    form_->setRowVisible(foot_, what() == What::Figure && paper && drawn && !slide);
     form_->setRowVisible(split_, board && drawn && figure().detail != application::Detail::Full);
     const bool hasLength = film && !(hasStory() && wholeStory_->isChecked());
     form_->setRowVisible(wholeStory_, film && hasStory());
@@ -561,7 +571,7 @@ void ExportDialog::showRows() {
     corrections_->setVisible(board);
     copy_->setEnabled(what() != What::Slides && info.nature == views::Nature::Drawn);
     form_->setRowVisible(theme_, drawn && !paper && !isWebPage());
-    form_->setRowVisible(scale_, info.pixels && !paper);
+    form_->setRowVisible(scale_, info.pixels && !paper && !isPresented());
     form_->setRowVisible(length_, hasLength);
     form_->setRowVisible(transparent_, drawn && !film);
     // A selection is drawn without what surrounds it.

@@ -101,6 +101,7 @@ private:
     QString unknownStoryText() const;
     What what() const;
     bool isFigure() const;
+    bool isPresented() const;
     cluster::Subject subject() const;
     views::Figure kind() const;
     views::FigureOptions applicationFigure() const;

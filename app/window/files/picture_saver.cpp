@@ -261,6 +261,7 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
     if (!typed) return refuse(tr("A picture's name ends in %1.").arg(views::endingsText()));
     if (const QString lacks = views::whyNotWritten(*typed); !lacks.isEmpty()) return refuse(lacks);
     if (typed->nature == views::Nature::Film) options.figure.reset();
+    if (typed->nature != views::Nature::Drawn) options.presented = false;
     ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), jobs_,
                             workspace_.window);
     views::ExportOutcome outcome;
@@ -323,6 +324,9 @@ void PictureSaver::copyOf(const views::ExportSource& source) {
     options.subject = canvas_->subject();
     options.choices = canvas_->choices();
     options.figure = ExportDialog::lastFigure(preferences_, options.subject);
+    options.presented = options.isViewOnPage() && options.figure->page == views::Page::Slide;
+    if (options.presented) options.figure.reset();
+
     if (options.figure) {
         const auto& side = frame.options().sideFile;
         if (!options.isPaperBoard())
