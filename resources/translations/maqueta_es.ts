@@ -1433,6 +1433,10 @@
         <source>Cordoned</source>
         <translation>Cordon</translation>
     </message>
+    <message>
+        <source>{n} not Ready</source>
+        <translation>{n} sin Ready</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>
@@ -24200,6 +24204,10 @@
     <message>
         <source>Drag a box or its dot. Double-click to rename. Right-click for more.</source>
         <translation>Arrastra una caja o su punto. Doble clic: renombrar. Clic derecho: más.</translation>
+    </message>
+    <message>
+        <source>Mermaid and Graphviz place these boxes by themselves</source>
+        <translation>Mermaid y Graphviz colocan estas cajas por su cuenta</translation>
     </message>
 </context>
 <context>

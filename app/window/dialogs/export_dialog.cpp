@@ -16,6 +16,7 @@
 #include <QScreen>
 #include <QShortcut>
 #include <QSignalBlocker>
+#include <QStandardItemModel>
 
 #include <algorithm>
 #include <utility>
@@ -287,9 +288,13 @@ void ExportDialog::recall() {
     const QSettings& kept = preferences_.settings();
     const auto choose = [](QComboBox* box, int row) { box->setCurrentIndex(std::max(0, row)); };
     const auto name = kept.value(keyOf("format"), QStringLiteral("svg")).toString();
+    // The view in the window counts more than the format that was used last.
+    const bool hasTextFormats = scene_.subject == cluster::Subject::ControlPlane ||
+                                scene_.subject == cluster::Subject::Application;
     for (const views::FormatInfo& info : views::pictureFormats())
         if (name == QLatin1String(info.name) &&
-            (!scene_.wantsStoryboard || info.nature == views::Nature::Drawn))
+            (!scene_.wantsStoryboard || info.nature == views::Nature::Drawn) &&
+            (hasTextFormats || info.nature != views::Nature::Outline))
             choose(format_, format_->findData(int(info.format)));
     offerWhat();
     if (!wantsLesson())
@@ -482,11 +487,23 @@ views::FigureOptions ExportDialog::applicationFigure() const {
     return chosen;
 }
 
+// The text formats of a view would be a second, poorer drawing. They are offered only for figures.
+void ExportDialog::offerSubjects() {
+    using enum cluster::Subject;
+    const QSignalBlocker quiet(subject_);
+    const bool isText = views::infoOf(format()).nature == views::Nature::Outline;
+    auto* rows = qobject_cast<QStandardItemModel*>(subject_->model());
+    for (const cluster::Subject view : {Workloads, Traffic, Store})
+        rows->item(int(view))->setEnabled(!isText);
+
+    if (format() == views::PictureFormat::Json || !rows->item(int(subject()))->isEnabled())
+        subject_->setCurrentIndex(int(Application));
+}
+
 // Offers only what exists and what the format can hold.
 void ExportDialog::offerWhat() {
-    const QSignalBlocker quiet(what_), quietSubject(subject_);
-    if (format() == views::PictureFormat::Json)
-        subject_->setCurrentIndex(int(cluster::Subject::Application));
+    offerSubjects();
+    const QSignalBlocker quiet(what_);
     // A form that was the only one on offer is nobody's choice.
     const bool couldChoose = what_->findData(int(What::Figure)) >= 0;
     const bool hadLesson = what_->findData(int(What::Lesson)) >= 0;
@@ -501,7 +518,7 @@ void ExportDialog::offerWhat() {
     if (lesson) what_->addItem(tr("The lesson, with its sentences"), int(What::Lesson));
     const bool still = nature == views::Nature::Drawn || format() == views::PictureFormat::DrawIo;
     const bool plane = subject() == cluster::Subject::ControlPlane;
-    if (still && plane)
+    if ((still || text) && plane)
         what_->addItem(tr("Architecture: who talks to whom"), int(What::Architecture));
     if (nature == views::Nature::Drawn || (text && board))
         what_->addItem(tr("Print layout"), int(What::Figure));
@@ -509,8 +526,8 @@ void ExportDialog::offerWhat() {
         what_->addItem(tr("Storyboard of the last action"), int(What::Storyboard));
     if (format() == views::PictureFormat::Pdf && hasStory())
         what_->addItem(tr("Slides of the last action, step by step"), int(What::Slides));
-    if (!text || !board) what_->addItem(tr("The whole diagram"), int(What::Everything));
-    if (seen && !board && !scene_.selected.isEmpty())
+    if (!text) what_->addItem(tr("The whole diagram"), int(What::Everything));
+    if (seen && !text && !board && !scene_.selected.isEmpty())
         what_->addItem(tr("What is selected"), int(What::Selected));
     if (seen && !text) what_->addItem(tr("The view as it is"), int(What::View));
     if (lesson ? hadLesson : !wasFirst && (couldChoose || before != int(What::Everything)))

@@ -108,6 +108,7 @@ private:
     views::FigureOptions figure() const;
     void changed();
     void showRows();
+    void offerSubjects();
     void offerWhat();
     void showPreview();
 

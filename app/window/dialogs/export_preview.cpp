@@ -97,9 +97,7 @@ void ExportPreview::attempt() {
 
     overview_->hide();
     remark_ = views::leftOutText(frame, options, request_.format);
-    const views::Nature nature = views::infoOf(request_.format).nature;
-    const bool isDrawn = nature == views::Nature::Drawn || nature == views::Nature::Film;
-    isDrawn || isEditable() ? showPicture() : showText();
+    isData() ? showText() : showPicture();
 
     progress_->setVisible(awaitsBoard_);
     picture_->setDisabled(awaitsBoard_);
@@ -162,9 +160,12 @@ void ExportPreview::showPicture() {
 }
 
 bool ExportPreview::isEditable() const {
-    const bool hasPlaces = views::infoOf(request_.format).nature == views::Nature::Drawn ||
-                           request_.format == views::PictureFormat::DrawIo;
-    return hasPlaces && request_.options.isPaperBoard() && !request_.options.figure->splits();
+    return request_.options.isPaperBoard() && !request_.options.figure->splits();
+}
+
+bool ExportPreview::isData() const {
+    return request_.format == views::PictureFormat::Json ||
+           request_.format == views::PictureFormat::Yaml;
 }
 
 void ExportPreview::showOnCanvas(const std::shared_ptr<const views::Sheets>& sheets) {
@@ -191,6 +192,9 @@ void ExportPreview::showSize(const views::Sheets& sheets) {
     if (request_.format == views::PictureFormat::Html)
         return size_->setText(
             tr("Each sentence of the playback gets a picture. The page keeps under 3 MB."));
+    if (request_.format == views::PictureFormat::Mermaid ||
+        request_.format == views::PictureFormat::Dot)
+        return size_->setText(tr("Mermaid and Graphviz place these boxes by themselves"));
     if (const QSize pixels = sheets.pixels(shown.pixelRatio); !shown.figure)
         return size_->setText(tr("%1 × %2 pixels").arg(pixels.width()).arg(pixels.height()));
 

@@ -55,6 +55,7 @@ private:
     void showText();
     void showPicture();
     bool isEditable() const;
+    bool isData() const; // It describes no picture.
     void showOnCanvas(const std::shared_ptr<const views::Sheets>& sheets);
     void showSize(const views::Sheets& sheets);
     QPixmap pixmapOf(views::Sheets& sheets) const;

@@ -108,6 +108,8 @@ struct Element {
     Mark mark = Mark::None;
     // The name by which a note refers to an element without an id; see Anchor.
     std::string thing = {};
+    bool isBadge = false;               // It says the state of the frame that was added last.
+    std::vector<std::string> pods = {}; // What its hexagons say, in words: "×3", "web ×2".
 };
 
 inline constexpr double quotaBarWidth = 56;

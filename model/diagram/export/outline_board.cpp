@@ -120,9 +120,20 @@ private:
             shape.shown = Shown::WherePlaced;
 
         if (element.form == Form::Card && !board_.isFigure) addCount(element, shape);
+        if (board_.isFigure) describeWithoutPlaces(element, shape);
         if (shape.kind == ShapeKind::Ingress || element.form == Form::Sheet)
             shape.detail = element.id.kind + (element.detail.empty() ? "" : " · " + element.detail);
         return shape;
+    }
+
+    // Mermaid and DOT have no hexagons, no badges on an edge, and no band behind the arrows.
+    void describeWithoutPlaces(const Element& element, Shape& shape) {
+        if (element.thing == "Network") shape.shown = Shown::WherePlaced;
+        if (element.isBadge) {
+            shape.shown = Shown::WherePlaced;
+            shapeAt(frames_.back()).rows.push_back(element.name);
+        }
+        for (const std::string& count : element.pods) shape.rows.push_back(plainText(count));
     }
 
     void element(std::size_t index) {

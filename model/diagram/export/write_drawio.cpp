@@ -126,7 +126,8 @@ bool hasOneLine(const Shape& shape) {
 
 // Of two values for one key, draw.io takes the later one.
 std::string styleOf(const Shape& shape, std::size_t hue) {
-    std::string style = "fontFamily=Inter;fontColor=#10151C;fontSize=" + std::to_string(nameSize);
+    std::string style = "fontFamily=Inter,Helvetica,Arial,sans-serif;fontColor=#10151C;fontSize=" +
+                        std::to_string(nameSize);
     style += ";strokeColor=" + std::string(colourOf(shape.state)) + ";";
     if (shape.state == ShapeState::Leads) style += "strokeWidth=2;";
     if (shape.state == ShapeState::Off) style += "dashed=1;";

@@ -347,6 +347,7 @@ private:
         const std::string title = sketch_.say({MAQUETA_TEXT("Board", "container runtime")});
         const std::size_t runtime =
             sketch_.box(Form::Card, box, title, on ? Mark::Pale : Mark::Off);
+        sketch_[runtime].pods = podsInWordsAt(now_, machine);
         if (hasAllParts_)
             sketch_.write(runtime, {box.centre().x, box.y + 9}, title, figureSoft,
                           Label::Align::Middle);

@@ -125,12 +125,24 @@ private:
         return free ? moved : box;
     }
 
+    // An operator or the number of nodes may decide, and a Job runs only for a while.
+    std::vector<std::string> podsInWords(const FigurePart& part) const {
+        if (!part.node || !api::info(part.node->id.kind).workload.scales()) return {};
+
+        const std::string count = "×" + std::to_string(part.pods);
+        if (part.unready == 0) return {count};
+        return {count + ", " +
+                survey_.say({MAQUETA_TEXT("Board", "{n} not Ready"),
+                             {{"n", std::to_string(part.unready)}}})};
+    }
+
     void addPart(std::size_t index) {
         const FigurePart& part = figure_.parts[index];
         const Box box =
             part.role == FigurePart::Role::Visitors ? boxOfVisitors(index) : arranged_.boxes[index];
         const std::size_t first = board_.elements.size();
         bodies_.push_back(Face(part, arranged_.says, survey_).draw(sketch_, box));
+        sketch_[bodies_.back()].pods = podsInWords(part);
         for (const application::Node* service : part.services) {
             Element& folded = sketch_[sketch_.box(Element::Form::Line, box, service->id.name)];
             folded.id = service->id;

@@ -125,10 +125,11 @@ void sketchMachine(Sketch& sketch, const cluster::Picture& now, std::uint32_t ma
                  figureBold);
     if (state.empty()) return;
     const std::string words = sketch.say(state);
-    sketch.name(sketch.box(Element::Form::Card,
-                           {box.x + 6, box.y - 10, labelWidth(words, figureBold) + 14, 17}, words,
-                           failed ? Mark::Failed : Mark::None),
-                tinted(figureBold, failed ? Tint::Failed : Tint::None));
+    const std::size_t badge = sketch.box(
+        Element::Form::Card, {box.x + 6, box.y - 10, labelWidth(words, figureBold) + 14, 17}, words,
+        failed ? Mark::Failed : Mark::None);
+    sketch[badge].isBadge = true;
+    sketch.name(badge, tinted(figureBold, failed ? Tint::Failed : Tint::None));
 }
 
 ProcessStanding standingOfProcess(const cluster::ProcessPicture& process) {
@@ -182,6 +183,22 @@ void sketchPods(Sketch& sketch, const cluster::Picture& now, std::uint32_t machi
     const PodList pods = podsAt(now, machine);
     named ? sketchNamedPods(sketch, pods, PodNames(now), room) : sketchBarePods(sketch, pods, room);
     for (const cluster::PodPicture* pod : pods) explainPod(sketch, *pod);
+}
+
+std::vector<std::string> podsInWordsAt(const cluster::Picture& now, std::uint32_t machine) {
+    constexpr std::size_t mostNamed = 8;
+    std::map<std::string, int> counts;
+    for (const cluster::PodPicture* pod : podsAt(now, machine))
+        counts[pod->workload] += pod->running;
+
+    std::vector<std::string> lines;
+    for (const auto& [workload, count] : counts)
+        if (count > 0) lines.push_back(workload + " ×" + std::to_string(count));
+    if (lines.size() > mostNamed) {
+        lines.resize(mostNamed);
+        lines.back() = "…";
+    }
+    return lines;
 }
 
 std::size_t keepWorkers(const cluster::Picture& now, std::vector<std::uint32_t>& workers,

@@ -41,6 +41,8 @@ double heightOfNamedPods(const cluster::Picture& now, const std::vector<std::uin
 // If pods without names do not all fit, the rest becomes a count such as "+3".
 void sketchPods(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine, const Box& room,
                 bool named);
+// Returns a line for each workload whose pods run there: "web ×2".
+std::vector<std::string> podsInWordsAt(const cluster::Picture& now, std::uint32_t machine);
 
 // Removes machines until the others and a card that counts the removed ones fit into `places`.
 // Those for which `matters` holds go last, and the order stays. Returns how many were removed.
