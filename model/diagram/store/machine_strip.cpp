@@ -59,8 +59,10 @@ double stripWidthOf(const StoreDraft& draft, std::uint32_t machine, bool unfolds
     double marks = 1.1 + (draft.hasBadge(machine) ? faultBadgeWidth : 0);
     for (const DrawnText& mark : stripMarksOf(draft, machine))
         marks += draft.sketch.widthOf(mark.text, mark.style) + 0.45;
+
+    const double withPods = draft.options.onPaper ? 13 : 16; // Paper cannot be made wider.
     return std::max(
-               {name + 4.5, marks + podCountWidth, unfolds && spec.servesPods() ? 16.0 : 9.0}) +
+               {name + 4.5, marks + podCountWidth, unfolds && spec.servesPods() ? withPods : 9.0}) +
            stripGap;
 }
 

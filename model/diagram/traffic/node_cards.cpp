@@ -197,7 +197,7 @@ void addNamedCards(TrafficDraft& draft, Box row) {
 void addWorkerRow(TrafficDraft& draft, std::vector<std::uint32_t> workers,
                   const std::vector<int>& claims, Box row) {
     const double words = draft.sketch.words(), gap = nodeGap * words;
-    const double least = 12.5 * words + gap;
+    const double least = (draft.options.onPaper ? 11.5 : 12.5) * words + gap; // It has no switch.
     const auto fitting = [&](double width) {
         return std::clamp<std::size_t>(std::size_t((width + gap) / least), 2, mostNodeCards);
     };

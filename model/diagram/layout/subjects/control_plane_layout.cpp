@@ -172,9 +172,38 @@ private:
         out_.tray.box = {row.right() - more, row.y, right - inset + more, row.h};
         if (frame_.options.told.reports) openReportedState(right, taken, waiting.all > 0);
         out_.rail = {row.right(), topRow, right, head};
+        if (frame_.options.onPaper && !frame_.options.addsServices && !folded())
+            addUpperRecords(cards, row, head);
+
         const double gap = 1.3 * words + (folded() ? 16 : 24);
         band.lane = band.box.bottom() + gap / 2 + 3;
         return band.box.bottom() + gap;
+    }
+
+    // Paper cannot scroll the band. So the records that have no room get a row above the others,
+    // which stay next to the arrows. Each row has its counts above it, in `head`.
+    void addUpperRecords(std::vector<RecordCard> rest, const Box& lower, double head) {
+        RecordBand& band = out_.records;
+        std::erase_if(rest, [&](const RecordCard& card) {
+            return base::findBy(band.cards, &RecordCard::workload, card.workload);
+        });
+        if (rest.empty()) return;
+
+        RecordBand upper{
+            .box = band.box.movedBy({0, head}), .title = {}, .reported = {}, .cards = {}};
+        const Box row{lower.x, lower.y + head, band.box.right() - lower.x, lower.h};
+        placeRecordCards(std::move(rest), frame_.picture, row, frame_.words, upper);
+
+        const Point down{0, 2 * head + band.box.h};
+        for (RecordCard& card : band.cards)
+            for (Box* box : {&card.box, &card.count, &card.fewer, &card.more})
+                *box = box->movedBy(down);
+        for (Box* box : {&band.reported, &out_.tray.box}) *box = box->movedBy(down);
+
+        band.title = band.title.movedBy({0, head});
+        band.box = united(upper.box, band.box.movedBy(down));
+        band.others -= std::min(band.others, upper.cards.size());
+        band.cards.insert(band.cards.begin(), upper.cards.begin(), upper.cards.end());
     }
 
     // It has the place of an empty tray. Pods that wait move up to the cards, which end at `taken`.
