@@ -64,7 +64,7 @@ struct Yard {
     }
     void place(double width, double height, double words, Fold fold,
                diagram::WorkerRows rows = {}) {
-        const diagram::Band band{0, 0, width, words, false, fold, height};
+        const diagram::Band band{0, 0, width, words, fold, height};
         grid = diagram::workerGridOf(diagram::contentsOf(picture, workers, order), rows, band);
         layout.workers.clear();
         for (const std::uint32_t worker : workers)

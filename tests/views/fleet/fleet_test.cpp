@@ -58,7 +58,7 @@ class FleetTest : public QObject, tests::OpenCanvas {
     }
     static diagram::Fleet squeezed(const cluster::Picture& picture, double height,
                                    diagram::Fold fold = diagram::Fold::Least) {
-        return diagram::placeFleet(groupsIn(picture), {0, 300, 1000, 12, false, fold, height});
+        return diagram::placeFleet(groupsIn(picture), {0, 300, 1000, 12, fold, height});
     }
 
     void show(const cluster::Picture& picture, QSize size = {1190, 560},
