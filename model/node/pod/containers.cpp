@@ -76,8 +76,8 @@ bool Kubelet::waitsAsInDump(PodState& p, std::size_t index) {
     return true;
 }
 
-// A kubelet that starts has forgotten why containers wait. An imported one reads it in their
-// status, so that they do not seem to recover for a moment.
+// A kubelet that starts has forgotten why containers wait. An imported or resumed one reads it in
+// their status, so that they do not seem to recover for a moment.
 void Kubelet::resumeTrouble(PodState& p, const PodRecord& record) const {
     constexpr std::int32_t mostDoublings = 16;
     const api::Pod& pod = p.object();
@@ -86,7 +86,9 @@ void Kubelet::resumeTrouble(PodState& p, const PodRecord& record) const {
         const api::ContainerStatus* status = statusOf(pod.status, c.name);
         if (!status || status->state.type != api::ContainerState::Type::Waiting) continue;
         const bool imported = importedStateOf(pod, c, *options_);
-        if (!imported && (!resumed_ || status->state.reason != "CrashLoopBackOff")) continue;
+        const bool onlyStarts =
+            base::isListed(status->state.reason.view(), "ContainerCreating PodInitializing");
+        if (!imported && (!resumed_ || onlyStarts)) continue;
         Trouble& trouble = p.containers[i].trouble.write();
         trouble.reason = status->state.reason;
         trouble.message = status->state.message;
