@@ -3,6 +3,8 @@
 #include "api/view/manifests.h"
 #include "app/input/adapted_manifests.h"
 #include "app/platform/paths.h"
+#include "application/figure/tiers.h"
+#include "application/graph_maker.h"
 #include "base/strings.h"
 #include "base/utf8.h"
 
@@ -15,12 +17,17 @@ namespace {
 
 using Folder = std::filesystem::path;
 
+bool isStore(const base::Json& workload) {
+    const auto graph = application::graphOf(std::vector<base::Json>{workload});
+    return std::ranges::any_of(graph->nodes, application::isKnownStore);
+}
+
 // The files of a folder, or one of its subfolders with all that is chosen within it.
 struct Candidate {
     Folder folder;
     std::vector<const ManifestSource*> sources = {};
-    std::set<std::pair<std::string, std::string>> workloads = {}; // Namespace and name.
-    std::map<api::ObjectId, base::Json> services = {};            // What each one selects.
+    std::map<std::pair<std::string, std::string>, base::Json> workloads = {}; // By namespace, name.
+    std::map<api::ObjectId, base::Json> services = {}; // What each one selects.
     std::set<std::string> images = {};
     bool isBuilt = false;
     bool isWanted = false;
@@ -29,24 +36,30 @@ struct Candidate {
         sources.push_back(&source);
         for (const manifest::ManifestObject& object : source.objects)
             if (const api::ObjectId id = api::idOf(object.json); api::info(id.kind).hasPods())
-                workloads.emplace(id.ns, id.name);
+                workloads[{id.ns, id.name}] = object.json;
             else if (id.kind == "Service")
                 services[id] = api::Located{object.json}.at("spec.selector").value;
         images.merge(imageNamesIn(source.objects));
         isBuilt = isBuilt || source.isBuilt;
     }
 
+    // Two applications may each bring the same definition of a cache or a database.
+    bool hasWorkloadOf(const Candidate& other) const {
+        return std::ranges::any_of(workloads, [&](const auto& workload) {
+            const auto same = other.workloads.find(workload.first);
+            if (same == other.workloads.end()) return false;
+            return same->second != workload.second || !isStore(workload.second);
+        });
+    }
+
     // A variant may put another workload behind a Service. A chart or an overlay gives the same
     // workloads other names, so its images tell.
     bool repeats(const Candidate& other) const {
-        const auto hasWorkload = [&](const auto& id) { return other.workloads.contains(id); };
         const auto leadsElsewhere = [&](const auto& service) {
             const auto same = other.services.find(service.first);
             return same != other.services.end() && same->second != service.second;
         };
-        if (std::ranges::any_of(workloads, hasWorkload) ||
-            std::ranges::any_of(services, leadsElsewhere))
-            return true;
+        if (hasWorkloadOf(other) || std::ranges::any_of(services, leadsElsewhere)) return true;
 
         const auto repeatsImages = [](const Candidate& built, const Candidate& known) {
             const auto isKnown = [&](const std::string& name) {
@@ -66,7 +79,7 @@ public:
     // `sources` all lie in the folder or below it.
     Candidate chooseIn(const Folder& folder, const std::vector<const ManifestSource*>& sources) {
         std::vector<Candidate> candidates = candidatesIn(folder, sources);
-        rank(candidates);
+        rank(candidates, folder);
 
         Candidate whole{folder};
         std::vector<const Candidate*> taken;
@@ -107,13 +120,13 @@ private:
     }
 
     // A sample with one workload must not take the place of a whole chart.
-    static void rank(std::vector<Candidate>& candidates) {
+    static void rank(std::vector<Candidate>& candidates, const Folder& parent) {
         std::size_t most = 0;
         for (const Candidate& each : candidates) most = std::max(most, each.workloads.size());
 
         std::ranges::stable_sort(candidates, std::greater(), [&](const Candidate& each) {
             const std::size_t size = each.workloads.size();
-            return std::tuple(each.isWanted, 2 * size >= most, !each.isBuilt,
+            return std::tuple(each.isWanted, 2 * size >= most, !each.isBuilt, each.folder == parent,
                               each.folder.filename() == "base", size);
         });
     }

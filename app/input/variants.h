@@ -22,7 +22,8 @@ struct Variants {
 };
 
 // Removes the sources of the variants that are not chosen, and returns each such choice. A folder
-// whose name is `wanted` is chosen first. Then come plain files, a base, and the most workloads.
+// whose name is `wanted` is chosen first. Then come plain files, those above subfolders, a base,
+// and the most workloads.
 std::vector<Variants> chooseVariants(const std::filesystem::path& root, const std::string& wanted,
                                      std::vector<ManifestSource>& sources);
 

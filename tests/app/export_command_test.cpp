@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "test_program.h"
 
+#include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -198,7 +199,7 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
                 read("screen.svg").contains("kubectl"));
         QCOMPARE(run({"--at", "20s", "--title", "Ours", "--no-document", "--to", "a.svg"}).errors,
                  QString());
-        QVERIFY(read("a.svg").contains(R"(width="170mm")") && !read("a.svg").contains("kubectl"));
+        QVERIFY(read("a.svg").contains(R"(width="170mm")") && read("a.svg").contains("Ours"));
     }
 
     void itWritesAllFormats_data() {
@@ -370,6 +371,77 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
         QCOMPARE(statusWith("labels: {web: Web}", {"--strict"}), 0);
     }
 
+    void everyCorrectionThatIsNotUsedIsReported() {
+        write("side.yaml", "{labels: {pages: Texts, web: Front}, calls: [{from: web, to: search, "
+                           "hide: true}, {from: web, to: web}]}");
+        const Ending ending = draw({"--side-file", "side.yaml", "--strict", "--to", "a.mmd"});
+        QCOMPARE(ending.status, 0);
+        for (const char* said : {"no box in this diagram: pages\n", "web → search, web → web\n"})
+            QVERIFY2(ending.errors.contains(QString::fromUtf8(said)), qPrintable(ending.errors));
+    }
+
+    void variantsAreNotMixed() {
+        for (const QByteArray name : {"full", "trial"}) {
+            QVERIFY(QDir(folder_.path()).mkpath("both/" + name));
+            write("both/" + name + "/app.yaml",
+                  webFile() + "---\n{apiVersion: v1, kind: Pod, metadata: {name: only-" + name +
+                      "}, spec: {containers: [{name: c, image: nginx}]}}");
+        }
+        write("both/rest.yaml", restFile());
+        write("both/skaffold.yaml", "{apiVersion: skaffold/v3, kind: Config, metadata: {name: a}}");
+        QString errors;
+        const auto drawn = [&](const QString& words) {
+            errors = run(("--subject application --to v.mmd " + words).split(' ')).errors;
+            QStringList names;
+            for (const char* name : {"only-full", "only-trial", "search"})
+                if (read("v.mmd").contains(name)) names << name;
+            return names.join(' ');
+        };
+
+        QCOMPARE(drawn("--apply both"), "only-full search");
+        QVERIFY(errors.contains("are left out: trial") && errors.contains("holds no manifest"));
+        QCOMPARE(drawn("--apply both --variant trial"), "only-trial search");
+        QCOMPARE(drawn("--apply both/full --apply both/trial"), "only-full only-trial");
+        drawn("--apply both --variant other");
+        QVERIFY2(errors.contains("there are full, trial"), qPrintable(errors));
+    }
+
+    void aSharedCacheMakesNoVariant() {
+        const auto pod = [](const QByteArray& name) {
+            return "---\n{apiVersion: v1, kind: Pod, metadata: {name: " + name +
+                   "}, spec: {containers: [{name: c, image: " + name + "}]}}\n";
+        };
+        for (const QByteArray name : {"orders", "users"}) {
+            QVERIFY(QDir(folder_.path()).mkpath("mono/" + name));
+            write("mono/" + name + "/app.yaml", pod(name) + pod("redis"));
+        }
+        run({"--subject", "application", "--apply", "mono", "--to", "mono.mmd"});
+        QVERIFY(read("mono.mmd").contains("orders") && read("mono.mmd").contains("users"));
+    }
+
+    void theStoryOfARestoreBeginsWithItsSnapshot() {
+        write("restore.jsonl", R"({"at": "60s", "act": "save-snapshot"}
+            {"at": "70s", "act": "delete", "kind": "Deployment", "name": "mail"}
+            {"at": "90s", "act": "restore-snapshot", "snapshot": 1})");
+        run({"--apply", "example:shop", "--script", "restore.jsonl", "--at", "90s", "--film",
+             "story", "--to", "restore.html"});
+        const QByteArray page = read("restore.html");
+        QVERIFY(page.contains("copies its records") && !page.contains("Before the action"));
+        QVERIFY(page.indexOf("copies its records") < page.indexOf("delete the Deployment mail"));
+    }
+
+    void mermaidAndDotHaveCountsAndNoLooseBoxes() {
+        write("off.jsonl", R"({"at": "40s", "act": "power-off", "machine": "worker-2"})");
+        for (const QString file : {"text.mmd", "text.dot"}) {
+            draw({"--to", file});
+            QVERIFY(read(file).contains("×2"));
+
+            run({"--script", "off.jsonl", "--at", "1m", "--subject", "architecture", "--to", file});
+            QVERIFY(read(file).contains("worker-2 · off") || read(file).contains("worker-2\\noff"));
+            QVERIFY(!read(file).contains("\"off\"") && !read(file).contains("Virtual network"));
+        }
+    }
+
     void aFigureBeginsWithTheArrangementOfTheWindow() {
         QCOMPARE(
             start({"run", "--apply", "example:shop", "--for", "40s", "--out", "a.maqueta"}).status,
@@ -444,6 +516,9 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
         row("namespace of machines", {"--to", "a.png", "--namespace", "shop"}, 2,
             "--namespace needs --subject application");
         row("page", board({"--page", "a3"}), 2, "--page is a4, a4-landscape or slide");
+        row("presented figure",
+            {"--to", "a.png", "--page", "presented", "--subject", "architecture"}, 2,
+            "shows a view of the window");
         row("two sizes", {"--to", "a.png", "--page", "a4", "--size", "900x900"}, 2,
             "--size cannot be used with --page");
         row("no run", board({"--no-state", "--at", "1m"}), 2,
