@@ -290,8 +290,10 @@ views::ExportSource sourceOf(const document::Document& document, history::Histor
             print(stderr, "Left out, because the picture did not contain its values: %s\n",
                   object.c_str());
     }
-    if (wish.options.document && views::infoOf(wish.format).opens)
+    if (wish.options.document && views::infoOf(wish.format).opens) {
         putDocument(source, document::kept(document, history));
+        putView(source, wish.options.subject);
+    }
     return source;
 }
 
@@ -438,8 +440,7 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
     // A picture's own name says nothing of the application in it.
     if (wish.options.isPaperBoard() && views::formatOfFile(QString::fromStdString(plan.file)))
         wish.options.figure->source = source.appliedNames;
-    if (plan.file.empty() && !scripted)
-        source.frame.cast = views::castOf(*application::graphOf(plan.objects));
+    if (isDesign) source.frame.cast = views::castOf(*application::graphOf(plan.objects));
     if (const int status = writeExport(source, wish, document); status != success) return status;
     return statusOfScript();
 }

@@ -18,6 +18,11 @@ void putDocument(views::ExportSource& source, document::Document kept) {
         source.withoutSecrets = document::toText(shared.document);
 }
 
+void putView(views::ExportSource& source, cluster::Subject view) {
+    for (std::string* text : {&source.document, &source.withoutSecrets})
+        if (!text->empty()) *text = document::withView(*text, view);
+}
+
 void putApplication(views::ExportSource& source, const history::History& history) {
     source.frame.wholeApplication =
         document::applicationGraphOf(history, source.frame.picture->scope);

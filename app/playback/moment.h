@@ -82,6 +82,7 @@ struct Moment {
     std::shared_ptr<const base::Json> recording;
     // It is null unless the cluster was imported. The pointer changes only with the document.
     std::shared_ptr<const document::Origin> origin;
+    std::optional<cluster::Subject> viewOfPicture; // It is set if a picture was opened.
     // The session sets it (views/whatif/whatif_state.h). The pointer changes only with it.
     std::shared_ptr<const views::WhatIfState> whatIf;
     // Every beat of the branch that was ever shown, the newest 20,000 of them.

@@ -227,6 +227,7 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     out->memoryUsed = branches_.memoryUsed();
     out->recording = editor_.recording();
     out->origin = editor_.document().origin;
+    out->viewOfPicture = editor_.document().view;
     out->changed = editor_.changed();
     out->fingerprint = history_.world().fingerprint().text();
     return out;

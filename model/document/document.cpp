@@ -249,6 +249,12 @@ std::string withFigure(const std::string& text, const application::SideFile& fig
     return json.dump(-1, ' ', true, Json::error_handler_t::replace);
 }
 
+std::string withView(const std::string& text, cluster::Subject view) {
+    Json json = Json::parse(text);
+    json["view"] = cluster::subjectNames.at(static_cast<std::size_t>(view));
+    return json.dump(-1, ' ', true, Json::error_handler_t::replace);
+}
+
 base::Result<Document> fromJson(const Json& json, const std::string& file) {
     const auto refuse = [&](Error error) {
         error.file = file;
@@ -329,6 +335,7 @@ base::Result<Document> fromJson(const Json& json, const std::string& file) {
         d.figure = *std::move(figure);
         d.keepsFigureSettings = d.figure.empty();
     }
+    d.view = cluster::subjectNamed(f.text("view"));
     d.groupBy = f.text("groupBy");
     d.fleet = {f.text("nodeColumns"), f.text("nodeRows")};
     if (const Json* handIn = f.find("handIn")) d.handIn = *handIn;

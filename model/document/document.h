@@ -16,6 +16,7 @@
 #include "diagram/notes/note.h"
 #include "document/typed_text.h"
 #include "history/journal.h"
+#include "picture/subject.h"
 
 #include <map>
 #include <memory>
@@ -68,6 +69,8 @@ struct Document {
     application::SideFile figure = {};
     // The settings of a figure are saved only beside corrections, except in its own picture.
     bool keepsFigureSettings = false;
+    // The view of the picture that it was read from. Only withView() writes it.
+    std::optional<cluster::Subject> view = {};
 
     bool hasFigure() const { return !figure.empty() || keepsFigureSettings; }
 
@@ -85,6 +88,7 @@ base::Json toJson(const Document& document);
 std::string toText(const Document& document);
 // Returns a result of toText() with the corrections and the settings of a figure.
 std::string withFigure(const std::string& text, const application::SideFile& figure);
+std::string withView(const std::string& text, cluster::Subject view);
 base::Result<Document> fromJson(const base::Json& json, const std::string& file);
 base::Result<Document> fromText(std::string_view text, const std::string& path);
 

@@ -212,6 +212,7 @@ void FileCommands::showOpened() {
                                             : tr("In this simulation containers do not run their "
                                                  "commands. The Cluster menu turns that on."));
     workspace_.selection->clear();
+    if (moment && moment->viewOfPicture) workspace_.view->show(*moment->viewOfPicture);
 }
 
 void FileCommands::setMoment(const Moment& moment) {

@@ -3,6 +3,7 @@
 #include "app/course/lesson_file.h"
 #include "app/picture/film_page.h"
 #include "app/picture/lesson_page.h"
+#include "app/picture/picture_document.h"
 #include "app/platform/files.h"
 #include "app/platform/process.h"
 #include "app/playback/player.h"
@@ -165,6 +166,7 @@ views::ExportSource withCorrections(views::ExportSource source, const ExportDial
 
     for (std::string* text : {&source.document, &source.withoutSecrets})
         if (isNeeded && !text->empty()) *text = document::withFigure(*text, side);
+    putView(source, dialog.options().subject);
     return source;
 }
 
