@@ -4714,8 +4714,8 @@
         <translation>Un diseño de varias páginas no conserva tu disposición.</translation>
     </message>
     <message>
-        <source>Corrections of these are not used, because they have no box in this figure: %1</source>
-        <translation>No se usan las correcciones de estos, porque no tienen caja en esta figura: %1</translation>
+        <source>Corrections of these are not used, because they have no box in this diagram: %1</source>
+        <translation>No se usan las correcciones de estos, porque no tienen caja en este diagrama: %1</translation>
     </message>
     <message>
         <source>These corrections are not used, because there is no such call between two boxes: %1</source>

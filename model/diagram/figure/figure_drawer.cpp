@@ -164,6 +164,7 @@ private:
         line.problem = call.problem;
         line.dashed = call.dashed && !call.problem;
         line.says = call.paths.empty() ? portsText(call.ports, 4) : base::joined(call.paths, ", ");
+        if (!call.label.empty() && !call.ports.empty()) line.says += ' ' + portsText(call.ports, 4);
     }
 
     // A lone path that takes everything says nothing. A workload's calls of one name share a trunk.

@@ -170,7 +170,7 @@ void addKeyRow(StoreDraft& draft, const KeyRow& row, const Box& box, const KeyRo
     const Point sign = line.take(keySignWidth).centre();
     if (!row.workload.empty())
         sketch.addHexagon(Form::Container, sign, 0.55, Look::Plain, {row.object.ns, row.workload});
-    else if (row.folded > 0)
+    else if (row.folded > 0 && draft.options.controls)
         sketch.add(DrawnShape{Form::Closed, squareAround(sign, 0.5)});
 
     TextRow last(sketch, shape, line.takeRight(look.changeWidth));

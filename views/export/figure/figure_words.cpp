@@ -394,7 +394,7 @@ FigureWords figureWords(const Frame& frame, const diagram::Board* board,
         words.counts = clusterCounts(frame);
         words.foot = board ? QString() : dotted({options.source, clusterFoot(frame)});
         // A step dims the rest of the view, so the page says why.
-        if (!board && frame.step)
+        if (!board && (frame.step || !frame.picture->request.empty()))
             words.remarks.prepend(frame.caption.bold + ' ' + frame.caption.rest);
     } else if (board->isFigure) {
         words.counts = toQString(board->common);

@@ -116,7 +116,7 @@ QString unusedCorrectionsText(const Frame& frame, const PictureOptions& options)
     QStringList lines{
         unmatchedText(frame, options),
         sentenceWithNames(ExportText::tr("Corrections of these are not used, because they have no "
-                                         "box in this figure: %1"),
+                                         "box in this diagram: %1"),
                           check.namesWithoutBox()),
         sentenceWithNames(ExportText::tr("These corrections are not used, because there is no "
                                          "such call between two boxes: %1"),
