@@ -120,6 +120,67 @@ private Q_SLOTS:
                  "Deployment/default/shelves");
     }
 
+    void aServicesNameMeansItsBoxInEveryMember() {
+        const QString yaml = QString(library_).replace("Service, metadata: {name: shelves}",
+                                                       "Service, metadata: {name: books}");
+        const auto boxesBy = [&](const std::string& text, const char* name) {
+            const SideFile side =
+                document::readSideFile(base::replaced(text, "X", name), "").value();
+            std::string boxes;
+            for (const diagram::Element& element : drawn(yaml, side).elements)
+                boxes += element.name + element.detail + std::to_string(int(element.form)) + ' ';
+            return boxes;
+        };
+
+        for (const char* text : {"labels: {X: Stock}", "roles: {X: queue}", "hide: [X]",
+                                 "groups: {Back: [X]}", "calls: [{from: desk, to: X}]"}) {
+            QCOMPARE(boxesBy(text, "books"), boxesBy(text, "Deployment/shelves"));
+            QVERIFY2(boxesBy(text, "books") != boxesBy(text, "nothing"), text);
+        }
+    }
+
+    void aMissingServiceWithARoleOrACallIsAnOrdinaryPart() {
+        const application::Graph graph =
+            written(program("desk", {"http://sales:80"}) + program("reports"));
+        for (const char* text : {"roles: {sales: store}", "calls: [{from: reports, to: sales}]"})
+            for (const bool showsProblems : {true, false}) {
+                const application::Graph figure =
+                    application::figureGraph(graph, application::Detail::Normal, showsProblems,
+                                             document::readSideFile(text, "").value());
+                QVERIFY(figure.problems.empty() && figure.find({"Service", "default", "sales"}));
+            }
+
+        const diagram::Board board = drawn(program("desk", {"http://sales:80"}),
+                                           {.roles = {{"sales", application::Role::Store}}});
+        QCOMPARE(base::findBy(board.elements, &diagram::Element::name, "sales")->detail, "");
+    }
+
+    void aNewCallArrangesTheFigureUnlessABoxWasMoved() {
+        for (const bool isMoved : {false, true}) {
+            SideFile side{.layout = *drawn(library_).saved};
+            side.layout.isMoved = isMoved;
+            application::drawCall({"Deployment", "default", "shelves"},
+                                  {"Deployment", "default", "desk"}, side);
+            QCOMPARE(side.layout.empty(), !isMoved);
+        }
+    }
+
+    void aSearchKnowsShortNamesAndReadsCustomObjects() {
+        const application::Graph graph =
+            written(program("town-proxy") + program("town-desk") + program("town-events"));
+        application::CallSearch search(graph);
+        search.read("all/proxy/site.conf", "proxy_pass http://town-desk:80;");
+        search.read("all/objects.yaml", "apiVersion: v1\nmetadata: {name: desk}\nx: town-proxy:80\n"
+                                        "---\napiVersion: example.org/v1\nmetadata: {name: desk}\n"
+                                        "spec: {url: 'amqp://town-events:80'}");
+
+        const auto words = [](const application::FoundCall& call) {
+            return call.from.name + '>' + call.to.name + ':' + std::to_string(call.line);
+        };
+        QCOMPARE(base::joined(search.finds(), " ", words),
+                 "town-desk>town-events:7 town-proxy>town-desk:1");
+    }
+
     void aCorrectionMovesNoOtherBox() {
         for (quint32 seed = 1; seed <= 10; ++seed) {
             qInfo("seed %u", seed);

@@ -27,7 +27,7 @@ private Q_SLOTS:
     void itsPodsLieInItsOnlyBox_data() {
         QTest::addColumn<int>("controlPlanes");
         QTest::addColumn<int>("workers");
-        QTest::addColumn<double>("pageWidth");
+        QTest::addColumn<double>("width");
         QTest::newRow("alone") << 1 << 0 << 0.0;
         QTest::newRow("on a page") << 1 << 0 << 760.0;
         QTest::newRow("with a worker") << 1 << 1 << 0.0;
@@ -36,10 +36,10 @@ private Q_SLOTS:
     void itsPodsLieInItsOnlyBox() {
         QFETCH(int, controlPlanes);
         QFETCH(int, workers);
-        QFETCH(double, pageWidth);
+        QFETCH(double, width);
         const cluster::Picture picture = withWeb(controlPlanes, workers).picture();
         diagram::LayoutOptions options;
-        options.pageWidth = pageWidth;
+        options.room = {width, 960};
         const diagram::Layout layout = diagram::layoutOf(picture, options);
 
         for (const diagram::ControlPlaneCard& plane : layout.controlPlanes()) {

@@ -449,7 +449,7 @@ private Q_SLOTS:
         picture.services.push_back(
             {.ns = "default", .name = "db", .type = "ClusterIP", .address = {}, .ports = {}});
         diagram::LayoutOptions options;
-        options.onPaper = true;
+        options.addsServices = true;
         for (const auto subject : {cluster::Subject::ControlPlane, cluster::Subject::Workloads,
                                    cluster::Subject::Traffic}) {
             options.subject = subject;

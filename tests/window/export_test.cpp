@@ -145,15 +145,17 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!box(), waitMs);
     }
 
-    void ofTextItsBeginningIsShown() {
+    void dataIsPreviewedAsTextAndADiagramAsAPicture() {
         openBox();
         const auto text = [&] { return box()->findChild<QPlainTextEdit*>()->toPlainText(); };
         field("Format")->setCurrentIndex(field("Format")->findText("What was deployed (YAML)"));
         QTRY_VERIFY_WITH_TIMEOUT(text().startsWith("apiVersion:"), waitMs);
         QVERIFY(!field("Theme")->isVisible());
         field("Format")->setCurrentIndex(field("Format")->findText("Diagram as text (Mermaid)"));
-        QTRY_VERIFY_WITH_TIMEOUT(text().startsWith("flowchart TB"), waitMs);
-        QVERIFY(field("What")->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(!box()->findChild<QPlainTextEdit*>()->isVisible(), waitMs);
+        QVERIFY(!preview().isNull());
+        QCOMPARE(field("What")->count(), 1);
+        QCOMPARE(field("What")->currentText(), QString("Architecture: who talks to whom"));
         const QString path = stage_.folder() + "/shop.mmd";
         exportTo(path);
         QVERIFY(read(path).contains("worker-4"));
@@ -229,6 +231,7 @@ private Q_SLOTS:
 
     void theClipboardHasPixelsAndShapes() {
         stage_.key(Qt::Key_C, Qt::ControlModifier | Qt::ShiftModifier);
+        stage_.settle();
         const QMimeData* copied = QApplication::clipboard()->mimeData();
         QVERIFY(copied->hasImage());
         QVERIFY(copied->data("image/svg+xml").contains("worker-4"));
@@ -352,6 +355,7 @@ private Q_SLOTS:
         stage_.settle();
         QVERIFY(stage_.now().frame.application == objects);
         stage_.window().findChild<app::PictureSaver*>()->copy();
+        stage_.settle();
         QVERIFY(QApplication::clipboard()
                     ->mimeData()
                     ->data("image/svg+xml")
@@ -364,7 +368,10 @@ private Q_SLOTS:
         stage_.key(Qt::Key_4);
         QVERIFY(openBox());
         field("What")->setCurrentText("Print layout");
-        const auto inDocument = [&] { return *stage_.now().frame.options().sideFile; };
+        const auto inDocument = [&] {
+            const auto& side = stage_.now().frame.options().sideFile;
+            return side ? *side : application::SideFile();
+        };
         hideBox("web");
         hideBox("cart");
         QTRY_COMPARE_WITH_TIMEOUT(inDocument().hidden.size(), 2U, waitMs);

@@ -29,9 +29,11 @@ struct DrawnObject {
 
 class RequiredFacts {
 public:
-    explicit RequiredFacts(const views::CanvasView& canvas)
-        : canvas_(canvas)
-        , scene_(*static_cast<const views::CanvasScene*>(canvas.scene()))
+    // `area` is what can be seen, in pixels.
+    RequiredFacts(const views::CanvasScene& scene, const QTransform& toPixels, const QRectF& area)
+        : toPixels_(toPixels)
+        , area_(area)
+        , scene_(scene)
         , picture_(scene_.picture())
         , layout_(scene_.layout()) {}
 
@@ -41,8 +43,7 @@ public:
         addRecords();
         addPodOfStep();
 
-        const QRectF seen = canvas_.viewport()->rect();
-        all_.removeIf([&](const DrawnObject& each) { return !seen.contains(each.box); });
+        all_.removeIf([&](const DrawnObject& each) { return !area_.contains(each.box); });
         return all_;
     }
 
@@ -52,14 +53,14 @@ private:
     }
 
     DrawnObject& add(const char* kind, const std::string& name, const diagram::Box& box) {
-        const QRectF pixels = canvas_.mapFromScene(views::toQt(box)).boundingRect();
+        const QRectF pixels = toPixels_.map(QPolygonF(views::toQt(box))).toPolygon().boundingRect();
         all_.append({kind, QString::fromStdString(name), pixels, pixels});
         return all_.last();
     }
 
     // In lines of small text.
     void widen(DrawnObject& drawn, double above, double below) const {
-        const double line = scene_.look().px(12) * canvas_.zoom();
+        const double line = scene_.look().px(12) * toPixels_.m11();
         drawn.around.adjust(0, -above * line, 0, below * line);
     }
 
@@ -165,7 +166,7 @@ private:
         if (const auto* plane = layout_.as<diagram::ControlPlaneLayout>())
             for (const diagram::RecordCard& card : plane->records.cards)
                 addRecord({card.kind, card.workload.ns, card.workload.name}, card.box,
-                          "(^| )\\d+( run| activo| [^d]|$)");
+                          "(^| )\\d+( run| activo| (?!de )|$)");
 
         for (const diagram::DrawnShape& shape : layout_.shapes.shapes)
             if (shape.form == diagram::DrawnShape::Form::Record && layout_.grid())
@@ -184,7 +185,8 @@ private:
                     add("pod", {}, diagram::squareAround(slot.at, slot.radius)).hasRing = true;
     }
 
-    const views::CanvasView& canvas_;
+    const QTransform toPixels_;
+    const QRectF area_;
     const views::CanvasScene& scene_;
     const cluster::Picture& picture_;
     const diagram::Layout& layout_;
@@ -192,7 +194,8 @@ private:
 };
 
 inline QList<DrawnObject> drawnObjectsOf(const views::CanvasView& canvas) {
-    return RequiredFacts(canvas).objects();
+    const auto& scene = *static_cast<const views::CanvasScene*>(canvas.scene());
+    return RequiredFacts(scene, canvas.viewportTransform(), canvas.viewport()->rect()).objects();
 }
 
 } // namespace maqueta::tests
