@@ -96,6 +96,11 @@ public:
             whole.isWanted = whole.isWanted || candidate.isWanted;
         }
         whole.isWanted = whole.isWanted || lastNameOf(folder) == wanted_;
+
+        // A folder that only holds variants, such as "overlays", goes by the one that is chosen.
+        std::erase_if(taken, [](const Candidate* each) { return each->sources.empty(); });
+        if (taken.size() == 1 && base::findBy(choices_, &Variants::chosen, taken.front()->folder))
+            whole.folder = taken.front()->folder;
         return whole;
     }
 
@@ -131,12 +136,18 @@ private:
         });
     }
 
+    // The folders that it was chosen over go with it.
     void leaveOut(const Folder& folder, const Folder& chosen) {
-        if (const auto known = std::ranges::find(choices_, chosen, &Variants::chosen);
-            known != choices_.end())
-            known->others.push_back(folder);
-        else
-            choices_.push_back({chosen, {folder}});
+        std::vector<Folder> others{folder};
+        if (const auto inner = std::ranges::find(choices_, folder, &Variants::chosen);
+            inner != choices_.end()) {
+            others.insert(others.end(), inner->others.begin(), inner->others.end());
+            choices_.erase(inner);
+        }
+
+        auto known = std::ranges::find(choices_, chosen, &Variants::chosen);
+        if (known == choices_.end()) known = choices_.insert(known, {chosen, {}});
+        known->others.insert(known->others.end(), others.begin(), others.end());
     }
 
     const std::string wanted_;

@@ -406,6 +406,21 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
         QVERIFY2(errors.contains("there are full, trial"), qPrintable(errors));
     }
 
+    void variantsInSubfoldersAreOneChoice() {
+        for (const QByteArray folder : {"base", "overlays/prod", "overlays/stage"}) {
+            QVERIFY(QDir(folder_.path()).mkpath("nested/" + folder));
+            write("nested/" + folder + "/app.yaml", webFile());
+        }
+        const auto toldOf = [&](const QStringList& words) {
+            const QStringList all{"--subject", "application", "--apply", "nested", "--to", "n.mmd"};
+            return run(all + words).errors.split('\n').filter("this variant is drawn").join('\n');
+        };
+        QVERIFY(toldOf({}).contains(QRegularExpression("^nested.base: [^\n]*: prod, stage .*$")));
+        QVERIFY(
+            toldOf({"--variant", "stage"})
+                .contains(QRegularExpression("^nested.overlays.stage: [^\n]*: prod, base .*$")));
+    }
+
     void aSharedCacheMakesNoVariant() {
         const auto pod = [](const QByteArray& name) {
             return "---\n{apiVersion: v1, kind: Pod, metadata: {name: " + name +
