@@ -76,6 +76,11 @@ private:
 
     bool hasBox(const std::string& name) const {
         const std::set<application::ObjectId> meant = objectsOf(name);
+        const auto isEntry = [&](const application::ObjectId& id) {
+            return id.kind != "Service" && boxes_.contains(application::entryIdOf(id));
+        };
+        if (std::ranges::any_of(meant, isEntry)) return true;
+
         return std::ranges::any_of(boxes_, [&](const application::ObjectId& id) {
             return !id.empty() && (meant.contains(id) || application::isCalled(id, name));
         });

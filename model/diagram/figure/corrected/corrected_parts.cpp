@@ -46,10 +46,20 @@ private:
                                           const std::map<std::string, Value>& byName) {
         if (const auto own = byName.find(part.id.text()); own != byName.end()) return &*own;
         for (const Correction<Value>& each : byName)
-            if (application::isCalled(part.id, each.first)) return &each;
+            if (isCalled(part, each.first)) return &each;
         for (const Correction<Value>& each : byName)
             if (workloadsCalled(each.first).contains(part.id)) return &each;
         return nullptr;
+    }
+
+    // The entry of an Ingress has the Ingress's name, unless a workload has that, too.
+    bool isCalled(const FigurePart& part, const std::string& name) {
+        if (application::isCalled(part.id, name)) return true;
+
+        const bool isRouter = part.node && part.id == application::entryIdOf(part.node->id) &&
+                              !part.node->as<application::Service>();
+        return isRouter && application::isCalled(part.node->id, name) &&
+               workloadsCalled(name).empty();
     }
 
     const std::set<application::ObjectId>& workloadsCalled(const std::string& name) {
@@ -71,11 +81,10 @@ private:
     }
 
     // The graph has dealt with "*", which means no entry.
-    std::vector<std::size_t> partsCalled(const std::string& name) const {
+    std::vector<std::size_t> partsCalled(const std::string& name) {
         std::vector<std::size_t> parts = cluster::allIndices(figure_.parts.size());
-        std::erase_if(parts, [&](std::size_t p) {
-            return name == "*" || !application::isCalled(figure_.parts[p].id, name);
-        });
+        std::erase_if(
+            parts, [&](std::size_t p) { return name == "*" || !isCalled(figure_.parts[p], name); });
         return parts;
     }
 
