@@ -70,13 +70,13 @@ Panel lastPanel(const Story& story, sim::Time shown, sim::Time now, const Pictur
     for (const auto& time : {story.tally.lastPodReady, story.tally.scheduler,
                              story.tally.controllerManager, story.tally.processBack})
         last = std::max(last, time.value_or(last));
-    // Pods that are still ending would contradict the number in the sentence.
+    // Pods that are ending, or about to, would contradict the number in the sentence.
     const auto hasNoMoreEnding = [&](const cluster::Picture& picture) {
         const auto ending = [](const cluster::Picture& each) {
             return std::ranges::count(each.pods, cluster::PodLook::Terminating,
                                       &cluster::PodPicture::look);
         };
-        return ending(picture) <= ending(*present);
+        return ending(picture) <= ending(*present) && servingPods(picture) <= servingPods(*present);
     };
     constexpr sim::Duration shortestWait = sim::seconds(2);
     auto picture = present;

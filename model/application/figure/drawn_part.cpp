@@ -1,6 +1,7 @@
 #include "application/figure/drawn_part.h"
 
 #include "api/view/manifests.h"
+#include "api/view/references.h"
 #include "application/figure/other_kinds.h"
 #include "application/finding/addresses.h"
 #include "base/strings.h"
@@ -15,7 +16,7 @@ constexpr std::string_view drawnOfAll =
     "spec.secretName spec.target.name";
 constexpr std::pair<std::string_view, std::string_view> drawnOfKind[] = {
     {"Gateway", "spec.gatewayClassName spec.listeners.name spec.listeners.hostname "
-                "spec.listeners.port spec.listeners.protocol spec.listeners.tls.certificateRefs"},
+                "spec.listeners.port spec.listeners.protocol"},
     {"HTTPRoute", "spec.hostnames spec.parentRefs spec.rules.matches spec.rules.backendRefs.kind "
                   "spec.rules.backendRefs.group spec.rules.backendRefs.namespace "
                   "spec.rules.backendRefs.name spec.rules.backendRefs.port "
@@ -37,6 +38,8 @@ public:
         keepPaths(drawnOfAll);
         for (const auto& [kind, paths] : drawnOfKind)
             if (kind == id_.kind) keepPaths(paths);
+        for (const api::Reference& reference : api::referencesOf(manifest_))
+            if (reference.use == api::Reference::Use::Tls) keep(reference.source.value);
         forEachNamedPart(manifest_, [this](const NamedPart& part) { keepIfItNames(part); });
         if (id_.group == "dapr.io") keepAddressesOfDapr();
 

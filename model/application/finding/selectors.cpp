@@ -200,6 +200,17 @@ void addMissingTargetPort(Findings& findings, const Entry& owner, std::size_t in
     problem.message = {MAQUETA_TEXT("Application", "Service {service} leads to port {port}, which "
                                                    "no container of {name} has."),
                        fields};
+
+    // The manifest may declare a port that the image's program does not open.
+    if (std::ranges::count(declaredPorts(*workload.pod), problem.port,
+                           &api::ContainerPort::containerPort) > 0) {
+        problem.title = {MAQUETA_TEXT("Application", "Nothing listens on {port}"), fields};
+        problem.message = {MAQUETA_TEXT("Application",
+                                        "Service {service} leads to port {port}, but "
+                                        "the image of {name} listens on {ports}."),
+                           fields};
+    }
+
     Findings::RemedyMaker remedy;
     if (free != 0) {
         remedy = writing(usePort(std::to_string(free)), owner,
