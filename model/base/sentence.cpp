@@ -1,5 +1,7 @@
 #include "base/sentence.h"
 
+#include "base/strings.h"
+
 #include "base/translated_text.h"
 
 namespace maqueta::base {
@@ -18,6 +20,18 @@ std::string patternFor(const Sentence& sentence,
     for (const auto& [code, text] : sentence.fields)
         if (code == language) return '{' + code + '}';
     return englishField;
+}
+
+// These fields hold a quantity, which has the reader's decimal sign. A version or an address has
+// not.
+std::string withDecimalSign(std::string_view name, const std::string& value,
+                            const std::function<std::string(const char*)>& localOf) {
+    const auto [whole, fraction] = cut(value, '.');
+    if (fraction.empty() || !isListed(name, "product seconds length rate")) return value;
+
+    return Sentence{MAQUETA_TEXT("Story", "{whole}.{fraction}"),
+                    {{"whole", std::string(whole)}, {"fraction", std::string(fraction)}}}
+        .text(localOf);
 }
 
 } // namespace
@@ -51,7 +65,7 @@ std::string Sentence::text() const {
 std::string Sentence::text(const std::function<std::string(const char*)>& localOf) const {
     return fillSentence(patternFor(*this, localOf), [&](std::string_view name) {
         for (const auto& [key, value] : fields)
-            if (key == name) return value;
+            if (key == name) return withDecimalSign(name, value, localOf);
         for (const auto& [key, part] : parts)
             if (key == name) return part.text(localOf);
         return std::string();
