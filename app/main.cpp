@@ -11,6 +11,7 @@
 #include "base/strings.h"
 #ifdef MAQUETA_GUI
 #include "app/picture/lesson_page.h"
+#include "app/picture/lesson_picture_check.h"
 #include "app/picture/report_file.h"
 #include "app/window_bench/window_bench.h"
 #endif
@@ -68,7 +69,9 @@ constexpr Command commands[] = {
      }},
     {"export", exportCommand},
     {"lesson",
-     [](const std::vector<std::string>& words) { return lessonCommand(words, writeLessonPage); }},
+     [](const std::vector<std::string>& words) {
+         return lessonCommand(words, writeLessonPage, checkPicturesOffscreen);
+     }},
     {"whatif",
      [](const std::vector<std::string>& words) { return whatIfCommand(words, writeReportFile); }},
 #else

@@ -36,7 +36,8 @@ file, or the id of a built-in lesson.
 list    lists the built-in lessons in the order of the course
 
 check   verifies that every step of the lesson happens, that the solution meets every goal with 20
-        random seeds, and that doing nothing does not solve the exercise
+        random seeds, and that doing nothing does not solve the exercise. A note says where a
+        picture lacks a part, a number or a state of its sentence; notes change no exit status
   --verbose         also print each caption with its time
 
 try     simulates a student and writes a submission. A refused action is reported and skipped
@@ -108,7 +109,8 @@ void printSentences(const lessons::Performance& performance) {
               oneLine(beat.rest.in(Language::English)).c_str());
 }
 
-int checkLesson(const Lesson& lesson, const Arguments& arguments) {
+int checkLesson(const Lesson& lesson, const Arguments& arguments,
+                CheckLessonPictures checkPictures) {
     if (arguments.has("--verbose"))
         if (const auto performance = lessons::perform(lesson)) printSentences(*performance);
     const auto tell = [](const lessons::Finding& finding) {
@@ -117,7 +119,9 @@ int checkLesson(const Lesson& lesson, const Arguments& arguments) {
               oneLine(finding.says.text()).c_str());
         std::fflush(stdout);
     };
-    return lessons::passed(lessons::check(lesson, {.found = tell})) ? success : workFailed;
+    const bool passes = lessons::passed(lessons::check(lesson, {.found = tell}));
+    if (checkPictures && !lesson.beats.empty()) std::ranges::for_each(checkPictures(lesson), tell);
+    return passes ? success : workFailed;
 }
 
 base::Result<lessons::Solution> actsOfScript(const std::string& path, sim::Duration length) {
@@ -321,7 +325,8 @@ base::Result<Arguments> argumentsOf(const std::string& verb,
 
 } // namespace
 
-int lessonCommand(const std::vector<std::string>& words, WriteLessonPage writePage) {
+int lessonCommand(const std::vector<std::string>& words, WriteLessonPage writePage,
+                  CheckLessonPictures checkPictures) {
     if (std::any_of(words.begin(), words.end(), [](auto& w) { return w == "--help" || w == "-h"; }))
         return std::fputs(lessonHelp, stdout), success;
     if (words.empty()) return wrongLessonUsage("choose list, check, try, grade or export");
@@ -339,7 +344,7 @@ int lessonCommand(const std::vector<std::string>& words, WriteLessonPage writePa
     if (names.empty()) return wrongLessonUsage(verb + ": LESSON is missing");
     const auto lesson = loadLesson(names.front());
     if (!lesson) return complain(lesson.error(), workFailed);
-    if (verb == "check") return checkLesson(*lesson, *arguments);
+    if (verb == "check") return checkLesson(*lesson, *arguments, checkPictures);
     if (verb == "try") return tryLesson(*lesson, *arguments);
     if (verb == "grade") return gradeLesson(*lesson, *arguments);
     return exportLesson(*lesson, *arguments, writePage);

@@ -82,11 +82,6 @@ std::vector<views::WebStep> stepsBeforeAction(Player& player, double end, sim::T
 
 } // namespace
 
-double stillAfter(const diagram::MovieMap& film, double movie) {
-    const double next = film.nextBeat(movie).value_or(film.end());
-    return std::max(movie, std::min(movie + diagram::flashMs, next - 1));
-}
-
 views::WebPage filmPage(Player& player, const FilmOptions& film, cluster::Subject subject,
                         const std::atomic<bool>* stop) {
     using views::ExportText;

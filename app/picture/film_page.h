@@ -6,10 +6,6 @@
 
 namespace maqueta::app {
 
-// Returns the movie time of the picture for a sentence that appears at `movie`. Its beat has come
-// to rest there, and the next one has not come, so the picture tells no more than the sentence.
-double stillAfter(const diagram::MovieMap& film, double movie);
-
 // The player is the one that filmPlayer() made for this film. It works on any thread, and returns
 // what it has when `stop` ends the work. A stretch without a sentence has its two ends as steps.
 views::WebPage filmPage(Player& player, const FilmOptions& film, cluster::Subject subject,

@@ -1,10 +1,9 @@
 #include "app/picture/lesson_page.h"
 
 #include "app/console/arguments.h"
-#include "app/picture/film_page.h"
 #include "app/picture/offscreen_application.h"
 #include "app/platform/files.h"
-#include "app/playback/lessons/open_lesson.h"
+#include "app/playback/lessons/lesson_stops.h"
 #include "views/canvas/words.h"
 #include "views/export/report/lesson_sheet.h"
 #include "views/lessons/lesson_words.h"
@@ -17,78 +16,55 @@ using views::ExportText;
 using views::inLanguage;
 using views::WebStep;
 
-// The film is known so far beyond the last beat, whose picture needs a moment to come to rest.
-constexpr sim::Duration afterLastBeat = sim::seconds(2);
-
-// Walks through the playback of a lesson, and makes a step of each sentence and question.
+// Makes a step of each sentence and question. An answer has the picture of the step after it.
 class LessonSteps {
 public:
     LessonSteps(const lessons::Lesson& lesson, const lessons::Performance& performance,
-                Player& player)
-        : lesson_(lesson), performance_(performance), player_(player), subject_(lesson.subject) {}
-
-    // Returns false when `stop` ended the work.
-    bool gather(lessons::Stop stop) {
-        if (!performance_.introBold.empty() || !performance_.introRest.empty())
-            tell(performance_.introBold, performance_.introRest);
-        const double begin = player_.displayed().movie;
-        const auto& beats = performance_.beats;
-        if (!beats.empty()) player_.seek(beats.back().at + afterLastBeat);
-        const auto film = player_.moment()->frame.film;
-        player_.scrub(begin);
-        for (std::size_t i = 0; i < beats.size(); ++i) {
-            if (stop && *stop) return false;
-            if (beats[i].question) ask(beats[i]);
-            subject_ = lesson_.beats[i].subject.value_or(subject_);
-            const double movie = film->movieOf(beats[i].seq).value_or(film->movieAt(beats[i].at));
-            player_.scrub(stillAfter(*film, movie));
-            tell(beats[i].bold, beats[i].rest);
+                const std::vector<LessonStop>& stops)
+        : lesson_(lesson) {
+        using enum LessonStop::Kind;
+        for (const LessonStop& stop : stops) {
+            const bool hasIntro = !performance.introBold.empty() || !performance.introRest.empty();
+            if (stop.kind == Beginning && hasIntro)
+                tell(stop, performance.introBold, performance.introRest);
+            if (stop.kind == Question) ask(stop, *performance.beats[stop.beat].question);
+            if (stop.kind == Step)
+                tell(stop, performance.beats[stop.beat].bold, performance.beats[stop.beat].rest);
         }
-        if (lesson_.exercise)
-            giveTask(*lesson_.exercise);
+
+        if (lesson.exercise)
+            giveTask(stops.back(), *lesson.exercise);
         else
-            conclude();
-        return true;
+            conclude(stops.back());
     }
 
     std::vector<WebStep> steps;
 
 private:
-    WebStep& add(const QString& heading) {
-        steps.push_back(
-            {.frame = player_.moment()->frame, .subject = subject_, .heading = heading});
+    WebStep& add(const LessonStop& stop, const QString& heading) {
+        steps.push_back({.frame = stop.moment->frame, .subject = stop.subject, .heading = heading});
         return steps.back();
     }
 
-    void tell(const lessons::Words& bold, const lessons::Words& rest) {
-        WebStep& step = add(views::clockLabel(player_.displayed().at));
+    void tell(const LessonStop& stop, const lessons::Words& bold, const lessons::Words& rest) {
+        WebStep& step = add(stop, views::clockLabel(stop.moment->frame.picture->now));
         step.bold = inLanguage(bold);
         step.rest = inLanguage(rest);
     }
 
-    // A question stays at the moment of the sentence before it, because what leads up to its own
-    // beat often shows the answer.
-    void ask(const lessons::PerformedBeat& beat) {
-        // The film lingers on an instant with several beats, and its picture has all of them.
-        if (player_.displayed().at >= beat.at && beat.at > performance_.begin)
-            player_.seek(beat.at - sim::nanoseconds(1));
-        WebStep& step = add(ExportText::tr("Question"));
-        step.frame.asks = true;
-        step.frame.choice = nullptr;
-        step.frame.transits = nullptr;
-        step.bold = inLanguage(beat.question->text);
-        step.question.emplace().why = inLanguage(beat.question->why);
-        for (const lessons::Question::Answer& answer : beat.question->answers) {
+    void ask(const LessonStop& stop, const lessons::Question& question) {
+        WebStep& step = add(stop, ExportText::tr("Question"));
+        step.bold = inLanguage(question.text);
+        step.question.emplace().why = inLanguage(question.why);
+        for (const lessons::Question::Answer& answer : question.answers) {
             step.question->answers << inLanguage(answer.text);
             step.question->right << answer.right;
         }
-        step.frame.focus = views::partsToChoose(*beat.question);
-        step.frame.step = nullptr;
     }
 
     // After the last sentence all of the cluster counts again.
-    WebStep& addLast(const QString& heading, const lessons::Words& words) {
-        WebStep& step = add(heading);
+    WebStep& addLast(const LessonStop& stop, const QString& heading, const lessons::Words& words) {
+        WebStep& step = add(stop, heading);
         step.frame.focus.clear();
         step.frame.step = nullptr;
         step.frame.transits = nullptr;
@@ -97,14 +73,11 @@ private:
         return step;
     }
 
-    void conclude() {
-        player_.scrub(player_.shown());
-        if (!lesson_.nowYou.empty())
-            addLast(ExportText::tr("Now you"), lesson_.nowYou);
-        else if (steps.empty())
-            addLast({}, lesson_.title);
-        else
+    void conclude(const LessonStop& last) {
+        if (lesson_.nowYou.empty())
             steps.back().remark = inLanguage(lesson_.note);
+        else
+            addLast(last, ExportText::tr("Now you"), lesson_.nowYou).isTask = true;
     }
 
     static QStringList goalTexts(const std::vector<lessons::Goal>& goals) {
@@ -114,10 +87,9 @@ private:
     }
 
     // The hints stay in the program, because a submission counts those that were opened.
-    void giveTask(const lessons::Exercise& exercise) {
-        player_.lesson().skipToTurn();
-        player_.pause();
-        WebStep& step = addLast(ExportText::tr("Your turn"), exercise.task);
+    void giveTask(const LessonStop& turn, const lessons::Exercise& exercise) {
+        WebStep& step = addLast(turn, ExportText::tr("Your turn"), exercise.task);
+        step.isTask = true;
         step.lists = {{ExportText::tr("Goals"), goalTexts(exercise.goals), true},
                       {ExportText::tr("All the time"), goalTexts(exercise.rules)}};
         step.remark =
@@ -127,9 +99,6 @@ private:
     }
 
     const lessons::Lesson& lesson_;
-    const lessons::Performance& performance_;
-    Player& player_;
-    cluster::Subject subject_;
 };
 
 // Returns the language of a lesson that has only one.
@@ -142,13 +111,10 @@ QString onlyLanguageOf(const lessons::Lesson& lesson) {
 base::Result<views::WebPage> lessonPage(const lessons::Lesson& lesson, lessons::Stop stop) {
     const auto performance = lessons::perform(lesson, stop);
     if (!performance) return performance.error();
-    const auto wanted = [stop](sim::Duration, sim::Duration) { return !stop || !*stop; };
-    const auto player = lessonPlayer(lesson, *performance, {wanted, stop});
-    if (!player) return player.error();
-    if (!*player) return lessons::cancelled();
-    (*player)->pause();
-    LessonSteps walk(lesson, *performance, **player);
-    if (!walk.gather(stop)) return lessons::cancelled();
+    const auto stops = stopsOf(lesson, *performance, stop);
+    if (!stops) return stops.error();
+
+    LessonSteps walk(lesson, *performance, *stops);
     return views::WebPage{.title = inLanguage(lesson.title),
                           .subtitle = inLanguage(lesson.subtitle),
                           .language = onlyLanguageOf(lesson),

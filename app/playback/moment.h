@@ -89,6 +89,7 @@ struct Moment {
     std::shared_ptr<const std::vector<cluster::Beat>> beats;
     // What the strip said about them, by the record that it was said at.
     std::shared_ptr<const std::vector<std::pair<cluster::RecordSeq, QString>>> captions;
+    cluster::RecordSeq lastTold = 0; // The last of these records at the moment that is shown.
     // Figures up to the furthest moment that was computed.
     std::shared_ptr<const std::vector<history::Series::Sample>> series;
     history::Usage usage;

@@ -37,6 +37,7 @@ void MomentMaker::tell(Moment& moment) {
     views::Frame& frame = moment.frame;
     const diagram::Director::Told* told = playhead_.told();
     const diagram::Director& director = lookahead_.director();
+    moment.lastTold = told ? told->beat.seq : 0;
     if (editor_.document().origin && !playhead_.explored_ && history_.journal().pathLength() == 0)
         frame.caption = {.bold = tr("This is a copy of your cluster."),
                          .rest = tr("Ask what happens if a part is lost.")};
@@ -49,8 +50,7 @@ void MomentMaker::tell(Moment& moment) {
     if (lesson_) frame.focus = lesson_->focus(told, movie_);
     if (lesson_) lesson_->drawOver(frame, told);
     // A lesson's sentence has the arrow of the story, where that tells the same beat.
-    if (told && told->step && !frame.focus.isEmpty() && !lesson_->questionCaption(told))
-        frame.step = told->step;
+    if (told && told->step && !frame.asks && !lesson_->isLeft()) frame.step = told->step;
     frame.messages = frame.teaches = lesson_ && !lesson_->isLeft();
     if (told && !frame.asks && says() != Narrator::Says::NoCauses) addChoice(frame, *told);
     if (frame.story && !frame.step && !frame.choice && says() == Narrator::Says::All)
@@ -179,8 +179,9 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     frame.cast = lookahead_.director().cast();
     frame.cells = lookahead_.director().cells();
     frame.movieMs = movie_;
-    frame.asks = lesson_ && lesson_->asks();
-    if (frame.asks) frame.transits = nullptr; // nothing moves while people think
+    const bool asks = lesson_ && lesson_->asks();
+    frame.asks = asks || (lesson_ && lesson_->isBeforeAnswer(playhead_.told()));
+    if (asks) frame.transits = nullptr; // nothing moves while people think
     frame.layout = editor_.layout();
     frame.settled = playhead_.rests();
     frame.speed = playhead_.pacing_ == diagram::Pacing::Story ? playhead_.rate_ : 1;

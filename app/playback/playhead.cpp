@@ -72,7 +72,6 @@ bool Playhead::moveOn(double wallMs) {
         filmLags_ = !lookahead_.runAhead(history_, movie_ + filmAheadMs);
         return false;
     }
-    if (lesson_ && lesson_->explains(wallMs)) return true;
     if (followsClock() && watch_ != Watch::None) {
         catchUp();
         return true;
@@ -103,14 +102,45 @@ bool Playhead::holdAtQuestion(double step) {
     return lesson_->ask(told());
 }
 
-// Advances playback, but not past a question, the student's turn or the end of a step.
+std::optional<double> Playhead::restOfAnswer() const {
+    if (!lesson_ || !lesson_->showsAnswer()) return std::nullopt;
+
+    const auto rest = lesson_->restOf(lesson_->cueOfAnswer(), film());
+    const auto turn = movieOfTurn();
+    return rest && turn ? std::min(rest, turn) : rest;
+}
+
+void Playhead::goToAnswer() {
+    const double rest = findNextStop().value_or(film().end());
+    stepRate_ = (rest - movie_) / longestLessonStepMs;
+    if (!playing_) pauseAt_ = rest;
+}
+
+bool Playhead::holdAtAnswer(double wallMs) {
+    pauseAt_.reset();
+    stepRate_ = 0;
+    if (!playing_ || !lesson_->readAnswer(wallMs)) return true;
+
+    // The step's sentence gets all of its time. The picture stands still between these moments.
+    lesson_->endAnswer();
+    scrub(told()->movie);
+    return true;
+}
+
+// Advances playback, but not past a question, its answer, the student's turn or the end of a step.
 bool Playhead::playFor(double wallMs) {
     const double playRate = pacing_ == diagram::Pacing::Story ? rate_ : 1;
-    const double leastRate = pauseAt_ && !playing_ ? stepRate_ : 0;
+    const bool steps = (pauseAt_ && !playing_) || (lesson_ && lesson_->showsAnswer());
+    const double leastRate = steps ? stepRate_ : 0;
     const double step = wallMs * std::max(playRate, leastRate);
     filmLags_ = !lookahead_.runAhead(history_, movie_ + step + filmAheadMs);
     double next = movieAfter(wallMs, step);
 
+    if (const auto answer = restOfAnswer(); answer && next >= *answer) {
+        if (movie_ >= *answer) return holdAtAnswer(wallMs);
+        advanceTo(*answer);
+        return true;
+    }
     const auto question = lesson_ ? lesson_->nextQuestion(film(), movie_) : std::nullopt;
     if (question && next >= *question) {
         if (movie_ >= *question) return holdAtQuestion(step);
@@ -231,8 +261,11 @@ bool Playhead::timePasses() const {
 
 void Playhead::play() {
     cancelRun();
-    if (lesson_ && !lesson_->answer({})) lesson_->endExplaining();
     playing_ = true;
+    if (lesson_ && lesson_->answer({}))
+        goToAnswer();
+    else if (lesson_ && !lesson_->isBeforeAnswer(told()))
+        lesson_->endAnswer();
     pausedByUndo_ = false;
     pauseAt_.reset(); // of a step that still runs
 }
@@ -318,9 +351,10 @@ bool Playhead::stepAtQuestion() {
     }
     pause();
     playsAfterAnswer_ = false;
-    const bool stays = lesson_->answer({}) || lesson_->ask(told());
-    lesson_->endExplaining();
-    return stays;
+    if (!lesson_->answer({}) && !lesson_->isBeforeAnswer(told())) return lesson_->ask(told());
+
+    goToAnswer();
+    return true;
 }
 
 std::optional<double> Playhead::findNextStop() {
@@ -339,7 +373,14 @@ std::optional<double> Playhead::findNextStop() {
 
 void Playhead::stepForward() {
     // A press while a step is still playing would skip its sentence.
-    if (inLesson() && ((pauseAt_ && *pauseAt_ > movie_) || stepAtQuestion())) return;
+    const bool isAnswered = lesson_ && lesson_->showsAnswer();
+    if ((inLesson() || isAnswered) && pauseAt_ && *pauseAt_ > movie_) return;
+    if (isAnswered && !lesson_->isBeforeAnswer(told())) {
+        lesson_->endAnswer();
+        return pause();
+    }
+
+    if (inLesson() && stepAtQuestion()) return;
     pause();
     explored_ = true;
     auto next = findNextStop();
@@ -364,29 +405,22 @@ void Playhead::stepBack() {
 
 void Playhead::stepBackInLesson() {
     playsAfterAnswer_ = false;
-    if (lesson_->askAgain(told())) return;
     if (lesson_->asks()) return lesson_->moveTo(told());
 
     // Go to the lesson's previous step, or else to its beginning. After the lesson's last step, go
     // back one beat at a time.
-    const diagram::Director::Told* before = nullptr;
-    const diagram::Director::Told* here = nullptr;
-    for (const diagram::Director::Told& one : lookahead_.director().told()) {
-        if (one.movie > movie_) break;
-        if (one.cue > 0) before = std::exchange(here, &one);
-    }
-    if (const double last = here ? settled(*here) : 0; !inLesson() && movie_ > last)
-        return void(scrub(std::max(film().previousBeat(movie_).value_or(0), last)));
-    scrub(before ? settled(*before) : film().movieAt(lesson_->begin()));
-    if (here) lesson_->ask(told());
-}
+    int here = lesson_->showsAnswer() ? lesson_->cueOfAnswer() : 0;
+    for (const diagram::Director::Told& one : lookahead_.director().told())
+        if (one.movie <= movie_) here = std::max(here, one.cue);
 
-// Returns when the animations of a lesson's step have ended, at the latest before the next step.
-double Playhead::settled(const diagram::Director::Told& told) const {
-    double end = told.movie + diagram::flashMs;
-    for (const diagram::Director::Told& next : lookahead_.director().told())
-        if (next.cue > 0 && next.movie > told.movie) end = std::min(end, next.movie - 1);
-    return std::max(end, told.movie);
+    const double last = here > 0 ? lesson_->restOf(here, film()).value_or(0) : 0;
+    if (!inLesson() && movie_ > last)
+        return void(scrub(std::max(film().previousBeat(movie_).value_or(0), last)));
+
+    scrub(here > 1 ? lesson_->restOf(here - 1, film()).value_or(0)
+                   : film().movieAt(lesson_->begin()));
+    lesson_->moveTo(told());
+    if (here > 0) lesson_->ask(told());
 }
 
 std::optional<double> Playhead::nextStop() const {
@@ -395,7 +429,7 @@ std::optional<double> Playhead::nextStop() const {
         return next ? std::optional(next->movie) : std::nullopt;
     }
     for (const diagram::Director::Told& one : lookahead_.director().told())
-        if (one.cue > 0 && one.movie > movie_) return settled(one);
+        if (one.cue > 0 && one.movie > movie_) return lesson_->restOf(one.cue, film());
     return std::nullopt;
 }
 

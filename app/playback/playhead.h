@@ -126,8 +126,10 @@ private:
     void resumeLesson();
     bool stepAtQuestion();
     void stepBackInLesson();
-    double settled(const diagram::Director::Told& told) const; // in movie time
-    std::optional<double> nextStop() const; // Where a step forward ends, if that is known yet.
+    void goToAnswer();
+    bool holdAtAnswer(double wallMs);
+    std::optional<double> restOfAnswer() const; // in movie time
+    std::optional<double> nextStop() const;     // Where a step forward ends, if that is known yet.
     bool rests() const { return !playing_ && !pauseAt_ && !run_ && !hurried_; }
     void workOnRun();
     std::optional<double> movieOfTurn() const; // Known once an exercise's playback nears the turn.

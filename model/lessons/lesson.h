@@ -59,7 +59,8 @@ struct Question {
     };
     Words text;
     std::vector<Answer> answers;
-    Words why; // of the right answer, said at once
+    Words why;              // of the right answer, said at once
+    bool hidesPods = false; // It asks about the state of the pods, so each is drawn as "?".
 };
 
 struct ScriptBeat {
@@ -71,10 +72,16 @@ struct ScriptBeat {
     // The first message at this moment is told. With `when`, it counts from that beat, so that the
     // picture can show what follows from it.
     Timing at;
+    // The step is shown so much later, where its effect can be seen. Actions, other steps and the
+    // turn still count from its own moment.
+    sim::Duration restsAfter;
     // Parts of the canvas: "machine worker-4". One may have a label: "pod default/web-1 = app=web".
     std::vector<std::string> eye;
+    std::vector<std::string> open; // The records that are opened, named as in `eye`.
+    bool closesOthers = false;     // Also an update then opens no row.
     Words bold;
     Words rest;
+    std::vector<Words> shows; // The sentence relies on these texts of its picture.
     std::optional<Question> question;
     std::optional<cluster::Subject> subject; // It comes to the front at this beat.
 };

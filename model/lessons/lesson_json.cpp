@@ -113,6 +113,7 @@ void answerFields(FieldIo& io, Question::Answer& answer) {
 void questionFields(FieldIo& io, Question& question) {
     requiredWords(io, "text", question.text);
     wordsField(io, "why", question.why);
+    io.field(brief("hidesPods"), question.hidesPods);
     io.list("answers", question.answers, answerFields, mostAnswers);
     io.check(
         question.answers.size() >= 2 &&
@@ -129,7 +130,11 @@ void scriptBeatFields(FieldIo& io, ScriptBeat& beat) {
     if (beat.when && io.reads()) beat.at.after = {};
     if (beat.when && (io.reads() || beat.at.after.ns > 0))
         millisecondsField(io, "laterMs", beat.at.after);
+    millisecondsField(io, brief("restMs"), beat.restsAfter);
     io.field(brief("eye"), beat.eye);
+    io.field(brief("open"), beat.open);
+    io.field(brief("closesOthers"), beat.closesOthers);
+    io.list(brief("shows"), beat.shows, languageFields, mostHints);
     wordsField(io, "rest", beat.rest);
     wordsField(io, "bold", beat.bold);
     io.need(!beat.bold.empty() || !beat.rest.empty(), "bold");

@@ -38,6 +38,8 @@ public:
         while (out_.beats.size() < lesson_.beats.size() || nextAct() < done_.size())
             if (Status status = goOn(); !status) return status.error();
         out_.fingerprint = world_.fingerprint().text();
+        while (restsAt_ && !lesson_.exercise)
+            if (Status status = goOn(); !status) return status.error();
         if (Status status = comeToTurn(); !status) return status.error();
         return Start{std::move(out_), std::move(world_), std::move(values_)};
     }
@@ -170,7 +172,8 @@ private:
         if (Status status = mayGoOn(); !status) return status;
         const std::size_t next = nextAct();
         const bool awaits = out_.beats.size() < lesson_.beats.size();
-        const sim::Time limit = awaits ? lastDone() + longestBeat : sim::Time::never();
+        const bool onlyRests = next == done_.size() && restsAt_;
+        const sim::Time limit = awaits || onlyRests ? lastDone() + longestBeat : sim::Time::never();
         const sim::Time stop = next < done_.size() ? std::min(due(next), limit) : limit;
         if (!world_.step(stop, *this)) {
             world_.runUntil(stop, *this);
@@ -183,12 +186,26 @@ private:
             if (Status status = play(lesson_.acts[next]); !status) return status;
         }
         if (out_.introSeq == 0 && !records_.empty()) out_.introSeq = records_.front().seq;
-        for (; !records_.empty() && out_.beats.size() < lesson_.beats.size(); records_.pop_front())
+        for (; !records_.empty(); records_.pop_front()) {
             if (Status status = meet(records_.front()); !status) return status;
+            if (Status status = restAt(records_.front()); !status) return status;
+        }
         return {};
     }
 
+    // A step whose successor comes first stays at its own moment.
+    Status restAt(const Record& record) {
+        if (!restsAt_ || record.beat || record.at < *restsAt_) return {};
+
+        restsAt_.reset();
+        out_.beats.back().shownSeq = record.seq;
+        values_.setNow(cluster::pictureOf(world_));
+        return fillLastBeat();
+    }
+
     Status meet(const Record& record) {
+        if (out_.beats.size() == lesson_.beats.size()) return {};
+
         const ScriptBeat& awaited = lesson_.beats[out_.beats.size()];
         if (matched_ ? record.beat || record.at < matched_->at + awaited.at.after
                      : !comes(record) || passing_-- != 0)
@@ -251,39 +268,51 @@ private:
         values_.setNow(cluster::pictureOf(world_));
         const Record cause = std::exchange(matched_, std::nullopt).value_or(record);
         values_.found(script.id, cause.at, cause.beat ? &*cause.beat : nullptr);
-        PerformedBeat beat{.seq = record.seq,
-                           .at = record.at,
-                           .eye = {},
-                           .bold = {},
-                           .rest = {},
-                           .question = script.question};
-        const base::Sentence name = beatPlace(out_.beats.size());
-        Status status;
-        const auto words = [&](const Words& from, Words& to) {
-            if (status.ok()) status = fill(from, to, name);
-        };
-        words(script.bold, beat.bold);
-        words(script.rest, beat.rest);
-        const auto part = [&](std::string& text) {
-            Words filled;
-            words({text, text}, filled);
-            text = filled.en;
-        };
-        for (std::string eye : script.eye) {
-            part(eye);
-            beat.eye.push_back(std::move(eye));
-        }
-        if (beat.question) {
-            words(script.question->text, beat.question->text);
-            words(script.question->why, beat.question->why);
-            for (Question::Answer& answer : beat.question->answers) {
-                words(Words(answer.text), answer.text);
-                part(answer.part);
-            }
-        }
-        if (status.ok()) out_.beats.push_back(std::move(beat));
+        PerformedBeat& beat = out_.beats.emplace_back();
+        beat.seq = beat.shownSeq = record.seq;
+        beat.at = record.at;
+        restsAt_.reset();
+        if (script.restsAfter.ns > 0) restsAt_ = record.at + script.restsAfter;
+
+        const Status status = fillLastBeat();
         next_.reset();
         awaitNextBeat();
+        return status;
+    }
+
+    Status fillLastBeat() {
+        const std::size_t index = out_.beats.size() - 1;
+        const ScriptBeat& script = lesson_.beats[index];
+        PerformedBeat& beat = out_.beats.back();
+        beat.eye = script.eye;
+        beat.open = script.open;
+        beat.bold = script.bold;
+        beat.rest = script.rest;
+        beat.shows = script.shows;
+        beat.question = script.question;
+
+        Status status;
+        const auto words = [&](Words& text) {
+            if (status.ok()) status = fill(Words(text), text, beatPlace(index));
+        };
+        const auto part = [&](std::string& text) {
+            Words both{text, text};
+            words(both);
+            text = both.en;
+        };
+        words(beat.bold);
+        words(beat.rest);
+        std::ranges::for_each(beat.eye, part);
+        std::ranges::for_each(beat.open, part);
+        std::ranges::for_each(beat.shows, words);
+        if (!beat.question) return status;
+
+        words(beat.question->text);
+        words(beat.question->why);
+        for (Question::Answer& answer : beat.question->answers) {
+            words(answer.text);
+            part(answer.part);
+        }
         return status;
     }
 
@@ -308,6 +337,7 @@ private:
     std::optional<cluster::BeatPattern> pattern_; // It recognises the awaited beat.
     int passing_ = 0;                             // So many more of them pass before it.
     std::optional<Record> matched_;               // It has come, and is told a little later.
+    std::optional<sim::Time> restsAt_;            // The last beat is shown at this time.
     Performance out_;
     bool playing_ = false;
 };

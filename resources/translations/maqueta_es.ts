@@ -149,7 +149,7 @@
     </message>
     <message>
         <source>No container has port {port}</source>
-        <translation>Ningún contenedor tiene el puerto {port}</translation>
+        <translation>Sin contenedor con el puerto {port}</translation>
     </message>
     <message>
         <source>{name} listens on {ports}.</source>
@@ -342,6 +342,14 @@
     <message>
         <source>blocked</source>
         <translation>bloqueado</translation>
+    </message>
+    <message>
+        <source>Nothing listens on {port}</source>
+        <translation>Nada escucha en el {port}</translation>
+    </message>
+    <message>
+        <source>Service {service} leads to port {port}, but the image of {name} listens on {ports}.</source>
+        <translation>El Service {service} lleva al puerto {port}, pero la imagen de {name} escucha en {ports}.</translation>
     </message>
 </context>
 <context>
@@ -720,7 +728,7 @@
     </message>
     <message>
         <source>lets {member} vote: a change now needs {quorum} of {voters} {voters|vote|votes}</source>
-        <translation>concede el voto a {member}: un cambio necesita ahora {quorum} de {voters} {voters|voto|votos}</translation>
+        <translation>da derecho a voto a {member}: un cambio necesita ahora {quorum} de {voters} {voters|voto|votos}</translation>
     </message>
     <message>
         <source>removes {member}: a change now needs {quorum} of {voters} {voters|vote|votes}</source>
@@ -951,7 +959,7 @@
     </message>
     <message>
         <source>{ready} of {wanted} done</source>
-        <translation>{ready} de {wanted} listos</translation>
+        <translation>{ready} de {wanted} hechos</translation>
     </message>
     <message>
         <source>waits</source>
@@ -2057,7 +2065,7 @@
     </message>
     <message>
         <source>Requested: CPU %1 % · Memory %2 %</source>
-        <translation>Solicitado: CPU %1 % · Memoria %2 %</translation>
+        <translation>Reservado: CPU %1 % · Memoria %2 %</translation>
     </message>
     <message>
         <source>init container</source>
@@ -2269,7 +2277,7 @@
     </message>
     <message>
         <source>no message passes</source>
-        <translation>no pasa nada</translation>
+        <translation>no pasan mensajes</translation>
     </message>
     <message>
         <source>runs, but is unreachable</source>
@@ -2445,11 +2453,11 @@
     </message>
     <message>
         <source>Requested: CPU %1 %</source>
-        <translation>Solicitado: CPU %1 %</translation>
+        <translation>Reservado: CPU %1 %</translation>
     </message>
     <message>
         <source>Requested: Memory %1 %</source>
-        <translation>Solicitado: memoria %1 %</translation>
+        <translation>Reservado: memoria %1 %</translation>
     </message>
     <message>
         <source>has kube-proxy&apos;s rules</source>
@@ -4724,6 +4732,22 @@
     <message>
         <source>The full detail uses no labels and no roles: %1</source>
         <translation>El detalle completo no usa nombres propios ni papeles: %1</translation>
+    </message>
+    <message>
+        <source>Tick one answer to each question before the lesson shows it, and give your reason.</source>
+        <translation>Marca una respuesta en cada pregunta antes de que la lección la muestre, y di por qué.</translation>
+    </message>
+    <message>
+        <source>Because</source>
+        <translation>Porque</translation>
+    </message>
+    <message>
+        <source>I expect</source>
+        <translation>Espero</translation>
+    </message>
+    <message>
+        <source>I saw</source>
+        <translation>He visto</translation>
     </message>
 </context>
 <context>
@@ -7138,7 +7162,7 @@
     </message>
     <message>
         <source>{n} × {use} ÷ {aim} = {product}, raised to {to}</source>
-        <translation>{n} × {use} ÷ {aim} = {product}, elevado a {to}</translation>
+        <translation>{n} × {use} ÷ {aim} = {product}; sube a {to}</translation>
     </message>
     <message>
         <source>also used by {names}</source>
@@ -12459,7 +12483,7 @@
     </message>
     <message>
         <source>etcd has no quorum to let {machine} go: {answering} of {voters} members answer, {needed} are needed. Cut its power, or take it away by force</source>
-        <translation>etcd no tiene quórum para dejar salir a {machine}: responden {answering} de {voters} miembros y hacen falta {needed}. Córtele la corriente o quítela por la fuerza</translation>
+        <translation>etcd no tiene quórum para dejar salir a {machine}: responden {answering} de {voters} miembros y hacen falta {needed}. Córtale la corriente o quítala por la fuerza</translation>
     </message>
     <message>
         <source>etcd has no leader at this moment that could let {machine} go</source>
@@ -13340,6 +13364,18 @@
     <message>
         <source>this variant is drawn. These folders define its workloads too, and are left out: {others} (--variant NAME takes one of them)</source>
         <translation>se dibuja esta variante. Estas carpetas también definen sus cargas, y se omiten: {others} (--variant NOMBRE elige una de ellas)</translation>
+    </message>
+    <message>
+        <source>sentence {value} points at &quot;{text}&quot;, which its picture does not mark</source>
+        <translation>la frase {value} señala &quot;{text}&quot;, y su imagen no lo marca</translation>
+    </message>
+    <message>
+        <source>sentence {value} says &quot;{text}&quot;, which its picture does not show</source>
+        <translation>la frase {value} dice &quot;{text}&quot;, y su imagen no lo muestra</translation>
+    </message>
+    <message>
+        <source>each picture shows what its sentence says</source>
+        <translation>cada imagen muestra lo que dice su frase</translation>
     </message>
 </context>
 <context>
@@ -15518,11 +15554,7 @@
     </message>
     <message>
         <source>works</source>
-        <translation>sigue</translation>
-    </message>
-    <message>
-        <source>stops</source>
-        <translation>se para</translation>
+        <translation>funciona</translation>
     </message>
     <message>
         <source>needs {needed}, has {left}</source>
@@ -15726,11 +15758,11 @@
     </message>
     <message>
         <source>now it counts</source>
-        <translation>ahora cuenta</translation>
+        <translation>ya confirmada</translation>
     </message>
     <message>
         <source>not yet counted</source>
-        <translation>aún sin recuento</translation>
+        <translation>aún no vale</translation>
     </message>
     <message>
         <source>no majority</source>
@@ -15814,7 +15846,7 @@
     </message>
     <message>
         <source>no containers, no volume data</source>
-        <translation>sin contenedores ni volúmenes</translation>
+        <translation>ni contenedores ni datos de volúmenes</translation>
     </message>
     <message>
         <source>+{n} more.</source>
@@ -15939,6 +15971,10 @@
     <message>
         <source>this write</source>
         <translation>la escritura</translation>
+    </message>
+    <message>
+        <source>no writes</source>
+        <translation>no escribe</translation>
     </message>
 </context>
 <context>
@@ -16873,7 +16909,7 @@
     </message>
     <message>
         <source>what it missed</source>
-        <translation>lo que se perdió</translation>
+        <translation>lo que le faltaba</translation>
     </message>
     <message>
         <source>A learner joins etcd</source>
@@ -16893,7 +16929,7 @@
     </message>
     <message>
         <source>[etcd]&apos;s leader gives {member} a vote.</source>
-        <translation>El líder de [etcd] concede el voto a {member}.</translation>
+        <translation>El líder de [etcd] da derecho a voto a {member}.</translation>
     </message>
     <message>
         <source>A change now needs {quorum} of {voters} {voters|vote|votes}.</source>
@@ -20472,6 +20508,10 @@
         <source>You delete several objects</source>
         <translation>Borras varios objetos</translation>
     </message>
+    <message>
+        <source>{whole}.{fraction}</source>
+        <translation>{whole},{fraction}</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>
@@ -20835,6 +20875,10 @@
     <message>
         <source>API server</source>
         <translation>API server</translation>
+    </message>
+    <message>
+        <source>From inside</source>
+        <translation>Desde dentro</translation>
     </message>
 </context>
 <context>

@@ -192,8 +192,10 @@ private Q_SLOTS:
         // Whoever goes step by step keeps the pace after an answer.
         player.stepBack();
         player.lesson().answer(1);
+        QVERIFY(playUntil(player, std::mem_fn(&app::Moment::rests), false) >= 0);
         QCOMPARE(player.moment()->frame.caption.outcome, story::Outcome::Met);
-        QVERIFY(player.moment()->rests);
+        // The answer has the picture of the step that it is about.
+        QCOMPARE(player.moment()->frame.picture->now, played.performance.beats[4].at);
     }
 
     void anExperimentIsABranchOnWhichTheScriptDoesNothing() {

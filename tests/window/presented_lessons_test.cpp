@@ -1,11 +1,15 @@
 // Every lesson as a class sees it at 1366x768: at each beat, at each question and in between, no
-// word is cut or covered. MAQUETA_LESSON_PICTURES names a folder for a picture of each step.
+// word is cut or covered, and each picture shows what its sentence says. MAQUETA_LESSON_PICTURES
+// names a folder for a picture of each step.
 #include "app/course/course.h"
+#include "app/picture/lesson_picture_check.h"
 #include "app/playback/player.h"
+#include "app/window/frame/view_commands.h"
 #include "test_program.h"
 #include "tests/lessons/performed_lesson.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/lessons/lesson_offers.h"
+#include "window/shape/painting_judge.h"
 #include "window/word_checks.h"
 
 using namespace maqueta;
@@ -16,7 +20,7 @@ class PresentedLessonsTest : public tests::WordChecks {
     std::map<std::tuple<cluster::Subject, int, std::size_t>, diagram::Fit> fits_;
 
     // The window's own session rests. This player goes through a lesson without waiting for it.
-    void check(const app::Moment& moment) {
+    void present(const app::Moment& moment) {
         app::MainWindow& window = stage_.window();
         window.findChild<views::QuestionBar*>()->setAnswers(moment.lesson.answers);
         window.findChild<views::LessonOffers*>()->setState(moment.lesson);
@@ -27,6 +31,9 @@ class PresentedLessonsTest : public tests::WordChecks {
         for (int depth = 0; depth < 3; ++depth)
             QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         window.captionStrip()->grab();
+    }
+    void check(const app::Moment& moment) {
+        present(moment);
         checkPanels();
         // The first lessons have up to three workers, and some show a single card.
         checkCanvas(moment.frame.picture->machines.size() <= 6 ? 3 : 12);
@@ -58,6 +65,28 @@ class PresentedLessonsTest : public tests::WordChecks {
             complain("several things move: " + frame.caption.bold);
     }
 
+    static void addCourse(bool withExercises) {
+        QTest::addColumn<QString>("id");
+        QTest::addColumn<QString>("language");
+        for (const char* language : {"en", "es"})
+            for (const app::Chapter& chapter : app::builtInCourse().chapters)
+                for (const app::CourseEntry& entry : chapter.entries)
+                    if (withExercises || !entry.exercise)
+                        QTest::addRow("%s %s", entry.name.c_str(), language)
+                            << QString::fromStdString(entry.name) << QString(language);
+    }
+
+    static QStringList notesOn(const lessons::Lesson& lesson) {
+        const lessons::Performance performance = *lessons::perform(lesson);
+        return textsOf(app::checkPictures(lesson, performance, *app::stopsOf(lesson, performance)));
+    }
+    static QStringList textsOf(const std::vector<lessons::Finding>& findings) {
+        QStringList texts;
+        for (const lessons::Finding& finding : findings)
+            texts << QString::fromStdString(finding.says.text());
+        return texts;
+    }
+
 private Q_SLOTS:
     void initTestCase() {
         QApplication::setStyle("Fusion");
@@ -68,16 +97,7 @@ private Q_SLOTS:
     }
     void cleanupTestCase() { stage_.close(); }
 
-    void everyWordCanBeRead_data() {
-        QTest::addColumn<QString>("id");
-        QTest::addColumn<QString>("language");
-        for (const char* language : {"en", "es"})
-            for (const app::Chapter& chapter : app::builtInCourse().chapters)
-                for (const app::CourseEntry& entry : chapter.entries)
-                    if (!entry.exercise)
-                        QTest::addRow("%s %s", entry.name.c_str(), language)
-                            << QString::fromStdString(entry.name) << QString(language);
-    }
+    void everyWordCanBeRead_data() { addCourse(false); }
     void everyWordCanBeRead() {
         QFETCH(QString, id);
         QFETCH(QString, language);
@@ -96,14 +116,66 @@ private Q_SLOTS:
                 if (ticks % 20 == 0) check(*player.moment());
             }
             check(*player.moment());
-            if (const QString folder = qEnvironmentVariable("MAQUETA_LESSON_PICTURES");
-                !folder.isEmpty())
-                QVERIFY(stage_.window().grab().save(QString("%1/%2-%3-%4.png")
-                                                        .arg(folder, id, language)
-                                                        .arg(steps, 2, 10, QChar('0'))));
         }
         QCOMPARE(std::size_t(player.moment()->frame.caption.beat), performance.beats.size());
         QVERIFY2(wrong_.isEmpty(), qPrintable("\n  " + wrong_.join("\n  ")));
+    }
+
+    void everyStepShowsWhatItSays_data() { addCourse(true); }
+    void everyStepShowsWhatItSays() {
+        QFETCH(QString, id);
+        QFETCH(QString, language);
+        stage_.preferences().setLanguage(language);
+        stage_.settle();
+        const auto& [lesson, performance] = tests::performedLesson(id.toStdString());
+        const std::vector<app::LessonStop> stops = *app::stopsOf(lesson, performance);
+
+        QStringList wrong = textsOf(app::checkPictures(lesson, performance, stops));
+        for (const app::LessonStop& stop : stops) {
+            using enum app::LessonStop::Kind;
+            const views::Frame& frame = stop.moment->frame;
+            const QString place = QString("%1%2")
+                                      .arg(stop.beat + 1, 2, 10, QChar('0'))
+                                      .arg(QChar("0qast"[int(stop.kind)]));
+            if (stop.kind == Step) QCOMPARE(std::size_t(frame.caption.beat), stop.beat + 1);
+            if (stop.kind == Answer)
+                QCOMPARE(frame.picture->now, (&stop)[1].moment->frame.picture->now);
+            QCOMPARE(frame.asks, stop.kind == Question);
+            QCOMPARE(frame.caption.outcome.has_value(), stop.kind == Answer);
+
+            if (stage_.canvas()->subject() != stop.subject) {
+                stage_.window().findChild<app::ViewCommands*>()->setSubject(stop.subject);
+                stage_.settle();
+            }
+            present(*stop.moment);
+            for (const QString& flaw :
+                 tests::PaintingJudge(tests::paintingOf(*stage_.canvas()), {}).flaws())
+                wrong << place + ": " + flaw;
+            if (const QString folder = qEnvironmentVariable("MAQUETA_LESSON_PICTURES");
+                !folder.isEmpty())
+                QVERIFY(stage_.window().grab().save(
+                    QString("%1/%2-%3-%4.png").arg(folder, id, language, place)));
+        }
+        QVERIFY2(wrong.isEmpty(), qPrintable("\n  " + wrong.join("\n  ")));
+    }
+
+    void aPlantedMistakeIsFound() {
+        stage_.preferences().setLanguage("en");
+        stage_.settle();
+        const lessons::Lesson right = tests::performedLesson("deployment-replicaset-pod").lesson;
+        const auto notesWith = [&](const char* sentence, const char* part = "") {
+            lessons::Lesson lesson = right;
+            lesson.beats[3].bold.en = sentence;
+            if (*part) lesson.beats[3].eye.emplace_back(part);
+            return notesOn(lesson).join("; ");
+        };
+
+        QCOMPARE(notesWith("3 of 3 pods run. Three pods are enough."), QString());
+        QVERIFY(notesWith("2 of 3 pods run.").contains("sentence 4 says \"2 of 3\""));
+        QVERIFY(notesWith("Four pods run.").contains("\"Four pods\""));
+        QVERIFY(notesWith("It took 47 s.").contains("\"47\""));
+        QVERIFY(notesWith("A pod is Pending.").contains("\"Pending\""));
+        QVERIFY(notesWith("Look.", "machine worker-9").contains("\"machine worker-9\""));
     }
 };
 

@@ -45,7 +45,8 @@ void CanvasScene::setFrame(const Frame& frame) {
     const bool arranged =
         std::exchange(told_, told) != told || frame.layout != frame_.layout ||
         frame.whatIf != frame_.whatIf || frame.machines != frame_.machines ||
-        frame.teaches != frame_.teaches ||
+        frame.teaches != frame_.teaches || frame.opened != frame_.opened ||
+        frame.closed != frame_.closed ||
         (!board() && !layout_.fleet && frame.compared != frame_.compared) ||
         ((board() || !layout_.shapes.shapes.empty()) && frame.application != frame_.application);
     frame_ = frame;
@@ -86,7 +87,7 @@ void CanvasScene::lightFocus() {
 
     spotlight_ = traffic ? spotlightOf(*traffic, picture()) : spotlightOf(gridFocus_, frame_);
     if (!spotlight_.lit.isEmpty())
-        frame_.focus = frame_.asks ? frame_.focus + spotlight_.lit : spotlight_.lit;
+        frame_.focus = frame_.teaches ? frame_.focus + spotlight_.lit : spotlight_.lit;
 }
 
 void CanvasScene::follow(const cluster::Picture* before) {
@@ -137,6 +138,10 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
     options.told = told_;
     options.controls = look_.controls;
     if (taken_) options.opened = taken_->opened;
+    for (const Part& part : frame_.opened)
+        options.opened.try_emplace(idOf(part.object).text(), true);
+    for (const Part& part : frame_.closed)
+        options.opened.try_emplace(idOf(part.object).text(), false);
     options.traffic = trafficFocus_;
     options.grid = gridFocus_;
     options.store = storeFocus_;

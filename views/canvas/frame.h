@@ -63,6 +63,8 @@ struct Frame {
     std::shared_ptr<const cluster::SchedulerChoice> refusal = {};
     QVector<Part> focus; // what to look at: everything else is dimmed; empty = everything counts
     QVector<Part> spokenOf = {}; // By a lesson's last sentence. It stays during a question.
+    QVector<Part> opened = {};   // A lesson's step opens these records.
+    QVector<Part> closed = {};   // It closes those of these that it does not open.
     QVector<std::pair<Part, QString>> labels = {}; // A lesson writes them beside these parts.
     std::shared_ptr<const diagram::LayoutOptions>
         layout;                 // positions that a person gave; may be none
@@ -71,9 +73,10 @@ struct Frame {
     bool settled = false;       // time stands still: what fades in or flashes is seen as it will be
     bool messages = true;       // Without them, only the arrow of the step is drawn.
     bool teaches = false;       // `focus` is what a lesson speaks of.
-    bool asks = false;    // a lesson asks a question: the picture does not give the answer away
-    bool switches = true; // An exercise may forbid switching machines off.
-    bool machines = true; // It may also forbid adding machines, and snapshots.
+    bool asks = false;      // a lesson asks a question: the picture does not give the answer away
+    bool hidesPods = false; // The question is about their state.
+    bool switches = true;   // An exercise may forbid switching machines off.
+    bool machines = true;   // It may also forbid adding machines, and snapshots.
 
     const std::shared_ptr<const application::Graph>& figureApplication() const {
         return wholeApplication ? wholeApplication : application;

@@ -22,7 +22,7 @@ diagram::TrafficFocus trafficFocusOf(const Frame& frame, const QVector<Part>& se
     if (frame.step) focus.request = diagram::requestMomentOf(*frame.step->beat);
     if (focus.request.event == cluster::RequestEvent::None)
         for (const Part& part : selected) add(part);
-    for (const Part& part : frame.spokenOf) add(part);
+    for (const Part& part : frame.opened + frame.spokenOf) add(part);
     if (!frame.step) return focus;
 
     if (frame.step->milestone == story::Milestone::Dropped)

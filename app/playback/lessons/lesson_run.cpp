@@ -57,6 +57,7 @@ bool LessonRun::work(bool moved) {
 void LessonRun::answer(std::size_t number) {
     if (!lesson_ || !lesson_->answer(number)) return;
     playhead_.playing_ = playhead_.playsAfterAnswer_;
+    playhead_.goToAnswer();
     if (exercise_) exercise_->noteAnswer(lesson_->answeredBeat(), number);
 }
 

@@ -30,7 +30,7 @@ std::vector<diagram::Director::Cue> LessonShow::cues() const {
     const lessons::Performance& p = performance_;
     std::vector<diagram::Director::Cue> cues{{p.introSeq, lettersOf(p.introBold, p.introRest)}};
     for (const lessons::PerformedBeat& beat : p.beats)
-        cues.push_back({beat.seq, lettersOf(beat.bold, beat.rest)});
+        cues.push_back({beat.shownSeq, lettersOf(beat.bold, beat.rest), beat.seq});
     return cues;
 }
 
@@ -38,15 +38,22 @@ bool LessonShow::goesOn(const Told* told) const {
     return !isLeft() && beatsTold(told) < performance_.beats.size();
 }
 
+std::optional<double> LessonShow::restOf(int cue, const diagram::MovieMap& film) const {
+    const auto& beats = performance_.beats;
+    const auto next = static_cast<std::size_t>(cue);
+    const auto own = cue == 0 ? film.movieAt(begin()) : film.movieOf(beats[next - 1].shownSeq);
+    if (!own) return std::nullopt;
+
+    const double settled = *own + diagram::flashMs;
+    const auto following = next < beats.size() ? film.movieOf(beats[next].shownSeq) : std::nullopt;
+    return following ? std::clamp(*following - justBeforeMs, *own, settled) : settled;
+}
+
 std::optional<double> LessonShow::nextQuestion(const diagram::MovieMap& film, double movie) const {
     const auto& beats = performance_.beats;
     for (std::size_t i = passed_; !isLeft() && i < beats.size(); ++i) {
-        const auto own = film.movieOf(beats[i].seq);
-        if (!beats[i].question || (own && *own <= movie)) continue;
-        const auto before = i == 0 ? film.movieAt(begin()) : film.movieOf(beats[i - 1].seq);
-        if (!before) return std::nullopt;
-        const double settled = *before + diagram::flashMs;
-        return own ? std::min(settled, *own - justBeforeMs) : settled;
+        const auto own = film.movieOf(beats[i].shownSeq);
+        if (beats[i].question && (!own || *own > movie)) return restOf(int(i), film);
     }
     return std::nullopt;
 }
@@ -70,12 +77,6 @@ bool LessonShow::answer(std::optional<std::size_t> number) {
     return true;
 }
 
-bool LessonShow::askAgain(const Told* told) {
-    if (!showsAnswer(told)) return false;
-    moveTo(told);
-    return ask(told);
-}
-
 void LessonShow::moveTo(const Told* told) {
     if (isLeft()) return;
     passed_ = beatsTold(told);
@@ -84,14 +85,14 @@ void LessonShow::moveTo(const Told* told) {
     readingMs_ = lingeredMs_ = 0;
 }
 
-bool LessonShow::explains(double wallMs) {
-    if (isLeft() || readingMs_ <= 0) return false;
+bool LessonShow::readAnswer(double wallMs) {
     readingMs_ -= wallMs;
-    return true;
+    return readingMs_ <= 0;
 }
 
 double LessonShow::movieOfLastBeat(const diagram::MovieMap& film) const {
-    return performance_.beats.empty() ? 0 : film.movieOf(performance_.beats.back().seq).value_or(0);
+    const auto& beats = performance_.beats;
+    return beats.empty() ? 0 : film.movieOf(beats.back().shownSeq).value_or(0);
 }
 
 bool LessonShow::lingers(const Told* told, double movie, double wallMs) {
@@ -115,8 +116,8 @@ views::Caption LessonShow::caption(const Told* told) const {
 }
 
 std::optional<views::Caption> LessonShow::questionCaption(const Told* told) const {
-    if (isLeft() || (!asking_ && !showsAnswer(told))) return std::nullopt;
-    const lessons::Question& question = *performance_.beats[beatsTold(told)].question;
+    if (!asks() && !showsAnswer()) return std::nullopt;
+    const lessons::Question& question = *performance_.beats[asking_.value_or(passed_ - 1)].question;
     views::Caption said = caption(told);
     if (asking_)
         return views::Caption{
@@ -129,6 +130,8 @@ std::optional<views::Caption> LessonShow::questionCaption(const Told* told) cons
                            : LessonText::tr("The answer is %1: %2"))
                     .arg(views::letterOf(shown), inLanguage(question.answers[shown].text));
     said.rest = inLanguage(question.why);
+    said.beat = cueOfAnswer() - 1; // It has the number of its question.
+    if (said.beat == 0) said.of = 0;
     said.outcome = isRight || !chosen_ ? story::Outcome::Met : story::Outcome::Failed;
     return said;
 }
@@ -140,10 +143,10 @@ QVector<views::Part> LessonShow::focus(const Told* told, double movie) const {
     };
     if (isLeft()) return out;
     if (asking_) return views::partsToChoose(*performance_.beats[*asking_].question);
-    if (showsAnswer(told))
+    if (showsAnswer())
         for (const auto& answer : performance_.beats[passed_ - 1].question->answers)
             if (answer.right) add(answer.part);
-    if (!out.isEmpty() || !told || told->cue <= 0) return out;
+    if (isBeforeAnswer(told) || beatsTold(told) == 0) return out;
     const lessons::PerformedBeat& beat =
         performance_.beats[static_cast<std::size_t>(told->cue - 1)];
     // After the last sentence all of the cluster counts again.
@@ -168,9 +171,17 @@ void LessonShow::select(cluster::Picture& picture, const Told* told) const {
 }
 
 void LessonShow::drawOver(views::Frame& frame, const Told* told) const {
-    if (isLeft() || lesson_.exercise) return;
-    if (beatsTold(told) == 0) return;
-    for (const std::string& eye : performance_.beats[beatsTold(told) - 1].eye) {
+    frame.hidesPods = asks() && performance_.beats[*asking_].question->hidesPods;
+    if (isLeft() || beatsTold(told) == 0) return;
+
+    const lessons::PerformedBeat& beat = performance_.beats[beatsTold(told) - 1];
+    for (const std::string& part : beat.open) frame.opened << views::partNamed(part);
+    if (lesson_.beats[beatsTold(told) - 1].closesOthers)
+        for (const cluster::WorkloadPicture& workload : frame.picture->workloads)
+            frame.closed << views::objectPart(workload.kindName(), workload.ns, workload.name);
+
+    if (lesson_.exercise) return;
+    for (const std::string& eye : beat.eye) {
         frame.spokenOf << views::partNamed(eye);
         if (const QString label = QString::fromStdString(eye).section(" = ", 1); !label.isEmpty())
             frame.labels.append({views::partNamed(eye), label});
@@ -194,7 +205,7 @@ views::LessonState LessonShow::state(const Told* told) const {
         if (const auto subject = lesson_.beats[static_cast<std::size_t>(i)].subject)
             out.subject = subject;
     out.isExercise = lesson_.exercise.has_value();
-    out.finished = !out.isExercise && cue == static_cast<int>(p.beats.size());
+    out.finished = !out.isExercise && !showsAnswer() && cue == static_cast<int>(p.beats.size());
     if (out.finished) out.nowYou = inLanguage(lesson_.nowYou);
     if (out.finished)
         for (const lessons::Variant& variant : lesson_.variants)

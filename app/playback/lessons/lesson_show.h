@@ -36,6 +36,10 @@ public:
     // Whether the lesson is being shown and has steps after `told`.
     bool goesOn(const Told* told) const;
 
+    // The one rule for where a step's picture stands: when its animations have ended, and at the
+    // latest before the next step. Cue 0 is the lesson's beginning. It has no value while the film
+    // lacks the step.
+    std::optional<double> restOf(int cue, const diagram::MovieMap& film) const;
     // Returns the movie time of the next unanswered question. A question is asked right after the
     // previous step, because the events leading to its own step often reveal the answer.
     std::optional<double> nextQuestion(const diagram::MovieMap& film, double movie) const;
@@ -44,14 +48,18 @@ public:
     // Chooses answer `number`, or without a number reveals the right answer. Returns false if no
     // question is being asked or the number is out of range.
     bool answer(std::optional<std::size_t> number);
-    // If an answer is on screen, asks its question again and returns true.
-    bool askAgain(const Told* told);
+    // An answer has the picture of the step that its question was about, so playback goes there.
+    bool showsAnswer() const { return answered_ && !isLeft(); }
+    int cueOfAnswer() const { return int(passed_); }
+    bool isBeforeAnswer(const Told* told) const {
+        return showsAnswer() && beatsTold(told) < passed_;
+    }
+    // The step's own sentence takes the answer's place.
+    void endAnswer() { answered_ = answered_ && isLeft(); }
     // Marks every question after `told` as unanswered.
     void moveTo(const Told* told);
-    // Counts down the reading time of an answer's explanation. Returns true while playback must
-    // wait.
-    bool explains(double wallMs);
-    void endExplaining() { readingMs_ = 0; }
+    // Counts down the reading time of an answer. Returns whether it has been read.
+    bool readAnswer(double wallMs);
     const std::string& answeredBeat() const { return lesson_.beats[passed_ - 1].id; }
     double movieOfLastBeat(const diagram::MovieMap& film) const;
     // Counts the reading time of the last caption before a question or an exercise. Returns true
@@ -75,15 +83,13 @@ private:
     static std::size_t beatsTold(const Told* told) {
         return told && told->cue > 0 ? std::size_t(told->cue) : 0;
     }
-    // An answer stays on screen until the step that the question was about.
-    bool showsAnswer(const Told* told) const { return answered_ && beatsTold(told) < passed_; }
 
     lessons::Lesson lesson_;
     lessons::Performance performance_;
     std::optional<Bookmark> bookmark_;
     std::size_t passed_ = 0;            // Questions of steps below this index are done.
     std::optional<std::size_t> asking_; // The step whose question is being asked.
-    bool answered_ = false;             // The question of step `passed_ - 1` was answered.
+    bool answered_ = false;             // The answer of step `passed_ - 1` is on screen.
     std::optional<std::size_t> chosen_; // The user's choice. Empty if they made none.
     double readingMs_ = 0;              // Remaining time to read the explanation.
     double lingeredMs_ = 0;

@@ -36,6 +36,7 @@ void keepSymptoms(cluster::Picture& picture) {
     };
     silence(picture.workloads);
     silence(picture.autoscalers);
+    for (cluster::ServicePicture& service : picture.services) service.closedPort = 0;
     // A stopped process shows on its chip, and its menu starts it. Other faults keep their badges,
     // because they are healed there.
     std::erase_if(picture.faults, [](const cluster::FaultPicture& fault) {

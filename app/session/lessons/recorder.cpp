@@ -386,7 +386,23 @@ lessons::Spot Recorder::snap(Pin::Kind kind, double movie) const {
     return best;
 }
 
-// A new sentence belongs to the caption that the teacher reads, unless that one has its pin.
+// In a pause, a new sentence keeps the picture: the step that is told, or else the very moment.
+lessons::Spot Recorder::spotInPause(const std::string& id) const {
+    const auto moment = session_.latest();
+    const sim::Time now = moment->frame.picture->now;
+    const bool tellsStep = moment->frame.step && !moment->runBegins;
+    const auto beat = tellsStep ? take_->beat(moment->lastTold) : nullptr;
+    const lessons::Spot told = beat ? lessons::Spot{beat->at, beat->seq} : lessons::Spot{now};
+
+    const bool isTaken = std::ranges::any_of(outline_.places, [&](const auto& place) {
+        if (place.pin == id) return false;
+        return place.spot.at > told.at ? place.spot.at <= now : place.spot == told;
+    });
+    return isTaken && told.at < now ? lessons::Spot{now} : told;
+}
+
+// During playback, a new sentence belongs to the caption that the teacher reads, unless that one
+// has its pin.
 lessons::Spot Recorder::spotOfCaption(const std::string& id, double movie) const {
     const auto moment = session_.latest();
     const lessons::Spot before = snap(Pin::Kind::Turn, movie);
@@ -408,19 +424,29 @@ lessons::Spot Recorder::spotOfCaption(const std::string& id, double movie) const
 
 void Recorder::put(Pin& pin, double movie, bool fresh) {
     const lessons::Take& take = *take_;
-    const sim::Time at = session_.latest()->frame.film->simulatedAt(movie);
+    const auto seen = session_.latest();
+    const sim::Time at = seen->frame.film->simulatedAt(movie);
     std::erase_if(pendingPins_, [&](const PendingPin& one) { return one.id == pin.id; });
-    if (takeOf_ != footage_ || !takeOf_ || take.end < at) {
+
+    // The take may not have heard of the last action yet.
+    const bool lacksStep =
+        fresh && seen->frame.step && !seen->runBegins && !take.beat(seen->lastTold);
+    if (takeOf_ != footage_ || !takeOf_ || take.end < at || lacksStep) {
         pendingPins_.push_back({pin.id, movie, fresh});
         if (fresh) pin.anchor = {.after = at - sim::Time{}, .was = at};
         return readRun();
     }
     const auto old = pin.anchor.after.ns == 0 ? lessons::beatOf(pin.anchor, take) : nullptr;
     const bool told = hasSentence(pin.kind);
-    const lessons::Spot spot = fresh && told ? spotOfCaption(pin.id, movie) : snap(pin.kind, movie);
+    const bool keepsPicture =
+        fresh && told && !seen->playing && std::abs(seen->frame.movieMs - movie) < atTheCursor;
+    const lessons::Spot spot = keepsPicture    ? spotInPause(pin.id)
+                               : fresh && told ? spotOfCaption(pin.id, movie)
+                                               : snap(pin.kind, movie);
     const auto beat = take.beat(spot.seq);
     if (beat && beat == old) return;
     pin.anchor = lessons::anchorAt(spot, take);
+    pin.restsAfter = keepsPicture ? seen->frame.picture->now - spot.at : sim::Duration{};
     pin.written.clear();
     if (!told || !beat) return;
     if ((pin.bold.empty() && pin.rest.empty()) ||

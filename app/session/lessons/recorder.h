@@ -102,6 +102,7 @@ private:
     void checkAgain();
     void tellFailure(const base::Status& status);
     void put(lessons::Pin& pin, double movie, bool fresh);
+    lessons::Spot spotInPause(const std::string& id) const;
     lessons::Spot spotOfCaption(const std::string& id, double movie) const;
     lessons::Spot turnOrUsual() const;
 

@@ -39,13 +39,21 @@ void Director::watch(const cluster::Transit& transit, double shown) {
     if (transit.seq >= scriptEnd_) return;
     // A message can be what a script speaks of: it appears in the film like a beat.
     if (const Cue* cue = cueAt(transit.seq)) {
-        FilmBeat film{.seq = transit.seq, .at = transit.sent, .captionCharacters = cue->characters};
+        FilmBeat film{.seq = transit.seq,
+                      .at = transit.sent,
+                      .captionCharacters = cue->characters,
+                      .holds = true};
         film.wait = waits_.inForce(film_.simulatedAt(std::max(shown, film_.fixedEnd())));
         film_.add(film, shown);
         cluster::Beat beat;
         beat.seq = transit.seq;
         beat.at = transit.sent;
+        const bool tellsEvent = cue->event != 0 && cue->event == event_.beat.seq;
         tell(beat, cue);
+        if (tellsEvent) {
+            told_.back().beat = event_.beat;
+            told_.back().step = event_.step;
+        }
     }
     transits_.push_back(transit);
     if (transits_.size() > mostTransits) transits_.pop_front();
@@ -99,7 +107,14 @@ void Director::watch(const cluster::Beat& beat, double shown) {
     }
     film_.add(film, shown);
     if (step || cue) tell(beat, cue);
-    if (cue && news == story::Teller::News::Step) told_.back().step = teller_.story()->steps.back();
+    if (!scripted) return;
+
+    const auto ofStory =
+        news == story::Teller::News::Step ? teller_.story()->steps.back() : nullptr;
+    if (cue)
+        told_.back().step = ofStory;
+    else if (std::ranges::find(script_, beat.seq, &Cue::event) != script_.end())
+        event_ = {.beat = beat, .step = ofStory};
 }
 
 void Director::settle(const cluster::Picture& now) {

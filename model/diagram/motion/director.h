@@ -46,8 +46,9 @@ public:
 
     // From now on a script says what is told: at these records, and nothing else, until it ends.
     struct Cue {
-        cluster::RecordSeq seq = 0; // of a beat or of a message
-        int characters = 0;         // of its sentence
+        cluster::RecordSeq seq = 0;   // of a beat or of a message
+        int characters = 0;           // of its sentence
+        cluster::RecordSeq event = 0; // The record that it tells of, which may be an earlier one.
     };
     void setScript(std::vector<Cue> cues); // by seq
     // Nothing more is told of what the script has done.
@@ -95,6 +96,7 @@ private:
     // The teller after each beat that changed it, for going back.
     std::deque<std::pair<cluster::RecordSeq, std::shared_ptr<const story::Teller>>> tellers_;
     std::vector<Cue> script_;
+    Told event_;                        // The beat and the step of a cue that is still to come.
     cluster::RecordSeq beforeFilm_ = 0; // The last record before the film.
     cluster::RecordSeq scriptEnd_ = 0;  // records from here on are told by stories
 };

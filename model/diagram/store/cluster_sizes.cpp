@@ -38,7 +38,7 @@ void addClusterSize(StoreDraft& draft, const Box& box, std::size_t members, std:
 
     TextRow middle(sketch, shape, lineOf(inner, 1, 3));
     middle.putRight(
-        sketch.say({works ? MAQUETA_TEXT("Store", "works") : MAQUETA_TEXT("Store", "stops")}),
+        sketch.say({works ? MAQUETA_TEXT("Store", "works") : MAQUETA_TEXT("Store", "no writes")}),
         {std::clamp(inner.h / 3.5, 1.0, 1.75), true, inkFor(works ? Look::Good : Look::Failed)});
     addMemberDots(draft, middle.take(middle.room()), members, left);
     TextRow(sketch, shape, lineOf(inner, 2, 3))

@@ -138,6 +138,9 @@ private:
         const cluster::RouterPicture* router = aim ? routerAt(picture_, *aim) : nullptr;
         if (entry_->type == "LoadBalancer")
             return sketch_.say({MAQUETA_TEXT("Traffic", "Load balancer")});
+        // A ClusterIP is no entrance from outside.
+        if (!router && entry_->type == "ClusterIP")
+            return sketch_.say({MAQUETA_TEXT("Traffic", "From inside")});
         return router ? router->kind : entry_->type;
     }
 

@@ -39,7 +39,10 @@ struct Pin {
     // A question has a sentence, too. It is told when the cluster shows the answer.
     Words bold = {};
     Words rest = {};
-    std::vector<std::string> eye = {}; // Parts of the diagram: "machine worker-2".
+    std::vector<std::string> eye = {};  // Parts of the diagram: "machine worker-2".
+    std::vector<std::string> open = {}; // The records that were open.
+    bool closesOthers = false;
+    sim::Duration restsAfter = {}; // See ScriptBeat::restsAfter.
     Question question = {};
     std::optional<cluster::Subject> subject = {};
     // For an opened lesson: each text as shown, mapped to its form in the file.

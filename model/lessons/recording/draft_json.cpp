@@ -21,6 +21,10 @@ void pinFields(FieldIo& io, Pin& pin) {
     io.object("bold", pin.bold, languageFields);
     io.object("rest", pin.rest, languageFields);
     io.field("eye", pin.eye);
+    io.field(brief("open"), pin.open);
+    io.field(brief("closesOthers"), pin.closesOthers);
+    io.nanoseconds(brief("restNs"), pin.restsAfter.ns);
+    io.field(brief("hidesPods"), pin.question.hidesPods);
     subjectField(io, pin.subject);
     io.object("question", pin.question.text, languageFields);
     io.object("why", pin.question.why, languageFields);

@@ -62,6 +62,9 @@ Pin pinOfBeat(const ScriptBeat& script, const PerformedBeat& beat, const Take& t
             .bold = beat.bold,
             .rest = beat.rest,
             .eye = beat.eye,
+            .open = beat.open,
+            .closesOthers = script.closesOthers,
+            .restsAfter = script.restsAfter,
             .question = beat.question.value_or(Question()),
             .subject = script.subject};
     const auto text = [&](const std::string& shown, const std::string& written) {

@@ -302,7 +302,10 @@ private:
     }
 
     base::Status ask(const Pin& pin, const Spot& spot, ScriptBeat& beat) const {
-        Question question{asWritten(pin.question.text, pin), {}, asWritten(pin.question.why, pin)};
+        Question question{asWritten(pin.question.text, pin),
+                          {},
+                          asWritten(pin.question.why, pin),
+                          pin.question.hidesPods};
         for (const Question::Answer& answer : pin.question.answers)
             if (!answer.text.empty())
                 question.answers.push_back({asWritten(answer.text, pin),
@@ -321,6 +324,14 @@ private:
             beat.bold = std::ranges::find(question.answers, true, &Question::Answer::right)->text;
         beat.question = std::move(question);
         return {};
+    }
+
+    // They hold for as long as the step and its sentence are those of the origin.
+    std::vector<Words> textsShownIn(const ScriptBeat& beat) const {
+        if (!told_.back().asInOrigin) return {};
+
+        const ScriptBeat& old = origin_->lesson.beats[*originalBeat(beat.id)];
+        return old.bold == beat.bold && old.rest == beat.rest ? old.shows : std::vector<Words>();
     }
 
     base::Status tell(const Outline::PlacedPin& place) {
@@ -346,6 +357,10 @@ private:
         for (const std::string& eye : pin.eye)
             if (std::string part = partAsWritten(eye, pin); !part.empty())
                 beat.eye.push_back(std::move(part));
+        beat.open = pin.open;
+        beat.closesOthers = pin.closesOthers;
+        beat.restsAfter = pin.restsAfter;
+        beat.shows = textsShownIn(beat);
         if (pin.kind == Pin::Kind::Question)
             if (base::Status status = ask(pin, place.spot, beat); !status) return status;
         if (beat.bold.empty() && beat.rest.empty())

@@ -109,12 +109,17 @@ QString SnapshotItem::spoken() const {
         .arg(revisionText(s->revision), clockLabel(s->taken));
 }
 
+bool SnapshotItem::isPointedAt() const {
+    const QVector<Part>& focus = canvas().frame().focus;
+    return focus.contains(part()) || focus.contains({.kind = Part::Kind::Shelf});
+}
+
 void SnapshotItem::draw(Drawing& d) {
     const QRectF b = box();
     const auto* s = snapshotOf(canvas().picture(), part().snapshot);
     if (!s) return;
 
-    const bool lit = canvas().frame().focus.contains(part());
+    const bool lit = isPointedAt();
     d.box(b, corner(), d(Tone::Record), border(d.look(), lit ? Tone::Ink : Tone::RecordLine),
           lit ? 2.6 : 1.4);
 

@@ -22,10 +22,12 @@ class SnapshotItem final : public PartItem {
 public:
     SnapshotItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Chip) {}
     QString spoken() const override;
+    bool inFocus() const override { return PartItem::inFocus() || isPointedAt(); }
 
 protected:
     void draw(Drawing& d) override;
     double corner() const override { return 10; }
+    bool isPointedAt() const;
 };
 
 } // namespace maqueta::views

@@ -72,6 +72,17 @@ diagram::Box badgeAboveColumn(const CanvasScene& scene, std::size_t index,
         others, {QRectF(x, FaultItem::top(toQt(column), look), width, FaultItem::height(look))});
 }
 
+// At the end of the network, a badge would name the cable of a machine that is not cut off.
+std::optional<double> middleOfSmallerSide(const CanvasScene& scene,
+                                          const cluster::FaultPicture& cut) {
+    const auto& side =
+        cut.others.empty() || cut.machines.size() <= cut.others.size() ? cut.machines : cut.others;
+    if (side.empty() || !scene.layout().as<diagram::ControlPlaneLayout>()) return std::nullopt;
+
+    const diagram::Box machine = scene.layout().boxOf(side.front());
+    return machine.empty() ? std::nullopt : std::optional(machine.centre().x);
+}
+
 struct BadgeRows {
     double taken = 0; // The width that is used in the last row.
     int full = 0;
@@ -98,6 +109,8 @@ diagram::Box nextBadge(const CanvasScene& scene, std::size_t index, const diagra
     rows.taken += width + apart;
 
     double x = cut ? home.right() - along - width : home.x + along;
+    if (const auto at = cut && !inStore ? middleOfSmallerSide(scene, fault) : std::nullopt)
+        x = std::clamp(*at - width / 2 + along - edge, home.x, home.right() - width);
     double y = cut ? home.y : FaultItem::top(toQt(home), scene.look()) + height / 2;
     if (inStore && !cut) y = home.centre().y;
     // Where the road is broken, the badge stands below the gap.

@@ -1,7 +1,7 @@
 #include "views/export/report/lesson_sheet.h"
 
 #include "views/export/figure/paragraph.h"
-#include "views/export/report/report_pages.h"
+#include "views/export/report/class_sheet.h"
 #include "views/export/screen_sheet.h"
 #include "views/export/sheets.h"
 #include "views/style/texts.h"
@@ -13,11 +13,6 @@ constexpr std::size_t mostSheetPictures = 4;
 constexpr int mostSheetPages = 2;
 constexpr QSize sheetPicture(1000, 440);
 constexpr double sheetPictureScale = 0.72;
-
-std::size_t firstQuestion(std::span<const WebStep> steps) {
-    const auto asks = [](const WebStep& step) { return step.question.has_value(); };
-    return std::size_t(std::ranges::find_if(steps, asks) - steps.begin());
-}
 
 // A question's own step shows its answer, or the action whose result the next step shows. A slow
 // result comes at the end of the lesson.
@@ -32,13 +27,12 @@ void putAnswersFirst(std::vector<std::size_t>& shown, std::span<const WebStep> s
 class LessonSheet {
 public:
     // Only the first `steps` are on it.
-    LessonSheet(const WebPage& lesson, bool withAnswers, std::size_t steps, std::size_t pictures)
-        : steps_(lesson.steps.data(), steps), withAnswers_(withAnswers) {
+    LessonSheet(const WebPage& lesson, std::size_t steps, std::size_t pictures)
+        : steps_(lesson.steps.data(), steps) {
         pages.paragraph(lesson.title, 24, semiBold);
-        if (withAnswers || firstQuestion(steps_) == steps)
-            pages.paragraph(lesson.subtitle, 14, regular, Tone::InkSoft);
+        pages.paragraph(lesson.subtitle, 14, regular, Tone::InkSoft);
         pages.space(8);
-        const std::vector<std::size_t> shown = picturedSteps(steps_, withAnswers, pictures);
+        const std::vector<std::size_t> shown = picturedSteps(steps_, pictures);
         for (std::size_t i = 0; i < steps; ++i) {
             if (steps_[i].question)
                 ask(steps_[i], *steps_[i].question);
@@ -54,14 +48,12 @@ public:
 private:
     void tell(std::size_t index, bool withPicture) {
         const WebStep& step = steps_[index];
-        const bool isBlank = !withAnswers_ && mayTellAnAnswer(steps_, index);
         // The numbers are those of the window, where the first sentence has none.
         const int number = step.frame.caption.beat;
         const QString lead = step.bold.isEmpty() && index + 1 == steps_.size() ? step.heading + ':'
                              : number > 0 ? QString::number(number) + '.'
                                           : QString();
-        const QString text =
-            (lead + ' ' + (isBlank ? QString(100, '_') : step.bold + ' ' + step.rest)).simplified();
+        const QString text = (lead + ' ' + step.bold + ' ' + step.rest).simplified();
         if (withPicture)
             draw(step, text);
         else
@@ -70,7 +62,7 @@ private:
             if (!list.items.isEmpty()) pages.paragraph(list.heading, 13, semiBold);
             for (const QString& item : list.items) pages.paragraph("– " + item, 13);
         }
-        if (!isBlank) pages.paragraph(step.remark, 12, regular, Tone::InkSoft);
+        pages.paragraph(step.remark, 12, regular, Tone::InkSoft);
     }
 
     // A picture stays on the page of its sentence.
@@ -106,35 +98,37 @@ private:
             if (question.right[i]) right << letter;
         }
         pages.paragraph(answers.join(" · "), 13);
-        if (withAnswers_)
-            pages.paragraph(ExportText::tr("Answer: %1. %2").arg(right.join(", "), question.why),
-                            13, semiBold, Tone::Running);
+        pages.paragraph(ExportText::tr("Answer: %1. %2").arg(right.join(", "), question.why), 13,
+                        semiBold, Tone::Running);
         pages.space(4);
     }
 
     std::span<const WebStep> steps_;
-    bool withAnswers_;
 };
+
+// Pictures give way first, and then the last steps.
+ReportPages teachersSheetOf(const WebPage& lesson) {
+    std::size_t steps = lesson.steps.size(), pictures = mostSheetPictures;
+    LessonSheet sheet(lesson, steps, pictures);
+    while (sheet.pages.pageNumber() > mostSheetPages && steps > 0) {
+        if (pictures > 0)
+            --pictures;
+        else
+            steps -= 1 + steps / 20;
+        sheet = LessonSheet(lesson, steps, pictures);
+    }
+    return std::move(sheet.pages);
+}
 
 } // namespace
 
-bool mayTellAnAnswer(std::span<const WebStep> steps, std::size_t index) {
-    return index > firstQuestion(steps) && steps[index].lists.empty();
-}
-
-std::vector<std::size_t> picturedSteps(std::span<const WebStep> steps, bool withAnswers,
-                                       std::size_t most) {
-    const std::size_t question = firstQuestion(steps);
-    const bool asks = question < steps.size();
+std::vector<std::size_t> picturedSteps(std::span<const WebStep> steps, std::size_t most) {
     std::vector<std::size_t> shown, kept;
-    // The step just before a question may share its instant, and so its picture, with the answer.
     for (std::size_t i = 0; i < steps.size(); ++i)
-        if (!steps[i].question && steps[i].frame.picture &&
-            (withAnswers || !asks || i + 1 < question))
-            shown.push_back(i);
+        if (!steps[i].question && steps[i].frame.picture) shown.push_back(i);
     // The last step of a lesson has the picture of the one before it.
     if (shown.size() > 1 && steps[shown.back()].bold.isEmpty()) shown.pop_back();
-    if (withAnswers && asks) {
+    if (std::ranges::any_of(steps, [](const WebStep& step) { return bool(step.question); })) {
         putAnswersFirst(shown, steps);
         shown.resize(std::min(most, shown.size()));
     }
@@ -145,20 +139,10 @@ std::vector<std::size_t> picturedSteps(std::span<const WebStep> steps, bool with
 
 ExportOutcome exportLessonSheet(const WebPage& lesson, bool withAnswers, const QString& path,
                                 FileWriter replace, const Progress& progress) {
-    std::size_t steps = lesson.steps.size(), pictures = mostSheetPictures;
-    LessonSheet sheet(lesson, withAnswers, steps, pictures);
-    // Pictures give way first, and then the last steps.
-    while (sheet.pages.pageNumber() > mostSheetPages && steps > 0) {
-        if (pictures > 0)
-            --pictures;
-        else
-            steps -= 1 + steps / 20;
-        sheet = LessonSheet(lesson, withAnswers, steps, pictures);
-    }
+    ReportPages pages = withAnswers ? teachersSheetOf(lesson) : classSheetOf(lesson);
     const QString foot = withAnswers ? ExportText::tr("Teacher's sheet, with the answers")
                                      : ExportText::tr("Sheet for the class");
-    const QByteArray pdf =
-        Sheets(lesson.title, sheet.pages.finish(lesson.title, foot)).pdf(progress);
+    const QByteArray pdf = Sheets(lesson.title, pages.finish(lesson.title, foot)).pdf(progress);
     if (pdf.isEmpty()) return {ExportOutcome::Kind::Cancelled};
     return writeFile(path, pdf, replace);
 }

@@ -55,9 +55,10 @@ function centre(picture) {
     );
 }
 
-/** A step without a picture keeps the last one before it. */
+/** An answer has the picture of the next step. A step without a picture keeps the one before. */
 function showPicture() {
-    const wanted = steps.slice(0, current + 1).flatMap((step) => all(".picture", step)).pop();
+    const last = steps[current].matches(".answered") ? current + 1 : current;
+    const wanted = steps.slice(0, last + 1).flatMap((step) => all(".picture", step)).pop();
     const before = all(".shown").pop();
     if (wanted === before) return;
     for (const picture of all(".leaving")) picture.classList.remove("leaving");
@@ -131,6 +132,7 @@ function answer(step, chosen) {
     for (const button of all(".answer", step))
         button.setAttribute("aria-pressed", String(button === chosen));
     step.classList.add("answered");
+    showPicture();
     const verdict = one(".verdict", step);
     const judged = document.createElement("strong");
     judged.textContent = (right ? verdict.dataset.right : verdict.dataset.wrong) ?? "";

@@ -37,6 +37,7 @@ struct WebStep {
     std::optional<Question> question = {};
     std::vector<List> lists = {};
     QString remark = {};
+    bool isTask = false; // It says what the reader is to do.
 };
 
 struct WebPage {

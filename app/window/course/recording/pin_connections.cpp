@@ -6,6 +6,7 @@
 #include "views/canvas/canvas_view.h"
 #include "views/chrome/caption_strip.h"
 #include "views/lessons/lesson_words.h"
+#include "views/lessons/recording/open_records.h"
 
 #include <QMenu>
 
@@ -231,7 +232,11 @@ void PinConnections::add(PinSign sign) {
         if (!pin) return;
         // The class starts with the subject that the teacher had in front.
         if (draft.pins.size() == 1 && !draft.origin) draft.subject = workspace_.canvas->subject();
-        if (kind != Pin::Kind::Turn) pin->subject = workspace_.canvas->subject();
+        if (kind != Pin::Kind::Turn) {
+            pin->subject = workspace_.canvas->subject();
+            pin->open = views::openRecordsOf(*workspace_.canvas);
+            pin->closesOthers = pin->subject == cluster::Subject::Workloads;
+        }
         recorder_.setDraft(std::move(draft));
     });
     if (kind == Pin::Kind::Turn) return leave();

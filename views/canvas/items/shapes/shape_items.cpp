@@ -52,8 +52,13 @@ bool ShapeItem::shown() const {
     return PartItem::shown() || std::ranges::any_of(canvas().layout().workers, isOnShownCard);
 }
 
+bool ShapeItem::isPointedAt() const {
+    const Frame& frame = canvas().frame();
+    return frame.teaches && frame.focus.contains(part()) && frame.spokenOf.contains(part());
+}
+
 bool ShapeItem::inFocus() const {
-    return drawn().look != diagram::DrawnShape::Look::Pale;
+    return drawn().look != diagram::DrawnShape::Look::Pale || isPointedAt();
 }
 
 QRectF ShapeItem::boundingRect() const {
@@ -65,7 +70,17 @@ double ShapeItem::corner() const {
 }
 
 void ShapeItem::draw(Drawing& d) {
-    drawListedShape(d, drawn(), colourOfHue(canvas(), drawn().hue), canvas().layout().fit.words);
+    using Shape = diagram::DrawnShape;
+    const auto drawShape = [&](const Shape& shape) {
+        drawListedShape(d, shape, colourOfHue(canvas(), shape.hue), canvas().layout().fit.words);
+    };
+    if (!isPointedAt()) return drawShape(drawn());
+
+    // A warning keeps its colour.
+    Shape marked = drawn();
+    if (marked.look < Shape::Look::Strong) marked.look = Shape::Look::Strong;
+    drawShape(marked);
+    if (marked.form == Shape::Form::Column) d.box(box(), 8, {}, d(Tone::Ink), d.look().stroke(1.5));
 }
 
 void ShapeLinesItem::draw(Drawing& d) {

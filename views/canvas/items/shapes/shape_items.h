@@ -23,6 +23,7 @@ protected:
     double dimmedStrength() const override { return paleStrength; }
 
 private:
+    bool isPointedAt() const; // By a lesson.
     const diagram::DrawnShape& drawn() const;
 
     std::size_t index_ = 0;

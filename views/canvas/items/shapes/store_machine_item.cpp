@@ -19,7 +19,12 @@ QString StoreMachineItem::spoken() const {
 
 void StoreMachineItem::draw(Drawing& d) {
     drawGround(d);
-    if (base::findBy(canvas().frame().focus, &Part::machine, part().machine))
+
+    const Frame& frame = canvas().frame();
+    const bool isMeantAsMember =
+        frame.teaches && machine().spec.role == frame.picture->etcdRole &&
+        frame.focus.contains({.kind = Part::Kind::Process, .process = cluster::ProcessKind::Etcd});
+    if (isMeantAsMember || base::findBy(frame.focus, &Part::machine, part().machine))
         d.box(box(), corner(), {}, d(Tone::Ink), d.look().stroke(2));
 
     const diagram::Box& power = canvas().layout().worker(index())->power;

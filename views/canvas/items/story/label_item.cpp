@@ -21,7 +21,10 @@ void LessonLabelsItem::draw(Drawing& d) {
             pill.moveBottomRight(its.bottomRight() - QPointF(8, 5));
         if (part.kind == Part::Kind::Machine && canvas().layout().grid())
             pill.moveBottom(its.bottom() - 2.4 * d.look().px(12));
-        if (part.object.is(api::Kind::Pod)) // Its name stands below it.
+        // A pod's name stands below it, and in the grid its neighbours stand beside it.
+        if (part.object.is(api::Kind::Pod) && canvas().layout().grid())
+            pill.moveCenter({its.center().x(), its.top() - pill.height() / 2 - 4});
+        else if (part.object.is(api::Kind::Pod))
             pill.moveCenter({its.right() + 12 + pill.width() / 2, its.center().y()});
 
         const double reach = 2 * pill.height();

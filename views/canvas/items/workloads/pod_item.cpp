@@ -29,6 +29,12 @@ bool belongsTo(const cluster::Picture& now, const cluster::PodPicture& pod, cons
     return service && service->leadsTo(pod.ns, pod.workload);
 }
 
+cluster::PodPicture withoutState(cluster::PodPicture pod) {
+    pod.look = PodLook::Unknown;
+    pod.running = false;
+    return pod;
+}
+
 } // namespace
 
 bool PodItem::inFocus() const {
@@ -146,9 +152,13 @@ void PodItem::draw(Drawing& d) {
         step && step->pod == story::Named{pod.ns, pod.name})
         d.dot(at, style.radius + ringGap, {}, d(Tone::Ink), d.look().stroke(2.8));
     else if (canvas().frame().focus.contains(part()) && !showsRequest)
-        d.stroke(hexagon(at, style.radius + 4), d(Tone::Ink), d.look().stroke(1.4));
+        d.stroke(hexagon(at, style.radius + std::max(4.0, 0.2 * r)), d(Tone::Ink),
+                 d.look().stroke(1.4));
     if (d.look().shapes) d.record(PaintedShape::Kind::Pod, hexagon(at, style.radius));
-    drawStillPod(d, pod, style);
+    if (canvas().frame().hidesPods)
+        drawStillPod(d, withoutState(pod), style);
+    else
+        drawStillPod(d, pod, style);
     if (traffic && (pod.look == PodLook::Running || pod.look == PodLook::Failed))
         drawNoEntry(d, at + QPointF(0.7 * r, -0.7 * r), std::max(4.0, 0.3 * r));
     const bool below = slot_.name == diagram::PodName::Below;

@@ -1,0 +1,25 @@
+// Compares the numbers and the states that a sentence names with its picture.
+//
+// "2 of 3" must be painted so. A number of pods, workers, members or machines must be that of the
+// picture, also as a word. Any other number must be painted, or be a setting of the lesson.
+#pragma once
+
+#include "views/canvas/frame.h"
+
+#include <QSet>
+#include <QStringList>
+
+namespace maqueta::views {
+
+struct SentenceEvidence {
+    const Frame& frame;
+    QStringList painted;    // Every text of the picture.
+    QSet<QString> settings; // The numbers in the lesson's manifests, actions and timeouts.
+};
+
+// Returns each number and each state that the evidence does not bear out, as it is written.
+QStringList unprovenIn(const QString& sentence, const SentenceEvidence& evidence);
+// Returns the numbers that stand by themselves. Those in names and addresses do not.
+QSet<QString> numbersIn(const QString& text);
+
+} // namespace maqueta::views
