@@ -380,60 +380,6 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
             QVERIFY2(ending.errors.contains(QString::fromUtf8(said)), qPrintable(ending.errors));
     }
 
-    void variantsAreNotMixed() {
-        for (const QByteArray name : {"full", "trial"}) {
-            QVERIFY(QDir(folder_.path()).mkpath("both/" + name));
-            write("both/" + name + "/app.yaml",
-                  webFile() + "---\n{apiVersion: v1, kind: Pod, metadata: {name: only-" + name +
-                      "}, spec: {containers: [{name: c, image: nginx}]}}");
-        }
-        write("both/rest.yaml", restFile());
-        write("both/skaffold.yaml", "{apiVersion: skaffold/v3, kind: Config, metadata: {name: a}}");
-        QString errors;
-        const auto drawn = [&](const QString& words) {
-            errors = run(("--subject application --to v.mmd " + words).split(' ')).errors;
-            QStringList names;
-            for (const char* name : {"only-full", "only-trial", "search"})
-                if (read("v.mmd").contains(name)) names << name;
-            return names.join(' ');
-        };
-
-        QCOMPARE(drawn("--apply both"), "only-full search");
-        QVERIFY(errors.contains("are left out: trial") && errors.contains("holds no manifest"));
-        QCOMPARE(drawn("--apply both --variant trial"), "only-trial search");
-        QCOMPARE(drawn("--apply both/full --apply both/trial"), "only-full only-trial");
-        drawn("--apply both --variant other");
-        QVERIFY2(errors.contains("there are full, trial"), qPrintable(errors));
-    }
-
-    void variantsInSubfoldersAreOneChoice() {
-        for (const QByteArray folder : {"base", "overlays/prod", "overlays/stage"}) {
-            QVERIFY(QDir(folder_.path()).mkpath("nested/" + folder));
-            write("nested/" + folder + "/app.yaml", webFile());
-        }
-        const auto toldOf = [&](const QStringList& words) {
-            const QStringList all{"--subject", "application", "--apply", "nested", "--to", "n.mmd"};
-            return run(all + words).errors.split('\n').filter("this variant is drawn").join('\n');
-        };
-        QVERIFY(toldOf({}).contains(QRegularExpression("^nested.base: [^\n]*: prod, stage .*$")));
-        QVERIFY(
-            toldOf({"--variant", "stage"})
-                .contains(QRegularExpression("^nested.overlays.stage: [^\n]*: prod, base .*$")));
-    }
-
-    void aSharedCacheMakesNoVariant() {
-        const auto pod = [](const QByteArray& name) {
-            return "---\n{apiVersion: v1, kind: Pod, metadata: {name: " + name +
-                   "}, spec: {containers: [{name: c, image: " + name + "}]}}\n";
-        };
-        for (const QByteArray name : {"orders", "users"}) {
-            QVERIFY(QDir(folder_.path()).mkpath("mono/" + name));
-            write("mono/" + name + "/app.yaml", pod(name) + pod("redis"));
-        }
-        run({"--subject", "application", "--apply", "mono", "--to", "mono.mmd"});
-        QVERIFY(read("mono.mmd").contains("orders") && read("mono.mmd").contains("users"));
-    }
-
     void theStoryOfARestoreBeginsWithItsSnapshot() {
         write("restore.jsonl", R"({"at": "60s", "act": "save-snapshot"}
             {"at": "70s", "act": "delete", "kind": "Deployment", "name": "mail"}

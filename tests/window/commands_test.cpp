@@ -66,7 +66,8 @@ private Q_SLOTS:
     void thePictureAndThePartCanBeCopied() {
         QApplication::clipboard()->clear();
         key(Qt::Key_C, Qt::ControlModifier | Qt::ShiftModifier);
-        QVERIFY(QApplication::clipboard()->image().width() >= stage_.canvas()->width());
+        QTRY_VERIFY_WITH_TIMEOUT(
+            QApplication::clipboard()->image().width() >= stage_.canvas()->width(), tests::waitMs);
         stage_.canvas()->select({{.kind = Part::Kind::Machine, .machine = "worker-1"}});
         QTRY_VERIFY_WITH_TIMEOUT((key(Qt::Key_C, Qt::ControlModifier),
                                   QApplication::clipboard()->text().contains("kind: Node")),

@@ -10,6 +10,7 @@
 #include "views/canvas/fleet/fleet_painter.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/overlay.h"
+#include "views/canvas/part_places.h"
 #include "views/canvas/tools/card_mover.h"
 #include "views/canvas/tools/cut_tool.h"
 #include "views/canvas/tools/power_tool.h"
@@ -361,19 +362,7 @@ void CanvasView::showPart(const Part& part) {
 }
 
 bool CanvasView::canShow(const Part& part) const {
-    // The grid gives what is selected a row or a column.
-    if (const diagram::WorkloadsLayout* grid = scene_->layout().grid()) {
-        const cluster::MachinePicture* machine =
-            scene_->picture().machine(part.machine.toStdString());
-        const bool isWorker =
-            part.kind == Part::Kind::Machine && machine && machine->spec.servesPods();
-        if (isWorker || part.kind == Part::Kind::Pod ||
-            std::ranges::count(grid->folded, idOf(part.object)) > 0)
-            return true;
-    }
-
-    return !boxOf(part).isNull() || tileBelow(*scene_, part) ||
-           (scene_->layout().fleetAlone() && part.kind == Part::Kind::Object);
+    return hasPlaceFor(*scene_, part);
 }
 
 // Scrolls it into view, and tells screen readers.

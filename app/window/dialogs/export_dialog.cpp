@@ -31,16 +31,6 @@ constexpr int namespaceRows = 3;
 constexpr std::pair titleOfApplication{cluster::Subject::Application, views::Figure::View};
 constexpr int scales[] = {1, 2, 4};
 
-QString keyOf(const char* name) {
-    return QStringLiteral("export/") + QLatin1String(name);
-}
-
-views::Page lastPage(const QSettings& kept) {
-    for (const views::PageInfo& info : views::figurePageTable)
-        if (kept.value(keyOf("page")).toString() == QLatin1String(info.name)) return info.page;
-    return views::Page::A4;
-}
-
 } // namespace
 
 ExportDialog::ExportDialog(Preferences& preferences, Session& session, ExportScene scene,
@@ -287,7 +277,7 @@ void ExportDialog::fill() {
 void ExportDialog::recall() {
     const QSettings& kept = preferences_.settings();
     const auto choose = [](QComboBox* box, int row) { box->setCurrentIndex(std::max(0, row)); };
-    const auto name = kept.value(keyOf("format"), QStringLiteral("svg")).toString();
+    const auto name = kept.value(exportKey("format"), QStringLiteral("svg")).toString();
     // The view in the window counts more than the format that was used last.
     const bool hasTextFormats = scene_.subject == cluster::Subject::ControlPlane ||
                                 scene_.subject == cluster::Subject::Application;
@@ -300,16 +290,16 @@ void ExportDialog::recall() {
     if (!wantsLesson())
         choose(what_,
                what_->findData(scene_.wantsStoryboard ? int(What::Storyboard)
-                                                      : kept.value(keyOf("form"), -1).toInt()));
-    titled_->setChecked(kept.value(keyOf("titled"), true).toBool());
-    foot_->setChecked(kept.value(keyOf("foot"), true).toBool());
-    page_->setCurrentIndex(int(lastPage(kept)));
-    choose(theme_, theme_->findData(kept.value(keyOf("theme")).toString()));
-    transparent_->setChecked(kept.value(keyOf("transparent"), false).toBool());
-    legend_->setChecked(kept.value(keyOf("legend"), true).toBool());
-    caption_->setChecked(kept.value(keyOf("caption"), true).toBool());
-    length_->setValue(kept.value(keyOf("length"), int(FilmOptions().seconds)).toInt());
-    document_->setChecked(kept.value(keyOf("document"), true).toBool());
+                                                      : kept.value(exportKey("form"), -1).toInt()));
+    titled_->setChecked(kept.value(exportKey("titled"), true).toBool());
+    foot_->setChecked(kept.value(exportKey("foot"), true).toBool());
+    page_->setCurrentIndex(int(lastExportPage(kept)));
+    choose(theme_, theme_->findData(kept.value(exportKey("theme")).toString()));
+    transparent_->setChecked(kept.value(exportKey("transparent"), false).toBool());
+    legend_->setChecked(kept.value(exportKey("legend"), true).toBool());
+    caption_->setChecked(kept.value(exportKey("caption"), true).toBool());
+    length_->setValue(kept.value(exportKey("length"), int(FilmOptions().seconds)).toInt());
+    document_->setChecked(kept.value(exportKey("document"), true).toBool());
     recallForFormat();
 }
 
@@ -317,11 +307,11 @@ void ExportDialog::recallForFormat() {
     // A web page goes to many people, so it holds the document only when that is ticked for it.
     if (std::exchange(wasWebPage_, isWebPage()) != isWebPage())
         document_->setChecked(!isWebPage() &&
-                              preferences_.settings().value(keyOf("document"), true).toBool());
+                              preferences_.settings().value(exportKey("document"), true).toBool());
     length_->setMaximum(int(isWebPage() ? FilmOptions::longestPage : FilmOptions::longest));
     // A film with twice the pixels is rarely meant: it begins at one.
     const bool film = views::infoOf(format()).nature == views::Nature::Film;
-    const int kept = preferences_.settings().value(keyOf("scale"), 2).toInt();
+    const int kept = preferences_.settings().value(exportKey("scale"), 2).toInt();
     scale_->setCurrentIndex(std::max(0, scale_->findData(film ? scales[0] : kept)));
 }
 
@@ -338,39 +328,24 @@ void ExportDialog::accept() {
 
 void ExportDialog::remember() {
     QSettings& kept = preferences_.settings();
-    kept.setValue(keyOf("format"), QLatin1String(views::infoOf(format()).name));
+    kept.setValue(exportKey("format"), QLatin1String(views::infoOf(format()).name));
     // Other formats have no choice of a figure, and so say nothing of what the person prefers.
     // The first choice stands for the first of every view.
     if (views::infoOf(format()).nature == views::Nature::Drawn && what() != What::Storyboard &&
         what() != What::Slides)
-        kept.setValue(keyOf("form"),
+        kept.setValue(exportKey("form"),
                       what_->currentIndex() == 0 ? QVariant(-1) : what_->currentData());
-    kept.setValue(keyOf("titled"), titled_->isChecked());
-    kept.setValue(keyOf("foot"), foot_->isChecked());
-    kept.setValue(keyOf("page"), QLatin1String(views::infoOf(figure().page).name));
-    kept.setValue(keyOf("theme"), theme_->currentData());
+    kept.setValue(exportKey("titled"), titled_->isChecked());
+    kept.setValue(exportKey("foot"), foot_->isChecked());
+    kept.setValue(exportKey("page"), QLatin1String(views::infoOf(figure().page).name));
+    kept.setValue(exportKey("theme"), theme_->currentData());
     if (views::infoOf(format()).nature == views::Nature::Drawn)
-        kept.setValue(keyOf("scale"), scale_->currentData());
-    kept.setValue(keyOf("transparent"), transparent_->isChecked());
-    kept.setValue(keyOf("legend"), legend_->isChecked());
-    kept.setValue(keyOf("caption"), caption_->isChecked());
-    kept.setValue(keyOf("length"), length_->value());
-    if (!isWebPage()) kept.setValue(keyOf("document"), document_->isChecked());
-}
-
-std::optional<views::FigureOptions> ExportDialog::lastFigure(Preferences& preferences,
-                                                             cluster::Subject subject) {
-    const QSettings& kept = preferences.settings();
-    const int form = kept.value(keyOf("form"), -1).toInt();
-    if (form >= 0 && form != int(What::Figure)) return {};
-
-    const bool isArchitecture =
-        kept.contains(keyOf("form")) && form < 0 && subject == cluster::Subject::ControlPlane;
-    return views::FigureOptions{.kind = isArchitecture ? views::Figure::Architecture
-                                                       : views::Figure::View,
-                                .page = lastPage(kept),
-                                .titled = kept.value(keyOf("titled"), true).toBool(),
-                                .foot = kept.value(keyOf("foot"), true).toBool()};
+        kept.setValue(exportKey("scale"), scale_->currentData());
+    kept.setValue(exportKey("transparent"), transparent_->isChecked());
+    kept.setValue(exportKey("legend"), legend_->isChecked());
+    kept.setValue(exportKey("caption"), caption_->isChecked());
+    kept.setValue(exportKey("length"), length_->value());
+    if (!isWebPage()) kept.setValue(exportKey("document"), document_->isChecked());
 }
 
 views::PictureFormat ExportDialog::format() const {

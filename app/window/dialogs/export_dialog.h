@@ -5,6 +5,7 @@
 #pragma once
 
 #include "app/picture/film.h"
+#include "app/window/dialogs/export_choices.h"
 #include "app/window/dialogs/export_preview.h"
 #include "app/window/figure/corrections_bar.h"
 #include "app/window/preferences/preferences.h"
@@ -58,9 +59,6 @@ public:
 
     const FigureTitles& titles() const { return titles_; }
     application::SideFile corrections() const { return applicationFigure().corrections(); }
-    // Returns the figure that was chosen last, or nothing when that was a picture of the screen.
-    static std::optional<views::FigureOptions> lastFigure(Preferences& preferences,
-                                                          cluster::Subject subject);
 
     void accept() override;
 
@@ -72,16 +70,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    enum class What {
-        Everything,
-        Selected,
-        View,
-        Figure,
-        Lesson,
-        Architecture,
-        Storyboard,
-        Slides
-    };
+    using What = ExportForm;
 
     void addField(const QString& name, QWidget* field);
     QWidget* makeButtons();

@@ -325,7 +325,7 @@ void PictureSaver::copyOf(const views::ExportSource& source) {
     views::PictureOptions options;
     options.subject = canvas_->subject();
     options.choices = canvas_->choices();
-    options.figure = ExportDialog::lastFigure(preferences_, options.subject);
+    options.figure = lastExportedFigure(preferences_.settings(), options.subject);
     options.presented = options.isViewOnPage() && options.figure->page == views::Page::Slide;
     if (options.presented) options.figure.reset();
 
