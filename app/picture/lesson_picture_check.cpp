@@ -108,8 +108,8 @@ public:
     void read(const LessonStop& stop, const lessons::PerformedBeat& beat) {
         for (const std::string& part : unmarkedOf(beat.eye, stop))
             note(MAQUETA_TEXT("Refusals",
-                              "sentence {value} points at \"{text}\", which its picture "
-                              "does not mark"),
+                              "Sentence {value} points at \"{text}\", which its picture "
+                              "does not mark."),
                  stop, QString::fromStdString(part));
 
         std::vector<views::Written> words;
@@ -119,7 +119,7 @@ public:
             if (!word.shown.isEmpty()) evidence.painted << word.wanted;
 
         const QString painted = evidence.painted.join(u' ');
-        QStringList lacking = views::unprovenIn(withoutFields(lesson_.beats[stop.beat]), evidence);
+        QStringList lacking = unprovenIn(lesson_.beats[stop.beat], evidence);
         for (const lessons::Words& shown : beat.shows) {
             const QString text = inLanguage(shown);
             lacking.removeIf([&](const QString& claim) { return hasNumbersOf(text, claim); });
@@ -128,8 +128,8 @@ public:
 
         for (const QString& text : lacking)
             note(MAQUETA_TEXT("Refusals",
-                              "sentence {value} says \"{text}\", which its picture does "
-                              "not show"),
+                              "Sentence {value} says \"{text}\", which its picture does "
+                              "not show."),
                  stop, text);
     }
 
@@ -141,10 +141,22 @@ private:
         return numbers.size() == 1 && views::numbersIn(text).contains(numbers);
     }
 
-    // A field is filled in at the moment of the picture.
-    static QString withoutFields(const lessons::ScriptBeat& script) {
-        return inLanguage(lessons::unfilled(script.bold)) + u' ' +
-               inLanguage(lessons::unfilled(script.rest));
+    // Numbers and states read alike in both languages. A field is filled in at the moment of the
+    // picture. An answer may speak of what would be, so only its shares count.
+    static QStringList unprovenIn(const lessons::ScriptBeat& script,
+                                  const views::SentenceEvidence& evidence) {
+        const lessons::Words bold = lessons::unfilled(script.bold),
+                             rest = lessons::unfilled(script.rest),
+                             why = script.question ? lessons::unfilled(script.question->why)
+                                                   : lessons::Words();
+        QStringList claims;
+        for (const auto text : {&lessons::Words::en, &lessons::Words::es}) {
+            claims +=
+                views::unprovenIn(QString::fromStdString(bold.*text + ' ' + rest.*text), evidence);
+            claims += views::unprovenSharesIn(QString::fromStdString(why.*text), evidence);
+        }
+        claims.removeDuplicates();
+        return claims;
     }
 
     void note(const char* pattern, const LessonStop& stop, const QString& text) {
@@ -179,7 +191,7 @@ std::vector<lessons::Finding> checkPicturesOffscreen(const lessons::Lesson& less
     if (findings.empty())
         findings.push_back(
             {lessons::Finding::Level::Passed,
-             {MAQUETA_TEXT("Refusals", "each picture shows what its sentence says")}});
+             {MAQUETA_TEXT("Refusals", "Each picture shows what its sentence says.")}});
     return findings;
 }
 

@@ -12,6 +12,7 @@ namespace {
 constexpr double filmAheadMs = 4000;
 constexpr double longestStepMs = 900;        // Whoever asks for the next step has read this one.
 constexpr double longestLessonStepMs = 2500; // Its messages need time to be seen.
+constexpr double longestWayToAnswerMs = 300; // The picture before it may contradict an answer.
 // A request travels for this long at most while a command waits, at this many times its pace.
 constexpr double hurriedLagMs = 1800;
 constexpr double hurriedRate = 6;
@@ -112,7 +113,7 @@ std::optional<double> Playhead::restOfAnswer() const {
 
 void Playhead::goToAnswer() {
     const double rest = findNextStop().value_or(film().end());
-    stepRate_ = (rest - movie_) / longestLessonStepMs;
+    stepRate_ = (rest - movie_) / longestWayToAnswerMs;
     if (!playing_) pauseAt_ = rest;
 }
 

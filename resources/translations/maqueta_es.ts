@@ -13366,16 +13366,16 @@
         <translation>se dibuja esta variante. Estas carpetas también definen sus cargas, y se omiten: {others} (--variant NOMBRE elige una de ellas)</translation>
     </message>
     <message>
-        <source>sentence {value} points at &quot;{text}&quot;, which its picture does not mark</source>
-        <translation>la frase {value} señala &quot;{text}&quot;, y su imagen no lo marca</translation>
+        <source>Sentence {value} points at &quot;{text}&quot;, which its picture does not mark.</source>
+        <translation>La frase {value} señala &quot;{text}&quot;, y su imagen no lo marca.</translation>
     </message>
     <message>
-        <source>sentence {value} says &quot;{text}&quot;, which its picture does not show</source>
-        <translation>la frase {value} dice &quot;{text}&quot;, y su imagen no lo muestra</translation>
+        <source>Sentence {value} says &quot;{text}&quot;, which its picture does not show.</source>
+        <translation>La frase {value} dice &quot;{text}&quot;, y su imagen no lo muestra.</translation>
     </message>
     <message>
-        <source>each picture shows what its sentence says</source>
-        <translation>cada imagen muestra lo que dice su frase</translation>
+        <source>Each picture shows what its sentence says.</source>
+        <translation>Cada imagen muestra lo que dice su frase.</translation>
     </message>
 </context>
 <context>

@@ -97,7 +97,7 @@ private Q_SLOTS:
         run.run(sim::minutes(2));
 
         has(shown(run),
-            {"1 of 2", "web ×5 is in no log", "2 members this cluster stops needs 2, has 1",
+            {"1 of 2", "web ×5 is in no log", "2 members this cluster no writes needs 2, has 1",
              "3 members works", "no safer than one"});
     }
 

@@ -141,6 +141,25 @@ private Q_SLOTS:
         }
     }
 
+    void aStepRestsWithoutMovingAnAction() {
+        QFile file(tests::sourcePath("tests/data/lessons/resting.maqueta-lesson"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const Lesson resting = *readLesson(file.readAll().toStdString(), "resting");
+        Lesson hasty = resting;
+        hasty.beats[0].restsAfter = {};
+
+        const Performance later = *perform(resting), atOnce = *perform(hasty);
+        QCOMPARE(later.beats[0].bold.en, "2 pods are Ready.");
+        QCOMPARE(atOnce.beats[0].bold.en, "1 pods are Ready.");
+        QCOMPARE(later.acts.back().at, atOnce.acts.back().at);
+        QCOMPARE(later.fingerprint, atOnce.fingerprint);
+
+        const Draft draft = *draftFromJson(toJson(draftOf(resting)->draft));
+        QCOMPARE(draft.pins[0].restsAfter.ns, sim::seconds(20).ns);
+        QCOMPARE(draft.pins[0].open.at(0), "object Deployment default/web");
+        QVERIFY(draft.pins[0].closesOthers && draft.pins[1].question.hidesPods);
+    }
+
     void theSampleDraftOfFormat1OpensWhole() {
         QFile file(tests::sourcePath("tests/data/lessons/draft-1.maqueta"));
         QVERIFY(file.open(QIODevice::ReadOnly));

@@ -171,11 +171,18 @@ private Q_SLOTS:
         };
 
         QCOMPARE(notesWith("3 of 3 pods run. Three pods are enough."), QString());
-        QVERIFY(notesWith("2 of 3 pods run.").contains("sentence 4 says \"2 of 3\""));
+        QVERIFY(notesWith("2 of 3 pods run.").contains("Sentence 4 says \"2 of 3\""));
         QVERIFY(notesWith("Four pods run.").contains("\"Four pods\""));
         QVERIFY(notesWith("It took 47 s.").contains("\"47\""));
         QVERIFY(notesWith("A pod is Pending.").contains("\"Pending\""));
+        QVERIFY(notesWith("worker-1 has no power.").contains("\"worker-1 has no power\""));
         QVERIFY(notesWith("Look.", "machine worker-9").contains("\"machine worker-9\""));
+
+        lessons::Lesson lesson = right;
+        lesson.beats[3].bold.es = "Hay 7 pods.";
+        lesson.beats[4].question->why.en = "1 of 3 is left.";
+        const QString notes = notesOn(lesson).join("; ");
+        QVERIFY2(notes.contains("7 pods") && notes.contains("1 of 3"), qPrintable(notes));
     }
 };
 

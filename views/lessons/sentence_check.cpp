@@ -47,6 +47,12 @@ public:
         checkCounts();
         checkOtherNumbers();
         checkStates();
+        checkPower();
+        return unproven_;
+    }
+
+    QStringList runForShares() {
+        checkShares();
         return unproven_;
     }
 
@@ -70,7 +76,8 @@ private:
     void checkCounts() {
         static const QRegularExpression count = wordPattern(
             R"((\d+|)" + numberWords().join(u'|') +
-            ") (?:old |new |available )?(pods?|workers?|members?|miembros?|machines?|máquinas?)");
+            ") (?:old |new |available )?(pods?|workers?|members?|miembros?|machines?|máquinas?|"
+            "copies of etcd|copias de etcd)");
 
         for (const QRegularExpressionMatch& match : count.globalMatch(rest_))
             if (!countsOf(match.captured(2).toLower()).contains(valueOfNumber(match.captured(1))))
@@ -101,8 +108,19 @@ private:
             if (!holds && sentence_.contains(QLatin1String(state))) unproven_ << state;
     }
 
+    void checkPower() {
+        static const QRegularExpression off(
+            R"((\S+) (?:has no power|loses power|no tiene corriente|pierde la corriente|se apaga))");
+
+        for (const QRegularExpressionMatch& match : off.globalMatch(sentence_))
+            if (const auto* machine = picture_.machine(match.captured(1).toStdString());
+                machine && machine->on)
+                unproven_ << match.captured();
+    }
+
     QSet<int> countsOf(const QString& noun) const {
         if (noun.startsWith("pod")) return podCounts();
+        if (noun.endsWith("etcd")) return {int(picture_.health.membersInTouch)};
 
         QSet<int> counts;
         std::map<cluster::Role, std::pair<int, int>> onAndOff;
@@ -177,6 +195,10 @@ QSet<QString> numbersIn(const QString& text) {
 
 QStringList unprovenIn(const QString& sentence, const SentenceEvidence& evidence) {
     return SentenceCheck(sentence, evidence).run();
+}
+
+QStringList unprovenSharesIn(const QString& sentence, const SentenceEvidence& evidence) {
+    return SentenceCheck(sentence, evidence).runForShares();
 }
 
 } // namespace maqueta::views

@@ -2,6 +2,7 @@
 //
 // "2 of 3" must be painted so. A number of pods, workers, members or machines must be that of the
 // picture, also as a word. Any other number must be painted, or be a setting of the lesson.
+// The states are those with a name in Kubernetes, and that a machine has no power.
 #pragma once
 
 #include "views/canvas/frame.h"
@@ -19,6 +20,7 @@ struct SentenceEvidence {
 
 // Returns each number and each state that the evidence does not bear out, as it is written.
 QStringList unprovenIn(const QString& sentence, const SentenceEvidence& evidence);
+QStringList unprovenSharesIn(const QString& sentence, const SentenceEvidence& evidence);
 // Returns the numbers that stand by themselves. Those in names and addresses do not.
 QSet<QString> numbersIn(const QString& text);
 

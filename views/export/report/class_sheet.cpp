@@ -1,5 +1,6 @@
 #include "views/export/report/class_sheet.h"
 
+#include "base/strings.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/export/figure/paragraph.h"
 #include "views/export/screen_sheet.h"
@@ -10,10 +11,10 @@ namespace maqueta::views {
 namespace {
 
 constexpr double pageWidth = ReportPages::width;
-constexpr double writingLine = 40; // 8.5 mm
+constexpr double writingLine = 38; // 8 mm
 constexpr double tickBox = 17;
 constexpr double boxPadding = 18;
-constexpr QSize questionPicture(1000, 460);
+constexpr QSize questionPicture(1000, 440);
 constexpr double pictureScale = pageWidth / questionPicture.width();
 
 Words sheetWords(double px, int weight = regular, Tone tone = Tone::Ink) {
@@ -93,7 +94,8 @@ private:
     std::vector<std::pair<QRectF, ReportPages::Paint>> pieces_;
 };
 
-// Returns the part of the sheet's height that has the parts, and cuts through no other.
+// Returns the stretch of the sheet that has the machines and pods among the parts, and cuts through
+// nothing.
 QRectF bandAround(const QVector<Part>& parts, const Sheet& sheet) {
     const auto [scene, toSheet] = sheet.placedScene();
     const QRectF whole({}, sheet.size());
@@ -103,7 +105,9 @@ QRectF bandAround(const QVector<Part>& parts, const Sheet& sheet) {
     };
 
     QRectF band;
-    for (const Part& part : parts) band |= bandOf(scene->boxOf(part));
+    for (const Part& part : parts)
+        if (!part.machine.isEmpty() || part.kind == Part::Kind::Pod)
+            band |= bandOf(scene->boxOf(part));
     const bool hasRows = scene->layout().as<diagram::ControlPlaneLayout>() != nullptr;
     if (band.isEmpty() || !hasRows) return whole;
 
@@ -172,7 +176,12 @@ void addQuestion(ReportPages& pages, int number, const WebStep& step, const WebS
     });
     block.addText(step.bold, sheetWords(17, semiBold), 2 * radius + 10);
     block.space(8);
-    addPicture(block, step, step.frame.focus + step.frame.spokenOf + next.frame.spokenOf);
+
+    // Only a question about certain machines can do without the rest of the picture.
+    const QVector<Part> asked = step.frame.focus + next.frame.spokenOf;
+    const bool isAboutMachines = base::findBy(asked, &Part::kind, Part::Kind::Machine) &&
+                                 !base::findBy(asked, &Part::kind, Part::Kind::Object);
+    addPicture(block, step, isAboutMachines ? asked + step.frame.spokenOf : QVector<Part>());
 
     QStringList answers;
     for (const QString& answer : step.question->answers)
@@ -181,7 +190,7 @@ void addQuestion(ReportPages& pages, int number, const WebStep& step, const WebS
     block.addWritingLine(ExportText::tr("Because"));
     block.addWritingLine({});
 
-    pages.space(22);
+    pages.space(16);
     block.putOn(pages);
 }
 
@@ -199,7 +208,7 @@ void addTask(ReportPages& pages, const WebStep& task) {
          {ExportText::tr("I expect"), ExportText::tr("I saw"), ExportText::tr("Because")})
         block.addWritingLine(label);
 
-    pages.space(26);
+    pages.space(18);
     block.putOn(pages);
 }
 
