@@ -83,8 +83,9 @@ std::vector<std::string> unmarkedOf(std::vector<std::string> eye, const LessonSt
     views::Frame frame = stop.moment->frame;
     frame.focus = {{.kind = views::Part::Kind::Note}}; // It makes all else pale.
     const auto withStep = slideOf(frame, stop.subject);
+    const views::CanvasScene* scene = withStep->placedScene().scene;
     std::erase_if(eye, [&](const std::string& name) {
-        return marksItself(*withStep->placedScene().scene, views::partNamed(name));
+        return scene && marksItself(*scene, views::partNamed(name));
     });
     if (eye.empty()) return eye;
 

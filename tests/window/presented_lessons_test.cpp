@@ -130,7 +130,7 @@ private Q_SLOTS:
         const auto& [lesson, performance] = tests::performedLesson(id.toStdString());
         const std::vector<app::LessonStop> stops = *app::stopsOf(lesson, performance);
 
-        QStringList wrong = textsOf(app::checkPictures(lesson, performance, stops));
+        QStringList flaws = textsOf(app::checkPictures(lesson, performance, stops));
         for (const app::LessonStop& stop : stops) {
             using enum app::LessonStop::Kind;
             const views::Frame& frame = stop.moment->frame;
@@ -150,13 +150,13 @@ private Q_SLOTS:
             present(*stop.moment);
             for (const QString& flaw :
                  tests::PaintingJudge(tests::paintingOf(*stage_.canvas()), {}).flaws())
-                wrong << place + ": " + flaw;
+                flaws << place + ": " + flaw;
             if (const QString folder = qEnvironmentVariable("MAQUETA_LESSON_PICTURES");
                 !folder.isEmpty())
                 QVERIFY(stage_.window().grab().save(
                     QString("%1/%2-%3-%4.png").arg(folder, id, language, place)));
         }
-        QVERIFY2(wrong.isEmpty(), qPrintable("\n  " + wrong.join("\n  ")));
+        QVERIFY2(flaws.isEmpty(), qPrintable("\n  " + flaws.join("\n  ")));
     }
 
     void aPlantedMistakeIsFound() {

@@ -5,8 +5,6 @@
 namespace maqueta::app {
 namespace {
 
-using Kind = LessonStop::Kind;
-
 // Returns the moment at which the step ends. The turn of an exercise may follow its last step
 // without a pause.
 std::shared_ptr<const Moment> afterOneStep(Player& player) {
@@ -35,6 +33,7 @@ base::Result<std::vector<LessonStop>> stopsOf(const lessons::Lesson& lesson,
     Player& player = **opened;
     player.pause();
 
+    using Kind = LessonStop::Kind;
     std::vector<LessonStop> stops;
     cluster::Subject subject = lesson.subject;
     const auto add = [&](Kind kind, std::size_t beat, std::shared_ptr<const Moment> moment) {

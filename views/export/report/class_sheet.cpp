@@ -99,7 +99,7 @@ private:
 QRectF bandAround(const QVector<Part>& parts, const Sheet& sheet) {
     const auto [scene, toSheet] = sheet.placedScene();
     const QRectF whole({}, sheet.size());
-    const auto bandOf = [&, scene = scene, toSheet = toSheet](const QRectF& box) {
+    const auto bandOf = [&, toSheet = toSheet](const QRectF& box) {
         const QRectF on = toSheet.mapRect(box);
         return on.isEmpty() ? QRectF() : QRectF(0, on.top(), whole.width(), on.height());
     };
