@@ -195,7 +195,7 @@ private:
 
     // A step whose successor comes first stays at its own moment.
     Status restAt(const Record& record) {
-        if (!restsAt_ || record.beat || record.at < *restsAt_) return {};
+        if (!restsAt_ || record.at < *restsAt_) return {};
 
         restsAt_.reset();
         out_.beats.back().shownSeq = record.seq;

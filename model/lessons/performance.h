@@ -17,7 +17,7 @@ struct PerformedAct {
 struct PerformedBeat {
     cluster::RecordSeq seq = 0; // of the beat or of the message that it was found at
     sim::Time at;
-    cluster::RecordSeq shownSeq = 0; // It is `seq`, or the later message at which the step rests.
+    cluster::RecordSeq shownSeq = 0; // It is `seq`, or the later record at which the step rests.
     std::vector<std::string> eye;
     std::vector<std::string> open;
     Words bold; // every field filled

@@ -41,7 +41,7 @@ class LessonSheetTest : public QObject {
 private Q_SLOTS:
     void theTeacherSeesTheStepThatAnswers() {
         for (const auto& [id, answer] :
-             {std::pair<QString, QString>{"snapshot-recovery", "You restore the snapshot"},
+             {std::pair<QString, QString>{"snapshot-recovery", "Each kubelet has started"},
               {"service-types", "worker-2 passes"},
               {"ingress", "The controller's rules"}}) {
             const auto steps = pageOf(id).steps;

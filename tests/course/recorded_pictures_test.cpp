@@ -94,7 +94,8 @@ private Q_SLOTS:
                 QTRY_VERIFY_WITH_TIMEOUT(recorder.draft().pins.back().anchor.beat, tests::waitMs);
                 QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
             }
-            stage_.goTo(stage_.picture().now + sim::seconds(20));
+            // The next action may come in the pause of the last sentence.
+            if (chance.bounded(3) == 0) stage_.goTo(stage_.picture().now + sim::seconds(20));
         }
 
         lessons::Draft draft = recorder.draft();

@@ -444,9 +444,9 @@ void Recorder::put(Pin& pin, double movie, bool fresh) {
                                : fresh && told ? spotOfCaption(pin.id, movie)
                                                : snap(pin.kind, movie);
     const auto beat = take.beat(spot.seq);
+    pin.restsAfter = keepsPicture ? seen->frame.picture->now - spot.at : sim::Duration{};
     if (beat && beat == old) return;
     pin.anchor = lessons::anchorAt(spot, take);
-    pin.restsAfter = keepsPicture ? seen->frame.picture->now - spot.at : sim::Duration{};
     pin.written.clear();
     if (!told || !beat) return;
     if ((pin.bold.empty() && pin.rest.empty()) ||

@@ -48,12 +48,7 @@ void Director::watch(const cluster::Transit& transit, double shown) {
         cluster::Beat beat;
         beat.seq = transit.seq;
         beat.at = transit.sent;
-        const bool tellsEvent = cue->event != 0 && cue->event == event_.beat.seq;
         tell(beat, cue);
-        if (tellsEvent) {
-            told_.back().beat = event_.beat;
-            told_.back().step = event_.step;
-        }
     }
     transits_.push_back(transit);
     if (transits_.size() > mostTransits) transits_.pop_front();
@@ -111,7 +106,7 @@ void Director::watch(const cluster::Beat& beat, double shown) {
 
     const auto ofStory =
         news == story::Teller::News::Step ? teller_.story()->steps.back() : nullptr;
-    if (cue)
+    if (cue && told_.back().beat.seq == beat.seq)
         told_.back().step = ofStory;
     else if (std::ranges::find(script_, beat.seq, &Cue::event) != script_.end())
         event_ = {.beat = beat, .step = ofStory};
@@ -137,6 +132,10 @@ void Director::tell(const cluster::Beat& beat, const Cue* cue) {
                      .beat = beat,
                      .cue = cue ? static_cast<int>(cue - script_.data()) : -1,
                      .story = cue ? nullptr : teller_.story()});
+    if (cue && cue->event != 0 && cue->event == event_.beat.seq && cue->event != beat.seq) {
+        told_.back().beat = event_.beat;
+        told_.back().step = event_.step;
+    }
     if (told_.size() > mostTold) told_.pop_front();
 }
 

@@ -234,10 +234,38 @@ private:
         return {beat.id, place.spot, place.beat};
     }
 
+    // A moment between beats is shown at the next message. If the teacher has acted before that,
+    // the message before the moment has what they saw.
+    sim::Time beforeNextAct(sim::Time at, const std::string& id) const {
+        const auto next = std::ranges::lower_bound(take_.messages, at, {}, &Spot::at);
+        if (originalBeat(id) || next == take_.messages.begin() || next == take_.messages.end())
+            return at;
+
+        const bool actsFirst = std::ranges::any_of(take_.acts, [&](const auto& act) {
+            return act->spot.at >= at && act->spot.seq <= next->seq;
+        });
+        return actsFirst && isAwaited(*std::prev(next)) ? std::prev(next)->at : at;
+    }
+
+    // A step can also rest at a beat.
+    sim::Duration restOf(const Pin& pin, const Spot& spot) const {
+        const sim::Time at = spot.at + pin.restsAfter;
+        const auto isThen = [&](const auto& beat) {
+            const auto precedes = [&](const auto& act) {
+                return act->spot.at == at && act->spot.seq <= beat->seq;
+            };
+            return beat->at == at && std::ranges::none_of(take_.acts, precedes);
+        };
+        if (pin.restsAfter.ns == 0 || std::ranges::any_of(take_.beats, isThen))
+            return pin.restsAfter;
+        return beforeNextAct(at, pin.id) - spot.at;
+    }
+
     // A beat tells one sentence. The next one at that beat is told at the next message.
     Told awaitMessage(const Outline::PlacedPin& place, ScriptBeat& beat) const {
-        beat.at = timingOf({place.spot.at});
-        auto message = std::ranges::lower_bound(take_.messages, place.spot.at, {}, &Spot::at);
+        const sim::Time at = beforeNextAct(place.spot.at, beat.id);
+        beat.at = timingOf({at});
+        auto message = std::ranges::lower_bound(take_.messages, at, {}, &Spot::at);
         while (message != take_.messages.end() && !isAwaited(*message)) ++message;
         const Spot unknown{std::max(place.spot.at, take_.end), UINT64_MAX};
         return {beat.id, message == take_.messages.end() ? unknown : *message, nullptr};
@@ -359,7 +387,7 @@ private:
                 beat.eye.push_back(std::move(part));
         beat.open = pin.open;
         beat.closesOthers = pin.closesOthers;
-        beat.restsAfter = pin.restsAfter;
+        beat.restsAfter = restOf(pin, place.spot);
         beat.shows = textsShownIn(beat);
         if (pin.kind == Pin::Kind::Question)
             if (base::Status status = ask(pin, place.spot, beat); !status) return status;
@@ -385,9 +413,13 @@ private:
         for (std::size_t i = 0; i < take_.acts.size(); ++i) {
             if (outline_.roles[i] != ActRole::Watched) continue;
             const OpenedLesson::Act* old = originalAct(i);
-            out_.acts.push_back({old && stillHolds(old->written.at) ? old->written.at
-                                                                    : timingOf(take_.acts[i]->spot),
-                                 actAsWritten(i)});
+            Timing at = timingOf(take_.acts[i]->spot);
+            // The picture of an instant has all that happens in it, also after a sentence.
+            if (const auto* step = base::findBy(out_.beats, &ScriptBeat::id, at.beat);
+                step && at.after == step->restsAfter)
+                at.after = at.after + sim::nanoseconds(1);
+            if (old && stillHolds(old->written.at)) at = old->written.at;
+            out_.acts.push_back({at, actAsWritten(i)});
         }
     }
 

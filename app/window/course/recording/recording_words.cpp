@@ -150,7 +150,10 @@ RecordingWords::Row RecordingWords::row(const Recorder& recorder, const QString&
 
     for (const Outline::PlacedPin& place : outline.places)
         if (const Pin* pin = draft.pin(place.pin); pin && pin->kind != Pin::Kind::End)
-            row.addCardWithPin(cardOf(*pin, place.state), place.spot,
+            row.addCardWithPin(cardOf(*pin, place.state),
+                               pin->restsAfter.ns > 0
+                                   ? lessons::Spot{place.spot.at + pin->restsAfter}
+                                   : place.spot,
                                place.beat ? views::beatSentence(*place.beat) : QString());
     addActions(row, recorder);
 
