@@ -180,7 +180,7 @@ private Q_SLOTS:
 
         lessons::Lesson lesson = right;
         lesson.beats[3].bold.es = "Hay 7 pods.";
-        lesson.beats[4].question->why.en = "1 of 3 is left.";
+        lesson.beats[5].question.value().why.en = "1 of 3 is left.";
         const QString notes = notesOn(lesson).join("; ");
         QVERIFY2(notes.contains("7 pods") && notes.contains("1 of 3"), qPrintable(notes));
     }

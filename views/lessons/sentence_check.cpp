@@ -109,8 +109,8 @@ private:
     }
 
     void checkPower() {
-        static const QRegularExpression off(
-            R"((\S+) (?:has no power|loses power|no tiene corriente|pierde la corriente|se apaga))");
+        static const QRegularExpression off(R"((\S+) (?:has no power|loses power|)"
+                                            "no tiene corriente|pierde la corriente|se apaga)");
 
         for (const QRegularExpressionMatch& match : off.globalMatch(sentence_))
             if (const auto* machine = picture_.machine(match.captured(1).toStdString());
