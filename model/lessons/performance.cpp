@@ -227,7 +227,7 @@ private:
         return std::nullopt;
     }
     sim::Time due(std::size_t act) const {
-        return std::max(*timeOf(lesson_.acts[act].at), world_.now());
+        return std::max(timeOf(lesson_.acts[act].at).value_or(world_.now()), world_.now());
     }
     std::size_t nextAct() {
         if (next_) return *next_;

@@ -60,7 +60,7 @@ class OneFigureTest : public tests::ProgramTest {
         QTRY_VERIFY_WITH_TIMEOUT(!stage_.now().undoText.isEmpty(), waitMs);
         stage_.session().pause();
         stage_.settle();
-        stage_.goTo(stage_.picture().now + sim::minutes(3));
+        stage_.goTo(stage_.picture().now + sim::minutes(6)); // Some probes wait for three.
         stage_.key(Qt::Key_4);
     }
 

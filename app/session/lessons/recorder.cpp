@@ -189,6 +189,7 @@ void Recorder::readRun() {
     });
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): Qt owns the queued call.
 void Recorder::follow(std::shared_ptr<const lessons::Footage> footage, sim::Time shown) {
     const sim::Time wanted = std::max(shown, lastPinOf(draft_)) + leadOfTake;
     if (footage == takeOf_ && take_->end >= wanted) return;
@@ -208,6 +209,7 @@ void Recorder::follow(std::shared_ptr<const lessons::Footage> footage, sim::Time
     };
     following_.start(work, std::bind_front(&Recorder::tellFailure, this));
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 void Recorder::tellFailure(const base::Status& status) {
     if (!status) Q_EMIT failed(views::errorText(status.error()));
@@ -492,6 +494,7 @@ lessons::Spot Recorder::turnOrUsual() const {
     return shortlyBefore.at > watched.at ? shortlyBefore : watched;
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): Qt owns the queued call.
 void Recorder::askOffers(const views::Part& part) {
     if (!active_ || trying_ || !footage_) return;
     const sim::Time now = session_.latest()->frame.picture->now;
@@ -512,6 +515,7 @@ void Recorder::askOffers(const views::Part& part) {
     offering_.cancel();
     offering_.start(work, std::bind_front(&Recorder::tellFailure, this));
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 base::Status Recorder::addGoal(const lessons::Offer& offer, const lessons::Holding& holding) {
     if (!active_ || trying_) return lessons::cancelled();
