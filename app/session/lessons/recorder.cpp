@@ -91,6 +91,15 @@ lessons::Thing thingAt(const views::Part& part) {
     return {.sort = Sort::Machine, .name = part.machine.toStdString()};
 }
 
+// What the teacher has not written or chosen comes from the pin's beat. `old` may be null.
+void followBeat(Pin& pin, const cluster::Beat* old, const cluster::Beat& beat) {
+    const bool hasNoWords = pin.bold.empty() && pin.rest.empty();
+    if (hasNoWords || std::pair(pin.bold, pin.rest) == firstSentenceOf(old))
+        std::tie(pin.bold, pin.rest) = firstSentenceOf(&beat);
+
+    if (pin.eye.empty() || (old && pin.eye == lessons::eyeOf(*old))) pin.eye = lessons::eyeOf(beat);
+}
+
 } // namespace
 
 Recorder::Recorder(Session& session, QObject* parent) : QObject(parent), session_(session) {
@@ -438,6 +447,7 @@ void Recorder::put(Pin& pin, double movie, bool fresh) {
         if (fresh) pin.anchor = {.after = at - sim::Time{}, .was = at};
         return readRun();
     }
+
     const auto old = pin.anchor.after.ns == 0 ? lessons::beatOf(pin.anchor, take) : nullptr;
     const bool told = hasSentence(pin.kind);
     const bool keepsPicture =
@@ -445,17 +455,14 @@ void Recorder::put(Pin& pin, double movie, bool fresh) {
     const lessons::Spot spot = keepsPicture    ? spotInPause(pin.id)
                                : fresh && told ? spotOfCaption(pin.id, movie)
                                                : snap(pin.kind, movie);
+
     const auto beat = take.beat(spot.seq);
     pin.restsAfter = keepsPicture ? seen->frame.picture->now - spot.at : sim::Duration{};
     if (beat && beat == old) return;
+
     pin.anchor = lessons::anchorAt(spot, take);
     pin.written.clear();
-    if (!told || !beat) return;
-    if ((pin.bold.empty() && pin.rest.empty()) ||
-        std::pair(pin.bold, pin.rest) == firstSentenceOf(old.get()))
-        std::tie(pin.bold, pin.rest) = firstSentenceOf(beat.get());
-    if (pin.eye.empty() || (old && pin.eye == lessons::eyeOf(*old)))
-        pin.eye = lessons::eyeOf(*beat);
+    if (told && beat) followBeat(pin, old.get(), *beat);
 }
 
 std::string Recorder::addPin(Pin::Kind kind, double movie) {
