@@ -36,7 +36,7 @@ if [ -n "${WAYLAND_DISPLAY-}" ] && [ -z "${DISPLAY-}" ]; then
     window_packages="$window_packages qt6-wayland"
 fi
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
-install_missing $build_packages $window_packages curl ca-certificates
+install_missing $build_packages $window_packages
 # kubectl is fetched while the compilers work.
 mkdir -p build
 end_jobs_on_interrupt

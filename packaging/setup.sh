@@ -4,7 +4,7 @@
 # 24.04, to where Maqueta builds. It only defines lists and functions, and does nothing by itself. POSIX sh.
 
 # Each word is a dependency as apt reads it, without spaces. Of "a|b", apt takes the first that the system offers.
-build_packages="clang g++ cmake ninja-build ccache mold pkg-config procps
+build_packages="clang g++ cmake ninja-build ccache mold pkg-config procps curl ca-certificates
     qt6-base-dev qt6-charts-dev libqt6opengl6-dev|qt6-base-dev(>=6.5) qt6-svg-dev
     qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools linguist-qt6
     nlohmann-json3-dev libyaml-dev libexpat1-dev zlib1g-dev libmimalloc-dev libre2-dev
@@ -12,9 +12,9 @@ build_packages="clang g++ cmake ninja-build ccache mold pkg-config procps
     libgif-dev libavcodec-dev libavformat-dev libswscale-dev"
 # From Qt 6.7 on, the plugins that read our SVG icons have a package of their own.
 window_packages="fonts-inter fonts-jetbrains-mono qt6-translations-l10n qt6-svg-plugins|libqt6svg6(<<6.7)"
-lint_packages="clang-tidy-22|clang-tidy clang-format shellcheck git g++-mingw-w64-x86-64-posix"
+lint_packages="clang-tidy-22|clang-tidy clang-format shellcheck flake8 mypy git g++-mingw-w64-x86-64-posix"
 # Ubuntu has Chromium only as a snap. There the second choice is already installed, and the web page's test skips.
-test_packages="xvfb xauth x11-utils openbox xdotool imagemagick unzip busybox curl graphviz chromium|ubuntu-keyring"
+test_packages="xvfb xdotool python3 unzip busybox graphviz chromium|ubuntu-keyring"
 # Installing nginx starts a server on port 80, so only CI gets it. Elsewhere the comparison with it skips.
 # CI also needs the libraries of the sanitizers.
 test_packages="$test_packages${CI:+ nginx-light libclang-rt-dev}"
@@ -45,15 +45,36 @@ plan() { LC_ALL=C apt-get satisfy --simulate --no-install-recommends "$@" 2>/dev
 
 is_installed() { planned=$(plan "$@") && ! printf '%s\n' "$planned" | grep -q '^Inst '; }
 
-as_root() {
-    if [ "$(id -u)" -eq 0 ]; then
-        "$@"
-    elif command -v sudo >/dev/null 2>&1; then
-        sudo "$@"
-    else
-        die "installing packages needs root: run this as root, or install sudo. The command was: $*"
-    fi
+need_root() {
+    [ "$(id -u)" -eq 0 ] || has sudo || die "this needs root: run it as root, or install sudo. The command was: $*"
 }
+
+as_root() {
+    need_root "$@"
+    if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi
+}
+
+# patient_apt ARGUMENT...: runs apt-get as root, and waits for up to half an hour while another program holds one of
+# its locks, as after a first boot. apt's own DPkg::Lock::Timeout covers neither the lists nor the downloads.
+patient_apt() (
+    need_root apt-get "$@"
+    errors=$(mktemp)
+    trap 'rm -f "$errors"' EXIT
+    pause=5 waited=0
+
+    until as_root env LC_ALL=C DEBIAN_FRONTEND=noninteractive apt-get "$@" 2>"$errors"; do
+        lock=$(sed -n 's/^E: Could not get lock //p' "$errors")
+        if [ -z "$lock" ] || [ $waited -ge 1800 ]; then
+            cat "$errors" >&2
+            exit 1
+        fi
+
+        [ $((waited % 60)) -ne 0 ] || say "packages: waiting for another program to release $lock"
+        sleep $pause
+        waited=$((waited + pause))
+    done
+    cat "$errors" >&2
+)
 
 # install_missing DEPENDENCY...: needs neither root nor a network when nothing is missing.
 install_missing() {
@@ -66,9 +87,8 @@ install_missing() {
         return
     fi
     say "packages: installing what is missing of $*"
-    as_root apt-get update || die "apt-get could not read the package lists (is there a network?)"
-    as_root env DEBIAN_FRONTEND=noninteractive apt-get satisfy --yes --no-install-recommends "$@" ||
-        die "apt-get could not install everything; its message is above"
+    patient_apt update || die "the package lists could not be read; the reason is above"
+    patient_apt satisfy --yes --no-install-recommends "$@" || die "not everything could be installed; the reason is above"
 }
 
 is_debian() { grep -qsx 'ID=debian' /etc/os-release; }
