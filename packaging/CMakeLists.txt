@@ -9,10 +9,9 @@ include(GNUInstallDirs)
 if(TARGET maqueta)
     install(TARGETS maqueta RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 endif()
-# The terminal's kubectl, if fetch_kubectl.sh has brought it. /usr/bin/kubectl belongs to another package.
+# The terminal's kubectl, if deb.sh has brought it. /usr/bin/kubectl belongs to another package.
 install(PROGRAMS ../build/kubectl/kubectl DESTINATION lib/maqueta OPTIONAL)
 install(DIRECTORY ../build/kubectl/licenses/ DESTINATION ${CMAKE_INSTALL_DOCDIR}/licenses/kubectl OPTIONAL)
-install(FILES ../build/kubectl/sources.txt DESTINATION ${CMAKE_INSTALL_DOCDIR}/licenses/kubectl OPTIONAL)
 install(FILES maqueta.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 install(FILES org.maqueta.Maqueta.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)
 install(FILES org.maqueta.Maqueta.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)

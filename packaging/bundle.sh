@@ -27,7 +27,7 @@ if [ -z "$program" ]; then
     program=build/package/maqueta
 fi
 kubectl=build/kubectl
-fetch_kubectl || die "a package needs Debian's kubectl, which comes with its licences. Check the network, or try later"
+fetch_kubectl || die "a package needs kubectl with its licences, and none could be fetched; the reasons are above"
 
 name=maqueta-$("$program" --version | cut -d ' ' -f 2)-linux-$(uname -m)
 work=build/bundle
@@ -96,12 +96,12 @@ done <$work/packages
 cp -R $kubectl/licenses "$doc/licenses/kubectl"
 cp -RL /usr/share/common-licenses "$doc/licenses"
 {
-    echo "The libraries, the fonts and kubectl are Debian's builds. This folder has the licence of each package; the texts"
-    echo "that they refer to are in common-licenses. Debian keeps their sources under these names and versions:"
+    echo "The folder kubectl has the licences and the origin of kubectl. The libraries and the fonts are Debian's builds."
+    echo "This folder has the licence of each package; the texts that they refer to are in common-licenses. Debian keeps"
+    echo "their sources under these names and versions:"
     echo
     # shellcheck disable=SC2016 # dpkg-query fills it in
-    xargs dpkg-query --show --showformat='${source:Package} ${source:Version}\n' <$work/packages |
-        sort -u - $kubectl/sources.txt
+    xargs dpkg-query --show --showformat='${source:Package} ${source:Version}\n' <$work/packages | sort -u
 } >"$doc/licenses/README.txt"
 
 archive=build/$name.tar.gz

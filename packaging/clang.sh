@@ -1,5 +1,5 @@
 #!/bin/sh
-# sh packaging/clang.sh: tries on Linux what a Mac builds with: clang, libc++ and the newest Qt, all from conda-forge.
+# sh packaging/clang.sh: tries on Linux what a Mac builds with: clang, libc++ and the Qt of environment.yml, all from conda-forge.
 # The fixed runs and the lessons must end with the fingerprints that g++ gave them, so that a hand-in replays anywhere,
 # and every other unit must pass a syntax check. It needs Debian 12 and micromamba, but no root.
 set -eu
@@ -37,9 +37,8 @@ rebuild_for_libcxx() (
 PATH=$tools/bin:$PATH
 if [ ! -f "$tools/lib/pkgconfig/re2.pc" ]; then
     say "fetching clang, libc++ and the libraries"
-    # shellcheck disable=SC2046 # one argument for each package
-    micromamba create --quiet --yes --prefix "$tools" --channel conda-forge clangxx libcxx-devel binutils \
-        $(sed -n 's/^  - \([-_a-z0-9]*\)\( .*\)\{0,1\}$/\1/p' packaging/environment.yml | grep -vxE 'cxx-compiler|re2')
+    sed -n 's/^  - \([^:]*\)$/\1/p' packaging/environment.yml | grep -vxE 'cxx-compiler|re2' |
+        xargs --delimiter='\n' micromamba create --quiet --yes --prefix "$tools" --channel conda-forge clangxx libcxx-devel binutils
     say "compiling RE2 with libc++"
     rebuild_for_libcxx
 fi

@@ -11,7 +11,7 @@ if(IS_DIRECTORY "${environment}/conda-meta" AND IS_DIRECTORY "${environment}/inc
         if(NOT DEFINED ENV{CXX})
             set(ENV{CXX} "${environment}/bin/clang++")
         endif()
-        # Without it the program would need the macOS that built it. The newest Qt runs on no older one.
+        # Without it the program would need the macOS that built it. The Qt of environment.yml runs on no older one.
         set(CMAKE_OSX_DEPLOYMENT_TARGET 13.0 CACHE STRING "The oldest macOS that the program runs on")
         # The program uses the environment's libc++, so it does not matter what that of an older macOS lacks.
         add_compile_definitions(_LIBCPP_DISABLE_AVAILABILITY)

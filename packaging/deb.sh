@@ -9,7 +9,7 @@ cd "$(dirname "$0")/.."
 
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
 install_missing $build_packages dpkg-dev file debian-archive-keyring
-fetch_kubectl || die "a package needs Debian's kubectl, which comes with its licences. Check the network, or try later"
+fetch_kubectl || die "a package needs kubectl with its licences, and none could be fetched; the reasons are above"
 build_program package
 cpack --config build/package/CPackConfig.cmake -B build
 rm -rf build/_CPack_Packages

@@ -2,7 +2,7 @@
 #     micromamba create --yes --file packaging/environment.yml
 #     micromamba run --name maqueta cmake --preset release
 #     micromamba run --name maqueta cmake --build --preset release --target maqueta
-# No version is pinned, so it brings the newest Qt. A Mac also needs Apple's SDK: xcode-select --install.
+# A Mac also needs Apple's SDK: xcode-select --install.
 name: maqueta
 channels: [conda-forge]
 dependencies:
@@ -15,8 +15,9 @@ dependencies:
   - ninja
   - ccache
   - pkg-config
-  - qt6-main
-  - qt6-charts
+  # Qt 6.11 runs on macOS 13, which conda.cmake and the manual name. Qt 6.12 needs macOS 14.4.
+  - qt6-main 6.11.*
+  - qt6-charts 6.11.*
   - nlohmann_json
   - libboost-devel >=1.81
   - yaml
@@ -29,8 +30,6 @@ dependencies:
   - libvterm
   - giflib
   - ffmpeg
-  # The terminal's kubectl.
-  - kubernetes-client
   # packaging/macos.sh draws the icon with the first, and fetches the fonts with the second's npm.
   - sel(osx): librsvg
   - sel(osx): nodejs

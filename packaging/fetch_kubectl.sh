@@ -1,12 +1,14 @@
 #!/bin/sh
-# sh packaging/fetch_kubectl.sh FOLDER [SUITE]: puts the kubectl of a suite of Debian into FOLDER, and into
-# FOLDER/licenses its licence and those of the Go libraries that are compiled into it. The default is sid, which has the
-# newest. It needs no root.
+# sh packaging/fetch_kubectl.sh FOLDER [SUITE]: the fallback for a machine that cannot reach Kubernetes' downloads. It puts
+# the kubectl of a suite of Debian into FOLDER, and into FOLDER/licenses its licence and those of the Go libraries that
+# are compiled into it. The default is sid, which has the newest. It needs no root.
 set -eu
 
 # shellcheck source=packaging/setup.sh
 . "$(dirname "$0")/setup.sh"
-mkdir -p "$1/licenses"
+# shellcheck source=packaging/clients.sh
+. "$(dirname "$0")/clients.sh"
+mkdir -p "$1"
 out=$(cd "$1" && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -15,6 +17,9 @@ cd "$work"
 suite=${2:-sid}
 own_apt deb "$suite"
 apt-get -c apt.conf -qq download kubectl
+dpkg-deb --extract kubectl_*.deb files
+# It may also need a newer C library than this system has.
+fits files/usr/bin/kubectl || die "Debian $suite has no $fitting_kubectl that runs here"
 
 # Every package of a source carries that source's copyright file, so the smallest one is enough.
 sources=$(dpkg-deb --field kubectl_*.deb Static-Built-Using | tr ',' '\n' | awk '{ printf "%s ", $1 }')
@@ -30,15 +35,18 @@ packages=$(apt-cache -c apt.conf dumpavail | awk -v sources=" $sources" '
 # shellcheck disable=SC2086 # one argument for each package
 apt-get -c apt.conf -qq download $packages
 
-rm -f "$out"/licenses/*
+mkdir licenses
 for deb in ./*.deb; do
     package=$(dpkg-deb --field "$deb" Package)
     dpkg-deb --extract "$deb" files
-    cp "files/usr/share/doc/$package/copyright" "$out/licenses/$package.txt"
+    cp "files/usr/share/doc/$package/copyright" "licenses/$package.txt"
 done
-# shellcheck disable=SC2016 # dpkg-deb fills it in
-dpkg-deb --show --showformat='${source:Package} ${source:Version}\n' kubectl_*.deb >"$out/sources.txt"
-dpkg-deb --field kubectl_*.deb Static-Built-Using | tr ',' '\n' | tr -d '()=' | awk '{ print $1, $2 }' >>"$out/sources.txt"
-# It may need a newer C library than this system has.
-files/usr/bin/kubectl version --client >/dev/null
-cp files/usr/bin/kubectl "$out/kubectl"
+{
+    echo "kubectl is Debian's build. Debian keeps its sources under these names and versions:"
+    # shellcheck disable=SC2016 # dpkg-deb fills it in
+    dpkg-deb --show --showformat='${source:Package} ${source:Version}\n' kubectl_*.deb
+    dpkg-deb --field kubectl_*.deb Static-Built-Using | tr ',' '\n' | tr -d '()=' | awk '{ print $1, $2 }'
+} >licenses/README.txt
+
+rm -rf "$out/licenses"
+mv files/usr/bin/kubectl licenses "$out"

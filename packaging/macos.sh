@@ -12,11 +12,13 @@ esac
 cd "$(dirname "$0")/.."
 . packaging/setup.sh
 . packaging/progress.sh
+. packaging/clients.sh
 umask 022
 
 [ "$(uname -s)" = Darwin ] || die "the app is made with Apple's tools: run this on a Mac"
 prefix=${CONDA_PREFIX-}
 [ -x "$prefix/bin/qmake6" ] || die "run this inside the environment of packaging/environment.yml"
+fetch_kubectl || die "a package needs kubectl with its licences, and none could be fetched; the reasons are above"
 
 fonts=$PWD/build/fonts
 if [ ! -f "$fonts/jetbrains-mono.txt" ]; then
@@ -71,7 +73,7 @@ loaded() {
 say "collecting the program and what it needs"
 install -m 755 build/package/maqueta $program
 take_libraries $program
-take "$prefix/bin/kubectl" MacOS
+install -m 755 build/kubectl/kubectl $top/MacOS
 plugins=$(qmake6 -query QT_INSTALL_PLUGINS)
 for plugin in platforms/libqcocoa platforms/libqoffscreen imageformats/libqsvg iconengines/libqsvgicon; do
     take "$plugins/$plugin.dylib" "PlugIns/${plugin%/*}"
@@ -101,10 +103,12 @@ iconutil --convert icns --output $top/Resources/Maqueta.icns $work/Maqueta.icons
 
 say "collecting the licences"
 cp "$fonts"/*.txt $doc/licenses
+cp -R build/kubectl/licenses $doc/licenses/kubectl
 # These two are compiled into the program from their headers.
 printf '"include/%s"\n' nlohmann/json.hpp boost/beast.hpp >>$work/taken
 field() { sed -n "s/^ *\"$1\": \"\\(.*\\)\",*\$/\\1/p" "$record" | head -n 1; }
 {
+    echo "The folder kubectl has the licences and the origin of kubectl."
     echo "The libraries are conda-forge's builds. This folder has the licence of each package, and those of the two fonts."
     echo "The recipe of a package says where its sources are. These are the packages:"
     echo

@@ -16,7 +16,7 @@ export QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8
 
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
 install_missing $build_packages $window_packages $test_packages libclang-rt-dev
-install_clients || say "clients: not all could be fetched; the tests that need them are skipped"
+install_clients
 
 status=0
 for preset; do

@@ -91,6 +91,12 @@ install_missing() {
     patient_apt satisfy --yes --no-install-recommends "$@" || die "not everything could be installed; the reason is above"
 }
 
+# npm_add FOLDER PACKAGE...
+npm_add() {
+    has npm || (install_missing npm) || return
+    npm install --ignore-scripts --legacy-peer-deps --no-audit --no-fund --prefix "$@"
+}
+
 is_debian() { grep -qsx 'ID=debian' /etc/os-release; }
 
 # own_apt deb|deb-src SUITE: lets `apt-get -c apt.conf` fetch from a release of Debian without root. apt keeps its lists

@@ -6,6 +6,7 @@
 
 debian=${XDG_CACHE_HOME:-$HOME/.cache}/maqueta/windows/debian
 debian_packages="g++-mingw-w64-ucrt64 gcc-mingw-w64-ucrt64 g++ cmake ninja-build make ccache pkg-config perl dpkg-dev
+    curl ca-certificates
     qt6-base-dev qt6-tools-dev qt6-l10n-tools qt6-translations-l10n nlohmann-json3-dev libboost-dev
     fonts-inter fonts-jetbrains-mono librsvg2-bin icoutils python3-six unicode-data"
 
@@ -18,7 +19,7 @@ in_debian() {
         mount --rbind . "$0/src"
         cp /etc/resolv.conf "$0/etc"
         exec chroot "$0" env -i -C /src HOME=/root PATH=/usr/sbin:/usr/bin LC_ALL=C.UTF-8 \
-            CCACHE_COMPILERCHECK=content "$@"' "$debian" "$@"
+            CCACHE_COMPILERCHECK=content "$@"' "$debian" MAQUETA_KUBERNETES_MIRROR="${MAQUETA_KUBERNETES_MIRROR-}" "$@"
 }
 
 # make_debian [PACKAGE]...: installs that Debian where it is missing, and these packages besides the compilers.

@@ -3,11 +3,14 @@
 set -eu
 . packaging/setup.sh
 . packaging/progress.sh
+. packaging/clients.sh
 umask 022
 
 sh packaging/windows/libraries.sh
 # sid changes from day to day, so testing stands in when it fails.
-sh packaging/windows/kubectl.sh sid || sh packaging/windows/kubectl.sh testing
+build_debians_kubectl() { sh packaging/windows/kubectl.sh sid || sh packaging/windows/kubectl.sh testing; }
+pinned_kubectl_or build_debians_kubectl /opt/windows/kubectl windows-amd64 ||
+    die "a package needs kubectl with its licences, and none could be fetched; the reasons are above"
 build_program windows
 cmake --build --preset windows --target maqueta_launcher
 
@@ -35,12 +38,13 @@ set -- fonts-inter fonts-jetbrains-mono qt6-translations-l10n nlohmann-json3-dev
     "$(dpkg-query --search /usr/include/boost/beast.hpp | cut -d : -f 1)"
 for package; do cp "/usr/share/doc/$package/copyright" "$licenses/$package.txt"; done
 {
-    echo "The programs hold the libraries and fonts below. This folder has the licence of each; the texts that they refer"
+    echo "The folder kubectl has the licences and the origin of kubectl.exe."
+    echo "The other programs hold the libraries and fonts below. This folder has the licence of each; the texts that they refer"
     echo "to are in common-licenses. Debian keeps their sources under these names and versions:"
     echo
     # shellcheck disable=SC2016 # dpkg-query fills it in
     dpkg-query --show --showformat='${source:Package} ${source:Version}\n' "$@" |
-        sort -u - /opt/windows/built/*.version /opt/windows/kubectl/sources.txt
+        sort -u - /opt/windows/built/*.version
 } >"$licenses/README.txt"
 
 archive=$PWD/build/$name.zip

@@ -16,10 +16,12 @@ else()
         202 # The recorded cluster had no ingress controller, so its Ingress had no address.
         243 246 # Builds of kubectl word their own errors of usage differently.
         255) # A drain evicts its pods at the same time, so its lines come in any order.
-    set(ENV{PATH} "$ENV{PATH}:${ROOT}/build/clients/tools/bin")
-    find_program(kubectl kubectl)
-    if(NOT kubectl)
-        message(STATUS "skipped: this machine has no kubectl")
+    set(ENV{PATH} "${ROOT}/build/clients/recorded/bin:$ENV{PATH}")
+    find_program(kubectl kubectl PATHS ${ROOT}/build/clients/recorded/bin NO_DEFAULT_PATH)
+    if(files AND NOT kubectl AND DEFINED ENV{CI})
+        message(FATAL_ERROR "the recordings are here, but their kubectl 1.32 is not")
+    elseif(files AND NOT kubectl)
+        message(STATUS "skipped: packaging/test.sh has not fetched kubectl 1.32")
         return()
     endif()
 endif()
