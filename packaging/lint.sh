@@ -1,6 +1,6 @@
 #!/bin/sh
-# sh packaging/lint.sh [--changed]: clang-format, clang-tidy and shellcheck over the sources, tests and scripts included.
-# Prints what they found and exits with 1 when there is anything.
+# sh packaging/lint.sh [--changed]: clang-format, clang-tidy, shellcheck, flake8 and ESLint over the sources, tests and
+# scripts included, and mypy over the Python in this folder. Exits with 1 when they find anything.
 #
 # clang-tidy's analyzer needs about 35 seconds for each source. So it reads the ten that were changed last, for at most
 # 90 seconds of processor time each, and says what it left out. With --changed it reads those of the last 100 commits, to the end.
@@ -25,6 +25,17 @@ fi
 found=0
 say "shellcheck"
 shellcheck -x packaging/*.sh packaging/*/*.sh .ci/run || found=1
+
+say "flake8"
+flake8 app model views resources tests packaging || found=1
+
+say "mypy"
+mypy --strict --cache-dir build/mypy packaging/*.py packaging/*/*.py || found=1
+
+say "ESLint"
+linters=$PWD/build/linters
+[ -x "$linters/node_modules/.bin/eslint" ] || npm_add "$linters" eslint@9.39.1 @eslint/js@9.39.1 globals@16.5.0
+NODE_PATH=$linters/node_modules "$linters/node_modules/.bin/eslint" --config packaging/eslint.cjs --max-warnings 0 . || found=1
 
 say "clang-format"
 find app model views tests packaging/precompiled.h \( -name '*.cpp' -o -name '*.h' \) -exec clang-format --dry-run --Werror {} + || found=1

@@ -11,6 +11,9 @@ import sys
 import time
 from pathlib import Path
 
+Switch = tuple[int, ...]  # month, week, weekday, time, offset
+Change = tuple[int, int]  # moment, offset
+
 FIRST = calendar.timegm((2000, 1, 1, 0, 0, 0))
 HEAD = """\
 # The IANA time zone database, version {}, from the year 2000 on. It is in the public domain.
@@ -22,12 +25,12 @@ HEAD = """\
 """
 
 
-def seconds(text):
+def seconds(text: str) -> int:
     parts = [int(part) for part in text.lstrip("+-").split(":")] + [0, 0]
     return (-1 if text[0] == "-" else 1) * (parts[0] * 3600 + parts[1] * 60 + parts[2])
 
 
-def read_switches(posix):
+def read_switches(posix: str) -> list[Switch]:
     """Returns the two yearly switches of a POSIX TZ string, or none."""
     name, clock = r"(?:<[^>]+>|[A-Za-z]+)", r"([-+]?[\d:]+)"
     if re.fullmatch(name + clock, posix):
@@ -43,7 +46,7 @@ def read_switches(posix):
             for at, offset in ((2, summer), (6, standard))]
 
 
-def change_before(switches, moment):
+def change_before(switches: list[Switch], moment: int) -> Change:
     """Returns the last (moment, offset) that the switches make before the moment."""
     changes = []
     for year in range(time.gmtime(moment).tm_year - 1, time.gmtime(moment).tm_year + 1):
@@ -54,7 +57,7 @@ def change_before(switches, moment):
     return max(change for change in changes if change[0] < moment)
 
 
-def read_zone(path):
+def read_zone(path: Path) -> str:
     """Returns a line of the table for a TZif file (RFC 8536)."""
     data = path.read_bytes()
     utc, standard, leaps, count, types, letters = struct.unpack_from(">6l", data, 20)
@@ -75,17 +78,18 @@ def read_zone(path):
     while (switches and len(changes) > 2 and change_before(switches, changes[-1][0] + 1) == changes[-1]
            and change_before(switches, changes[-1][0]) == changes[-2]):
         changes.pop()
-    words = [number for change in changes for number in change][1:]
+    words: list[int | str] = [number for change in changes for number in change][1:]
     if switches:
         words += [";", *switches[0], *switches[1]]
     return " ".join(map(str, words))
 
 
-def main():
+def main() -> None:
     folder = Path(sys.argv[1] if len(sys.argv) > 1 else "/usr/share/zoneinfo")
     source = [line.split() for line in (folder / "tzdata.zi").read_text().splitlines()]
     names = [words[1] for words in source if words[0] == "Z"] + [words[2] for words in source if words[0] == "L"]
-    first_with, lines = {}, []
+    first_with: dict[str, str] = {}
+    lines = []
     for name in sorted(names):
         zone = read_zone(folder / name)
         other = first_with.setdefault(zone, name)

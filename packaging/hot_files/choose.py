@@ -12,8 +12,6 @@ import sys
 from collections import Counter, defaultdict
 from pathlib import Path
 
-sys.dont_write_bytecode = True
-
 from profiles import RATES, ROOT, Stack, printed_lines, record, stacks_by_row
 from symbols import Symbols
 
