@@ -1,12 +1,15 @@
 #!/bin/sh
-# sh packaging/test.sh [--long]: the same set-up as run.sh, then every test of the release preset. Closes with ctest's
-# summary and exits with its status. Where CI is set, the checks of lint.sh and the tests of tests/sanitized.cmake
-# have to pass too, and only what tests/allowed_skips.txt lists may be skipped.
-# Random tests try a quick, fixed set of seeds, and with --long many more.
+# sh packaging/test.sh [--long]: the same set-up as run.sh, then the tests of the release preset, without the slow ones.
+# Closes with ctest's summary and exits with its status. After run.sh it needs no root: a test whose tool is missing
+# skips, and is named.
+#
+# Where CI is set, the slow tests, the checks of lint.sh and the tests of tests/sanitized.cmake have to pass too, and
+# only what tests/allowed_skips.txt lists may be skipped.
+# Random tests try a quick, fixed set of seeds. With --long they try many more, and the slow tests run.
 set -eu
 
 case "$#:${1-}" in
-0:) tests=release ;;
+0:) if [ -n "${CI-}" ]; then tests=release; else tests=quick; fi ;;
 1:--long) tests=long ;;
 1:-h | 1:--help) echo "usage: sh packaging/test.sh [--long]" && exit 0 ;;
 *) echo "error: usage: sh packaging/test.sh [--long]" >&2 && exit 2 ;;
@@ -21,21 +24,42 @@ cd "$(dirname "$0")/.."
 export QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8
 
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
-install_missing $build_packages $window_packages $test_packages
-install_clients || say "clients: not all could be fetched; the tests that need them are skipped"
+install_missing $build_packages $window_packages
+# shellcheck disable=SC2086,SC2154
+(install_missing $test_packages) || say "packages: going on without them; a test that needs a missing one is skipped"
+install_clients
 
+export MAQUETA_SANITIZED_TESTS="${CI:+ON}"
 configure release
 jobs=$(jobs_of release)
-if [ "$tests" = long ]; then
-    say "random tests try all their seeds. Their weights are those of the quick set, so the time left is rough"
-else
-    say "random tests try their quick set of seeds; --long tries all"
-fi
+case $tests in
+quick) say "the slow tests are left out, and random tests try their quick set of seeds; --long runs all" ;;
+release) say "random tests try their quick set of seeds; --long tries all" ;;
+long) say "random tests try all their seeds. Their weights are those of the quick set, so the time left is rough" ;;
+esac
+
+# Writes the skipped functions with their reasons, and the tests that were skipped as a whole.
+list_skips() {
+    {
+        grep '^SKIP  *: ' build/release/Testing/Temporary/LastTest.log
+        grep ' (Skipped)$' build/tests.log
+    } >build/skips.log || true
+}
+
 if [ -z "${CI-}" ]; then
-    say "building and running every test, with $jobs job(s)"
+    say "building and running the tests, with $jobs job(s)"
     { plan_build release all && plan_tests "$tests"; } >build/release/plan.txt
-    with_progress release sh -c "cmake --build --preset release && ctest --preset $tests --parallel $jobs"
-    exit
+    rm -f build/tests.log
+    # The summary is held back, so that it follows the skips.
+    summary='/% tests passed, /,$'
+    with_progress release sh -c "cmake --build --preset release &&
+        ctest --preset $tests --parallel $jobs --output-log build/tests.log" | sed -u "$summary d"
+    [ -f build/tests.log ] || die "the build has failed; see above"
+
+    list_skips
+    sed -n 's/^SKIP  *: /skipped: /p' build/skips.log
+    sed -n "$summary p" build/tests.log
+    exit "$(cat build/release/status.txt)"
 fi
 
 # Many tests wait, and builds end on one core. The checks run beside them in the time that is left.
@@ -52,10 +76,7 @@ say "testing the release preset: every test. The results come last"
 status=0
 ctest --preset "$tests" --parallel "$jobs" >build/tests.log 2>&1 || status=$?
 failed=
-{
-    grep '^SKIP  *: ' build/release/Testing/Temporary/LastTest.log
-    grep ' (Skipped)$' build/tests.log
-} >build/skips.log || true
+list_skips
 if grep -v '^#' tests/allowed_skips.txt | grep -vFf - build/skips.log; then
     failed="the check of skipped tests"
 fi

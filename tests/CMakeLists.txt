@@ -101,7 +101,8 @@ function(maqueta_tests folder base)
         get_filename_component(name ${file} NAME_WE)
         string(REGEX REPLACE "_test$" "" name ${name})
         add_test(NAME ${place}${name} COMMAND ${program} ${name})
-        set_tests_properties(${place}${name} PROPERTIES TIMEOUT 600
+        # QtTest itself ends a program in which no function or row has finished for minutes.
+        set_tests_properties(${place}${name} PROPERTIES TIMEOUT 1800
             FAIL_REGULAR_EXPRESSION "${ran_nothing}" SKIP_REGULAR_EXPRESSION "${skipped_all}")
         if(base STREQUAL test_base_gui)
             set_tests_properties(${place}${name} PROPERTIES ENVIRONMENT QT_QPA_PLATFORM=offscreen)
@@ -295,13 +296,18 @@ if(MAQUETA_SANITIZED_TESTS)
     include(sanitized.cmake)
 endif()
 
-# The longest tests start first, so that none of them runs alone at the end.
+# The longest tests start first, so that none of them runs alone at the end. The preset quick leaves out the slow ones.
+set(slow_seconds 15)
 file(STRINGS durations.txt durations REGEX "^[^#]")
 foreach(line IN LISTS durations)
     separate_arguments(line)
     list(POP_FRONT line test seconds)
-    if(TEST ${test})
-        set_tests_properties(${test} PROPERTIES COST ${seconds})
+    if(NOT TEST ${test})
+        continue()
+    endif()
+    set_tests_properties(${test} PROPERTIES COST ${seconds})
+    if(seconds GREATER_EQUAL slow_seconds)
+        set_property(TEST ${test} APPEND PROPERTY LABELS slow)
     endif()
 endforeach()
 
