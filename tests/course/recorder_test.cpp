@@ -3,6 +3,7 @@
 #include "app/session/lessons/recorder.h"
 #include "app/session/session.h"
 #include "test_program.h"
+#include "waiting.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -12,7 +13,7 @@ using namespace maqueta;
 class RecorderTest : public QObject {
     Q_OBJECT
 
-    static bool soon(const std::function<bool()>& holds) { return QTest::qWaitFor(holds, 120'000); }
+    static bool soon(const std::function<bool()>& holds) { return tests::waitWhileWorking(holds); }
     static bool goTo(app::Session& session, int second) {
         const sim::Time at = sim::Time{} + sim::seconds(second);
         session.pause();

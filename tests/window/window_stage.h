@@ -5,6 +5,7 @@
 #include "app/window/main_window.h"
 #include "test_program.h"
 #include "tests/views/places.h"
+#include "waiting.h"
 
 #include <QApplication>
 #include <QDragEnterEvent>
@@ -25,7 +26,7 @@ namespace maqueta::tests {
 inline void settle(app::Session& session) {
     const auto idle = std::make_shared<bool>(false);
     session.whenIdle([idle] { *idle = true; });
-    QVERIFY(QTest::qWaitFor([&] { return *idle; }, waitMs));
+    QVERIFY(waitWhileWorking([&] { return *idle; }));
 }
 
 // Returns when the timers that wait for a double click have fired. Qt fires timers in the order of
@@ -104,7 +105,7 @@ public:
     void settle() const { tests::settle(session()); }
     void goTo(sim::Time at) {
         session().seek(at);
-        QTRY_VERIFY_WITH_TIMEOUT(picture().now == at, waitMs);
+        QVERIFY(waitWhileWorking([&] { return picture().now == at; }));
         QTRY_VERIFY_WITH_TIMEOUT(!now().playing, waitMs);
         settle(); // The session has a moment before the window shows it.
     }
