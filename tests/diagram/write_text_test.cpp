@@ -163,10 +163,13 @@ class WriteTextTest : public QObject {
 
     // What Graphviz makes of it; true where it is not installed.
     static bool graphvizReads(const std::string& dot) {
-        const QString program = QStandardPaths::findExecutable("gc");
+        // gc has the parser of dot, and only counts the nodes.
+        const auto command =
+            maqueta::tests::quickOrLong<QStringList>({"gc", "-n"}, {"dot", "-Tcanon"});
+        const QString program = QStandardPaths::findExecutable(command.first());
         if (program.isEmpty()) return true;
         QProcess graphviz;
-        graphviz.start(program, {"-n"}); // It has the parser of dot, and only counts the nodes.
+        graphviz.start(program, command.mid(1));
         graphviz.write(QByteArray::fromStdString(dot));
         graphviz.closeWriteChannel();
         if (!graphviz.waitForFinished(maqueta::tests::waitMs)) return false;
@@ -347,7 +350,7 @@ private Q_SLOTS:
 
     // What no line orders is put side by side by Graphviz: a page would show it too small to read.
     void graphvizDrawsItAsWideAsAPage() {
-        const QString program = QStandardPaths::findExecutable("gc");
+        const QString program = QStandardPaths::findExecutable("dot");
         if (program.isEmpty()) QSKIP("Graphviz is not installed");
         Picture picture = clusterOf(4);
         for (int i = 0; i < 20; ++i)
@@ -359,7 +362,7 @@ private Q_SLOTS:
         graphviz.closeWriteChannel();
         QVERIFY(graphviz.waitForFinished(60'000));
         const QList<QByteArray> graph = graphviz.readLine().split(' '); // graph SCALE WIDTH HEIGHT
-        QVERIFY(graph.size() >= 4);
+        QVERIFY(graph.size() >= 4 && graph[0] == "graph");
         QVERIFY2(graph[2].toDouble() < 18, graph[2].constData()); // inches: legible on a wide page
     }
 

@@ -30,13 +30,21 @@ public:
     }
     bool wantsTransits() const override { return true; }
     void onTransit(const cluster::Transit& transit) override {
-        sent[{transit.from.process().value, transit.to.process().value}] = transit.sent;
+        Link& link = links[{transit.from.process().value, transit.to.process().value}];
+        link.sent = transit.sent;
+        if (transit.loss == network::Loss::None)
+            link.arrives = std::max(link.arrives, transit.arrives);
     }
+
+    // The latest times of the messages from one process to another.
+    struct Link {
+        sim::Time sent, arrives;
+    };
 
     story::Teller teller;
     std::vector<std::shared_ptr<const story::Story>> told; // After each step.
     std::map<cluster::RecordSeq, Beat> beats;
-    std::map<std::pair<std::uint32_t, std::uint32_t>, sim::Time> sent;
+    std::map<std::pair<std::uint32_t, std::uint32_t>, Link> links;
 };
 
 class Experiment {
@@ -270,11 +278,11 @@ private:
                 ++hops;
                 // Each terminal is a process of its own.
                 if (from->kind == cluster::ProcessKind::Client) continue;
-                // Under an injected fault, a message may have waited since before the action.
-                const bool mayBeOld =
-                    !world_.faults().empty() || story.cause().kind == BeatKind::FaultHealed;
-                const sim::Time sent = listener_.sent[std::pair(from->id.value, to->id.value)];
-                QVERIFY(mayBeOld ? sent > sim::Time{} : sent >= story.action->at);
+                // A message that is older than the action must have been on its way then.
+                const Listener::Link link =
+                    listener_.links[std::pair(from->id.value, to->id.value)];
+                QVERIFY2(std::max(link.sent, link.arrives) >= story.action->at,
+                         step.says.text().c_str());
             }
         const cluster::PodPicture* pod = now.pod(step.pod.ns, step.pod.name);
         if (beat.kind == BeatKind::PodScheduled || beat.kind == BeatKind::ContainerStarted) {

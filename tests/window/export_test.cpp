@@ -4,6 +4,7 @@
 #include "document/document.h"
 #include "document/picture_file.h"
 #include "test_program.h"
+#include "window/laptop_screen.h"
 #include "window/window_stage.h"
 
 #include <QClipboard>
@@ -274,7 +275,8 @@ private Q_SLOTS:
                                [&](auto* l) { return l->text().startsWith(text); });
         };
         QTRY_VERIFY_WITH_TIMEOUT(tells(QString::fromUtf8("340 × 191 mm")), waitMs);
-        QVERIFY(box()->minimumSizeHint().height() <= 700 && box()->width() <= 1366);
+        QVERIFY2(box()->height() <= 700 && box()->width() <= 1366,
+                 qPrintable(QString::number(box()->height())));
         const QString path = stage_.folder() + "/slide.svg";
         exportTo(path);
         QVERIFY(read(path).contains(">Our &lt;shop&gt;<") && !read(path).contains("pods ready"));
@@ -429,5 +431,9 @@ private Q_SLOTS:
     }
 };
 
-MAQUETA_TEST(ExportBoxTest)
+static int runExportBoxTest(int argc, char** argv) {
+    return tests::runOnALaptop<ExportBoxTest>(argc, argv);
+}
+
+MAQUETA_TEST_MAIN(runExportBoxTest)
 #include "export_test.moc"

@@ -136,11 +136,17 @@ private Q_SLOTS:
         stage_.key(Qt::Key_1);
     }
 
-    void aRequestGivesTheViewBack() {
+    void aRequestKeepsItsRoomAndGivesTheViewBack() {
         cluster::SendRequest request;
         request.to = "service/default/web";
         stage_.session().act(request);
         QTRY_COMPARE_WITH_TIMEOUT(stage_.canvas()->subject(), cluster::Subject::Traffic, waitMs);
+        stage_.settle();
+        QVERIFY(stage_.canvas()->height() >= 420);
+        togglePage(Page::Events);
+        stage_.settle();
+        QVERIFY(stage_.canvas()->height() >= 400);
+        togglePage(Page::Events);
 
         stage_.session().change(&app::MomentMaker::closeRequest);
         QTRY_COMPARE_WITH_TIMEOUT(stage_.canvas()->subject(), cluster::Subject::ControlPlane,

@@ -131,7 +131,7 @@ ExportDialog::ExportDialog(Preferences& preferences, Session& session, ExportSce
     showDocumentsFigure();
     setWindowFlag(Qt::WindowMaximizeButtonHint);
     resize(
-        sizeHint().expandedTo(exportBoxSize.boundedTo(screen()->availableSize() - QSize(60, 60))));
+        sizeHint().expandedTo(exportBoxSize.boundedTo(screen()->availableSize() - QSize(60, 80))));
 }
 
 void ExportDialog::addField(const QString& name, QWidget* field) {

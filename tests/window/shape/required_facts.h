@@ -162,15 +162,37 @@ private:
         }
     }
 
+    // A sheet of one line has only the name. One in trouble says that instead of its count.
+    void addService(const diagram::DrawnShape& sheet) {
+        const auto isIt = [&](const cluster::ServicePicture& each) {
+            return each.ns == sheet.object.ns && each.name == sheet.object.name;
+        };
+        const auto service = std::ranges::find_if(picture_.services, isIt);
+        if (service == picture_.services.end() || sheet.spoken.empty()) return;
+
+        DrawnObject& drawn = add("Service", service->name, sheet.box);
+        drawn.kind += QString::fromStdString(service->ns);
+        const bool isClosed = layout_.as<diagram::TrafficLayout>()->open != sheet.object;
+        const bool hasTwoLines = sheet.texts.size() == 2;
+        if (isClosed && hasTwoLines && service->ready > 0 &&
+            sheet.look != diagram::DrawnShape::Look::Failed)
+            drawn.words << QRegularExpression(QString("\\b%1 pods?$").arg(service->ready));
+    }
+
     void addRecords() {
         if (const auto* plane = layout_.as<diagram::ControlPlaneLayout>())
             for (const diagram::RecordCard& card : plane->records.cards)
                 addRecord({card.kind, card.workload.ns, card.workload.name}, card.box,
                           "(^| )\\d+( run| activo| (?!de )|$)");
 
-        for (const diagram::DrawnShape& shape : layout_.shapes.shapes)
-            if (shape.form == diagram::DrawnShape::Form::Record && layout_.grid())
+        for (const diagram::DrawnShape& shape : layout_.shapes.shapes) {
+            if (shape.form != diagram::DrawnShape::Form::Record) continue;
+
+            if (layout_.grid())
                 addRecord(shape.object, shape.box, "\\d (Ready|available|disponible)");
+            if (layout_.as<diagram::TrafficLayout>() && shape.object.kind == "Service")
+                addService(shape);
+        }
 
         for (const cluster::WorkloadPicture& workload : picture_.workloads)
             if (scene_.board()) addUnit(workload);
