@@ -1,6 +1,7 @@
 #include "app/window/containers/container_commands.h"
 
 #include "app/window/containers/container_shell_page.h"
+#include "app/window/dialogs/common.h"
 #include "app/window/dialogs/popover.h"
 #include "app/window/files/document_files.h"
 #include "app/window/frame/selection.h"
@@ -95,10 +96,7 @@ std::vector<Action> ContainerCommands::actions() {
         {"copyFolderIn",
          tr("A folder to the terminal…"),
          {},
-         [this] {
-             copyToTerminal({QFileDialog::getExistingDirectory(workspace_.window,
-                                                               tr("Copy to the terminal"))});
-         }},
+         [this] { copyToTerminal({askFolder(workspace_.window, tr("Copy to the terminal"))}); }},
         {"readsCommands",
          tr("Run container commands"),
          {},

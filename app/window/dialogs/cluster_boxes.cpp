@@ -63,7 +63,7 @@ ClusterChooser::ClusterChooser(QWidget* parent)
     connect(file, &QPushButton::clicked, this,
             [this] { choosePaths(QFileDialog::getOpenFileNames(this, windowTitle())); });
     connect(folder, &QPushButton::clicked, this,
-            [this] { choosePaths({QFileDialog::getExistingDirectory(this, windowTitle())}); });
+            [this] { choosePaths({askFolder(this, windowTitle())}); });
     connect(contexts_, &QListWidget::currentRowChanged, read, [read](int row) {
         read->setEnabled(row >= 0);
         read->setDefault(row >= 0);

@@ -57,4 +57,19 @@ QString askSavePath(QWidget* parent, const SaveRequest& request) {
     return dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().constFirst() : QString();
 }
 
+// After Enter, Qt's own dialog may answer with the parent of a path that was typed.
+QString askFolder(QWidget* parent, const QString& title, const QString& start) {
+    QString typed;
+    QFileDialog dialog(parent, title, start);
+    dialog.setFileMode(QFileDialog::Directory);
+    dialog.setOption(QFileDialog::ShowDirsOnly);
+    if (const auto* field = dialog.findChild<QLineEdit*>())
+        QObject::connect(field, &QLineEdit::textEdited, &dialog,
+                         [&](const QString& text) { typed = QDir::cleanPath(text); });
+    if (dialog.exec() != QDialog::Accepted) return {};
+
+    const QString chosen = dialog.selectedFiles().value(0);
+    return QFileInfo(typed).isDir() && QFileInfo(typed).path() == chosen ? typed : chosen;
+}
+
 } // namespace maqueta::app

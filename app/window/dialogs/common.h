@@ -31,7 +31,8 @@ struct SaveRequest {
     QString name;
     QString folder = {};
 };
-// Returns an empty path when the person cancels.
+// These two return an empty path when the person cancels.
 QString askSavePath(QWidget* parent, const SaveRequest& request);
+QString askFolder(QWidget* parent, const QString& title, const QString& start = {});
 
 } // namespace maqueta::app

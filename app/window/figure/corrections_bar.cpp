@@ -1,6 +1,7 @@
 #include "app/window/figure/corrections_bar.h"
 
 #include "app/picture/design.h"
+#include "app/window/dialogs/common.h"
 #include "app/window/figure/suggested_calls.h"
 #include "application/figure/corrections.h"
 #include "application/figure/figure_graph.h"
@@ -13,7 +14,6 @@
 #include <QFileDialog>
 #include <QHBoxLayout>
 #include <QKeyEvent>
-#include <QLineEdit>
 #include <QMenu>
 #include <QShortcut>
 
@@ -21,21 +21,6 @@ namespace maqueta::app {
 namespace {
 
 using application::SideFile;
-
-// After Enter, Qt's own dialog may answer with the parent of a path that was typed.
-QString askForSourceFolder(QWidget* parent, const QString& title) {
-    QString typed;
-    QFileDialog dialog(parent, title);
-    dialog.setFileMode(QFileDialog::Directory);
-    dialog.setOption(QFileDialog::ShowDirsOnly);
-    if (const auto* field = dialog.findChild<QLineEdit*>())
-        QObject::connect(field, &QLineEdit::textEdited, &dialog,
-                         [&](const QString& text) { typed = QDir::cleanPath(text); });
-    if (dialog.exec() != QDialog::Accepted) return {};
-
-    const QString chosen = dialog.selectedFiles().value(0);
-    return QFileInfo(typed).isDir() && QFileInfo(typed).path() == chosen ? typed : chosen;
-}
 
 // Removing a call that only a person had drawn leaves nothing to hide.
 SideFile withoutIdleHiding(SideFile side, const SideFile& before, const application::Graph& graph) {
@@ -73,9 +58,8 @@ CorrectionsBar::CorrectionsBar(const views::Frame& frame, Session& session,
     connect(new QShortcut(QKeySequence::Undo, this), &QShortcut::activated, this, undo);
     connect(new QShortcut(QKeySequence::Redo, this), &QShortcut::activated, this, redo);
 
-    addButton(tr("Find calls…"), [this] {
-        searchIn(askForSourceFolder(this, tr("Folder with settings or sources")));
-    });
+    addButton(tr("Find calls…"),
+              [this] { searchIn(askFolder(this, tr("Folder with settings or sources"))); });
     add_ = addButton(tr("Add a box…"), [this] { canvas_.commands().addExternal(); });
     hidden_ = addMenu(tr("Hidden"), &CorrectionsBar::fillHidden);
     arrange_ = addButton(tr("Arrange anew"), [this] {

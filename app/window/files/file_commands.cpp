@@ -6,6 +6,7 @@
 #include "app/window/actions/object_acts.h"
 #include "app/window/course/browser/path_sorter.h"
 #include "app/window/dialogs/cluster_boxes.h"
+#include "app/window/dialogs/common.h"
 #include "app/window/files/cluster_opener.h"
 #include "app/window/files/document_files.h"
 #include "app/window/files/picture_saver.h"
@@ -22,7 +23,6 @@
 #include "views/style/trace_words.h"
 #include "views/timeline/timeline_bar.h"
 
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QMessageBox>
 
@@ -100,7 +100,7 @@ std::vector<Action> FileCommands::actions() {
     constexpr auto ctrlShift = Qt::CTRL | Qt::SHIFT;
     const Workspace* w = &workspace_;
     const auto openFolder = [=] {
-        const QString path = QFileDialog::getExistingDirectory(w->window);
+        const QString path = askFolder(w->window, {});
         if (!path.isEmpty()) w->paths->open({path});
     };
 

@@ -182,9 +182,8 @@ void CourseConnections::chooseLesson() {
 }
 
 void CourseConnections::chooseFolder() {
-    const QString folder =
-        QFileDialog::getExistingDirectory(workspace_.window, tr("Open a course folder"),
-                                          QString::fromStdString(shelf_.shown().folder));
+    const QString folder = askFolder(workspace_.window, tr("Open a course folder"),
+                                     QString::fromStdString(shelf_.shown().folder));
     if (!folder.isEmpty()) shelf_.addFolder(folder);
 }
 

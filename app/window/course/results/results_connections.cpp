@@ -184,9 +184,9 @@ QString ResultsConnections::nearFolder() const {
 }
 
 void ResultsConnections::askForClass() {
-    const QString folder = QFileDialog::getExistingDirectory(
-        workspace_.window, tr("The folder with the submissions, or with their zip file"),
-        nearFolder());
+    const QString folder =
+        askFolder(workspace_.window, tr("The folder with the submissions, or with their zip file"),
+                  nearFolder());
     if (!folder.isEmpty()) open({folder});
 }
 
