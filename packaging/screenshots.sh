@@ -1,38 +1,35 @@
 #!/bin/sh
-# sh packaging/screenshots.sh: makes the pictures of the README and the manual, in resources/manual/pictures. Those of the
-# window are the scenes of the test window/pictures, which fails when the window no longer looks like them.
+# sh packaging/screenshots.sh: makes all pictures of the README and the manual, in resources/manual/pictures. Run it on
+# Debian 12, whose fonts they have. Those of the window are the scenes of tests/window/pictures, which fail when the
+# window no longer looks like them. The others are exports.
 set -eu
 
 cd "$(dirname "$0")/.."
 . packaging/setup.sh
+. packaging/clients.sh
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
-install_missing $build_packages $window_packages
+install_missing $build_packages $window_packages chromium graphviz imagemagick pngquant poppler-utils
+install_clients
+has helm || die "one picture shows a Helm chart, so put helm on the PATH"
 configure release
 cmake --build --preset release --target maqueta window_tests
 
-export QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8
-pictures=resources/manual/pictures
+export QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 PATH="$PWD/build/release:$PATH"
+pictures=$PWD/resources/manual/pictures
+work=$PWD/build/screenshots
+rm -rf "$work"
+mkdir -p "$work"
 
-# The test fails on purpose for each picture that it writes.
-UPDATE_GOLDEN=1 build/release/tests/window_tests pictures theManualShowsTheWindowAsItIs | grep 'was rewritten' ||
-    die "no picture of the window was written"
+say "the window"
+for test in tests/window/pictures/*_test.cpp; do
+    # Each function fails on purpose when it has written its pictures.
+    UPDATE_GOLDEN=1 build/release/tests/window_tests "$(basename "$test" _test.cpp)" >>"$work/window.log" 2>&1 || true
+done
+! grep -E '^(FAIL!|SKIP|QFATAL)' "$work/window.log" | grep -v 'was rewritten' || die "a scene has failed: see $work/window.log"
 
-build/release/maqueta export --apply example:shop --subject application --title "Web shop" --no-document --to $pictures/diagram.png
+say "the exports"
+sh packaging/screenshots/exports.sh "$work" "$pictures"
 
-# With the default seed, control-plane-3 leads etcd. The animation begins two seconds before it fails.
-echo '{"at": "90s", "act": "power-off", "machine": "control-plane-3"}' >build/failover.jsonl
-build/release/maqueta run --apply example:shop --script build/failover.jsonl --for 90s --out build/failover.maqueta >/dev/null
-sed -i 's/"cursorNs": *[0-9]*/"cursorNs": 88000000000/' build/failover.maqueta
-build/release/maqueta export build/failover.maqueta --film 38s --fps 6 --size 1040x640 --no-legend --to $pictures/failover.gif
-
-# view_after SUBJECT TIME ACTION: draws a view of the shop at that time, after an action at 90 s.
-view_after() {
-    echo "{\"at\": \"90s\", $3}" >build/view.jsonl
-    build/release/maqueta export --apply example:shop --script build/view.jsonl --at "$2" --subject "$1" \
-        --size 1200x720 --no-legend --no-document --to "$pictures/$1.png"
-}
-view_after traffic 90001ms '"act": "request", "workload": "web", "to": "http://api:8080"'
-view_after workloads 97s '"act": "set-image", "name": "web", "image": "nginx:1.28"'
-view_after store 90020ms '"act": "scale", "name": "web", "replicas": 5'
-
+# The program holds the pictures, and 256 colours take a third of the room.
+pngquant --force --ext .png --nofs --strip --speed 1 "$pictures"/*.png
 say "the pictures are in $pictures; look at them before you commit them"

@@ -34,6 +34,6 @@ inline bool isSpanish(const QString& path) {
     return path.startsWith("resources/manual/es/");
 }
 
-inline const QString referencePage = "resources/manual/reference.md"; // Generated.
+inline const QString referencePage = "resources/manual/reference.md"; // Partly generated.
 
 } // namespace maqueta::tests

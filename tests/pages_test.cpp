@@ -1,4 +1,4 @@
-// Each page can be reached from the README, and no link is dead.
+// Each page can be reached from the README, no link is dead, and each task has a picture.
 #include "pages.h"
 
 #include <QRegularExpression>
@@ -60,6 +60,31 @@ private Q_SLOTS:
                     reached << link.path();
         for (const QString& path : pages_.keys())
             QVERIFY2(reached.contains(path), qPrintable(path));
+    }
+
+    // A task is a section with numbered steps.
+    void everyTaskOfTheManualHasAPicture() {
+        static const QRegularExpression withoutWindow("install|command-line");
+        int tasks = 0;
+        for (const auto& [path, page] : pages_.toStdMap()) {
+            if (!path.startsWith("resources/manual/") || path.contains(withoutWindow)) continue;
+            for (const QString& section : page.split("\n## ")) {
+                if (!section.contains("\n1. ")) continue;
+                QVERIFY2(section.contains("!["),
+                         qPrintable(path + ": " + section.section('\n', 0, 0)));
+                ++tasks;
+            }
+        }
+        QVERIFY(tasks > 30);
+    }
+
+    void everyPictureIsShown() {
+        const QString all = pages_.values().join('\n');
+        const QStringList names =
+            QDir(sourcePath("resources/manual/pictures")).entryList(QDir::Files);
+        QVERIFY(!names.isEmpty());
+        for (const QString& name : names)
+            QVERIFY2(all.contains("pictures/" + name + ')'), qPrintable(name));
     }
 
     void aDeadLinkIsReported() {

@@ -56,6 +56,14 @@ void checkWaits(const SourceFile& file, std::vector<Finding>& findings) {
         if (QString::fromStdString(std::string(line)).contains(byClock))
             findings.push_back({file.path, number, "wait for a condition, with tests::waitMs"});
     });
+
+    static const QRegularExpression call(R"(\bqWaitFor\w*(\((?:[^()]++|(?1))*\)))");
+    static const QRegularExpression ownLimit(R"(Ms\s*\)$)");
+    const QString text = QString::fromStdString(file.text);
+    for (const auto& match : call.globalMatch(text))
+        if (!match.captured(1).contains(ownLimit))
+            findings.push_back({file.path, int(text.left(match.capturedStart()).count('\n')) + 1,
+                                "Qt's limit is too short: pass tests::waitMs"});
 }
 
 // A build takes only one of several such files.
@@ -214,6 +222,8 @@ private Q_SLOTS:
         };
         QCOMPARE(findingsOf("QTest::qWait", "200"), std::size_t(1));
         QCOMPARE(findingsOf("QTRY_VERIFY", "done"), std::size_t(1));
+        QCOMPARE(findingsOf("QTest::qWaitFor", "[&] {\nreturn done(); }"), std::size_t(1));
+        QCOMPARE(findingsOf("QTest::qWaitFor", "[&] { return done(); },\nwaitMs"), std::size_t(0));
         QCOMPARE(findingsOf("QTest::qWait", "0"), std::size_t(0));
         QCOMPARE(findingsOf("QTRY_VERIFY_WITH_TIMEOUT", "done, waitMs"), std::size_t(0));
     }

@@ -17,8 +17,10 @@ class ManualText final : public QTextBrowser {
     // Qt would draw a picture at its full size, and scale it only coarsely.
     QVariant loadResource(int, const QUrl& name) override {
         const qreal ratio = devicePixelRatio();
-        QImage picture = QImage(":/manual/pictures/" + name.fileName())
-                             .scaledToWidth(int((width() - 60) * ratio), Qt::SmoothTransformation);
+        QImage picture(":/manual/pictures/" + name.fileName());
+        const int shownWidth = std::min(width() - 60, picture.width());
+        picture = picture.convertToFormat(QImage::Format_RGB32)
+                      .scaledToWidth(int(shownWidth * ratio), Qt::SmoothTransformation);
         picture.setDevicePixelRatio(ratio);
         return picture;
     }

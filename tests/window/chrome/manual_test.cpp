@@ -24,27 +24,6 @@ QString asCode(const QString& text) {
     return "```\n" + text.trimmed() + "\n```\n\n";
 }
 
-constexpr const char* referenceOpening = R"(# Reference
-
-This page is generated from the program. [Command line](command-line.md) has examples.
-
-## Names in scripts and flags
-
-Scripts, flags and files use a few names that differ from those in the window.
-
-| Name | Meaning | Example |
-|---|---|---|
-| act | action | `"act": "power-off"`, `--help-acts` |
-| heal | repair | `"act": "heal-everything"` |
-| subject | view | `--subject traffic` |
-| film | animation | `--film 8s` |
-| beat | step of a simulation or lesson | `"beats"` in a lesson file |
-| document | simulation file (`.maqueta`) | `--no-document` |
-| hand-in | submission | `"handIn"` in a submitted file |
-| remedies | suggested fixes | `--remedies fixes.yaml` |
-
-)";
-
 QString referenceOfCommands() {
     const QString overview = printedBy({"--help"});
     QString page = "## Commands\n\n" + asCode(overview);
@@ -108,8 +87,14 @@ class ManualBoxTest : public QObject {
             if (!known.contains(named.captured(1))) unknown << named.captured(1);
         return unknown;
     }
+    // People write what comes before the menus, and from the limits on.
     QString reference() const {
-        QString page = referenceOpening + QString("## Menus\n\n| Entry | Keys |\n|---|---|\n");
+        const QString written = pages_[tests::referencePage];
+        return written.left(written.indexOf("## Menus\n")) + generatedReference() +
+               written.mid(written.indexOf("\n## Limits\n"));
+    }
+    QString generatedReference() const {
+        QString page = "## Menus\n\n| Entry | Keys |\n|---|---|\n";
         const QList<QStringList> entries = menuEntries();
         for (qsizetype i = 0; i < entries.size(); ++i)
             if (!entries.value(i + 1).value(0).startsWith(entries[i][0] + " > ")) // Not a submenu.
@@ -152,7 +137,6 @@ private Q_SLOTS:
         for (const auto& [path, page] : pages_.toStdMap()) {
             stage_.preferences().setLanguage(tests::isSpanish(path) ? "es" : "en");
             QCoreApplication::processEvents();
-            if (path == tests::referencePage) continue;
             for (const QString& entry : unknownEntries(page)) unknown << path + ": " + entry;
         }
         QVERIFY2(unknown.isEmpty(), qPrintable(unknown.join('\n')));

@@ -327,6 +327,16 @@ double ChipItem::headRoom(bool keyed) const {
     return keyed || timerRuns() ? 28 : 6;
 }
 
+// A process that has stopped keeps its key, in grey, until its Lease runs out.
+static bool hasCrownOrKey(const cluster::ProcessPicture& process, const cluster::Picture& now) {
+    using enum cluster::ProcessKind;
+    const std::string& machine = now.machines[process.machine].spec.name;
+    const bool holdsLease =
+        (process.kind == Scheduler && now.schedulerHolder == machine) ||
+        (process.kind == ControllerManager && now.controllerManagerHolder == machine);
+    return process.leads || process.believes || holdsLease;
+}
+
 void ChipItem::draw(Drawing& d) {
     using cluster::ProcessKind;
     const Look& look = d.look();
@@ -365,7 +375,7 @@ void ChipItem::draw(Drawing& d) {
     // A process that is well needs no dot where its second line says what it does.
     const QString trouble = process ? processState(*process) : QString();
     // Nor where its name needs the room.
-    const double head = headRoom(process && (process->leads || process->believes));
+    const double head = headRoom(process && hasCrownOrKey(*process, canvas().picture()));
     const bool isTight =
         !d.fits(processShort(kind), boldWords(d), b.width() - 22 - (twoLines ? 4 : head));
     const bool dotted =

@@ -1,0 +1,102 @@
+// The pictures of the pages about kubectl, shells and the control plane. No command here prints an
+// age, because that follows the computer's clock.
+#include "session/terminal_stage.h"
+#include "views/terminal/shell_view.h"
+#include "window/pictures/manual_pictures.h"
+
+using namespace maqueta;
+using tests::waitMs;
+
+class TerminalPicturesTest : public tests::ManualPictures {
+    Q_OBJECT
+
+    views::ShellView* screen() const {
+        return stage_.window().dock()->openPage()->findChild<views::ShellView*>();
+    }
+
+    void openTerminal() {
+        showPage(Page::Terminal);
+        stage_.settle();
+    }
+
+    // Returns when the answer and the next prompt are there.
+    void type(const QString& line, const QString& answer) {
+        QTest::keyClicks(screen(), line);
+        QTest::keyClick(screen(), Qt::Key_Return);
+        const auto isAnswered = [&] {
+            const QString text = screen()->text().trimmed();
+            return text.contains(answer) && text.endsWith('#');
+        };
+        QVERIFY2(QTest::qWaitFor(isAnswered, waitMs), qPrintable(screen()->text()));
+        stage_.settle();
+    }
+
+private Q_SLOTS:
+    void initTestCase() { prepareAll(); }
+    void cleanup() { finishOne(); }
+
+    void kubectlChangesTheCluster() {
+        if (!tests::hasKubectl()) QSKIP("there is no kubectl");
+        openShop();
+        openTerminal();
+        type("kubectl get deployments | cut -c 1-38", "READY");
+        shoot("terminal");
+
+        type("kubectl create configmap menu --from-literal soup=leek", "created");
+        stage_.goTo(sim::Time{} + sim::seconds(100));
+        shoot("typed-record");
+    }
+
+    void minikubeIsSimulated() {
+        openNew("newMinikube");
+        openTerminal();
+        type("minikube status", "apiserver");
+        shoot("minikube");
+    }
+
+    void aShellInAPod() {
+        openShop();
+        stage_.canvas()->select({podOf("web-")});
+        stage_.trigger("openShell");
+        stage_.settle();
+        type("cat /etc/resolv.conf", "nameserver");
+        shoot("pod-shell");
+    }
+
+    void aShellOnAMachine() {
+        openNew("newCourse");
+        openTerminal();
+        type("ssh controlplane", "root@controlplane");
+        type("etcdctl member list -w table 2>/dev/null", "PEER ADDRS");
+        shoot("etcdctl");
+
+        type("mv /etc/kubernetes/manifests/kube-scheduler.yaml /root && echo $?", "\n0\n");
+        stage_.goTo(sim::Time{} + sim::seconds(130));
+        shoot("static-pod");
+    }
+
+    void ownClientsAreLetIn() {
+        qputenv("XDG_RUNTIME_DIR", stage_.folder().toUtf8());
+        openShop();
+        stage_.trigger("letClientsIn");
+        QDialog* dialog = shownDialog();
+        QVERIFY(dialog);
+
+        const auto* line = dialog->findChild<QLineEdit*>("exportLine");
+        QTRY_VERIFY_WITH_TIMEOUT(!line->text().isEmpty(), waitMs);
+        shoot("connect", dialog, line->geometry());
+    }
+
+    void aPodIsResized() {
+        openNew("newBlog");
+        stage_.canvas()->select({podOf("posts-0")});
+        QMenu* menu = stage_.window().registry().action("selected")->menu();
+        Q_EMIT menu->aboutToShow();
+        QAction* resize = tests::entryOf(*menu, "Resize…");
+        QVERIFY(resize);
+        QVERIFY(stage_.withBox([&] { resize->trigger(); }, [&](QWidget*) { shoot("resize"); }));
+    }
+};
+
+MAQUETA_PICTURES_TEST(TerminalPicturesTest)
+#include "terminal_pictures_test.moc"
