@@ -79,8 +79,8 @@ maqueta serve --apply example:shop --port 0 --kubeconfig kubeconfig --open servi
 trap 'kill $!' EXIT
 address_of_web() { grep -o -m 1 'http://[^ ]*' serve.log; }
 soon address_of_web >/dev/null
-kubectl --kubeconfig kubeconfig rollout status deployment/web >/dev/null
-browse browser "$(address_of_web)"
+soon curl --fail --silent --output /dev/null "$(address_of_web)"
+browse browser "$(address_of_web)" --window-size=900,500
 
 maqueta export --apply example:shop --subject application --to shop.dot
 dot -Tpng -o graphviz.png shop.dot

@@ -119,27 +119,43 @@ void groupByZone(const cluster::Picture& picture, const std::vector<std::uint32_
     for (std::size_t i = 0; i < workers.size(); ++i) addTile(grid, workers[i], zones.groupOf[i]);
 }
 
-// These keep a column of their own beside the zones.
+// These keep a column of their own beside the zones. Of those in trouble, the failed ones come
+// first.
 std::vector<std::uint32_t> pickedWorkers(const cluster::Picture& picture,
-                                         const LayoutOptions& options, bool withTroubled) {
+                                         const LayoutOptions& options, std::size_t most,
+                                         bool withTroubled) {
     std::set<std::uint32_t> picked;
     for (const std::uint32_t machine : namedMachinesOf(picture, options))
         if (takesWorkloads(picture.machines[machine])) picked.insert(machine);
 
     for (const std::string& name : options.grid.machines) {
         const std::int32_t index = picture.machineIndex(name);
-        if (index >= 0 && takesWorkloads(*picture.machineAt(index)) &&
-            picked.size() < mostPickedWorkers)
+        if (index >= 0 && takesWorkloads(*picture.machineAt(index)) && picked.size() < most)
             picked.insert(std::uint32_t(index));
     }
 
-    for (std::uint32_t i = 0; withTroubled && i < picture.machines.size(); ++i) {
-        const cluster::MachinePicture& node = picture.machines[i];
-        const bool isTroubled = hasFailed(node) || !marksOf(node).empty();
-        if (takesWorkloads(node) && isTroubled && picked.size() < mostPickedWorkers)
-            picked.insert(i);
-    }
+    if (!withTroubled) return {picked.begin(), picked.end()};
+
+    for (const bool hasToFail : {true, false})
+        for (std::uint32_t i = 0; i < picture.machines.size() && picked.size() < most; ++i) {
+            const cluster::MachinePicture& node = picture.machines[i];
+            const bool isTroubled = hasFailed(node) || (!hasToFail && !marksOf(node).empty());
+            if (takesWorkloads(node) && isTroubled) picked.insert(i);
+        }
     return {picked.begin(), picked.end()};
+}
+
+// How many workers can have a column beside the zones of all. At least one.
+std::size_t roomForPicked(const cluster::Picture& picture, const LayoutOptions& options,
+                          GridColumns columns) {
+    columns.zones +=
+        zoneAxisOf(picture, columns.workers, options.fleet).atMost(mostZoneColumns).groups.size();
+    columns.workers.resize(mostPickedWorkers);
+
+    const double width = options.room.w / options.room.lettering.smallest;
+    while (columns.workers.size() > 1 && columns.leastWidth(narrowestRecords) > width)
+        columns.workers.pop_back();
+    return columns.workers.size();
 }
 
 void measureNames(const cluster::Picture& picture, GridColumns& columns) {
@@ -316,8 +332,10 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
         columns.leastWidth(narrowestRecords) > options.room.w / options.room.lettering.smallest;
     const bool areMany = columns.workers.size() > mostWorkerColumns;
     if (areMany || isTooWide) {
+        const std::size_t most =
+            areMany ? mostPickedWorkers : roomForPicked(picture, options, columns);
         std::vector<std::uint32_t> grouped =
-            std::exchange(columns.workers, pickedWorkers(picture, options, !areMany));
+            std::exchange(columns.workers, pickedWorkers(picture, options, most, !areMany));
         // A large zone keeps all its tiles, so that a pick moves none.
         std::erase_if(grouped, [&](std::uint32_t i) { return !areMany && columns.isOwn(i); });
         groupByZone(picture, grouped, options.fleet, grid);

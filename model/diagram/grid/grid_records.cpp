@@ -329,7 +329,14 @@ void addHeading(GridDraft& draft, const GridRow& row, const Box& box) {
         draft.sketch.leaveOut(row.count);
     }
     const DrawnText::Style usual{1, row.kind == GridRow::Kind::Namespace, DrawnText::Ink::Soft};
-    line.put(recordWordsOf(draft, row).name, row.unwell > 0 ? warningText : usual);
+    const DrawnText::Style style = row.unwell > 0 ? warningText : usual;
+    const std::string whole = recordWordsOf(draft, row).name;
+    if (row.kind != GridRow::Kind::Folded || row.count == 0) return line.put(whole, style);
+
+    if (!line.putWhole(whole, style))
+        line.put(draft.sketch.say(
+                     {MAQUETA_TEXT("Traffic", "{n} more"), {{"n", std::to_string(row.count)}}}),
+                 style);
 }
 
 Box indented(Box box, double by) {

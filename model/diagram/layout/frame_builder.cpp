@@ -22,8 +22,9 @@ constexpr double frameTop = 8;
 constexpr double rampHeight = 24;
 constexpr double frameMargin = 12;
 constexpr double belowLegend = 3;
-constexpr std::size_t alwaysCards = 8; // So many workers never become tiles.
-constexpr double buttonWords = 24;     // the width of the buttons in the lower right corner
+constexpr std::size_t alwaysCards = 6;  // So many workers never become tiles.
+constexpr std::size_t usuallyCards = 8; // Nor do these, unless the room is crowded.
+constexpr double buttonWords = 24;      // the width of the buttons in the lower right corner
 
 void addGutters(const Box& box, std::vector<double>& out) {
     out.push_back(box.x - cardGap / 2);
@@ -137,7 +138,8 @@ bool FrameBuilder::manyWorkers() const {
 }
 
 bool FrameBuilder::asTiles() const {
-    return manyWorkers() || (layout.fit.workers == Fold::Least && workers_.size() > alwaysCards);
+    const std::size_t cards = layout.fit.isCrowded ? alwaysCards : usuallyCards;
+    return manyWorkers() || (layout.fit.workers == Fold::Least && workers_.size() > cards);
 }
 
 void FrameBuilder::sizeWorkers(WorkerRows rows) {
@@ -151,7 +153,7 @@ void FrameBuilder::sizeWorkers(WorkerRows rows) {
                       [&](std::uint32_t i) { return !std::ranges::binary_search(named, i); });
     }
 
-    if (rows.kubelet && workers_.size() <= alwaysCards) {
+    if (rows.kubelet && workers_.size() <= usuallyCards) {
         const auto isPlane = [&](std::uint32_t i) {
             return picture.machines[i].exists &&
                    picture.machines[i].spec.role == cluster::Role::ControlPlane;

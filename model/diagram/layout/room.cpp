@@ -63,7 +63,10 @@ Fit fitFor(const Room& room, const std::function<Fitting(const Fit&)>& tryOut) {
         }
         return at(high);
     }
-    return fit;
+
+    Fit crowded = fit;
+    crowded.isCrowded = true;
+    return tryOut(crowded) == Fitting::TooHigh ? fit : crowded;
 }
 
 Fit fitOfText(const Lettering& lettering, double pixels) {

@@ -69,6 +69,7 @@ struct Fit {
     Fold band = Fold::None;    // For what stands above the network.
     Fold workers = Fold::None;
     bool legend = true;
+    bool isCrowded = false; // No fold was enough, so fewer workers than usual become tiles.
     friend bool operator==(const Fit&, const Fit&) = default;
 };
 

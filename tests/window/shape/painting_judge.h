@@ -103,6 +103,9 @@ private:
         if (pod.kind != Kind::Pod) return;
 
         const QRectF bounds = pod.outline.boundingRect();
+        if (painting_.controlsAt > 0 && bounds.bottom() > painting_.controlsAt)
+            return; // It scrolls.
+
         for (const views::PaintedShape& later : std::span(painting_.shapes).subspan(index + 1)) {
             const bool isOpaque = later.kind == Kind::OpaqueBox || later.kind == Kind::Pod;
             const bool isOwnSign =
@@ -123,7 +126,8 @@ private:
     QString nameOn(const DrawnObject& object) const {
         QString name;
         for (const QString& text : textsIn(object.box)) {
-            const bool isOfName = isPartOf(text, object.name);
+            const bool isLastLetter = !name.isEmpty() && name + text == object.name;
+            const bool isOfName = isLastLetter || isPartOf(text, object.name);
             if (isOfName) name += text;
             if (!isOfName && !name.isEmpty()) break;
         }

@@ -353,6 +353,8 @@ private Q_SLOTS:
         const tests::RandomCluster made(chance, workers, workloads);
         stage_.session().openMachines(made.topology);
         QTRY_VERIFY_WITH_TIMEOUT(stage_.picture().workloads.empty(), tests::waitMs);
+        stage_.session().pause();
+        stage_.settle();
         if (!made.objects.empty()) act(cluster::ApplyObjects{made.objects, "random"});
         wait(90);
 

@@ -26,7 +26,8 @@ Fit gridFitOf(const LayoutOptions& options, const GridColumns& columns, const Re
     const double whole =
         std::max(0.75 * usualGridWidth, columns.widthWithWholeNames(needs.inTwoLines));
     const double wanted = std::max(readable, std::min(room.h / height, room.w / whole));
-    const double least = columns.leastWidth(std::min(needs.inTwoLines, narrowRecords));
+    const double least =
+        columns.leastWidth(std::clamp(needs.inTwoLines, narrowestRecords, narrowRecords));
     return fitOfText(room.lettering,
                      std::max(room.lettering.smallest, std::min(wanted, room.w / least)));
 }

@@ -1,6 +1,7 @@
 #include "views/canvas/items/workloads/pod_item.h"
 
 #include "diagram/layout/workers/pod_grid.h"
+#include "diagram/text/short_names.h"
 
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/shapes/small_signs.h"
@@ -83,6 +84,20 @@ QString PodItem::spoken() const {
                : said;
 }
 
+// The revision goes before the name would be cut, because the hexagon has its number too.
+QString PodItem::nameInOneLine(const Look& look, const QString& label) const {
+    const auto fits = [&](const std::string& text) {
+        return textWidth(look, toQString(text), {.px = 12}) <= slot_.nameBox.w;
+    };
+    const auto names = look.names ? std::span(look.names->all) : std::span<const std::string>();
+    if (slot_.version == 0 || !diagram::withShorterNames(label.toStdString(), names, fits).empty())
+        return label;
+
+    diagram::PodSlot withoutRevision = slot_;
+    withoutRevision.version = 0;
+    return toQString(diagram::labelOf(canvas().picture().pods[slot_.pod], withoutRevision));
+}
+
 // A name that is too long takes a second line where its box has one. It also tells of restarts
 // where the hexagon is too small for their number.
 QStringList PodItem::nameLines(const Look& look) const {
@@ -97,7 +112,9 @@ QStringList PodItem::nameLines(const Look& look) const {
         !countFits(look, slot_.radius, canvas().picture().versionOf(pod) > 0))
         if (const QString more = name + QStringLiteral(" ↻%1").arg(restartsOf(pod)); fits(more))
             return {more};
-    if (fits(name) || slot_.nameBox.h < 2 * diagram::linePitch * px - 0.5) return {name};
+    if (fits(name)) return {name};
+    if (slot_.nameBox.h < 2 * diagram::linePitch * px - 0.5) return {nameInOneLine(look, name)};
+
     const qsizetype middle = (name.size() + 1) / 2;
     for (qsizetype off = 0; off < middle - 1; ++off)
         for (const qsizetype at : {middle + off, middle - off})
@@ -146,7 +163,7 @@ void PodItem::draw(Drawing& d) {
     const bool showsRequest =
         canvas().layout().as<diagram::TrafficLayout>() && !canvas().spotlight().lit.isEmpty();
     const bool hasLittleRoom = slot_.name != diagram::PodName::Below || traffic;
-    const double ringGap = hasLittleRoom ? 2.5 : 4.5;
+    const double ringGap = hasLittleRoom ? 2.5 : 3.5;
     // Dimmed pods keep their contrast, so the one that a sentence names needs a sign of its own.
     if (const auto& step = canvas().frame().step;
         step && step->pod == story::Named{pod.ns, pod.name})

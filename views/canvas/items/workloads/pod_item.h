@@ -23,6 +23,7 @@ protected:
     QPainterPath outline(const QRectF& box, double round) const override;
 
 private:
+    QString nameInOneLine(const Look& look, const QString& label) const;
     QStringList nameLines(const Look& look) const;
 
     diagram::PodSlot slot_;
