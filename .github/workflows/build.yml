@@ -135,7 +135,7 @@ jobs:
           persist-credentials: false
       - uses: actions/download-artifact@v8
         with:
-          pattern: "*-windows"
+          pattern: "{package,tests}-windows"
           merge-multiple: true
           path: build
       - name: Use the program in a folder with accents and spaces
@@ -160,12 +160,19 @@ jobs:
           $grades = maqueta lesson grade empty-a-worker 'entrega de Begoña.maqueta' --format csv | Out-String
           $grades
           if (-not $grades.Contains('Begoña Núñez')) { throw 'the grades lack the name of the student' }
+      - run: ./packaging/windows/try_zip.ps1 (Get-Item build/maqueta-*.zip) build/tried
+      - if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: window-on-windows
+          path: build/tried/window.png
+          retention-days: 3
       - run: build/history_tests.exe fixed_runs
       - run: build/platform_tests.exe windows
 
   macos:
     runs-on: macos-15
-    timeout-minutes: 150
+    timeout-minutes: 240
     env:
       WINDOW_TESTS: ^(views|window|course)/
       CCACHE_DIR: ${{ github.workspace }}/build/ccache
@@ -180,30 +187,49 @@ jobs:
           restore-keys: ccache-macos-
       - run: brew install micromamba
       - run: micromamba create --yes --file packaging/environment.yml
+      # The image is kept before the tests run, so that it can be tried whatever they say.
+      - run: micromamba run --name maqueta sh packaging/macos.sh
+      - uses: actions/upload-artifact@v7
+        with:
+          name: package-macos
+          path: build/maqueta-*-macos-*.dmg
+          if-no-files-found: error
       - run: micromamba run --name maqueta cmake --preset release
       - run: micromamba run --name maqueta cmake --build --preset release
-      - run: micromamba run --name maqueta sh packaging/macos/fetch_fonts.sh ~/Library/Fonts
+      - run: mkdir -p ~/Library/Fonts && cp build/fonts/*.ttf ~/Library/Fonts && echo "$PWD/build/kubectl" >>"$GITHUB_PATH"
       - run: micromamba run --name maqueta ctest --preset release --parallel 2 --exclude-regex "$WINDOW_TESTS"
         env:
           QT_QPA_PLATFORM: offscreen
       # These compare pictures and measures of text that were made with FreeType, and a Mac draws with Core Text.
       - run: micromamba run --name maqueta ctest --preset release --parallel 2 --tests-regex "$WINDOW_TESTS"
         continue-on-error: true
-      - run: micromamba run --name maqueta sh packaging/macos.sh
+        timeout-minutes: 60
       - if: ${{ !cancelled() }}
         uses: actions/cache/save@v5
         with:
           path: ${{ env.CCACHE_DIR }}
           key: ccache-macos-${{ github.run_id }}-${{ github.run_attempt }}
-      - uses: actions/upload-artifact@v7
+
+  # It finds on Linux most of what would stop the Mac's compiler.
+  libcxx:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    container:
+      image: debian:12
+      options: --init
+    steps:
+      - run: apt-get update && apt-get install --yes git bzip2 ca-certificates curl
+      - uses: actions/checkout@v6
         with:
-          name: package-macos
-          path: build/maqueta-*-macos-*.dmg
-          if-no-files-found: error
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: sh packaging/clang.sh
 
   release:
     needs: [linux, windows, macos]
-    # Nobody has built for macOS yet, so a failure there leaves its package out and does not hold the others back.
+    # Nobody has built for macOS yet, so a failure there does not hold the others back.
     if: >-
       !cancelled() && github.event_name == 'push' && github.ref_type == 'tag' &&
       needs.linux.result == 'success' && needs.windows.result == 'success'
