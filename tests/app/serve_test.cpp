@@ -337,7 +337,7 @@ private Q_SLOTS:
         const QString library =
             sourcePath("build/clients/node_modules/@kubernetes/client-node/dist/index.js");
         if (!QFile::exists(library))
-            QSKIP("packaging/test.sh has not fetched @kubernetes/client-node");
+            QSKIP("only CI fetches @kubernetes/client-node");
         Serving serving(folder_.path(), {"--kubeconfig", "kubeconfig"});
         QVERIFY(serving.line().endsWith("/kubeconfig"));
         const Ending ending = call(client("node"), {sourcePath("tests/app/informer.mjs"), library});
