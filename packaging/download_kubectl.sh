@@ -48,6 +48,7 @@ download kubernetes.tar.gz
 tar -xzf "$work/$client" -C "$work" kubernetes/client/bin/$program
 tar -xzf "$work/kubernetes.tar.gz" -C "$work" kubernetes/LICENSES
 echo "$origin" >"$work/kubernetes/LICENSES/README.txt"
-rm -rf "$out/licenses"
+# The licences of another kubectl go, but not a folder of the same name that is the caller's.
+! grep -qs '^kubectl ' "$out/licenses/README.txt" || rm -rf "$out/licenses"
 mv "$work/kubernetes/client/bin/$program" "$out/$program"
-mv "$work/kubernetes/LICENSES" "$out/licenses"
+cp -R "$work/kubernetes/LICENSES/." "$out/licenses"

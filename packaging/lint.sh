@@ -66,7 +66,7 @@ say "$tidy"
 ninja -C build/tidy -t targets all | sed -n 's/^\(.*\.pch\): .*/\1/p' | xargs ninja -C build/tidy --quiet mocs
 sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -u |
     grep -vE '/(planted|planted_[a-z_]*\.dir|\.rcc|embedded|[a-z_]*_autogen)/|/cmake_pch\.' |
-    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -n 1 -P 2 "$tidy" --quiet -p build/tidy >>$findings 2>>build/tidy/counts.log ||
+    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -d '\n' -n 1 -P 2 "$tidy" --quiet -p build/tidy >>$findings 2>>build/tidy/counts.log ||
     found=1
 grep -A 8 'error: ' $findings || true
 

@@ -45,7 +45,8 @@ trap 'end_children $$' EXIT # A build that fails takes the download with it.
 build_program release
 trap - EXIT
 ! kill -0 $! 2>/dev/null || say "waiting for kubectl; to go without the terminal, press Ctrl+C and start build/release/maqueta"
-wait $! || cat build/kubectl.log >&2
+wait $! || true # The log says why.
+cat build/kubectl.log
 maqueta=build/release/maqueta
 [ -x "$maqueta" ] || die "$maqueta was not built"
 

@@ -57,7 +57,6 @@ as_root() {
 # patient_apt ARGUMENT...: runs apt-get as root, and waits for up to half an hour while another program holds one of
 # its locks, as after a first boot. apt's own DPkg::Lock::Timeout covers neither the lists nor the downloads.
 patient_apt() (
-    need_root apt-get "$@"
     errors=$(mktemp)
     trap 'rm -f "$errors"' EXIT
     pause=5 waited=0
@@ -86,9 +85,20 @@ install_missing() {
         say "packages: all $# are installed"
         return
     fi
+    need_root apt-get satisfy "$@"
     say "packages: installing what is missing of $*"
-    patient_apt update || die "the package lists could not be read; the reason is above"
+    # One source that has gone must not stop what the others have.
+    patient_apt update || say "packages: not all lists could be read, for the reason above. Trying with those that are here"
     patient_apt satisfy --yes --no-install-recommends "$@" || die "not everything could be installed; the reason is above"
+}
+
+# install_optional DEPENDENCY...: asks for no password. Where it would need one, it says how to install them.
+install_optional() {
+    if [ "$(id -u)" -eq 0 ] || ! has apt-get || is_installed "$@" || sudo -n true 2>/dev/null; then
+        (install_missing "$@") || say "packages: going on without those that are missing"
+    else
+        say "packages: going on without some tools. To get them: sudo apt-get satisfy$(printf " '%s'" "$@")"
+    fi
 }
 
 # npm_add FOLDER PACKAGE...

@@ -26,7 +26,7 @@ export QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
 install_missing $build_packages $window_packages
 # shellcheck disable=SC2086,SC2154
-(install_missing $test_packages) || say "packages: going on without them; a test that needs a missing one is skipped"
+install_optional $test_packages
 install_clients
 
 export MAQUETA_SANITIZED_TESTS="${CI:+ON}"

@@ -74,7 +74,7 @@ function(maqueta_tests folder base)
     endif()
     # These look at what the option leaves out.
     if(NOT MAQUETA_SHELL)
-        list(FILTER files EXCLUDE REGEX "^window/(.*/)?(clients|dock|window_layout)_test")
+        list(FILTER files EXCLUDE REGEX "^window/(.*/)?(clients|dock|terminal_pictures|window_layout)_test")
     endif()
     # Two tests of tests/platform call POSIX. On Windows, platform/windows takes their place.
     if(NOT WIN32)

@@ -36,8 +36,11 @@ class ScriptsTest : public QObject {
         QProcess shell;
         shell.setWorkingDirectory(folder_->path());
         shell.setProcessChannelMode(QProcess::MergedChannels);
-        shell.start("sh", {"-ec", "export PATH=$PWD/bin:$PATH MAQUETA_KUBERNETES_MIRROR=file://$PWD/mirror\n"
-                                  ". packaging/setup.sh; . packaging/clients.sh\n" + line});
+        shell.start(
+            "sh",
+            {"-ec", "export PATH=$PWD/bin:$PATH MAQUETA_KUBERNETES_MIRROR=file://$PWD/mirror\n"
+                    ". packaging/setup.sh; . packaging/clients.sh\n" +
+                        line});
         shell.waitForFinished(waitMs);
         return {shell.exitCode(), QString::fromUtf8(shell.readAll())};
     }
@@ -56,11 +59,16 @@ class ScriptsTest : public QObject {
         write("kubernetes/LICENSES/LICENSE", "its licence");
         QCOMPARE(run("mkdir -p mirror/v1; cd mirror/v1\n"
                      "tar -czf kubernetes.tar.gz -C ../.. kubernetes/LICENSES\n"
-                     "tar -czf kubernetes-client-windows-amd64.tar.gz -C ../.. kubernetes/client").status, 0);
+                     "tar -czf kubernetes-client-windows-amd64.tar.gz -C ../.. kubernetes/client")
+                     .status,
+                 0);
 
         QByteArray sums;
-        for (const QByteArray name : {"v1/kubernetes.tar.gz", "v1/kubernetes-client-windows-amd64.tar.gz"})
-            sums += QCryptographicHash::hash(read("mirror/" + name), QCryptographicHash::Sha512).toHex() + "  " + name + '\n';
+        for (const QByteArray name :
+             {"v1/kubernetes.tar.gz", "v1/kubernetes-client-windows-amd64.tar.gz"})
+            sums += QCryptographicHash::hash(read("mirror/" + name), QCryptographicHash::Sha512)
+                        .toHex() +
+                    "  " + name + '\n';
         write("packaging/kubectl.sha512", sums);
     }
     Ending fetchKubectl() const {
@@ -72,11 +80,13 @@ private Q_SLOTS:
         folder_.emplace();
         QDir(folder_->path()).mkdir("packaging");
         for (const QString script : {"setup.sh", "clients.sh", "download_kubectl.sh"})
-            QVERIFY(QFile::copy(sourcePath("packaging/") + script, folder_->filePath("packaging/" + script)));
+            QVERIFY(QFile::copy(sourcePath("packaging/") + script,
+                                folder_->filePath("packaging/" + script)));
     }
 
     void aLockOfAptIsWaitedForAndNamed() {
-        aptFails(3, "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7 (apt-get)");
+        aptFails(
+            3, "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7 (apt-get)");
         const Ending ending = run("patient_apt update");
         QCOMPARE(ending.status, 0);
         QCOMPARE(ending.said.count("waiting for another program"), 1);
@@ -89,6 +99,24 @@ private Q_SLOTS:
         const Ending ending = run("patient_apt update");
         QVERIFY(ending.status != 0 && ending.said.contains("Unable to locate"));
         QCOMPARE(read("calls").size(), 1);
+    }
+
+    void aSourceThatHasGoneDoesNotStopTheInstallation() {
+        standIn("id", "echo 0");
+        standIn("apt-get", "case $* in update) exit 100 ;; *--simulate*) echo 'Inst a' ;; *) echo "
+                           "done >calls ;; esac");
+        QCOMPARE(run("install_missing a").status, 0);
+        QCOMPARE(read("calls"), "done\n");
+    }
+
+    void optionalToolsAskForNoPassword() {
+        standIn("id", "echo 1000");
+        standIn("sudo", "[ $1 = -n ] || echo asked >calls; exit 1");
+        standIn("apt-get", "echo 'Inst a'");
+        const Ending ending = run("install_optional 'a|b'");
+        QVERIFY(ending.status == 0 && read("calls").isEmpty());
+        QVERIFY(ending.said.contains("sudo apt-get satisfy 'a|b'") &&
+                !ending.said.contains("error"));
     }
 
     void thePinnedKubectlComesWithItsLicences() {
@@ -116,8 +144,12 @@ private Q_SLOTS:
 
     void thePinnedReleaseFitsTheWindowsClusters() {
         const QString sums = "'" + sourcePath("packaging/kubectl.sha512") + "'";
-        QCOMPARE(run("is_fitting_minor $(grep -o ' v1[.][0-9]*' " + sums + " | sort -u | cut -d . -f 2)").status, 0);
-        for (const char* minor : {"34", "38"}) QVERIFY(run(QString("is_fitting_minor ") + minor).status != 0);
+        QCOMPARE(
+            run("is_fitting_minor $(grep -o ' v1[.][0-9]*' " + sums + " | sort -u | cut -d . -f 2)")
+                .status,
+            0);
+        for (const char* minor : {"34", "38"})
+            QVERIFY(run(QString("is_fitting_minor ") + minor).status != 0);
     }
 };
 

@@ -69,6 +69,8 @@ keep sheets teacher.png class.png
 
 maqueta bench --dump 12,100 >dump.json
 maqueta import dump.json --out prod.maqueta >/dev/null
+maqueta export prod.maqueta --subject application --title Production --page a4-landscape --detail full --to split.pdf
+pages split split.pdf 4
 maqueta whatif prod.maqueta --weak-spots --report report.pdf >/dev/null
 pages report report.pdf 2
 

@@ -1,5 +1,5 @@
 // The same manifests give one figure: on the command line, in the window, and after their picture
-// was opened again. With MAQUETA_TEST_DATA, its applications are tried too.
+// was opened again. The long set also tries the applications in MAQUETA_TEST_DATA.
 #include "app/program.h"
 #include "app/window/course/browser/path_sorter.h"
 #include "app/window/dialogs/export_dialog.h"
@@ -88,8 +88,8 @@ private Q_SLOTS:
 
     void allThreeAreTheSame_data() {
         QTest::addColumn<QString>("path");
-        for (const QString& folder :
-             {tests::sourcePath("resources/examples"), tests::outsideDataPath("applications")})
+        const auto others = tests::quickOrLong(QString(), tests::outsideDataPath("applications"));
+        for (const QString& folder : {tests::sourcePath("resources/examples"), others})
             if (!folder.isEmpty())
                 for (const QFileInfo& file : QDir(folder).entryInfoList({"*.yaml"}))
                     QTest::newRow(qPrintable(file.fileName())) << file.filePath();

@@ -308,7 +308,7 @@ private Q_SLOTS:
     }
 
     void theManualListsEachGateOnceWithItsRelease() {
-        std::ifstream page(tests::sourceDir() + "/resources/manual/versions.md");
+        std::ifstream page(tests::sourceDir() + "/resources/manual/reference.md");
         std::set<std::string> gates;
         for (std::string line; std::getline(page, line);) {
             const auto words = base::wordsOf(line, "|, \r");

@@ -106,6 +106,29 @@ private Q_SLOTS:
         shoot("save-to-files", shownDialog<app::WriteDialog>(), path);
     }
 
+    void aRepositoryHasVariants() {
+        const QByteArray deployment = R"(apiVersion: extensions/v1beta1
+kind: Deployment
+metadata: {name: catalogue}
+spec:
+  template:
+    metadata: {labels: {app: catalogue}}
+    spec: {containers: [{name: web, image: "${REGISTRY}/catalogue:TAG"}]}
+)";
+        for (const char* variant : {"staging", "production"})
+            write(QString("repository/%1/catalogue.yaml").arg(variant),
+                  QByteArray(deployment).replace("TAG", variant));
+
+        openNew("newEmpty");
+        openPaths({stage_.folder() + "/repository"});
+        QDialog* review = shownDialog();
+        QVERIFY(review);
+        QTRY_VERIFY_WITH_TIMEOUT(tests::buttonOf(*review, "Apply") &&
+                                     tests::buttonOf(*review, "Apply")->isEnabled(),
+                                 waitMs);
+        shoot("variant", review);
+    }
+
     void aRealClusterIsAsked() {
         openShop({.size = {1600, 1000}});
         const auto document =

@@ -50,7 +50,9 @@ private Q_SLOTS:
         stage_.show(Qt::Key_5);
         stage_.act(cluster::PowerOff{etcdLeader() == "control-plane-1" ? "control-plane-2"
                                                                        : "control-plane-1"});
-        stage_.act(cluster::ScaleObject{.name = "web", .replicas = 5});
+        // The load balancer sends the first of these to the machine that is off.
+        for (const char* name : {"web", "api"})
+            stage_.act(cluster::ScaleObject{.name = name, .replicas = 5});
         stage_.goTo(stage_.picture().now + sim::milliseconds(500));
         shoot("two-control-planes");
     }

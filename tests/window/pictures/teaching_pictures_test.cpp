@@ -85,9 +85,9 @@ private Q_SLOTS:
     void recordingAnExercise() {
         openShop();
         stage_.trigger("record");
-        stage_.settle();
+        waitForTheCheck();
         stage_.key(Qt::Key_T);
-        stage_.settle();
+        stage_.wait(2);
         stage_.act(cluster::ScaleObject{.name = "web", .replicas = 5});
         stage_.wait(60);
         waitForTheCheck();
@@ -97,7 +97,8 @@ private Q_SLOTS:
     void recordingALesson() {
         openShop();
         stage_.trigger("record");
-        stage_.settle();
+        waitForTheCheck();
+        stage_.wait(2);
         stage_.act(cluster::PowerOff{"worker-2"});
         stage_.wait(20);
         stage_.key(Qt::Key_N);

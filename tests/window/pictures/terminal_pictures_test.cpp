@@ -1,8 +1,11 @@
 // The pictures of the pages about kubectl, shells and the control plane. No command here prints an
 // age, because that follows the computer's clock.
+#include "app/window/shell/shell_page.h"
 #include "session/terminal_stage.h"
 #include "views/terminal/shell_view.h"
 #include "window/pictures/manual_pictures.h"
+
+#include <QListWidget>
 
 using namespace maqueta;
 using tests::waitMs;
@@ -85,6 +88,47 @@ private Q_SLOTS:
         const auto* line = dialog->findChild<QLineEdit*>("exportLine");
         QTRY_VERIFY_WITH_TIMEOUT(!line->text().isEmpty(), waitMs);
         shoot("connect", dialog, line->geometry());
+    }
+
+    void aSnapshotIsRestoredByHand() {
+        openNew("newCourse");
+        openTerminal();
+        type("ssh controlplane", "root@controlplane");
+        type("etcdctl snapshot save /opt/backup.db 2>/dev/null", "Snapshot saved");
+        type("etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/restored 2>/dev/null; ls "
+             "/var/lib/restored",
+             "member");
+        type("sed -i 's,path: /var/lib/etcd,path: /var/lib/restored,' "
+             "/etc/kubernetes/manifests/etcd.yaml",
+             "etcd.yaml\n");
+        stage_.goTo(sim::Time{} + sim::seconds(200));
+        shoot("etcd-restore");
+    }
+
+    void theRealShellAndTheRealContexts() {
+        if (!tests::hasKubectl()) QSKIP("there is no kubectl");
+        qputenv("SHELL", "/bin/sh");
+        qputenv("PS1", "$ ");
+        qputenv("XDG_RUNTIME_DIR", stage_.folder().toUtf8());
+        qputenv("KUBECONFIG",
+                write("kubeconfig", "{apiVersion: v1, kind: Config, contexts: [{name: production, "
+                                    "context: {}}, {name: staging, context: {}}]}")
+                    .toUtf8());
+        openShop();
+        showPage(Page::RealShell);
+        auto* shell = stage_.window().findChild<app::ShellPage*>();
+        const auto prompts = [&] { return shell->text().trimmed().endsWith('$'); };
+        QTRY_VERIFY_WITH_TIMEOUT(prompts(), waitMs);
+        QTest::keyClicks(shell, "kubectl get deployments -o name");
+        QTest::keyClick(shell, Qt::Key_Return);
+        QTRY_VERIFY_WITH_TIMEOUT(shell->text().contains("apps/web") && prompts(), waitMs);
+        shoot("real-shell");
+
+        stage_.trigger("openCluster");
+        QDialog* chooser = shownDialog();
+        QVERIFY(chooser);
+        QTRY_VERIFY_WITH_TIMEOUT(chooser->findChild<QListWidget*>()->isVisible(), waitMs);
+        shoot("import", chooser);
     }
 
     void aPodIsResized() {

@@ -150,7 +150,7 @@ private Q_SLOTS:
             QVERIFY(names.size() > 2);
             for (const QString& name : names)
                 if (const QString flaw = flawOfPressingTwice(name); !flaw.isEmpty())
-                    flaws << QString("view %1: %2").arg(QChar(view), flaw);
+                    flaws << QString("view %1: %2").arg(QChar(int(view)), flaw);
         }
         QVERIFY2(flaws.isEmpty(), qPrintable(flaws.join("; ")));
     }

@@ -114,7 +114,7 @@ class ExportedViewsTest : public QObject {
                 if (found.isEmpty()) continue;
 
                 const QString which = QString("%1, %2, view %3, choice %4")
-                                          .arg(QTest::currentDataTag(), moment, QChar(view))
+                                          .arg(QTest::currentDataTag(), moment, QChar(int(view)))
                                           .arg(i);
                 qWarning("%s: %s", qPrintable(which), qPrintable(found.join("; ")));
                 flaws_ += found;

@@ -56,7 +56,7 @@ class TypedRecordsTest : public QObject {
             shop_.canvas()->setFocus();
             shop_.show(view);
             if (painted().filter(name).isEmpty())
-                flaws_ << QString("%1: not in view %2").arg(what).arg(QChar(view));
+                flaws_ << QString("%1: not in view %2").arg(what).arg(QChar(int(view)));
         }
         shop_.wait(3);
     }

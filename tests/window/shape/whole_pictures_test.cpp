@@ -306,7 +306,7 @@ private Q_SLOTS:
                 QVERIFY(!now.isEmpty());
                 if (now.size() < before.size())
                     lost << QString("view %1 at %2: %3")
-                                .arg(QChar(view))
+                                .arg(QChar(int(view)))
                                 .arg(size.width())
                                 .arg((before - now).values().join(", "));
                 before = now;
