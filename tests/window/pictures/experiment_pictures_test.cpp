@@ -48,11 +48,13 @@ private Q_SLOTS:
     void aWriteFindsNoMajority() {
         openNew("newTwoStacked");
         stage_.show(Qt::Key_5);
+
+        // After this request, the load balancer sends the next to the machine that stays on.
+        stage_.act(cluster::ScaleObject{.name = "mail", .replicas = 3});
+        stage_.wait(20);
         stage_.act(cluster::PowerOff{etcdLeader() == "control-plane-1" ? "control-plane-2"
                                                                        : "control-plane-1"});
-        // The load balancer sends the first of these to the machine that is off.
-        for (const char* name : {"web", "api"})
-            stage_.act(cluster::ScaleObject{.name = name, .replicas = 5});
+        stage_.act(cluster::ScaleObject{.name = "web", .replicas = 5});
         stage_.goTo(stage_.picture().now + sim::milliseconds(500));
         shoot("two-control-planes");
     }
