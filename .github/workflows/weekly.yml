@@ -19,7 +19,7 @@ jobs:
         command:
           - sh packaging/sanitize.sh asan
           - sh packaging/sanitize.sh tsan
-          - env -u CI MAQUETA_SEED="$GITHUB_RUN_NUMBER"001 sh packaging/test.sh --long
+          - env MAQUETA_SEED="$GITHUB_RUN_NUMBER"001 sh packaging/test.sh --long
           - sh packaging/lint.sh --changed
     container:
       image: debian:12

@@ -28,15 +28,23 @@ pages() {
     keep "$1" "$1"-page-*.png
 }
 
-# browse NAME ADDRESS
+# sheets NAME LANGUAGE
+sheets() {
+    maqueta lesson export tour-several --language "$2" --to teacher.pdf
+    maqueta lesson export tour-several --language "$2" --without-answers --to class.pdf
+    for sheet in teacher class; do pdftoppm -png -r 110 -singlefile $sheet.pdf $sheet; done
+    keep "$1" teacher.png class.png
+}
+
+# browse NAME ADDRESS SIZE
 browse() {
-    [ "$(id -u)" -ne 0 ] || set -- "$@" --no-sandbox
     name=$1
-    shift
+    set -- "$2" --window-size="$3"
+    [ "$(id -u)" -ne 0 ] || set -- "$@" --no-sandbox
     chromium --headless --disable-gpu --disable-quic --no-first-run --disable-background-networking \
         --disable-component-update --disable-sync --user-data-dir="$PWD/chromium" --hide-scrollbars \
-        --window-size=1200,900 --virtual-time-budget=5000 --screenshot="$name.png" "$@" 2>chromium.log
-    convert "$name.png" -trim -bordercolor white -border 12 "$name.png"
+        --virtual-time-budget=5000 --screenshot="$name.png" "$@" 2>chromium.log
+    convert "$name.png" -trim -bordercolor white -border 6 "$name.png"
     keep "$name" "$name.png"
 }
 
@@ -61,28 +69,28 @@ draw helm-chart --apply mychart --set ingress.enabled=true --subject application
 
 maqueta export failover.maqueta --film story --to slides.pdf
 pages slides slides.pdf 4
-maqueta lesson export tour-several --to teacher.pdf
-maqueta lesson export tour-several --without-answers --to class.pdf
-pdftoppm -png -r 110 -singlefile teacher.pdf teacher
-pdftoppm -png -r 110 -singlefile class.pdf class
-keep sheets teacher.png class.png
+sheets sheets en
+sheets sheets-es es
 
 maqueta bench --dump 12,100 >dump.json
 maqueta import dump.json --out prod.maqueta >/dev/null
-maqueta export prod.maqueta --subject application --title Production --page a4-landscape --detail full --to split.pdf
-pages split split.pdf 4
 maqueta whatif prod.maqueta --weak-spots --report report.pdf >/dev/null
 pages report report.pdf 2
 
+maqueta bench --dump 30,600 >large.json
+maqueta import large.json --out large.maqueta >/dev/null
+maqueta export large.maqueta --subject application --title Production --split --to split.pdf
+pages split split.pdf 2
+
 maqueta lesson export scheduling --to lesson.html
-browse web-page "file://$PWD/lesson.html"
+browse web-page "file://$PWD/lesson.html" 1200,900
 
 maqueta serve --apply example:shop --port 0 --kubeconfig kubeconfig --open service/default/web >serve.log 2>&1 &
 trap 'kill $!' EXIT
 address_of_web() { grep -o -m 1 'http://[^ ]*' serve.log; }
 soon address_of_web >/dev/null
 soon curl --fail --silent --output /dev/null "$(address_of_web)"
-browse browser "$(address_of_web)" --window-size=900,500
+browse browser "$(address_of_web)" 800,360
 
 maqueta export --apply example:shop --subject application --to shop.dot
 dot -Tpng -o graphviz.png shop.dot
@@ -95,6 +103,6 @@ npm_add . mermaid@11.12.0 >/dev/null
     sed 's/&/\&amp;/g; s/</\&lt;/g' shop.mmd
     echo '</pre><script src="node_modules/mermaid/dist/mermaid.min.js"></script>'
 } >mermaid.html
-browse mermaid "file://$PWD/mermaid.html"
+browse mermaid "file://$PWD/mermaid.html" 1200,900
 
 maqueta export failover.maqueta --film story --fps 5 --size 1040x640 --no-legend --to "$pictures/failover.gif"

@@ -336,8 +336,7 @@ private Q_SLOTS:
     void aLibrarysInformerHearsOfEveryPatch() {
         const QString library =
             sourcePath("build/clients/node_modules/@kubernetes/client-node/dist/index.js");
-        if (!QFile::exists(library))
-            QSKIP("only CI fetches @kubernetes/client-node");
+        if (!QFile::exists(library)) QSKIP("only CI fetches @kubernetes/client-node");
         Serving serving(folder_.path(), {"--kubeconfig", "kubeconfig"});
         QVERIFY(serving.line().endsWith("/kubeconfig"));
         const Ending ending = call(client("node"), {sourcePath("tests/app/informer.mjs"), library});

@@ -1,7 +1,7 @@
 # cmake -DPROGRAM=conformance -DKIND=raft|kubectl|controllers [-DFOLDER=sequences] -DROOT=checkout -P outside.cmake
 #
 # Replays the recordings that hold other people's texts and therefore lie outside the checkout, in MAQUETA_TEST_DATA. It
-# says "skipped" when they are missing, or kubectl is. It fails when a case fails that is not a known difference.
+# says "skipped" when that is not set, or kubectl is missing. It fails when a case fails that is not a known difference.
 # The recordings of the controllers lie in the checkout, and have no known differences.
 cmake_minimum_required(VERSION 3.25)
 
@@ -25,8 +25,10 @@ else()
         return()
     endif()
 endif()
-if(NOT files)
-    message(STATUS "skipped: the recordings are not in the folder ${KIND} of MAQUETA_TEST_DATA")
+if(NOT files AND (KIND STREQUAL "controllers" OR NOT "$ENV{MAQUETA_TEST_DATA}" STREQUAL ""))
+    message(FATAL_ERROR "no recordings of ${KIND} were found")
+elseif(NOT files)
+    message(STATUS "skipped: MAQUETA_TEST_DATA names no folder with the recordings")
     return()
 endif()
 

@@ -42,11 +42,12 @@ private Q_SLOTS:
         if (!tests::hasKubectl()) QSKIP("there is no kubectl");
         openShop();
         openTerminal();
-        type("kubectl get deployments | cut -c 1-38", "READY");
+        type("kubectl scale deployment web --replicas=6", "scaled");
+        stage_.goTo(sim::Time{} + sim::seconds(200));
         shoot("terminal");
 
         type("kubectl create configmap menu --from-literal soup=leek", "created");
-        stage_.goTo(sim::Time{} + sim::seconds(100));
+        stage_.goTo(sim::Time{} + sim::seconds(300));
         shoot("typed-record");
     }
 
@@ -70,7 +71,7 @@ private Q_SLOTS:
         openNew("newCourse");
         openTerminal();
         type("ssh controlplane", "root@controlplane");
-        type("etcdctl member list -w table 2>/dev/null", "PEER ADDRS");
+        type("etcdctl member list -w table", "PEER ADDRS");
         shoot("etcdctl");
 
         type("mv /etc/kubernetes/manifests/kube-scheduler.yaml /root && echo $?", "\n0\n");
@@ -94,14 +95,19 @@ private Q_SLOTS:
         openNew("newCourse");
         openTerminal();
         type("ssh controlplane", "root@controlplane");
-        type("etcdctl snapshot save /opt/backup.db 2>/dev/null", "Snapshot saved");
-        type("etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/restored 2>/dev/null; ls "
-             "/var/lib/restored",
-             "member");
+        stage_.act(
+            cluster::ApplyObjects{{tests::Story::deployment("web", 2, "50m", "64Mi")}, "web"});
+        stage_.wait(20);
+        type("etcdctl snapshot save /opt/backup.db", "Snapshot saved");
+        stage_.act(cluster::DeleteObject{.kind = "Deployment", .name = "web", .graceSeconds = {}});
+        stage_.goTo(sim::Time{} + sim::seconds(180));
+
+        type("etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/restored",
+             "/var/lib/restored\n");
         type("sed -i 's,path: /var/lib/etcd,path: /var/lib/restored,' "
              "/etc/kubernetes/manifests/etcd.yaml",
              "etcd.yaml\n");
-        stage_.goTo(sim::Time{} + sim::seconds(200));
+        stage_.goTo(sim::Time{} + sim::seconds(300));
         shoot("etcd-restore");
     }
 

@@ -57,21 +57,18 @@ private Q_SLOTS:
         stage_.wait(30);
         stage_.act(cluster::SaveSnapshot{});
         stage_.wait(5);
-        const std::string leader = etcdLeader();
-        stage_.act(cluster::PowerOff{leader});
-        stage_.wait(30);
-        goToStep(story::Milestone::Leader);
-        shoot("failover");
-
-        stage_.wait(30);
-        stage_.act(cluster::PowerOn{leader});
-        stage_.wait(60);
         stage_.act(cluster::DeleteObject{.kind = "Deployment", .name = "cart", .graceSeconds = {}});
         stage_.wait(60);
         stage_.act(cluster::RestoreSnapshot{1});
         stage_.wait(60);
         goToStep(story::Milestone::Rebuilt);
         shoot("recovery");
+
+        stage_.wait(120);
+        stage_.act(cluster::PowerOff{etcdLeader()});
+        stage_.wait(30);
+        goToStep(story::Milestone::Leader);
+        shoot("failover");
     }
 
     void aStoryInTheViews() {

@@ -32,8 +32,7 @@ class NamesTest : public QObject {
         QStringList texts;
         for (const views::Written& text : tests::paintingOf(*shop_.canvas()).texts)
             texts << text.shown;
-        const QRegularExpression count(
-            QString("(^|\\+)%1( more| others?| workers?|$)").arg(missing.size()));
+        const QRegularExpression count(QString("^(\\+%1|%1 (more|other))\\b").arg(missing.size()));
         QVERIFY2(folding == Folding::WhenCounted && !texts.filter(count).isEmpty(),
                  qPrintable(missing.join(", ") + " are not in " + texts.join('|')));
     }

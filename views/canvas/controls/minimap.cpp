@@ -15,6 +15,17 @@ constexpr QSize wholeSize{176, 108};
 constexpr double mapMargin = 6;
 constexpr double allOfIt = 0.97; // of the picture; then there is nothing to find
 
+// Empty in the other views.
+std::vector<diagram::Box> zonesAndRecordsOfGrid(const diagram::Layout& layout) {
+    if (!layout.grid()) return {};
+
+    std::vector<diagram::Box> boxes;
+    for (const diagram::FleetZone& zone : layout.grid()->zones.zones) boxes.push_back(zone.box);
+    for (const diagram::DrawnShape& shape : layout.shapes.shapes)
+        if (shape.form == diagram::DrawnShape::Form::Record) boxes.push_back(shape.box);
+    return boxes;
+}
+
 } // namespace
 
 Minimap::Minimap(const CanvasScene& scene, QWidget* parent) : QWidget(parent), scene_(scene) {
@@ -89,6 +100,8 @@ void Minimap::paintEvent(QPaintEvent*) {
             d.box(map.mapRect(toQt(zone.box)), 1.5, d(Tone::Canvas), d(Tone::Border), 0.8);
     else
         for (const auto& c : layout.workers) card(c.machine, c.box);
+    for (const diagram::Box& box : zonesAndRecordsOfGrid(layout))
+        d.box(map.mapRect(toQt(box)), 1.5, d(Tone::Canvas), d(Tone::Border), 0.8);
     d.box(map.mapRect(seen_) & QRectF(rect()).adjusted(1, 1, -1, -1), 2, look(Tone::Leader, 0.10),
           d(Tone::Leader), 1.8);
 }
