@@ -21,7 +21,7 @@ umask 022
 
 has dpkg-query || die "the archive is made of Debian's packages: run this on Debian 12"
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
-install_missing $build_packages $window_packages qt6-wayland patchelf debian-archive-keyring
+install_missing $build_packages $window_packages qt6-wayland patchelf libdeflate-tools debian-archive-keyring
 if [ -z "$program" ]; then
     build_program package
     program=build/package/maqueta
@@ -106,7 +106,9 @@ cp -RL /usr/share/common-licenses "$doc/licenses"
 
 archive=build/$name.tar.gz
 say "packing"
-tar --create --gzip --file "$archive" --directory $work --owner=0 --group=0 --numeric-owner --sort=name "$name"
+tar --create --file $work/all.tar --directory $work --owner=0 --group=0 --numeric-owner --sort=name "$name"
+# It writes gzip's format, a few percent smaller.
+libdeflate-gzip -10 -c $work/all.tar >"$archive"
 glibc=$(objdump -p "$top"/bin/maqueta "$top"/bin/kubectl "$top"/lib/* "$top"/plugins/*/* |
     sed -n 's/.* GLIBC_\(2[.0-9]*\)$/\1/p' | sort -V | tail -n 1)
 rm -rf $work

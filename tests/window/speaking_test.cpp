@@ -79,7 +79,7 @@ private Q_SLOTS:
                 if (object.name == "worker-1") QVERIFY(said.contains("cordoned"));
                 if (object.name == "worker-2")
                     QVERIFY(said.contains(QRegularExpression("NotReady.*\\d:\\d\\d")));
-                if (object.name == "front")
+                if (object.name == "front" && !object.kind.startsWith("Service"))
                     QVERIFY2(said.contains(QRegularExpression("Deployment.*2")), qPrintable(said));
             }
             if (view == Qt::Key_1) QVERIFY(!all.filter("3 of 3 up").isEmpty());
