@@ -255,7 +255,7 @@ void addRules(TrafficDraft& draft, const WorkerCard& card, Look look) {
     const Box line = inset(box, 0.4 * sketch.words(), 0);
 
     base::Sentence name{MAQUETA_TEXT("Traffic", "kube-proxy's rules")};
-    if (sketch.widthOf(sketch.say(name), usualText) > line.w + 0.4 * sketch.words())
+    if (sketch.widthOf(sketch.say(name), usualText) > line.w + 0.2 * sketch.words())
         name = {MAQUETA_TEXT("Traffic", "its rules")};
     if (node.rules == MachinePicture::Rules::Frozen)
         name = {MAQUETA_TEXT("Traffic", "frozen rules")};

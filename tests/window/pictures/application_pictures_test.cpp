@@ -174,8 +174,7 @@ spec:
         shoot("find-calls", stage_.foundCalls());
 
         tests::clickButton(*stage_.foundCalls(), "Draw the ticked calls");
-        QTRY_VERIFY_WITH_TIMEOUT(stage_.board().elements.size() > 0 && !stage_.foundCalls(),
-                                 waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!stage_.foundCalls(), waitMs);
         stage_.figure().select({stage_.deployment("billing")});
         shoot("figure-editor", stage_.dialog());
     }

@@ -117,14 +117,14 @@ protected:
     void shoot(const QString& name) {
         compare(name, [&] { return windowImage(); });
     }
-    void shoot(const QString& name, QWidget* alone, const QRect& varying = {}) {
+    void shoot(const QString& name, QWidget* alone, const QRegion& varying = {}) {
         QVERIFY2(alone, qPrintable(name));
         compare(
             name, [&] { return alone->grab().toImage(); }, varying);
     }
 
     // `varying` is not compared. It has what differs in each run, such as a temporary path.
-    void compare(const QString& name, const Take& take, const QRect& varying = {}) {
+    void compare(const QString& name, const Take& take, const QRegion& varying = {}) {
         if (QTest::currentTestFailed()) return;
         const QString path = sourcePath("resources/manual/pictures/%1.png").arg(name);
         stage_.settle();

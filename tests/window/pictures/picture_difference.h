@@ -65,11 +65,11 @@ inline Difference apart(const QImage& a, const QImage& b) {
 }
 
 // The edges of letters blur into their ground.
-inline QImage reduced(const QImage& picture, const QRect& blank = {}) {
+inline QImage reduced(const QImage& picture, const QRegion& blank = {}) {
     if (picture.isNull()) return {};
 
     QImage whole = picture.convertToFormat(QImage::Format_RGB32);
-    QPainter(&whole).fillRect(blank, Qt::white);
+    for (const QRect& part : blank) QPainter(&whole).fillRect(part, Qt::white);
     return whole.scaledToWidth(std::min(goldenWidth, whole.width() / 2), Qt::SmoothTransformation);
 }
 

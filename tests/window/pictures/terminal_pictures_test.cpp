@@ -88,7 +88,12 @@ private Q_SLOTS:
 
         const auto* line = dialog->findChild<QLineEdit*>("exportLine");
         QTRY_VERIFY_WITH_TIMEOUT(!line->text().isEmpty(), waitMs);
-        shoot("connect", dialog, line->geometry());
+        QVERIFY(QTest::qWaitForWindowActive(dialog, waitMs));
+        tests::buttonOf(*dialog, "Copy")->setFocus();
+
+        // Not every computer has a terminal of its own.
+        const QRect button = tests::buttonOf(*dialog, "Open in my own terminal")->geometry();
+        shoot("connect", dialog, QRegion(line->geometry()) + button);
     }
 
     void aSnapshotIsRestoredByHand() {
