@@ -103,9 +103,6 @@ private:
         if (pod.kind != Kind::Pod) return;
 
         const QRectF bounds = pod.outline.boundingRect();
-        if (painting_.controlsAt > 0 && bounds.bottom() > painting_.controlsAt)
-            return; // It scrolls.
-
         for (const views::PaintedShape& later : std::span(painting_.shapes).subspan(index + 1)) {
             const bool isOpaque = later.kind == Kind::OpaqueBox || later.kind == Kind::Pod;
             const bool isOwnSign =
