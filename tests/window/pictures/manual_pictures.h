@@ -21,7 +21,6 @@ class ManualPictures : public QObject {
 protected:
     using Take = std::function<QImage()>;
     using Page = app::DockPages::Page;
-    static constexpr QSize laptop{1366, 768};
 
     // A test calls these two from its slots initTestCase() and cleanup().
     void prepareAll() {
@@ -41,6 +40,16 @@ protected:
         stage_.preferences().settings().clear();
         if (!rewritten_.isEmpty())
             QFAIL(qPrintable("was rewritten: " + std::exchange(rewritten_, {}).join(", ")));
+    }
+
+    // A row for each language, with the ending of its pictures' names.
+    static void addLanguages() {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<QString>("ending");
+        QTest::newRow("English") << "en"
+                                 << "";
+        QTest::newRow("Spanish") << "es"
+                                 << "-es";
     }
 
     // The shop, beyond everything that may have been shown before the pause.

@@ -57,14 +57,7 @@ private Q_SLOTS:
         shoot("demonstration");
     }
 
-    void anExercise_data() {
-        QTest::addColumn<QString>("language");
-        QTest::addColumn<QString>("ending");
-        QTest::newRow("English") << "en"
-                                 << "";
-        QTest::newRow("Spanish") << "es"
-                                 << "-es";
-    }
+    void anExercise_data() { addLanguages(); }
     void anExercise() {
         QFETCH(QString, language);
         QFETCH(QString, ending);

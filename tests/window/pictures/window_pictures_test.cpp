@@ -27,14 +27,7 @@ private Q_SLOTS:
     void initTestCase() { prepareAll(); }
     void cleanup() { finishOne(); }
 
-    void theWindow_data() {
-        QTest::addColumn<QString>("language");
-        QTest::addColumn<QString>("ending");
-        QTest::newRow("English") << "en"
-                                 << "";
-        QTest::newRow("Spanish") << "es"
-                                 << "-es";
-    }
+    void theWindow_data() { addLanguages(); }
     void theWindow() {
         QFETCH(QString, language);
         QFETCH(QString, ending);

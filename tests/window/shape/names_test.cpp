@@ -1,5 +1,6 @@
 // Workloads and Traffic name every worker, workload and Service, or else count those that they have
 // folded. The judge reads the names and the ready counts of what is drawn.
+#include "seeded.h"
 #include "test_program.h"
 #include "window/shape/painting_judge.h"
 #include "window/shape/random_cluster.h"
@@ -116,10 +117,7 @@ private Q_SLOTS:
     }
 
     void aRandomClusterOfAClassLosesNoNameBesideAPanel_data() {
-        QTest::addColumn<int>("seed");
-        const int first = std::max(1, qEnvironmentVariableIntValue("MAQUETA_SEED"));
-        for (int seed = first; seed < first + tests::quickOrLong(3, 20); ++seed)
-            QTest::addRow("seed %d", seed) << seed;
+        tests::addSeeds(tests::quickOrLong(3, 20));
     }
     void aRandomClusterOfAClassLosesNoNameBesideAPanel() {
         QFETCH(int, seed);

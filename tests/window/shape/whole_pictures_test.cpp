@@ -1,6 +1,7 @@
 // At each step of the usual stories, the window shows the required facts, and cuts or covers
 // nothing. MAQUETA_VIEWS=135 names the views by their keys, MAQUETA_SEED chooses the combinations
 // of the long test, and MAQUETA_PICTURES names a folder for the pictures that have a flaw.
+#include "seeded.h"
 #include "stories/story.h"
 #include "test_program.h"
 #include "window/shape/painting_judge.h"
@@ -335,12 +336,7 @@ private Q_SLOTS:
         }
     }
 
-    void aRandomClusterIsWhole_data() {
-        QTest::addColumn<int>("seed");
-        const int first = std::max(1, qEnvironmentVariableIntValue("MAQUETA_SEED"));
-        for (int seed = first; seed < first + tests::quickOrLong(4, 20); ++seed)
-            QTest::addRow("seed %d", seed) << seed;
-    }
+    void aRandomClusterIsWhole_data() { tests::addSeeds(tests::quickOrLong(4, 20)); }
     void aRandomClusterIsWhole() {
         QFETCH(int, seed);
         QRandomGenerator chance{quint32(seed)};
