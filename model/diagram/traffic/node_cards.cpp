@@ -252,10 +252,11 @@ void addRules(TrafficDraft& draft, const WorkerCard& card, Look look) {
     const bool isPassed = look == Look::Actor || look == Look::Strong;
     Box box = card.proxy;
     box.w -= wayRoom * sketch.words();
-    const Box line = inset(box, 0.4 * sketch.words(), 0);
+    const double indent = 0.4 * sketch.words(); // At the right, widthOf() leaves a margin.
+    const Box line{box.x + indent, box.y, box.w - indent, box.h};
 
     base::Sentence name{MAQUETA_TEXT("Traffic", "kube-proxy's rules")};
-    if (sketch.widthOf(sketch.say(name), usualText) > line.w + 0.2 * sketch.words())
+    if (sketch.widthOf(sketch.say(name), usualText) > line.w)
         name = {MAQUETA_TEXT("Traffic", "its rules")};
     if (node.rules == MachinePicture::Rules::Frozen)
         name = {MAQUETA_TEXT("Traffic", "frozen rules")};
