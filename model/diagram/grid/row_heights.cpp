@@ -131,6 +131,18 @@ double largestThatFits(double high, const Fits& fits) {
     return low;
 }
 
+// Before the view scrolls, the row with the Scheduler's verdicts gives up all but two lines.
+void lowerVerdicts(std::vector<RowGroup>& groups, double height) {
+    double excess = -height;
+    for (const RowGroup& group : groups) excess += heightOfGroup(group, 0);
+    if (height == 0 || excess <= 0) return;
+
+    for (RowGroup& group : groups)
+        for (GridRow& row : group.rows)
+            if (row.hasVerdicts && row.least > twoLineRow)
+                row.least = std::max(twoLineRow, row.least - excess);
+}
+
 // Open rows grow first. The others rise to one level, so a row that needs more seldom moves any.
 void shareHeight(std::span<RowGroup> groups, double height) {
     const auto assign = [&](double openness, double level) {
@@ -222,6 +234,7 @@ std::vector<GridRow> fittedRows(std::vector<RowGroup> groups, double height,
         shown.push_back(std::move(groups[i]));
     }
     if (last.count > 0 || showsAll) shown.emplace_back().rows.push_back(std::move(last));
+    if (!showsAll) lowerVerdicts(shown, height);
     shareHeight(shown, height);
     takeRowsOfPerson(shown, height);
 

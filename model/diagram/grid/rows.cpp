@@ -210,10 +210,12 @@ private:
         if (!focus_.choice) return;
 
         const auto pod = std::uint32_t(picture_.podIndex(focus_.choice->ns, focus_.choice->pod));
-        for (GridRow& row : rows_)
-            if (std::ranges::binary_search(row.pods, pod))
+        for (GridRow& row : rows_) {
+            row.hasVerdicts = std::ranges::binary_search(row.pods, pod);
+            if (row.hasVerdicts)
                 row.least =
                     std::min(row.most, row.kind == RowKind::Ordinal ? twoLineRow : verdictRow);
+        }
     }
 
     const cluster::Picture& picture_;

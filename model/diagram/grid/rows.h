@@ -37,6 +37,7 @@ struct GridRow {
     double least = oneLineRow, most = twoLineRow + 0.6;
     std::vector<std::uint32_t> pods = {}; // Each pod of the picture is in exactly one row.
     bool isOpen = false;                  // The owner is expanded into several rows.
+    bool hasVerdicts = false;             // The Scheduler chooses a node for one of its pods.
     std::size_t count = 0, unwell = 0;    // What a Rest or Folded row stands for.
 
     const cluster::ReplicaSetPicture* set = nullptr;

@@ -245,6 +245,8 @@ private Q_SLOTS:
     void everyStepIsWhole_data() {
         QTest::addColumn<QStringList>("chosen");
         QList<QStringList> all = Choices::allPairs();
+        // Here an open record and the Scheduler's verdicts need all of the grid's height.
+        all << QStringList{"1280x720", "charts", "es", "6", "short"};
 
         const int seed = std::max(1, qEnvironmentVariableIntValue("MAQUETA_SEED"));
         qInfo("seed %d", seed);
