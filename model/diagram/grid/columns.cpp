@@ -25,7 +25,7 @@ namespace {
 constexpr double columnGap = 0.45, addColumn = 2.4, nameLine = 2.1;
 constexpr double leastRecords = 17, usualRecords = 26.7, leastNoNode = 4.6, usualNoNode = 6.5,
                  narrowestColumn = 5.2, usualColumn = 9.2, widestColumn = 22;
-constexpr double columnMargins = 0.9, gridMargins = 1.8, badgeRow = 1.75;
+constexpr double columnMargins = 0.9, gridMargins = 1.8;
 constexpr std::size_t mostZoneColumns = 5, mostPickedWorkers = 3;
 
 struct ColumnWidths {
@@ -109,10 +109,8 @@ FleetAxis zoneAxisOf(const cluster::Picture& picture, const std::vector<std::uin
     return axisOf(members, false);
 }
 
-void groupByZone(const cluster::Picture& picture, const std::vector<std::uint32_t>& workers,
-                 const FleetLabels& labels, WorkloadsLayout& grid) {
-    const FleetAxis zones = zoneAxisOf(picture, workers, labels).atMost(mostZoneColumns);
-    grid.zones.labels = labels;
+void addZones(const FleetAxis& zones, const std::vector<std::uint32_t>& workers,
+              WorkloadsLayout& grid) {
     for (const FleetGroup& group : zones.groups) grid.zones.zones.emplace_back().group = group;
 
     grid.tiles.reserve(workers.size());
@@ -145,17 +143,36 @@ std::vector<std::uint32_t> pickedWorkers(const cluster::Picture& picture,
     return {picked.begin(), picked.end()};
 }
 
-// How many workers can have a column beside the zones of all. At least one.
-std::size_t roomForPicked(const cluster::Picture& picture, const LayoutOptions& options,
-                          GridColumns columns) {
-    columns.zones +=
-        zoneAxisOf(picture, columns.workers, options.fleet).atMost(mostZoneColumns).groups.size();
-    columns.workers.resize(mostPickedWorkers);
+// How many columns of workers and zones fit beside the others, at the smallest text. At least two.
+std::size_t roomForColumns(const LayoutOptions& options, GridColumns columns) {
+    columns.workers.resize(mostWorkerColumns);
+    if (options.room.empty()) return columns.workers.size();
 
     const double width = options.room.w / options.room.lettering.smallest;
-    while (columns.workers.size() > 1 && columns.leastWidth(narrowestRecords) > width)
+    while (columns.workers.size() > 2 && columns.leastWidth(narrowestRecords) > width)
         columns.workers.pop_back();
     return columns.workers.size();
+}
+
+// Leaves only a few workers a column of their own. Where `room` is short, they give way first,
+// down to one, and then zones merge.
+void groupWorkers(const cluster::Picture& picture, const LayoutOptions& options, std::size_t room,
+                  GridColumns& columns, WorkloadsLayout& grid) {
+    const auto zonesOf = [&](const std::vector<std::uint32_t>& workers) {
+        return zoneAxisOf(picture, workers, options.fleet)
+            .atMost(std::min(mostZoneColumns, room - 1));
+    };
+    const bool areMany = columns.workers.size() > mostWorkerColumns;
+    const FleetAxis all = zonesOf(columns.workers);
+    const std::size_t most = std::min(mostPickedWorkers, room - all.groups.size());
+    std::vector<std::uint32_t> grouped =
+        std::exchange(columns.workers, pickedWorkers(picture, options, most, !areMany));
+
+    // A large zone keeps all its tiles, so that a pick moves none.
+    if (areMany) return addZones(all, grouped, grid);
+
+    std::erase_if(grouped, [&](std::uint32_t i) { return columns.isOwn(i); });
+    addZones(zonesOf(grouped), grouped, grid);
 }
 
 void measureNames(const cluster::Picture& picture, GridColumns& columns) {
@@ -327,18 +344,10 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
 
     columns.leastColumn = leastColumnOf(options);
     columns.zones = others.empty() ? 0 : 1;
-    const bool isTooWide =
-        !options.room.empty() && columns.workers.size() > mostPickedWorkers + 1 &&
-        columns.leastWidth(narrowestRecords) > options.room.w / options.room.lettering.smallest;
-    const bool areMany = columns.workers.size() > mostWorkerColumns;
-    if (areMany || isTooWide) {
-        const std::size_t most =
-            areMany ? mostPickedWorkers : roomForPicked(picture, options, columns);
-        std::vector<std::uint32_t> grouped =
-            std::exchange(columns.workers, pickedWorkers(picture, options, most, !areMany));
-        // A large zone keeps all its tiles, so that a pick moves none.
-        std::erase_if(grouped, [&](std::uint32_t i) { return !areMany && columns.isOwn(i); });
-        groupByZone(picture, grouped, options.fleet, grid);
+    const std::size_t room = roomForColumns(options, columns);
+    if (columns.workers.size() > std::max(room, mostPickedWorkers + 1)) {
+        grid.zones.labels = options.fleet;
+        groupWorkers(picture, options, room, columns, grid);
     }
     if (!others.empty()) {
         const std::size_t zone = grid.zones.zones.size();

@@ -11,6 +11,8 @@ namespace maqueta::diagram {
 
 // With less, a record has no room for its kind beside its count. In ems.
 inline constexpr double narrowestRecords = 15.5;
+// The room for faults' badges above the columns, even while there is none. In ems.
+inline constexpr double badgeRow = 1.75;
 
 // From the left: "No node", the workers that have a column of their own, and the zones.
 struct GridColumns {

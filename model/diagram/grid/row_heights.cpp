@@ -205,6 +205,24 @@ void alignRows(std::vector<RowGroup>& groups, const std::vector<RowGroup>& other
     }
 }
 
+double leastHeightOf(const std::vector<RowGroup>& groups) {
+    double height = 0;
+    std::set<std::string> namespaces;
+    bool foldsAny = false;
+    for (const RowGroup& group : groups) {
+        const bool mayFold = group.rank > RowGroup::Rank::Kept;
+        foldsAny |= mayFold;
+        if (mayFold) continue;
+
+        namespaces.insert(namespaceOf(group));
+        for (const GridRow& row : group.rows)
+            height += row.hasVerdicts ? std::min(row.least, twoLineRow) : row.least;
+    }
+
+    const double headings = namesNamespaces(groups) ? namespaceRow * double(namespaces.size()) : 0;
+    return height + headings + (foldsAny ? oneLineRow : 0);
+}
+
 std::vector<GridRow> fittedRows(std::vector<RowGroup> groups, double height,
                                 const LayoutOptions& options, std::vector<api::ObjectId>& folded,
                                 ScrolledList& list) {

@@ -70,6 +70,8 @@ std::vector<RowGroup> rowGroupsOf(const cluster::Picture& picture, const GridOwn
                                   const LayoutOptions& options);
 // Gives both sides of a comparison the same rows at the same heights (row_heights.cpp).
 void alignRows(std::vector<RowGroup>& groups, const std::vector<RowGroup>& otherSide);
+// The height of what is shown even if the view must scroll (row_heights.cpp).
+double leastHeightOf(const std::vector<RowGroup>& groups);
 // Distributes `height` among the rows; 0 means no limit. Groups that do not fit share one Folded
 // row, and are listed in `folded`. `list` gets all but its box (row_heights.cpp).
 std::vector<GridRow> fittedRows(std::vector<RowGroup> groups, double height,

@@ -245,8 +245,10 @@ private Q_SLOTS:
     void everyStepIsWhole_data() {
         QTest::addColumn<QStringList>("chosen");
         QList<QStringList> all = Choices::allPairs();
-        // Here an open record and the Scheduler's verdicts need all of the grid's height.
-        all << QStringList{"1280x720", "charts", "es", "6", "short"};
+        // In these, an open record, verdicts or two rows of badges need all of the grid's height.
+        for (const char* row : {"1280x720 charts es 6 short", "1366x768 charts en 8 cloud",
+                                "presenting terminal es 8 cloud"})
+            all << QString(row).split(' ');
 
         const int seed = std::max(1, qEnvironmentVariableIntValue("MAQUETA_SEED"));
         qInfo("seed %d", seed);
@@ -338,7 +340,11 @@ private Q_SLOTS:
         }
     }
 
-    void aRandomClusterIsWhole_data() { tests::addSeeds(tests::quickOrLong(4, 20)); }
+    void aRandomClusterIsWhole_data() {
+        tests::addSeeds(tests::quickOrLong(4, 20));
+        QTest::newRow("large text in a low view") << 4410;
+        QTest::newRow("three zones in a narrow view") << 4416;
+    }
     void aRandomClusterIsWhole() {
         QFETCH(int, seed);
         QRandomGenerator chance{quint32(seed)};

@@ -14,6 +14,7 @@ namespace {
 // In small words.
 constexpr double gridMargin = 0.9, usualGridWidth = 76, usualGridHeight = 39, gridLegend = 3.6;
 constexpr double narrowRecords = 21, networkRow = 3;
+constexpr double leastGridHeight = 16; // The heads, a namespace, one record and the folded row.
 
 // Text is as large as whole names allow, down to what a class can read. Below that it shrinks only
 // for the required facts.
@@ -28,8 +29,8 @@ Fit gridFitOf(const LayoutOptions& options, const GridColumns& columns, const Re
     const double wanted = std::max(readable, std::min(room.h / height, room.w / whole));
     const double least =
         columns.leastWidth(std::clamp(needs.inTwoLines, narrowestRecords, narrowRecords));
-    return fitOfText(room.lettering,
-                     std::max(room.lettering.smallest, std::min(wanted, room.w / least)));
+    const double fitting = std::min({wanted, room.w / least, room.h / leastGridHeight});
+    return fitOfText(room.lettering, std::max(room.lettering.smallest, fitting));
 }
 
 bool hasFaultOfNetwork(const cluster::Picture& picture) {
@@ -59,21 +60,40 @@ void giveOwnersTwoLines(std::vector<RowGroup>& groups) {
                 rows->front().least = std::max(rows->front().least, twoLineRow);
 }
 
-// It keeps room for one open record, so that an update moves no column.
-bool isTooLowForTwoLines(const GridDraft& draft, const GridOwners& owners, const Box& room) {
+// It keeps room for one open record, so that an update moves no column. `height` is in ems.
+bool isTooLowForTwoLines(const GridOwners& owners, double height) {
     constexpr double headAndFoot = 8, openRecord = 4;
-    const double needed = headAndFoot + openRecord + twoLineRow * double(owners.owners.size());
-    return room.h > 0 && room.h < draft.em(needed);
+    return height < badgeRow + headAndFoot + openRecord + twoLineRow * double(owners.owners.size());
+}
+
+std::vector<RowGroup> groupsOfGrid(const GridDraft& draft, const GridOwners& owners,
+                                   const LayoutOptions& options, double width) {
+    std::vector<RowGroup> groups = rowGroupsOf(draft.picture, owners, options);
+    if (const auto& other = options.compared)
+        alignRows(groups, rowGroupsOf(*other, gridOwnersOf(*other, options), options));
+    if (!holdsRecordsInOneLine(draft, width)) giveOwnersTwoLines(groups);
+    return groups;
+}
+
+// A row that an earlier story has left open closes before the view scrolls.
+std::vector<RowGroup> groupsInHeight(const GridDraft& draft, const GridOwners& owners, double width,
+                                     double height) {
+    const GridFocus& focus = draft.options.grid;
+    std::vector<RowGroup> groups = groupsOfGrid(draft, owners, draft.options, width);
+    const bool isLeftOpen = focus.open.size() == 1 && !draft.options.compared && !focus.updates &&
+                            !namesObject(focus.kept, focus.open.front());
+    if (!isLeftOpen || height == 0 || leastHeightOf(groups) <= height) return groups;
+
+    LayoutOptions closed = draft.options;
+    closed.grid.open.clear();
+    return groupsOfGrid(draft, owners, closed, width);
 }
 
 // Places the rows and the columns in `room`, which may have no height. Returns the y below them.
 double placeGrid(GridDraft& draft, const GridOwners& owners, Box room) {
     const double head = headHeightOf(draft, room.w), foot = footHeightOf(draft, room.h);
     const double free = room.h > 0 ? std::max(1.0, (room.h - head - foot) / draft.em(1)) : 0;
-    std::vector<RowGroup> groups = rowGroupsOf(draft.picture, owners, draft.options);
-    if (const auto& other = draft.options.compared)
-        alignRows(groups, rowGroupsOf(*other, gridOwnersOf(*other, draft.options), draft.options));
-    if (!holdsRecordsInOneLine(draft, room.w)) giveOwnersTwoLines(groups);
+    std::vector<RowGroup> groups = groupsInHeight(draft, owners, room.w, free);
     std::vector<GridRow> rows =
         fittedRows(std::move(groups), free, draft.options, draft.grid.folded, draft.layout.list);
 
@@ -147,12 +167,15 @@ Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& option
                     std::move(columns),
                     std::move(needs)};
     Box room{gridMargin * words, 0, (width - 2 * gridMargin) * words, 0};
-    room.y = badgeHeightOf(draft, room.w) + (grid.showsNetwork ? draft.em(networkRow) : 0);
-    if (!options.room.empty())
-        room.h = std::max(
-            1.0, (options.room.h / pixels - buttons - legend - heightOfServices(width)) * words -
-                     room.y);
-    draft.isLow = isTooLowForTwoLines(draft, owners, room);
+    const double network = grid.showsNetwork ? networkRow : 0;
+    const double height =
+        options.room.h / pixels - buttons - legend - heightOfServices(width) - network;
+
+    // A low grid has narrower columns, and so may need more rows of badges.
+    draft.isLow = !options.room.empty() && isTooLowForTwoLines(owners, height);
+    const double badges = badgeHeightOf(draft, room.w);
+    room.y = badges + draft.em(network);
+    if (!options.room.empty()) room.h = std::max(1.0, draft.em(height) - badges);
     double y = placeGrid(draft, owners, room);
     placeGridNetwork(draft);
 
