@@ -104,10 +104,16 @@ class ReopenedStories : public tests::PlayerStage {
         return all.at(rng.below(all.size()));
     }
 
+    // QCOMPARE would cut the texts before they differ.
+    static void compareTexts(const Said& said, const Said& again) {
+        QVERIFY2(again.text() == said.text(),
+                 qPrintable("\nsaid:  " + said.text() + "\nagain: " + again.text()));
+    }
+
     static void compareRow(const Said& said, const Said& again) {
         QCOMPARE(again.title, said.title);
         if (said.hasVerdict())
-            QCOMPARE(again.text(), said.text());
+            compareTexts(said, again);
         else
             QCOMPARE(again.brief, noVerdict());
     }
@@ -121,7 +127,7 @@ class ReopenedStories : public tests::PlayerStage {
         const Said caption{{}, {}, original.conclusion};
         const Said again{{}, {}, reopened.conclusion};
         if (caption.hasVerdict())
-            QCOMPARE(again.text(), caption.text());
+            compareTexts(caption, again);
         else
             QCOMPARE(again.conclusion.outcome, Outcome::Ended);
     }
@@ -166,6 +172,8 @@ private Q_SLOTS:
 
     void aFileSavedAtAnyMomentSaysTheSameOrLess_data() {
         tests::addSeeds(tests::quickOrLong(2, 30));
+        QTest::newRow("an outage lasts") << 4405;
+        QTest::newRow("a row settles between a beat and an action") << 4415;
     }
     void aFileSavedAtAnyMomentSaysTheSameOrLess() {
         sim::Rng rng = tests::rngOfRow();
@@ -190,7 +198,7 @@ private Q_SLOTS:
             if (round % 4 != 2) continue;
             const auto replayed = rowsOf(*opened(reread(kept))->moment());
             for (const auto& [action, said] : rowsOf(*original))
-                QCOMPARE(replayed.at(action).text(), said.text());
+                compareTexts(said, replayed.at(action));
         }
         QVERIFY(conclusions > 8);
     }

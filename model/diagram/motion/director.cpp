@@ -80,10 +80,8 @@ void Director::watch(const cluster::Beat& beat, double shown) {
     if (cells_->changesWith(beat)) replaceByCopy(cells_).see(beat, *cast_);
     const std::shared_ptr<const story::Story> before = teller_.story();
     const story::Teller::News news = teller_.see(beat);
-    if (std::exchange(hasSettled_, false) || news != story::Teller::News::None) {
-        tellers_.emplace_back(beat.seq, std::make_shared<const story::Teller>(teller_));
-        if (tellers_.size() > mostTellers) tellers_.pop_front();
-    }
+    lastBeat_ = beat.seq;
+    if (news != story::Teller::News::None) keepTeller(beat.seq, std::nullopt);
     const Cue* cue = cueAt(beat.seq);
     const bool scripted = beat.seq < scriptEnd_;
     const bool step = !scripted && news == story::Teller::News::Step;
@@ -114,15 +112,20 @@ void Director::watch(const cluster::Beat& beat, double shown) {
 
 void Director::settle(const cluster::Picture& now) {
     teller_.settle(now);
-    hasSettled_ = true;
+    keepTeller(lastBeat_ + 1, now.now);
+}
+
+void Director::keepTeller(cluster::RecordSeq from, std::optional<sim::Time> settledAt) {
+    tellers_.push_back({from, settledAt, std::make_shared<const story::Teller>(teller_)});
+    if (tellers_.size() > mostTellers) tellers_.pop_front();
 }
 
 void Director::endScript(cluster::RecordSeq at) {
     scriptEnd_ = at;
-    for (auto& [seq, teller] : tellers_) {
-        auto silent = std::make_shared<story::Teller>(*teller);
+    for (KeptTeller& kept : tellers_) {
+        auto silent = std::make_shared<story::Teller>(*kept.teller);
         silent->endStories();
-        teller = std::move(silent);
+        kept.teller = std::move(silent);
     }
     teller_.endStories();
 }
@@ -145,14 +148,21 @@ void Director::quietUntil(sim::Time until, double shown) {
 }
 
 void Director::cutAfter(double movie) {
+    const sim::Time cut = film_.simulatedAt(movie);
     film_.cutAfter(movie);
     while (!told_.empty() && told_.back().movie > movie) told_.pop_back();
     const cluster::RecordSeq last = std::max(film_.beatAt(movie), beforeFilm_);
     if (cast_->reachesBeyond(last)) replaceByCopy(cast_).forgetBeyond(last);
     if (cells_->reachesBeyond(last)) replaceByCopy(cells_).forgetBeyond(last);
     transits_.clear();
-    while (!tellers_.empty() && tellers_.back().first > last) tellers_.pop_back();
-    teller_ = tellers_.empty() ? firstTeller_ : *tellers_.back().second;
+
+    // Rows that were settled between the last beat and the cut stay so, as they do in a replay.
+    const auto isBeforeCut = [&](const KeptTeller& kept) {
+        return kept.from <= last || (kept.from == last + 1 && kept.settledAt.value_or(cut) < cut);
+    };
+    while (!tellers_.empty() && !isBeforeCut(tellers_.back())) tellers_.pop_back();
+    teller_ = tellers_.empty() ? firstTeller_ : *tellers_.back().teller;
+    lastBeat_ = last;
 }
 
 void Director::keepLastCaption() {
@@ -188,10 +198,9 @@ const Director::Told* Director::toldAfter(double movie) const {
 
 const story::Teller* Director::tellerAt(double movie) const {
     const cluster::RecordSeq last = film_.beatAt(movie);
-    const auto after =
-        std::ranges::upper_bound(tellers_, last, {}, [](const auto& each) { return each.first; });
+    const auto after = std::ranges::upper_bound(tellers_, last, {}, &KeptTeller::from);
     if (after == tellers_.begin() || last < scriptEnd_) return nullptr;
-    return std::prev(after)->second.get();
+    return std::prev(after)->teller.get();
 }
 
 std::shared_ptr<const story::Story> Director::storyAt(double movie) const {

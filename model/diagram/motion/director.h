@@ -79,6 +79,14 @@ public:
     const std::deque<Told>& told() const { return told_; }
 
 private:
+    // The teller after a beat that changed it, or after rows were settled. It is for going back.
+    struct KeptTeller {
+        cluster::RecordSeq from = 0; // It is shown from this record on.
+        std::optional<sim::Time> settledAt;
+        std::shared_ptr<const story::Teller> teller;
+    };
+
+    void keepTeller(cluster::RecordSeq from, std::optional<sim::Time> settledAt);
     std::vector<Hop> hopsTo(const cluster::Beat& beat) const;
     const story::Teller* tellerAt(double movie) const;
     const Cue* cueAt(cluster::RecordSeq seq) const;
@@ -92,9 +100,8 @@ private:
     std::deque<Told> told_;
     story::Teller firstTeller_; // Before any beat.
     story::Teller teller_;
-    bool hasSettled_ = false; // Since the last entry of `tellers_`.
-    // The teller after each beat that changed it, for going back.
-    std::deque<std::pair<cluster::RecordSeq, std::shared_ptr<const story::Teller>>> tellers_;
+    cluster::RecordSeq lastBeat_ = 0;
+    std::deque<KeptTeller> tellers_; // Sorted by `from`.
     std::vector<Cue> script_;
     Told event_;                        // The beat and the step of a cue that is still to come.
     cluster::RecordSeq beforeFilm_ = 0; // The last record before the film.

@@ -38,7 +38,8 @@ void keepWhatStands(const Closed& story, const cluster::Picture& now, SavedStory
 void concludeForSaving(const Story& story, const Teller& teller, const cluster::Picture& now,
                        SavedStory& saved) {
     const Row row = rowOf(story, teller.stories(), now);
-    saved.row = saved.caption = savedFormOf(row.conclusion, row.isFinal, row.at);
+    const sim::Time trueAt = row.isFinal ? row.at : now.now; // An outage has that of its beginning.
+    saved.row = saved.caption = savedFormOf(row.conclusion, row.isFinal, trueAt);
     if (teller.story().get() != &story) return;
 
     const Conclusion closing = closingOf(story, teller.stories(), now);
