@@ -32,6 +32,8 @@ class ShTest : public QObject {
             {"sh", "while :; do echo y; done | { read a; echo $a; }", "y\n"},
             {"sh", "sleep 9 & kill $!; wait $!", "", 143},
             {"sh", "for i in $(seq 500); do true & done; wait; echo $i", "500\n"},
+            {"sh", "echo 'x\\:' | { IFS=: read a b; echo $a; }", "x\n"},
+            {"dash", "echo 'x\\:' | { IFS=: read a b; echo $a; }", "x:\n"},
             {"sh", "sleep 9 | read -t 1 a; echo $?", "1\n"},
             {"sh", "trap 'echo got' USR1; kill -USR1 $$; echo on", "got\non\n"},
             {"sh", "trap 'echo $?; exit 4' EXIT; set -e; false; echo on", "1\n", 4},

@@ -11,23 +11,25 @@ namespace {
 class LineCutter {
 public:
     LineCutter(std::string_view line, std::string_view separators, bool raw) {
-        std::array<bool, 256> separates{};
-        for (const char c : separators) separates[static_cast<unsigned char>(c)] = true;
+        for (const char c : separators) separates_[static_cast<unsigned char>(c)] = true;
         for (std::size_t at = 0; at < line.size(); ++at) {
             const bool quoted = !raw && line[at] == '\\';
             if (quoted && ++at == line.size()) break;
             if (line[at] == '\0' || (quoted && line[at] == '\n')) continue;
             bytes_ += line[at];
-            if (quoted || !separates[static_cast<unsigned char>(line[at])])
-                kinds_ += 'w';
-            else
-                kinds_ += isOneOf(line[at], " \t\n") ? ' ' : ':';
+            kinds_ += quoted ? 'w' : kindOf(line[at]);
         }
         kinds_.erase(kinds_.find_last_not_of(' ') + 1);
         skipBlanks();
     }
 
     bool done() const { return at_ >= kinds_.size(); }
+    bool isInLastField() const { return kinds_.find_first_not_of('w', at_) == std::string::npos; }
+    // BusyBox trims the end of a line without regard to backslashes.
+    void forgetQuotes() {
+        for (std::size_t i = at_; i < kinds_.size(); ++i) kinds_[i] = kindOf(bytes_[i]);
+        kinds_.resize(std::max(at_, kinds_.find_last_not_of(' ') + 1));
+    }
     std::string field() {
         const std::size_t from = at_;
         at_ = std::min(kinds_.find_first_not_of('w', at_), kinds_.size());
@@ -39,12 +41,19 @@ public:
     std::string rest() {
         const std::size_t from = at_;
         std::string only = field();
-        return done() ? only : bytes_.substr(from, kinds_.size() - from);
+        const bool isOnly = done();
+        at_ = kinds_.size();
+        return isOnly ? only : bytes_.substr(from, kinds_.size() - from);
     }
 
 private:
+    char kindOf(char byte) const {
+        if (!separates_[static_cast<unsigned char>(byte)]) return 'w';
+        return isOneOf(byte, " \t\n") ? ' ' : ':';
+    }
     void skipBlanks() { at_ = std::min(kinds_.find_first_not_of(' ', at_), kinds_.size()); }
 
+    std::array<bool, 256> separates_{};
     std::string bytes_;
     std::string kinds_; // For each byte: 'w' in a word, ' ' a blank, ':' another separator.
     std::size_t at_ = 0;
@@ -97,8 +106,11 @@ void assignRecord(Interpreter& shell, const Flags& flags) {
         for (std::int64_t index = 0; !line.done(); ++index)
             shell.assign(*array, line.field(), index);
     }
-    for (const std::string& name : flags.operands)
-        shell.assign(name, &name == &flags.operands.back() ? line.rest() : line.field());
+    for (const std::string& name : flags.operands) {
+        const bool takesRest = &name == &flags.operands.back() || line.isInLastField();
+        if (takesRest && shell.ash()) line.forgetQuotes();
+        shell.assign(name, takesRest ? line.rest() : line.field());
+    }
 }
 
 // One call of `getopts`, which reads the next option.
