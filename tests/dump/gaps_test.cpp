@@ -51,11 +51,14 @@ class GapsTest : public QObject {
     // Without times and the names of new pods, which depend on chance.
     static std::string answers(const document::Document& document) {
         const history::History run = tests::opened(document);
+        const auto workloads = whatif::choicesIn(run.world()).workloads;
+        if (workloads.empty()) return "no workload";
+
         std::string all;
         for (const whatif::Question& question :
              {whatif::Question{{whatif::Lose{{"zone", "b"}}}},
               whatif::Question{{whatif::Drain{{"node", "general-a-1"}}}},
-              whatif::Question{{}, whatif::choicesIn(run.world()).workloads.at(0).workload}}) {
+              whatif::Question{{}, workloads.front().workload}}) {
             const auto answer = whatif::ask(run.world(), question);
             if (!answer) return answer.error().text();
             all += Json{answer->down.size(), answer->lostPods, answer->unplaced.size(),
@@ -65,9 +68,18 @@ class GapsTest : public QObject {
         return all;
     }
 
+    // Each namespace has its own names, such as the ServiceAccount "default".
+    static std::string textAround(const std::vector<Json>& objects, const std::string& ns) {
+        std::string all;
+        for (const Json& each : objects) {
+            const std::string own = text(each, "metadata.namespace");
+            if (ns.empty() || own.empty() || own == ns) all += each.dump();
+        }
+        return all;
+    }
+
     // Knows none of the reader's rules: the rest shows a gap if it has a lost object's uid or name.
     static bool shows(const std::vector<Json>& rest, const std::vector<Json>& lost) {
-        const std::string all = Json(rest).dump();
         const std::map<std::string, const char*> fields = {{"Node", "nodeName"},
                                                            {"PersistentVolume", "volumeName"},
                                                            {"PersistentVolumeClaim", "claimName"},
@@ -76,6 +88,7 @@ class GapsTest : public QObject {
                                                            {"Service", "serviceName"},
                                                            {"Namespace", "namespace"}};
         return std::ranges::any_of(lost, [&](const Json& each) {
+            const std::string all = textAround(rest, text(each, "metadata.namespace"));
             const Json& owners = api::codec::follow(each, "metadata.ownerReferences");
             const auto has = [&](const char* key, const std::string& value) {
                 return all.find(key + ("\":" + Json(value).dump())) != all.npos;
@@ -116,6 +129,9 @@ private Q_SLOTS:
             {{{"cluster-scoped-resources/all.yaml", both}}, "must-gather"},
             {with(shop), ""},
             {with(shop + object("ServiceAccount", "default")), "missing from the dump: shop"},
+            {with(object("Namespace", "kube-system") + object("ServiceAccount", "default")),
+             "missing from the dump: kube-system"},
+            {with(object("Namespace", "kube-public") + object("ServiceAccount", "default")), ""},
             {with(shop, "cluster-resources/pods/default.json"), "missing from the dump: shop"},
             {with("{\"shop\": \"forbidden\"}", "pods-errors.json"), "not be read: pods (shop)"},
             {with("[\"forbidden\"]", "pvs-errors.json"), "not be read: pvs"},
@@ -211,7 +227,10 @@ private Q_SLOTS:
         if (!dump.gap.empty() || !shows(rest, lost)) return;
         if (wholeAnswers_.empty()) wholeAnswers_ = answers(saved({whole_}));
         QVERIFY2(wholeAnswers_.starts_with('['), wholeAnswers_.c_str());
-        QCOMPARE(gone + answers(document), gone + wholeAnswers_);
+        const std::string without =
+            "Without " + (*by ? gone : "the objects from " + std::to_string(end)) + ": ";
+        QCOMPARE(QString::fromStdString(without + answers(document)),
+                 QString::fromStdString(without + wholeAnswers_));
     }
 };
 

@@ -29,6 +29,11 @@ bool isOfPlatform(std::string_view ns) {
     return ns == "default" || ns.starts_with("kube-") || ns.starts_with("openshift");
 }
 
+// The pods of kube-system take room on every node, so answers depend on them.
+bool mayBeLeftOut(std::string_view ns) {
+    return isOfPlatform(ns) && ns != "kube-system";
+}
+
 class GapFinder {
 public:
     GapFinder(const std::vector<Json>& objects, bool hasWholeList) : mayBeCut_(!hasWholeList) {
@@ -52,7 +57,7 @@ public:
         std::vector<base::Sentence> all;
         if (base::Sentence scope = narrowScope(coverage); !scope.empty()) all.push_back(scope);
         for (const std::string_view ns : declared_)
-            if (!podsIn_.contains(ns) && !isOfPlatform(ns) &&
+            if (!podsIn_.contains(ns) && !mayBeLeftOut(ns) &&
                 (coverage.bundled.empty() ? hasDefaults_
                                           : !coverage.bundled.contains(std::string(ns))))
                 absentNamespaces_.emplace(ns);
