@@ -1,5 +1,5 @@
 // A dump that is not whole says so, and a whole one does not.
-#include "api/codec/parts.h"
+#include "api/codec/typed.h"
 #include "app/bench/made_cluster.h"
 #include "document/origin.h"
 #include "document/shown.h"

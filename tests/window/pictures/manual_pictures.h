@@ -37,6 +37,7 @@ protected:
     void finishOne() {
         while (QWidget* popup = QApplication::activePopupWidget()) popup->close();
         stage_.close();
+        presents_ = false;
         stage_.preferences().settings().clear();
         if (!rewritten_.isEmpty())
             QFAIL(qPrintable("was rewritten: " + std::exchange(rewritten_, {}).join(", ")));
@@ -79,6 +80,7 @@ protected:
     }
 
     void present() {
+        presents_ = true;
         stage_.key(Qt::Key_F11);
         stage_.window().showNormal();
         stage_.window().resize(1280, 720);
@@ -124,7 +126,8 @@ protected:
     }
 
     void shoot(const QString& name) {
-        compare(name, [&] { return windowImage(); });
+        compare(
+            name, [&] { return windowImage(); }, captionInOtherFont());
     }
     void shoot(const QString& name, QWidget* alone, const QRegion& varying = {}) {
         QVERIFY2(alone, qPrintable(name));
@@ -165,6 +168,14 @@ protected:
     FigureDesk stage_;
 
 private:
+    // Along the large caption of a slide, a later Inter drifts by several pixels.
+    QRect captionInOtherFont() const {
+        if (pictures::hasInterOfThePictures() || !presents_) return {};
+
+        const QWidget* caption = stage_.window().captionStrip();
+        return {caption->mapTo(&stage_.window(), QPoint()), caption->size()};
+    }
+
     // Waits until the window has stayed the same for longer than any of its own delays.
     void rewrite(const QString& path, const Take& take) {
         constexpr int restMs = 1000;
@@ -177,6 +188,7 @@ private:
         rewritten_ << QFileInfo(path).fileName();
     }
 
+    bool presents_ = false;
     QStringList rewritten_;
 };
 

@@ -1,6 +1,10 @@
 // The pictures of the README, and of the page about the window.
 #include "window/pictures/manual_pictures.h"
 
+#include <QComboBox>
+#include <QLayout>
+#include <QSpinBox>
+
 using namespace maqueta;
 using tests::waitMs;
 
@@ -117,6 +121,12 @@ private Q_SLOTS:
         stage_.trigger("preferences");
         QDialog* dialog = shownDialog();
         QVERIFY(dialog);
+
+        // Later versions of Qt draw a spin box higher, which would move the rows below it.
+        const int usual = dialog->findChild<QComboBox*>()->height();
+        for (QSpinBox* field : dialog->findChildren<QSpinBox*>()) field->setFixedHeight(usual);
+        dialog->layout()->activate();
+        dialog->resize(dialog->width(), dialog->sizeHint().height());
 
         // The rest has the memory in use and a temporary folder.
         const int height = dialog->findChildren<QComboBox*>().last()->geometry().bottom() + 6;
