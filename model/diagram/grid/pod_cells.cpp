@@ -251,9 +251,7 @@ void addStripe(GridDraft& draft, const GridRow& row) {
 std::vector<const cluster::NodeChoice*> verdictsIn(const GridDraft& draft, const GridRow& row) {
     std::vector<const cluster::NodeChoice*> verdicts(draft.columns.count());
     const cluster::SchedulerChoice* choice = draft.options.grid.choice.get();
-    if (!choice || std::ranges::count(row.pods, std::uint32_t(draft.picture.podIndex(
-                                                    choice->ns, choice->pod))) == 0)
-        return verdicts;
+    if (!choice || !row.hasVerdicts) return verdicts;
 
     for (const std::uint32_t worker : draft.columns.workers)
         verdicts[draft.columns.ofMachine[worker]] =

@@ -115,6 +115,7 @@ void foldInto(GridRow& last, const RowGroup& group, std::vector<api::ObjectId>& 
 
     for (const GridRow& row : group.rows) {
         last.pods.insert(last.pods.end(), row.pods.begin(), row.pods.end());
+        last.hasVerdicts |= row.hasVerdicts;
         if (!row.object.empty()) folded.push_back(row.object);
     }
 }
