@@ -252,7 +252,8 @@ void addRules(TrafficDraft& draft, const WorkerCard& card, Look look) {
     const bool isPassed = look == Look::Actor || look == Look::Strong;
     Box box = card.proxy;
     box.w -= wayRoom * sketch.words();
-    const double indent = 0.4 * sketch.words(); // At the right, widthOf() leaves a margin.
+    // The line needs no padding at its right, because widthOf() includes a margin.
+    const double indent = 0.4 * sketch.words();
     const Box line{box.x + indent, box.y, box.w - indent, box.h};
 
     base::Sentence name{MAQUETA_TEXT("Traffic", "kube-proxy's rules")};

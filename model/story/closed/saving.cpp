@@ -38,8 +38,9 @@ void keepWhatStands(const Closed& story, const cluster::Picture& now, SavedStory
 void concludeForSaving(const Story& story, const Teller& teller, const cluster::Picture& now,
                        SavedStory& saved) {
     const Row row = rowOf(story, teller.stories(), now);
-    const sim::Time trueAt = row.isFinal ? row.at : now.now; // An outage has that of its beginning.
-    saved.row = saved.caption = savedFormOf(row.conclusion, row.isFinal, trueAt);
+    // While an outage lasts, row.at is its beginning, but the row's words describe the present.
+    const sim::Time judgedAt = row.isFinal ? row.at : now.now;
+    saved.row = saved.caption = savedFormOf(row.conclusion, row.isFinal, judgedAt);
     if (teller.story().get() != &story) return;
 
     const Conclusion closing = closingOf(story, teller.stories(), now);
