@@ -291,6 +291,11 @@ foreach(seed 1394 1479)
     add_test(NAME storm/${seed} COMMAND storm --seeds ${seed}..${seed} --once)
     set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
 endforeach()
+# Two are reopened while a container refuses visits for a moment, and one while a kubelet backs off.
+foreach(seed 9270151 9220110 9270175)
+    add_test(NAME storm/${seed} COMMAND storm --seeds ${seed}..${seed} --for 10m --once)
+    set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
+endforeach()
 
 if(MAQUETA_SANITIZED_TESTS)
     include(sanitized.cmake)

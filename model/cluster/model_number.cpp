@@ -4,7 +4,7 @@ namespace maqueta::cluster {
 
 // Compiled alone (CMakeLists.txt), so that a test can be built with another number.
 int modelNumber() {
-    return 25;
+    return 26;
 }
 
 } // namespace maqueta::cluster

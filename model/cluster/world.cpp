@@ -90,8 +90,14 @@ World::World(const SavedState& state, Configuration configuration, std::uint64_t
 
 SavedState World::save() const {
     SavedState out = saveMachines();
-    for (const VisitorGroup& group : traffic()->groups)
-        if (group.wish.perSecond > 0) out.visitors.push_back(group.wish);
+    SavedArrivals arrivals{.rng = traffic()->rng.state()};
+    for (const VisitorGroup& group : traffic()->groups) {
+        if (group.wish.perSecond == 0) continue;
+        out.visitors.push_back(group.wish);
+        arrivals.next.push_back(group.nextArrival);
+    }
+    if (!out.visitors.empty()) out.arrivals = std::move(arrivals);
+
     saveRules(*this, visits_, out);
     return out;
 }

@@ -32,6 +32,39 @@ void processKindField(SavedIo io, cluster::ProcessKind& kind) {
     io.named(kind, choicesOf(kind).names, cluster::ProcessKind::Client);
 }
 
+void snapshotField(SavedIo io, cluster::ShelfSnapshot& snapshot) {
+    std::string bytes = io.reads() ? "" : cluster::packSnapshot(snapshot);
+    io.content(bytes);
+    if (!io.reads()) return;
+
+    auto read = cluster::unpackSnapshot(bytes, {});
+    io.expect(read.ok());
+    snapshot = *std::move(read);
+}
+
+// For objects that are no snapshot of a person's.
+void objectsField(SavedIo io, store::Snapshot& objects) {
+    cluster::ShelfSnapshot snapshot{.machine = {}, .taken = {}, .content = objects};
+    snapshotField(io, snapshot);
+    objects = std::move(snapshot.content);
+}
+
+// Calls fields(SavedIo, T&) if there is a value.
+template <class T>
+void optionalField(SavedIo io, const char* name, std::optional<T>& value, const auto& fields) {
+    if (io.has(name, value.has_value())) fields(io[name], value ? *value : value.emplace());
+}
+
+void podWatchBackoffFields(SavedIo io, node::PodWatchBackoff& backoff) {
+    io.field("untilNs", backoff.until.ns, -sim::longestRun.ns, 2 * sim::longestRun.ns);
+    optionalField(io, "pods", backoff.pods, objectsField);
+}
+
+void arrivalsFields(SavedIo io, cluster::SavedArrivals& arrivals) {
+    io["nextNs"].list(arrivals.next, [](SavedIo item, sim::Time& at) { item.value(at); });
+    io["rng"].value(arrivals.rng, INT64_MIN); // It uses all 64 bits.
+}
+
 void savedMachineFields(SavedIo io, SavedMachine& m) {
     io["spec"].converted(m.spec, machineToJson,
                          [](const Json& json) { return machineFromJson(json, {}); });
@@ -51,6 +84,7 @@ void savedMachineFields(SavedIo io, SavedMachine& m) {
     if (io.has("standby", !m.standby.empty())) io["standby"].list(m.standby, processKindField);
     if (io.has("hasRules", !m.hasRules)) io.field("hasRules", m.hasRules);
     runtimeFields(io["runtime"], m.runtime);
+    optionalField(io, "podWatchBackoff", m.podWatchBackoff, podWatchBackoffFields);
 }
 
 // All but its number and time. False for a kind that this version does not have.
@@ -131,23 +165,10 @@ constexpr auto savedActFields = []<class A>(SavedIo io, A& act) {
     act = std::get<A>(std::move(any));
 };
 
-void snapshotField(SavedIo io, cluster::ShelfSnapshot& snapshot) {
-    std::string bytes = io.reads() ? "" : cluster::packSnapshot(snapshot);
-    io.content(bytes);
-    if (!io.reads()) return;
-
-    auto read = cluster::unpackSnapshot(bytes, {});
-    io.expect(read.ok());
-    snapshot = *std::move(read);
-}
-
 void savedRulesFields(SavedIo io, cluster::SavedRules& rules) {
     io["machines"].list(rules.machines, [](SavedIo item, std::uint32_t& id) { item.value(id); });
     io["unheard"].plain(rules.unheard);
-
-    cluster::ShelfSnapshot older{.machine = {}, .taken = {}, .content = rules.older};
-    snapshotField(io["older"], older);
-    rules.older = std::move(older.content);
+    objectsField(io["older"], rules.older);
 }
 
 // etcd's data comes first, then the shelf.
@@ -186,6 +207,7 @@ void savePointFields(SavedIo io, history::SavePoint& savePoint) {
     });
     io["cuts"].list(state.cuts, savedActFields);
     if (io.has("visitors")) io["visitors"].list(state.visitors, savedActFields);
+    optionalField(io, "arrivals", state.arrivals, arrivalsFields);
     if (io.has("loads")) io["loads"].list(state.loads, savedActFields);
     if (io.has("fingerprint", !state.fingerprint.empty()))
         io.field("fingerprint", state.fingerprint);

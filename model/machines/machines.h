@@ -22,8 +22,8 @@ public:
 
     sim::Time now() const { return run_.now; }
     // The processes of a saved state are starting. The clock stands meanwhile: messages and disks
-    // take no time, and nothing makes a beat.
-    bool resuming() const { return run_.resuming; }
+    // take no time, and nothing makes a beat. Null at any other time.
+    const SavedState* resuming() const { return run_.resuming; }
     std::uint64_t events() const { return run_.events; }
     std::size_t pending() const { return run_.queue.size(); } // events to come, old timers included
     std::uint64_t nextSeq() const { return run_.queue.nextSeq(); } // of the next record

@@ -111,6 +111,8 @@ SavedState Machines::saveMachines() const {
         for (const network::ProcessId id : m.processes) {
             const Process& p = process(id);
             if (takesLease(p.kind) && !(p.running && leading(p))) saved.standby.push_back(p.kind);
+            if (p.kind == ProcessKind::Kubelet && p.running)
+                saved.podWatchBackoff = kubelet(p).podWatchBackoff();
         }
         out.machines.push_back(std::move(saved));
     }
@@ -162,7 +164,7 @@ void Machines::load(const SavedState& state, Step& step) {
 
 // Each process starts when all that it asks is there, so none has to wait for a timer.
 void Machines::resume(const SavedState& state, Step& step, const std::function<void()>& settle) {
-    run_.resuming = true;
+    run_.resuming = &state;
     const auto start = [&](ProcessKind kind, bool standby = false) {
         for (const network::ProcessId id : std::vector(processesOf(kind))) {
             const SavedMachine& saved = state.machines[process(id).machine.value];
@@ -193,7 +195,7 @@ void Machines::resume(const SavedState& state, Step& step, const std::function<v
     start(ProcessKind::Client);
     start(ProcessKind::ControllerManager);
     start(ProcessKind::Scheduler);
-    run_.resuming = false;
+    run_.resuming = nullptr;
 
     // These start as after a crash, so none takes over the identity in a Lease.
     start(ProcessKind::ControllerManager, true);

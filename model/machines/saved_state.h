@@ -8,6 +8,7 @@
 #pragma once
 
 #include "machines/machines.h"
+#include "node/pod_watch_backoff.h"
 
 #include <cstdint>
 #include <vector>
@@ -27,6 +28,13 @@ struct SavedMachine {
     // Its Scheduler and Controller Manager, unless they lead. A Lease may name their predecessors.
     std::vector<ProcessKind> standby = {};
     bool hasRules = true; // False for a node whose kube-proxy has not run since it was switched on.
+    std::optional<node::PodWatchBackoff> podWatchBackoff = {};
+};
+
+// With these, the visits that were about to come still come at the same moments, and the same ways.
+struct SavedArrivals {
+    std::vector<sim::Time> next = {}; // One for each of SavedState::visitors.
+    std::uint64_t rng = 0;
 };
 
 // What the nodes' network last heard from the API, as a difference to etcd's data.
@@ -54,6 +62,7 @@ struct SavedState {
     bool alarm = false;                                  // etcd's NOSPACE
     network::MachineId etcdLeader = {};                  // Invalid if none is known.
     std::vector<SavedRules> rules = {};                  // Only those that are out of date.
+    std::optional<SavedArrivals> arrivals = {};
 };
 
 } // namespace maqueta::cluster

@@ -38,6 +38,7 @@ class Member;
 namespace maqueta::cluster {
 
 class Person;
+struct SavedState;
 
 struct Process {
     ProcessKind kind = ProcessKind::Kubelet;
@@ -84,7 +85,7 @@ inline constexpr std::size_t mostMembers = 16; // of a cluster that etcdutl foun
 struct RunState {
     sim::Rng rng;
     sim::Time now;
-    bool resuming = false; // See Machines::resuming().
+    const SavedState* resuming = nullptr; // See Machines::resuming().
     std::uint64_t events = 0;
     sim::EventQueue queue;
     sim::Fingerprint fingerprint;

@@ -54,15 +54,15 @@ Kubelet::Kubelet(sim::Cow<NodeConfig> config, sim::Cow<KubeletOptions> options, 
 
 void Kubelet::start(Runtime& runtime, Outbox& out) {
     Work s{runtime, out, out.now()};
-    begin(false, s);
+    begin(false, std::nullopt, s);
 }
 
-void Kubelet::resume(Runtime& runtime, Outbox& out) {
+void Kubelet::resume(const std::optional<PodWatchBackoff>& backoff, Runtime& runtime, Outbox& out) {
     Work s{runtime, out, out.now()};
-    begin(true, s);
+    begin(true, backoff, s);
 }
 
-void Kubelet::begin(bool resumes, Work& s) {
+void Kubelet::begin(bool resumes, const std::optional<PodWatchBackoff>& backoff, Work& s) {
     *this = Kubelet(std::move(config_), std::move(options_), sim::Rng(rng_.next()));
     resumed_ = resumes;
     startedAt_ = s.now;
@@ -81,8 +81,34 @@ void Kubelet::begin(bool resumes, Work& s) {
     }
     lease_.start(*options_, config_->name, tokenOf(Token::Lease), sim::Rng(rng_.next()), s.out);
     client_.inform(api::Kind::Node, fieldEquals("metadata.name", config_->name), s.out);
-    client_.inform(api::Kind::Pod, fieldEquals("spec.nodeName", config_->name), s.out);
+    watchPods(backoff, s);
     registerNode(s);
+}
+
+void Kubelet::watchPods(const std::optional<PodWatchBackoff>& backoff, Work& s) {
+    const api::FieldSelector own = fieldEquals("spec.nodeName", config_->name);
+    if (!backoff) return client_.inform(api::Kind::Pod, own, s.out);
+
+    Hearing hearing(*this, s);
+    const store::Table* known = backoff->pods ? &backoff->pods->root.table : nullptr;
+    client_.resumeInformer(api::Kind::Pod, own, known, backoff->until, s.out, hearing);
+}
+
+std::optional<PodWatchBackoff> Kubelet::podWatchBackoff() const {
+    const api::Informer* informer = client_.informer(api::Kind::Pod);
+    if (!informer || informer->backsOffUntil() == sim::Time::never()) return std::nullopt;
+    if (!informer->synced) return PodWatchBackoff{informer->backsOffUntil(), std::nullopt};
+
+    // An informer knows only the last revision of each object.
+    store::Root pods{.table = {}, .revision = 1};
+    for (auto pod = informer->table.begin(); !pod.atEnd(); ++pod) {
+        store::KeyValue entry = pod.value();
+        entry.createRevision = entry.modRevision;
+        entry.version = 1;
+        pods.revision = std::max(pods.revision, entry.modRevision);
+        pods.table.set(pod.key(), std::move(entry));
+    }
+    return PodWatchBackoff{informer->backsOffUntil(), store::snapshotOf(store::Mvcc(pods, {}))};
 }
 
 void Kubelet::onMessage(const api::ToClient& message, Runtime& runtime, Outbox& out) {

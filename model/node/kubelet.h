@@ -14,6 +14,7 @@
 #include "node/node_object.h"
 #include "node/outbox.h"
 #include "node/pod/state.h"
+#include "node/pod_watch_backoff.h"
 #include "node/puller.h"
 #include "node/runtime.h"
 #include "node/static_pods.h"
@@ -59,7 +60,7 @@ public:
     // The process starts (again): memory is empty, the runtime is as it was left.
     void start(Runtime& runtime, Outbox& out);
     // The same for a saved state: it goes on as the kubelet that has been running all along.
-    void resume(Runtime& runtime, Outbox& out);
+    void resume(const std::optional<PodWatchBackoff>& backoff, Runtime& runtime, Outbox& out);
     // Begins the commands of a saved pod again. The kubelet need not run, or reach the API.
     void resumePod(std::string_view podUid, Runtime& runtime, Outbox& out);
     void onMessage(const api::ToClient& message, Runtime& runtime, Outbox& out);
@@ -91,6 +92,7 @@ public:
     sim::Time lastHeartbeat() const { return lease_.lastRenewal(); }
     sim::Time nextHeartbeat() const { return lease_.nextRenewal(); }
     std::size_t podCount() const { return pods_->size(); }
+    std::optional<PodWatchBackoff> podWatchBackoff() const;
     // All pods that it knows, in order of hearing.
     std::vector<PodPicture> picture(const Runtime& runtime, sim::Time now) const;
     // What its /metrics/resource says of the node now.
@@ -108,7 +110,8 @@ private:
     };
 
     // kubelet.cpp: what comes in
-    void begin(bool resumes, Work& s);
+    void begin(bool resumes, const std::optional<PodWatchBackoff>& backoff, Work& s);
+    void watchPods(const std::optional<PodWatchBackoff>& backoff, Work& s);
     void onReply(std::uint64_t cookie, const api::Response& response, Work& s);
     void onPod(const api::Versioned& before, const api::Versioned& now, Work& s);
     void onPodsSynced(Work& s);

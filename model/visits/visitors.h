@@ -54,6 +54,7 @@ struct VisitCounts {
 struct VisitorGroup {
     SetVisitors wish;
     std::uint16_t life = 0; // Counts changes of the rate; older arrivals are void.
+    sim::Time nextArrival;
     VisitCounts all;
     Latencies latencies;
     // Counts of the last seconds and the current one, indexed by second modulo `window`.

@@ -42,6 +42,13 @@ void Visits::load(const SavedState& saved) {
 void Visits::resume(const SavedState& saved) {
     resumeNodes(saved);
     for (const SetVisitors& wish : saved.visitors) static_cast<void>(set(wish));
+    if (!saved.arrivals || saved.arrivals->next.size() != seen().groups.size()) return;
+
+    state().rng = sim::Rng(saved.arrivals->rng);
+    for (std::uint32_t index = 0; index < seen().groups.size(); ++index) {
+        ++state().groups[index].life;
+        planArrival(index, std::max(now(), saved.arrivals->next[index]));
+    }
 }
 
 // Rules are read only while somebody asks for something.
@@ -65,8 +72,13 @@ void Visits::planArrival(std::uint32_t index) {
     const VisitorGroup& group = seen().groups[index];
     if (group.wish.perSecond <= 0) return;
     const std::int64_t mean = 1'000'000'000 * standsFor() / rateOf(group.wish, now());
-    schedule(EventKind::VisitorComes, now() + sim::nanoseconds(state().rng.between(0, 2 * mean)),
-             index, 0, group.life);
+    planArrival(index, now() + sim::nanoseconds(state().rng.between(0, 2 * mean)));
+}
+
+void Visits::planArrival(std::uint32_t index, sim::Time at) {
+    VisitorGroup& group = state().groups[index];
+    group.nextArrival = at;
+    schedule(EventKind::VisitorComes, at, index, 0, group.life);
 }
 
 void Visits::arrive(std::uint32_t index, std::uint16_t life) {

@@ -60,6 +60,7 @@ private:
     void begin();
     void followAnew(Visit& visit);
     void planArrival(std::uint32_t group);
+    void planArrival(std::uint32_t index, sim::Time at);
     std::int64_t standsFor() const;
     // visits_entrance.cpp
     Entrance entranceOf(std::string_view to, std::int32_t port);

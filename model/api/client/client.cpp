@@ -111,6 +111,22 @@ void Client::inform(Kind kind, FieldSelector fieldSelector, Outbox& out) {
     startList(informers.size() - 1, out);
 }
 
+void Client::resumeInformer(Kind kind, FieldSelector fieldSelector, const store::Table* known,
+                            sim::Time retryAt, Outbox& out, Sink& sink) {
+    Informer& informer = informers_.write().emplace_back();
+    informer.kind = kind;
+    informer.fieldSelector = std::move(fieldSelector);
+    informer.retryAt = std::max(retryAt, out.now());
+    arm(informer.retryAt, out);
+    if (!known) return;
+
+    informer.table = *known;
+    informer.synced = true;
+    diff({}, *known, prefixOf(kind),
+         [&](const Versioned& was, const Versioned& is) { sink.onChange(kind, was, is); });
+    sink.onSynced(kind);
+}
+
 void Client::reset() {
     calls_.clear();
     firstWaiting_ = nextNumber_;

@@ -97,6 +97,8 @@ struct Informer {
 
     Versioned get(std::string_view ns, std::string_view name) const;
     Versioned getByKey(std::string_view key) const;
+    // When it lists or watches again after a failure. Never, unless it is backing off.
+    sim::Time backsOffUntil() const { return retryAt; }
 
 private:
     friend class Client;
@@ -129,6 +131,10 @@ public:
     void callOnce(RequestRef request, std::uint64_t cookie, Outbox& out);
     // Starts to list and watch a kind; all objects come to the Sink as they are found.
     void inform(Kind kind, FieldSelector fieldSelector, Outbox& out);
+    // The same for an informer of a saved state that was backing off: it lists at `retryAt`. If it
+    // had listed before, the Sink hears of the `known` objects at once.
+    void resumeInformer(Kind kind, FieldSelector fieldSelector, const store::Table* known,
+                        sim::Time retryAt, Outbox& out, Sink& sink);
     // Forgets all informers and calls, as a part that loses its leadership does.
     void reset();
 

@@ -1,6 +1,7 @@
 // Machines get and lose power; processes start, end and are started again.
 #include "api/kinds/node.h"
 #include "machines/parts.h"
+#include "machines/saved_state.h"
 #include "machines/static_pods/kubeadm_files.h"
 
 #include <algorithm>
@@ -93,7 +94,10 @@ void Supervisor::startProcess(network::ProcessId id) {
         break;
     case ProcessKind::Kubelet:
         withKubelet(p.machine, [&](node::Kubelet& kubelet, auto&... rest) {
-            w_.resuming() ? kubelet.resume(rest...) : kubelet.start(rest...);
+            if (const SavedState* saved = w_.resuming())
+                kubelet.resume(saved->machines[p.machine.value].podWatchBackoff, rest...);
+            else
+                kubelet.start(rest...);
         });
         break;
     case ProcessKind::Scheduler:
