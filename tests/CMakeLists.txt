@@ -296,6 +296,9 @@ foreach(seed 9270151 9220110 9270175)
     add_test(NAME storm/${seed} COMMAND storm --seeds ${seed}..${seed} --for 10m --once)
     set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
 endforeach()
+# A full member without a leader is repaired while its alarm waits to be proposed.
+add_test(NAME storm/5100157 COMMAND storm --seeds 5100157..5100157 --once)
+set_tests_properties(storm/5100157 PROPERTIES LABELS storm)
 
 if(MAQUETA_SANITIZED_TESTS)
     include(sanitized.cmake)

@@ -231,12 +231,19 @@ void Member::noticeLeader(Outbox& out) {
     }
 }
 
+void Member::setStoreFull(bool full) {
+    options_.storeFull = full;
+    if (!full) dropHeldAlarm();
+}
+
+void Member::dropHeldAlarm() {
+    std::erase_if(proposals_, [&](const EntryRef& entry) { return raisesAlarmOf(*entry, id()); });
+}
+
 void Member::proposeHeld(Outbox& out) {
     if (proposals_.empty() || raft_.leader() == 0 || raft_.leadTransferee() != 0) return;
     // etcd asks for an alarm as for any request, so one that finds no leader in time is given up.
-    if (out.now() - alarmAskedAt_ > options_.requestTimeout())
-        std::erase_if(proposals_,
-                      [&](const EntryRef& entry) { return raisesAlarmOf(*entry, id()); });
+    if (out.now() - alarmAskedAt_ > options_.requestTimeout()) dropHeldAlarm();
     if (proposals_.empty()) return;
 
     base::Ref<EntryBatch> batch(new EntryBatch);

@@ -49,8 +49,9 @@ public:
     // Its disk has no space left: it ends when it next has to write its log, as etcd does.
     void setDiskFull(bool full) { options_.diskFull = full; }
     // Its quota (--quota-backend-bytes) is used up, or is not any more: it raises the NOSPACE alarm
-    // when a client wants to write. The alarm stays until somebody disarms it.
-    void setStoreFull(bool full) { options_.storeFull = full; }
+    // when a client wants to write. The alarm stays until somebody disarms it. One that still
+    // waits for a leader is dropped with its cause, because nobody could disarm it yet.
+    void setStoreFull(bool full);
     // An entry of its log on disk is damaged; it will notice when it starts again.
     void damageLog() { synced_.damage(); }
 
@@ -152,6 +153,7 @@ private:
     bool answerReads(Outbox& out);
     void failAskedReads(ErrorCode reason, Outbox& out);
     void raiseAlarm(sim::Time now);
+    void dropHeldAlarm();
     void expireRequests(Outbox& out);
     ErrorCode timeoutReason(sim::Time start) const;
 
