@@ -274,30 +274,32 @@ set_tests_properties(storm/planted PROPERTIES LABELS storm TIMEOUT 900)
 add_test(NAME storm/short COMMAND storm --seeds 1..8 --for 5m)
 add_test(NAME storm/long CONFIGURATIONS Long COMMAND storm --seeds 9..60 --for 5m)
 set_tests_properties(storm/short storm/long PROPERTIES LABELS storm TIMEOUT 900)
+# A seed that has found a bug keeps its course only in the version in which it did.
+set(found_in --kubernetes-version 1.32)
 # These two remove a machine while visitors ask its pods.
 foreach(seed 7770011 6600236)
-    add_test(NAME storm/${seed} COMMAND storm --plain --seeds ${seed}..${seed} --for 10m)
+    add_test(NAME storm/${seed} COMMAND storm ${found_in} --plain --seeds ${seed}..${seed} --for 10m)
     set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
 endforeach()
 # The first ends while a Lease names a process that has gone. In the second a leader commits and stops in one event.
 # In the third an EndpointSlice names pods that have gone, until a broken watch is back; then an
 # autoscaler ends a pod while a request is on its way there.
 foreach(seed 9260228 9260394 9261476)
-    add_test(NAME storm/${seed} COMMAND storm --plain --seeds ${seed}..${seed})
+    add_test(NAME storm/${seed} COMMAND storm ${found_in} --plain --seeds ${seed}..${seed})
     set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
 endforeach()
 # These are reopened while the nodes' Leases are old: the controllers have no leader, or a new one.
 foreach(seed 1394 1479)
-    add_test(NAME storm/${seed} COMMAND storm --seeds ${seed}..${seed} --once)
+    add_test(NAME storm/${seed} COMMAND storm ${found_in} --seeds ${seed}..${seed} --once)
     set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
 endforeach()
 # Two are reopened while a container refuses visits for a moment, and one while a kubelet backs off.
 foreach(seed 9270151 9220110 9270175)
-    add_test(NAME storm/${seed} COMMAND storm --seeds ${seed}..${seed} --for 10m --once)
+    add_test(NAME storm/${seed} COMMAND storm ${found_in} --seeds ${seed}..${seed} --for 10m --once)
     set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
 endforeach()
 # A full member without a leader is repaired while its alarm waits to be proposed.
-add_test(NAME storm/5100157 COMMAND storm --seeds 5100157..5100157 --once)
+add_test(NAME storm/5100157 COMMAND storm ${found_in} --seeds 5100157..5100157 --once)
 set_tests_properties(storm/5100157 PROPERTIES LABELS storm)
 
 if(MAQUETA_SANITIZED_TESTS)

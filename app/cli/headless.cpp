@@ -75,24 +75,13 @@ void addTargetNamespace(HeadlessPlan& plan, const store::Root& cluster) {
     plan.objects.insert(plan.objects.begin(), json);
 }
 
-// May give the plan a later version of Kubernetes, if the input allows that.
 base::Status planManifests(HeadlessPlan& plan, const HeadlessInput& input) {
     const std::vector<std::filesystem::path> paths(input.manifests.begin(), input.manifests.end());
-    const bool chooses = input.anyVersion && input.file.empty() && !input.options.version;
-    api::Version& version = plan.document.settings.version;
+    const api::Version version = plan.document.settings.version;
     InputOptions options = input.options;
     options.version = version;
     options.adapts = input.forDrawing;
-    std::string said; // What helm says of a version that is not taken is no news.
-    const auto keep = [&](const std::string& piece) { said += piece; };
-    ManifestInput read =
-        readInput(paths, options, {}, chooses ? platform::HearErrors(keep) : printChildErrors);
-    if (chooses && read.needsVersion) {
-        options.version = version = *read.needsVersion;
-        read = readInput(paths, options);
-    } else if (!said.empty()) {
-        printChildErrors(said);
-    }
+    ManifestInput read = readInput(paths, options);
     if (!read.objects) return read.objects.error();
     // A drawing gets stand-ins for all the namespaces that it lacks.
     if (!input.forDrawing) plan.targetNamespace = input.options.targetNamespace;
@@ -102,13 +91,6 @@ base::Status planManifests(HeadlessPlan& plan, const HeadlessInput& input) {
                                  ? manifest::Definitions::AllKnown
                                  : manifest::Definitions::OthersMayExist;
     plan.review = manifest::review(*read.objects, nullptr, definitions, version);
-    if (chooses && plan.review.needed > version) {
-        // A later version may be stricter with another object.
-        manifest::Review later =
-            manifest::review(*read.objects, nullptr, definitions, plan.review.needed);
-        if (later.refused.empty() || !plan.review.refused.empty()) plan.review = std::move(later);
-        version = plan.review.version;
-    }
     plan.review.warnings = std::move(read.warnings);
     plan.objects = plan.review.objects();
     plan.title = paths.size() == 1 ? inputName(paths.front())
@@ -141,8 +123,8 @@ base::Result<HeadlessInput> headlessInput(const Arguments& arguments) {
 base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
     HeadlessPlan plan;
     if (input.file.empty()) {
-        plan.document.topology =
-            input.course ? cluster::courseTopology() : cluster::defaultTopology();
+        plan.document = document::newCluster(input.course ? cluster::courseTopology()
+                                                          : cluster::defaultTopology());
     } else {
         auto document = loadDocument(input.file);
         if (!document) return document.error();

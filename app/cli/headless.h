@@ -22,8 +22,7 @@ struct HeadlessInput {
     std::optional<std::uint64_t> seed;
     bool forDrawing = false; // The manifests are adapted, and left to app/picture/design.h.
     InputOptions options = {};
-    bool course = false;     // Without a file, the course cluster instead of the default one.
-    bool anyVersion = false; // Without a file or a version, take the one that the manifests need.
+    bool course = false; // Without a file, the course cluster instead of the default one.
 };
 // From the first positional argument, --apply, --script, --seed and `inputFlags`.
 base::Result<HeadlessInput> headlessInput(const Arguments& arguments);

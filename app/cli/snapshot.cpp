@@ -1,9 +1,5 @@
 // maqueta snapshot: snapshots of the store as files, without a window; the words are those of
 // etcdctl and etcdutl.
-#include "api/authentication/namespace_objects.h"
-#include "api/system_objects.h"
-#include "api/view/cluster_view.h"
-#include "api/walk.h"
 #include "app/cli/headless.h"
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
@@ -12,7 +8,6 @@
 #include "app/storage/snapshot_file.h"
 #include "base/utf8.h"
 #include "document/picture_file.h"
-#include "document/saved_states.h"
 #include "machines/etcd/snapshot_bytes.h"
 
 #include <algorithm>
@@ -135,32 +130,12 @@ int showStatus(const std::vector<std::string>& words) {
                         {"clusterId", cluster::hexText(content.clusterId)},
                         {"machine", snapshot->machine},
                         {"taken", sim::clockText(snapshot->taken, 3)},
-                        {"format", cluster::snapshotFormat}};
+                        {"format", formatOfSnapshotFile(files[0])}};
     if (format == "json")
         printJson(facts);
     else
         printFacts(facts);
     return success;
-}
-
-// A snapshot does not name its model. The models that read no commands made no root certificate.
-bool hasPodsOfEarlierModel(const store::Table& objects) {
-    bool hasPods = false;
-    api::forEachObject(objects, api::Kind::Pod, {}, [&](const api::Object& pod) {
-        hasPods = hasPods || !api::isSystemObject(pod);
-    });
-    return hasPods && !api::ClusterView(objects).get(api::Kind::ConfigMap, "default",
-                                                     api::authentication::rootCertificateMap);
-}
-
-base::Status stopReadingCommands(HeadlessPlan& plan, history::History& history) {
-    auto document =
-        document::withSetting(document::kept(plan.document, history), "kubelet.readsCommands", 0);
-    if (!document) return document.error();
-    plan.document = *std::move(document);
-    plan.configuration.kubelet.readsCommands = false;
-    history = beginHistory(plan).value();
-    return {};
 }
 
 int restoreIntoDocument(const std::vector<std::string>& words) {
@@ -202,15 +177,6 @@ int restoreIntoDocument(const std::vector<std::string>& words) {
         return complain(error, workFailed);
     }
     const auto number = static_cast<std::uint32_t>(history.world().shelf().size());
-    if (plan->configuration.kubelet.readsCommands &&
-        hasPodsOfEarlierModel(history.world().shelf()[number - 1].content.root.table)) {
-        if (base::Status status = stopReadingCommands(*plan, history); !status)
-            return complain(status.error(), workFailed);
-        complain({.message = "an earlier version saved it, so kubelet.readsCommands is turned off, "
-                             "and its pods run as they did",
-                  .file = files[1]},
-                 success);
-    }
     if (base::Status status = history.act(cluster::RestoreSnapshot{
             .snapshot = number, .bumpRevision = static_cast<std::int64_t>(*bump)});
         !status)

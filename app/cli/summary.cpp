@@ -286,8 +286,7 @@ void printSummary(const Json& summary) {
     print(stdout, "Simulated %.1f s in %.2f s: %llu events, %s\n",
           s["simulated_seconds"].get<double>(), s["wall_seconds"].get<double>(),
           static_cast<unsigned long long>(s["events"].get<std::uint64_t>()), run.c_str());
-    if (const std::string version = s["kubernetes_version"]; version != api::Version().text())
-        print(stdout, "Kubernetes %s\n", version.c_str());
+    print(stdout, "Kubernetes %s\n", s["kubernetes_version"].get<std::string>().c_str());
     print(stdout, "\nNodes\n");
     int width = widthOfNames(s["nodes"], 24);
     for (const Json& n : s["nodes"])

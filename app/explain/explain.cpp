@@ -159,7 +159,9 @@ int explainCommand(const std::vector<std::string>& words) {
     const auto options = inputOptions(*arguments);
     if (!options) return complainUsage("explain", options.error().message);
     if (cluster) return explainPod({files, *pod, *scoring, format == "json", *options});
-    return runCases(files, arguments->has("--check"), options->version.value_or(api::Version()));
+    // The recorded cases are decisions of the oldest version.
+    return runCases(files, arguments->has("--check"),
+                    options->version.value_or(api::oldestVersion));
 }
 
 } // namespace maqueta::app

@@ -27,7 +27,7 @@ base::Result<scheduler::ClusterInput> clusterInDump(const std::vector<std::strin
     printWarnings(reading->warnings);
     if (!reading->flaws.empty()) return reading->flaws.front();
     if (!reading->dump.gap.empty()) printWarnings({base::refusal(reading->dump.gap)});
-    const api::Version dumped = api::versionIn(reading->dump.version).value_or(api::Version());
+    const api::Version dumped = api::versionIn(reading->dump.version).value_or(api::newestVersion);
     scheduler::ClusterInput cluster(chosen.value_or(api::nearestVersion(dumped)));
     for (std::size_t i = 0; i < reading->sources.size(); ++i) {
         const auto& [file, place] = reading->sources[i];

@@ -32,15 +32,15 @@ bool isImported(const api::KindInfo& kind) {
 // Those that the oldest version has.
 AskedKinds askedKinds() {
     AskedKinds kinds{"nodes"}; // First, so that a server that is no cluster fails at once.
-    for (const api::KindInfo& kind : api::kindsServedBy({}))
+    for (const api::KindInfo& kind : api::kindsServedBy(api::oldestVersion))
         if (kind.kind != api::Kind::Node && isImported(kind)) kinds.emplace_back(kind.plural);
     return kinds;
 }
 
 AskedKinds laterKinds() {
     AskedKinds kinds;
-    for (const api::KindInfo& kind :
-         api::kindsServedBy(api::newestVersion()).subspan(api::kindsServedBy({}).size()))
+    for (const api::KindInfo& kind : api::kindsServedBy(api::newestVersion)
+                                         .subspan(api::kindsServedBy(api::oldestVersion).size()))
         if (isImported(kind)) kinds.emplace_back(kind.plural);
     return kinds;
 }

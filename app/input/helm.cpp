@@ -92,7 +92,7 @@ std::string chartName(const fs::path& path) {
 
 std::vector<std::string> helmTemplate(const InputOptions& options) {
     // A chart asks for "policy/v1" or for "policy/v1/PodDisruptionBudget".
-    const api::Version cluster = options.version.value_or(api::Version());
+    const api::Version cluster = options.version.value_or(api::newestVersion);
     std::set<std::string> served;
     for (const api::KindInfo& kind : api::kindsServedBy(cluster))
         for (const std::string& version : api::servedVersions(kind.kind))

@@ -28,11 +28,10 @@ window, - is standard input.
   --set KEY=VALUE          a value for a chart, which overrides the files; can be repeated
   --api-versions VERSION   a further API version that a chart sees; can be repeated
   --enable-helm            let a kustomization run helm, which may download charts
-  --kubernetes-version V   of a new cluster, %s to %s. By default the oldest, and in the window
-                           the newest. A dump has its own
+  --kubernetes-version V   of a new cluster, %s to %s (default: the newest). A dump has its own
 )";
     std::fputs(help, stdout);
-    std::printf(ofInput, api::Version().text().c_str(), api::newestVersion().text().c_str());
+    std::printf(ofInput, api::oldestVersion.text().c_str(), api::newestVersion.text().c_str());
     return success;
 }
 

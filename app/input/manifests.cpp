@@ -304,8 +304,8 @@ ManifestInput readInput(const std::vector<fs::path>& paths, const InputOptions& 
     if (input.objects ||
         !base::contains(said + input.objects.error().message, "requires kubeVersion"))
         return input;
-    input.needsVersion =
-        api::laterVersionThat(options.version.value_or(api::Version()), [&](api::Version version) {
+    input.needsVersion = api::laterVersionThat(
+        options.version.value_or(api::newestVersion), [&](api::Version version) {
             InputOptions later = options;
             later.version = version;
             ManifestInput trial;

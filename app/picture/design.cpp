@@ -197,7 +197,7 @@ std::vector<cluster::MachineSpec> runUntilSettled(history::History& history,
 std::vector<cluster::MachineSpec> workersLackingFor(const manifest::Review& design,
                                                     const std::atomic<bool>* stop) {
     HeadlessPlan plan;
-    plan.document.topology = cluster::defaultTopology();
+    plan.document = document::newCluster(cluster::defaultTopology());
     plan.document.settings.version = design.version;
     plan.configuration = plan.document.settings.configuration().value();
     plan.review = design;

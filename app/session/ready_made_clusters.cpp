@@ -72,12 +72,8 @@ std::vector<ReadyMadeCluster> readyMadeClusters() {
 }
 
 std::unique_ptr<Player> playerOf(const ReadyMadeCluster& made, api::Version version) {
-    using enum cluster::Role;
-    document::Document document;
-    document.topology = made.topology;
+    document::Document document = document::newCluster(made.topology);
     document.settings.version = version;
-    if (made.topology.count(ControlPlane) > 1 && made.topology.count(Worker) > 1)
-        document.settings.values["cluster.dnsOnWorkers"] = 1;
 
     constexpr sim::Time calmMoment{sim::seconds(60).ns};
     if (made.fromPowerOn)

@@ -197,7 +197,7 @@ private:
     // is about to move the film on.
     std::optional<Displayed> displayed() const;
 
-    std::atomic<api::Version> newVersion_ = api::newestVersion();
+    std::atomic<api::Version> newVersion_ = api::newestVersion;
     std::atomic<bool> openingCancelled_ = false;
     std::atomic<bool> closing_ = false;
     std::atomic<int> editsToShow_ = 0;

@@ -16,5 +16,7 @@ base::Status saveSnapshotFile(const cluster::ShelfSnapshot& snapshot, const std:
 base::Result<cluster::ShelfSnapshot> loadSnapshotFile(const std::string& path);
 // Returns the unchecked bytes, which the act LoadSnapshot takes.
 base::Result<std::string> readSnapshotFile(const std::string& path);
+// The two above return today's format. This one tells in which a whole file was written.
+int formatOfSnapshotFile(const std::string& path);
 
 } // namespace maqueta::app

@@ -23,7 +23,7 @@ class MainWindow : public QMainWindow {
 public:
     // Opens the file, or the default cluster when there is none. Manifests get an empty cluster.
     MainWindow(Preferences& preferences, const QString& file,
-               api::Version version = api::newestVersion());
+               api::Version version = api::newestVersion);
     ~MainWindow() override;
 
     // Opens them as if they were dropped, once the first cluster stands.

@@ -83,7 +83,7 @@ int windowCommand(const std::vector<std::string>& words) {
     Preferences preferences;
     preferences.applyLanguage();
     MainWindow window(preferences, several ? QString() : paths.value(0),
-                      options->version.value_or(api::newestVersion()));
+                      options->version.value_or(api::newestVersion));
     window.findChild<FileCommands*>()->setStartOptions(*options);
     if (several) window.openAfterStart(paths);
     application.captions = window.captionStrip();

@@ -51,8 +51,8 @@ Remark remarkOnDropped(const std::string& path, Version sentTo, Version first) {
     const base::Sentence says{
         MAQUETA_TEXT("Treatment", "Kubernetes {version} drops {field} by default"),
         {{"version", sentTo.text()}, {"field", path.substr(path.rfind('.') + 1)}}};
-    return first <= newestVersion() ? Remark{path, withAdviceToChoose(first, says), first}
-                                    : Remark{path, says};
+    return first <= newestVersion ? Remark{path, withAdviceToChoose(first, says), first}
+                                  : Remark{path, says};
 }
 
 // "spec.containers[0].env" for the pointer "/spec/containers/0/env".
@@ -102,7 +102,7 @@ void remarkOnTopologyLabels(const Json& object, std::vector<Remark>& remarks) {
 
 std::vector<Remark> remarksOnLaterFields(const Json& object, std::optional<Version> sentTo) {
     std::vector<Remark> remarks;
-    for (const schema::LaterField& later : fieldsThatMatterAfter(Version(), object)) {
+    for (const schema::LaterField& later : fieldsThatMatterAfter(oldestVersion, object)) {
         if (const Version first = later.field->keptFrom(); sentTo && first > *sentTo)
             remarks.push_back(remarkOnDropped(later.path, *sentTo, first));
         else if (!base::isListed(std::string(later.record) + '.' + later.field->name,
@@ -118,7 +118,7 @@ std::vector<Remark> remarksOnLaterFields(const Json& object, std::optional<Versi
             remarks.push_back(
                 remarkOnDropped(path, *sentTo, firstWith(Feature::ContainerRestartRules)));
 
-    const Version version = sentTo.value_or(newestVersion());
+    const Version version = sentTo.value_or(newestVersion);
     if (version.has(Feature::PodLevelResources)) remarkOnPodLimits(object, remarks);
     if (version.has(Feature::ContainerRestartRules)) remarkOnRestartOfAll(object, remarks);
     if (version.has(Feature::PodTopologyLabelsAdmission)) remarkOnTopologyLabels(object, remarks);

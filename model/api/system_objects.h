@@ -39,7 +39,7 @@ void keepOnWorkers(base::Json& coreDns);
 
 // The Deployment that lets a cluster order up to so many workers by itself: extra-1, extra-2, ...
 inline constexpr std::string_view clusterAutoscalerName = "cluster-autoscaler";
-base::Json clusterAutoscaler(int most, Version version = {});
+base::Json clusterAutoscaler(int most, Version version = oldestVersion);
 
 // Images that are on every node from the beginning, as `kubeadm config images pull` leaves them.
 struct SystemImage {

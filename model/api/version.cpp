@@ -17,6 +17,7 @@ constexpr std::array<Release, 5> releases{{{"v1.32.13", "3.5.16", "v1.11.3"},
                                            {"v1.34.3", "3.6.5", "v1.12.1"},
                                            {"v1.35.4", "3.6.6", "v1.13.1"},
                                            {"v1.36.4", "3.6.8", "v1.14.2"}}};
+static_assert(releases.size() == newestVersion.minor - oldestVersion.minor + 1);
 
 struct FeatureRow {
     std::string_view name;
@@ -40,22 +41,19 @@ std::string Version::text() const {
 }
 
 const Release& Version::release() const {
-    MAQUETA_CHECK(*this >= Version() && *this <= newestVersion());
-    return releases[static_cast<std::size_t>(minor - Version().minor)];
+    MAQUETA_CHECK(*this >= oldestVersion && *this <= newestVersion);
+    return releases[static_cast<std::size_t>(minor - oldestVersion.minor)];
 }
 
 std::vector<Version> allVersions() {
     std::vector<Version> all;
-    for (Version version; version <= newestVersion(); ++version.minor) all.push_back(version);
+    for (Version version = oldestVersion; version <= newestVersion; ++version.minor)
+        all.push_back(version);
     return all;
 }
 
-Version newestVersion() {
-    return {Version().minor + static_cast<int>(releases.size()) - 1};
-}
-
 Version nearestVersion(Version any) {
-    return std::clamp(any, Version(), newestVersion());
+    return std::clamp(any, oldestVersion, newestVersion);
 }
 
 Version firstWith(Feature feature) {
@@ -83,8 +81,8 @@ base::Result<Version> chosenVersion(std::string_view text) {
     return base::refusal(
         {MAQUETA_TEXT("Refusals",
                       "Maqueta simulates Kubernetes {oldest} to {newest}, not {version}"),
-         {{"oldest", Version().text()},
-          {"newest", newestVersion().text()},
+         {{"oldest", oldestVersion.text()},
+          {"newest", newestVersion.text()},
           {"version", '"' + base::excerpt(text) + '"'}}});
 }
 

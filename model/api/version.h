@@ -93,8 +93,7 @@ struct Release {
 };
 
 struct Version {
-    // Whatever names no version has this one, so that older files and scripts keep their meaning.
-    int minor = 32;
+    int minor = 36; // The newest, which a new cluster has.
 
     bool has(Feature feature) const;
     std::string text() const; // "1.34"
@@ -103,11 +102,13 @@ struct Version {
     friend auto operator<=>(const Version&, const Version&) = default;
 };
 
+inline constexpr Version oldestVersion{32}; // It has no Feature.
+inline constexpr Version newestVersion{};
+
 // The oldest comes first.
 std::vector<Version> allVersions();
-Version newestVersion();
 Version nearestVersion(Version any);
-// Later than newestVersion() for a feature that is off in all of them.
+// Later than newestVersion for a feature that is off in all of them.
 Version firstWith(Feature feature);
 std::optional<Feature> featureNamed(std::string_view name);
 

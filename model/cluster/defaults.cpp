@@ -131,9 +131,10 @@ constexpr std::array settingTable{
     MAQUETA_NUMBER("cluster.addOns", apiServer.addOns, "", 0, 1,
                    "cmd/kubeadm/app/phases/addons; 0 = without CoreDNS, kube-proxy and the mirrors "
                    "of static pods"),
-    MAQUETA_NUMBER("cluster.dnsOnWorkers", apiServer.dnsOnWorkers, "", 0, 1,
-                   "Maqueta's own: 1 = each pod of CoreDNS needs a worker of its own; 0 = as "
-                   "kubeadm installs it"),
+    MAQUETA_NUMBER(
+        dnsOnWorkersSetting, apiServer.dnsOnWorkers, "", 0, 1,
+        "Maqueta's own: 1 = each pod of CoreDNS needs a worker of its own; 0 = as "
+        "kubeadm installs it. A new cluster with several control planes and workers has 1"),
     MAQUETA_SECONDS("apiServer.eventTtl", apiServer.eventTtl,
                     "pkg/controlplane/apiserver/options/options.go"),
     MAQUETA_NUMBER("apiServer.maxInFlight", apiServer.maxInFlight, "", 1, 1'000'000,

@@ -21,6 +21,8 @@ struct Setting {
     void (*set)(Configuration&, double) = nullptr;
 };
 
+inline constexpr const char* dnsOnWorkersSetting = "cluster.dnsOnWorkers";
+
 std::span<const Setting> settings();
 // The configuration with these values; the reason when one is unknown or out of range.
 base::Result<Configuration> configured(const std::map<std::string, double>& values,

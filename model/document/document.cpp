@@ -7,6 +7,7 @@
 #include "base/strings.h"
 #include "cluster/defaults.h"
 #include "cluster/model_number.h"
+#include "document/migrations.h"
 #include "document/notes_json.h"
 #include "document/origin.h"
 #include "document/picture_file.h"
@@ -28,7 +29,6 @@ using base::Json;
 using base::refusal;
 using base::within;
 
-constexpr std::int64_t firstModelThatReadsCommands = 6;
 constexpr std::size_t mostBranches = 10'000;
 constexpr std::size_t mostActsOfBranch = 1'000'000;
 
@@ -96,10 +96,6 @@ history::Branch branchFromJson(const Json& json, const std::vector<history::Bran
             Json bare = (*acts)[i];
             for (const char* ours : {"number", "atNs", "otherModel"})
                 if (bare.is_object()) bare.erase(ours);
-            // Acts of documents say how they were checked; older ones were not.
-            if (bare.is_object() && bare.value("act", Json()) == "apply" &&
-                !bare.contains("validation"))
-                bare["validation"] = "as-before";
             auto what = interventionFromJson(bare);
             if (!what) af.fail(what.error().sentence);
             if (af.error()) {
@@ -205,11 +201,22 @@ base::Result<cluster::Configuration> Settings::configuration() const {
     return cluster::configured(values, version);
 }
 
+Document newCluster(cluster::Topology topology) {
+    // kubeadm leaves both pods of CoreDNS on the first control plane, and DNS is lost with it.
+    const bool hasSpares = topology.count(cluster::Role::ControlPlane) > 1 &&
+                           topology.count(cluster::Role::Worker) > 1;
+
+    Document document;
+    document.topology = std::move(topology);
+    document.settings.values[cluster::dnsOnWorkersSetting] = hasSpares ? 1 : 0;
+    return document;
+}
+
 Json toJson(const Document& d) {
     Json machines = Json::array();
     for (const cluster::MachineSpec& m : d.topology.machines) machines.push_back(machineToJson(m));
     Json branches = Json::array();
-    // Older programs cannot read a shared beginning, and they refuse an import anyway.
+    // All branches of an import begin at its dump, which may be large.
     const history::SavePoint* shared =
         d.origin ? d.journal.branches().front().begin.get() : nullptr;
     for (const history::Branch& b : d.journal.branches())
@@ -219,6 +226,7 @@ Json toJson(const Document& d) {
     Json json{{"format", "maqueta"},
               {"version", formatVersion},
               {"model", cluster::modelNumber()},
+              {"kubernetesVersion", d.settings.version.text()},
               {"topology", machines},
               {"settings", d.settings.values},
               {"seed", d.seed},
@@ -227,8 +235,6 @@ Json toJson(const Document& d) {
               {"layout", layout},
               {"notes", notesToJson(d.notes)},
               {"groupBy", d.groupBy}};
-    // A reader that lacks these fields would refuse the file, so they are written only when set.
-    if (d.settings.version != api::Version()) json["kubernetesVersion"] = d.settings.version.text();
     if (!d.fleet.columns.empty()) json["nodeColumns"] = d.fleet.columns;
     if (!d.fleet.rows.empty()) json["nodeRows"] = d.fleet.rows;
     if (!d.handIn.is_null()) json["handIn"] = d.handIn;
@@ -255,7 +261,9 @@ std::string withView(const std::string& text, cluster::Subject view) {
     return json.dump(-1, ' ', true, Json::error_handler_t::replace);
 }
 
-base::Result<Document> fromJson(const Json& json, const std::string& file) {
+base::Result<Document> fromJson(Json json, const std::string& file) {
+    upgradeSimulation(json);
+
     const auto refuse = [&](Error error) {
         error.file = file;
         return error;
@@ -273,11 +281,10 @@ base::Result<Document> fromJson(const Json& json, const std::string& file) {
     if (f.error()) return refuse(*f.error());
 
     Document d;
-    const std::int64_t model = f.number("model", 0, 0, INT32_MAX);
-    const bool ofThisModel = model == cluster::modelNumber();
-    // Their pods have run with any command and without a password, and must go on like that.
-    if (model < firstModelThatReadsCommands) d.settings.values["kubelet.readsCommands"] = 0;
     if (auto error = readTopology(f.find("topology"), d.topology)) return refuse(*error);
+    if (isHandWritten(json)) d = newCluster(std::move(d.topology));
+
+    const bool ofThisModel = f.number("model", 0, 0, INT32_MAX) == cluster::modelNumber();
     if (auto error = readJournal(f.find("journal"), ofThisModel, d.journal)) return refuse(*error);
     const Json* seed = f.find("seed");
     // Up to 2^64: the reader gives what fits in an int64 as one, and only what is larger as
@@ -386,7 +393,7 @@ base::Result<Document> fromText(std::string_view text, const std::string& path) 
                                      "a pod would go: maqueta explain --cluster {file} --pod POD"),
                         {{"file", path}}},
                        path);
-    return fromJson(*json, path);
+    return fromJson(*std::move(json), path);
 }
 
 // Only a text that may be a document is parsed.

@@ -34,8 +34,8 @@ namespace maqueta::document {
 
 struct Origin;
 
-// The format's version: a reader refuses files of a newer one. README.md says what each has.
-inline constexpr int formatVersion = 3;
+// A reader refuses files of a newer format. migrations.h upgrades those of an older one.
+inline constexpr int formatVersion = 4;
 
 inline constexpr std::size_t largestDocument = std::size_t{1} << 30; // bytes
 
@@ -77,6 +77,9 @@ struct Document {
     friend bool operator==(const Document&, const Document&) = default;
 };
 
+// The cluster that the window, the command line and a hand-written file start on these machines.
+Document newCluster(cluster::Topology topology);
+
 // The document as it is saved for good: at the run's cursor, with a save point of each branch. A
 // branch that has none yet is run for it.
 Document kept(Document document, history::History& run);
@@ -89,7 +92,7 @@ std::string toText(const Document& document);
 // Returns a result of toText() with the corrections and the settings of a figure.
 std::string withFigure(const std::string& text, const application::SideFile& figure);
 std::string withView(const std::string& text, cluster::Subject view);
-base::Result<Document> fromJson(const base::Json& json, const std::string& file);
+base::Result<Document> fromJson(base::Json json, const std::string& file);
 base::Result<Document> fromText(std::string_view text, const std::string& path);
 
 // Reads the bytes of a .maqueta file, or of a picture that holds a document (picture_file.h).

@@ -2,6 +2,7 @@
 // example and its fields. An act without a row does not compile.
 #include "document/act_fields.h"
 #include "document/document.h"
+#include "document/migrations.h"
 #include "store/disk.h"
 
 #include <tuple>
@@ -507,6 +508,12 @@ Intervention readIntervention(Fields& f) {
     if (!known)
         f.fail(
             {MAQUETA_TEXT("Refusals", "there is no action called \"{name}\""), {{"name", name}}});
+
+    if (auto* load = std::get_if<LoadSnapshot>(&act)) {
+        std::string bytes = *load->content;
+        upgradeSnapshot(bytes);
+        load->content = std::make_shared<const std::string>(std::move(bytes));
+    }
     return act;
 }
 

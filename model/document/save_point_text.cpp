@@ -3,6 +3,7 @@
 #include "base/bytes/base64.h"
 #include "document/act_fields.h"
 #include "document/document.h"
+#include "document/migrations.h"
 #include "document/packed.h"
 #include "document/save_point/saved_runtime.h"
 #include "document/save_point/saved_story_fields.h"
@@ -37,6 +38,7 @@ void snapshotField(SavedIo io, cluster::ShelfSnapshot& snapshot) {
     io.content(bytes);
     if (!io.reads()) return;
 
+    upgradeSnapshot(bytes);
     auto read = cluster::unpackSnapshot(bytes, {});
     io.expect(read.ok());
     snapshot = *std::move(read);
@@ -265,7 +267,9 @@ std::string textOf(const history::SavePoint& savePoint) {
 }
 
 std::optional<history::SavePoint> savePointIn(const std::string& text) {
-    return readSavePoint<history::SavePoint>(text, savePointFields);
+    auto savePoint = readSavePoint<history::SavePoint>(text, savePointFields);
+    if (savePoint) upgradeSavePoint(*savePoint);
+    return savePoint;
 }
 
 std::optional<SavePointStamp> stampIn(const std::string& text) {

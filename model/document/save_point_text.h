@@ -1,8 +1,5 @@
 // A save point as stored in a document: compressed, in base64. Every version reads those of all
 // older ones, so a field that is added needs a default for when it is missing.
-//
-// The fingerprint is inside the save point, where older versions ignore unknown fields. As a field
-// of the document it would cover only one branch, and older versions would refuse the file.
 #pragma once
 
 #include "history/save_point.h"

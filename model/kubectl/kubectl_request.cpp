@@ -124,7 +124,7 @@ void compareWithToday(const std::vector<Json>& objects, std::vector<KubectlReque
             today.emplace_back(*std::move(strict), &requests[i]);
     std::stable_partition(today.begin(), today.end(),
                           [](const auto& pair) { return comesFirst(pair.first); });
-    DryRun run(nullptr);
+    DryRun run(nullptr, api::oldestVersion);
     for (const auto& [strict, replayed] : today)
         if (const auto refusal = run.apply(strict))
             replayed->remark = "taken as when this document was saved; now it would be refused: " +

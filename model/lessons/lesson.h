@@ -17,7 +17,7 @@
 namespace maqueta::lessons {
 
 // A reader refuses files of a newer format.
-inline constexpr int formatVersion = 1;
+inline constexpr int formatVersion = 2;
 inline constexpr std::string_view fileEnding = ".maqueta-lesson";
 
 inline constexpr std::size_t largestFile = std::size_t{16} << 20;
@@ -183,7 +183,7 @@ struct Lesson {
 
 // Reads a lesson; an error says what is wrong, and where.
 base::Result<Lesson> readLesson(std::string_view text, const std::string& file);
-base::Result<Lesson> lessonFromJson(const base::Json& json, const std::string& file);
+base::Result<Lesson> lessonFromJson(base::Json json, const std::string& file);
 // Reads a goal's `expect` into its `expectation`.
 base::Result<Goal> goalOf(base::Json expect);
 // These two read and write a beat's "when".

@@ -2,6 +2,8 @@
 #include "lessons/lesson_json.h"
 
 #include "base/saved_json.h"
+#include "cluster/defaults.h"
+#include "document/migrations.h"
 
 #include <algorithm>
 #include <cmath>
@@ -71,7 +73,7 @@ void timedActsField(FieldIo& io, document::FieldName key, std::vector<ScriptAct>
     std::ranges::stable_sort(acts, {}, [](const ScriptAct& act) { return act.at.after; });
 }
 
-// The stage has a document's own fields for its cluster, so a document's reader checks them.
+// The stage is read as a hand-written simulation, so what it leaves out is as in a new cluster.
 void clusterFields(FieldIo& io, document::Document& setup) {
     if (io.reads()) {
         int workers = 4;
@@ -79,13 +81,18 @@ void clusterFields(FieldIo& io, document::Document& setup) {
         io.number("workers", workers, 0, 100);
         io.number("controlPlanes", controlPlanes, 1, 7);
         setup.topology = cluster::makeTopology(controlPlanes, workers);
+    } else {
+        setup.settings.values.emplace(cluster::dnsOnWorkersSetting, 0);
     }
+
     Json json = document::toJson(setup);
+    json.erase("model");
+    json.erase("journal");
     io.field("seed", json["seed"]);
     for (const char* name : {"kubernetesVersion", "topology", "settings", "layout", "notes",
                              "groupBy", "nodeColumns", "nodeRows"})
         if (io.has(name, true)) io.field(brief(name), json[name]);
-    if (io.reads()) io.take(document::fromJson(json, {}), setup);
+    if (io.reads()) io.take(document::fromJson(std::move(json), {}), setup);
 }
 
 void stageFields(FieldIo& io, Stage& stage) {
@@ -331,13 +338,15 @@ Json toJson(const cluster::BeatPattern& pattern) {
     return json;
 }
 
-base::Result<Lesson> lessonFromJson(const Json& json, const std::string& file) {
+base::Result<Lesson> lessonFromJson(Json json, const std::string& file) {
     if (json.is_object() && json.value("format", Json()) == "maqueta")
         return base::refusal(
             {MAQUETA_TEXT("Refusals", "this is a simulation file or a submission, not a lesson")},
             file);
     if (!json.contains("stage"))
         return base::refusal({MAQUETA_TEXT("Refusals", "this is not a lesson")}, file);
+
+    document::upgradeLesson(json);
     auto lesson =
         document::readFields<Lesson>(json, {MAQUETA_TEXT("Refusals", "lesson")}, lessonFields);
     if (!lesson) return base::refusal(lesson.error().sentence, file);
@@ -349,9 +358,9 @@ Json toJson(const Lesson& lesson) {
 }
 
 base::Result<Lesson> readLesson(std::string_view text, const std::string& file) {
-    const auto json = base::parseSavedJson(text, file);
+    auto json = base::parseSavedJson(text, file);
     if (!json) return json.error();
-    return lessonFromJson(*json, file);
+    return lessonFromJson(*std::move(json), file);
 }
 
 base::Result<std::string> checkedFileText(const Lesson& lesson, const std::string& file) {

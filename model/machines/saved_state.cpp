@@ -16,13 +16,7 @@ namespace {
 void useImported(const std::shared_ptr<const node::Imported>& imported,
                  node::KubeletOptions& kubelet, controllers::Options& controllers) {
     kubelet.imported = imported;
-    for (const base::Text& name : imported->images) {
-        node::Image image = kubelet.images.other();
-        image.name = name;
-        image.imported = true;
-        image.startUp = {}; // No probe may give up a program that nobody has timed.
-        kubelet.images.set(std::move(image));
-    }
+    for (const base::Text& name : imported->images) kubelet.images.assume(name);
     controllers.clusterCidr = imported->rangeOfAddedPods();
     controllers.clusterCidrGrows = false;
 }

@@ -132,17 +132,14 @@ std::vector<ToldRemark> Review::remarks() const {
 
 void Review::remarkFor(const store::Root& cluster) {
     const Present others(cluster, accepted);
-    for (ReviewedObject& object : accepted) {
+    for (ReviewedObject& object : accepted)
         object.remarks = api::remarksOn(object.manifest.json, &others, version);
-        for (const api::Remark& remark : object.remarks)
-            needed = std::max(needed, remark.keptBy.value_or(version));
-    }
 }
 
 Review review(std::vector<ManifestObject> manifests, const store::Root* cluster,
               Definitions definitions, api::Version version) {
     Review out;
-    out.version = out.needed = version;
+    out.version = version;
     // The sentence does not say this field. The window puts it above the refusal.
     const auto refuse = [&](const ManifestObject& object, std::string_view pointer,
                             base::Sentence why) {
@@ -169,7 +166,6 @@ Review review(std::vector<ManifestObject> manifests, const store::Root* cluster,
             base::Sentence why = base::verbatim(refusal->message);
             if (refusal->acceptedBy)
                 why = api::withAdviceToChoose(*refusal->acceptedBy, std::move(why));
-            out.needed = std::max(out.needed, refusal->acceptedBy.value_or(version));
             refuse(manifest, pointerOfField(refusal->field), std::move(why));
             out.refusedObjects.back().lacksDefinition =
                 refusal->unknownKind && isOfCustomGroup(manifest.json);

@@ -58,8 +58,6 @@ struct Review {
     bool drawsRefused = false; // Otherwise figures show only those that lack a definition.
     bool isDesign = false;     // See ApplyObjects::forDrawing.
     api::Version version;      // of the cluster
-    api::Version
-        needed; // The oldest one, from `version` on, that refuses and drops as little as any.
 
     // Nothing stands in the way, and there is nothing that a person should know first. Most files
     // have an image that the model does not know, so that alone is no reason to ask.

@@ -123,6 +123,14 @@ void ImageTable::set(Image image) {
         images.insert(at, std::move(image));
 }
 
+void ImageTable::assume(const Text& name) {
+    Image image = other();
+    image.name = name;
+    image.imported = true;
+    image.startUp = {}; // No probe may give up a program that nobody has timed.
+    set(std::move(image));
+}
+
 const Image& ImageTable::find(std::string_view name) const {
     const auto at = std::lower_bound(images_->begin(), images_->end(), name,
                                      [](const Image& a, std::string_view n) { return a.name < n; });

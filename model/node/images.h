@@ -27,7 +27,7 @@ struct Image {
     // A program that ends by itself does so after this time with this code; absent: never.
     std::optional<sim::Duration> runsFor;
     std::int32_t exitCode = 0;
-    // A dump names it. Its containers are assumed to run, and to have all that they need.
+    // A dump or a snapshot names it. Its containers are assumed to run, and to have all they need.
     bool imported = false;
 };
 
@@ -45,6 +45,7 @@ public:
     // How every image behaves that the table does not name.
     const Image& other() const { return *other_; }
     void set(Image image);
+    void assume(const Text& name); // See Image::imported.
     // The named image, or other().
     const Image& find(std::string_view name) const;
     // Whether the registry has it: a person or the table says so, or else its name does.

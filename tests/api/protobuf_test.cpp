@@ -31,7 +31,7 @@ class ProtobufTest : public QObject {
         if (!compared_.emplace(&type, message).second) return;
         for (const api::schema::Field& field : type.fields) {
             if (field.number == 0 && base::isListed(field.name, "kind apiVersion")) continue;
-            if (field.since > api::Version()) continue; // The recording is of the oldest.
+            if (field.since > api::oldestVersion) continue; // The recording is of the oldest.
             std::string name, inner = message;
             bool isRepeated = false;
             const auto descend = [&](int number) {

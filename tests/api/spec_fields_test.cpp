@@ -198,7 +198,7 @@ private:
             const QString id = idOf(record.name, field.name);
             if (field.name == "spec" || read_.contains(id)) {
                 if (field.record) check(*field.record);
-            } else if (!listed_.contains(id) && field.keptFrom() == Version()) {
+            } else if (!listed_.contains(id) && field.keptFrom() == oldestVersion) {
                 faults << id + " is neither read nor listed as ignored";
             }
         }

@@ -88,7 +88,7 @@ int codeOfFile(const Json& object, const store::Root& cluster) {
     auto read = manifest::readManifestText(manifest::writeYaml(object), "odd.yaml");
     if (!read) return 400;
     const manifest::Review review = manifest::review(
-        *std::move(read), &cluster, manifest::Definitions::AllKnown, api::newestVersion());
+        *std::move(read), &cluster, manifest::Definitions::AllKnown, api::newestVersion);
     return review.refused.empty() ? 201 : 400;
 }
 
@@ -156,7 +156,7 @@ class WrongTypesTest : public QObject {
         history::History run = stage.history();
         document::Document saved;
         saved.topology = cluster::makeTopology(1, 2);
-        saved.settings.version = api::newestVersion();
+        saved.settings.version = api::newestVersion;
         saved.seed = run.world().seed();
         saved.journal = run.journal();
         const QTemporaryDir folder;
@@ -201,7 +201,7 @@ private Q_SLOTS:
         QFETCH(int, index);
         const Json& sample = samples_[static_cast<std::size_t>(index)];
         sim::Rng rng = sim::Rng::stream(static_cast<std::uint64_t>(seed_), QTest::currentDataTag());
-        tests::HandlerStage stage(1, api::newestVersion());
+        tests::HandlerStage stage(1, api::newestVersion);
         QVERIFY(stage.act(cluster::ApplyObjects{.objects = samples_, .title = "samples"}).ok());
         stage.run(sim::seconds(10));
         const std::string url = collectionUrl(sample);

@@ -60,7 +60,7 @@ class EveryFieldTest : public QObject {
         sim::Rng rng(1);
         api::RequestContext context;
         context.rng = &rng;
-        context.version = api::newestVersion();
+        context.version = api::newestVersion;
         context.ns = api::idOf(object).ns;
         return api::prepareCreate(context, api::kindOf(object), object);
     }
@@ -183,7 +183,7 @@ private Q_SLOTS:
         for (Json written : tests::everyKind()) {
             for (const tests::FieldPlace& place : placesOf(written))
                 put(written, place.pointer, valueFor(place));
-            const Json before = manifest::storedForm(written, {}, api::newestVersion());
+            const Json before = manifest::storedForm(written, {}, api::newestVersion);
             QVERIFY2(!before.is_null(), written["kind"].dump().c_str());
             Json after = before, wanted = written;
             for (Json* each : {&after, &wanted}) (*each)["metadata"]["labels"]["edited"] = "yes";
@@ -202,7 +202,7 @@ private Q_SLOTS:
         QVERIFY(used > fields * 2 / 3);
 
         manifest::FileTexts opened = filesOf(objects);
-        tests::FolderStory story(api::newestVersion());
+        tests::FolderStory story(api::newestVersion);
         story.openFiles(opened);
         restoreAndLogChanges(story);
         QVERIFY(story.offered().empty());

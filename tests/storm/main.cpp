@@ -1,7 +1,7 @@
 // Random clusters in random storms, every promise of Raft, etcd and Kubernetes watched.
 //
 //     storm [--seeds A..B] [--for 5m] [--format json|text] [--documents DIR] [--workers N]
-//           [--once] [--trace] [--plain]
+//           [--once] [--trace] [--plain] [--kubernetes-version V]
 //
 // Every seed is ridden twice, and both rides must have the same fingerprint (--once: only once;
 // --trace: once, telling every beat). --plain leaves out odd topologies, commands on machines and
@@ -81,6 +81,10 @@ std::optional<Wishes> wishesFrom(int argc, char** argv) {
         } else if (word == "--workers") {
             w.storm.workers = std::atoi(value.c_str());
             if (w.storm.workers < 1) return {};
+        } else if (word == "--kubernetes-version") {
+            const auto version = maqueta::api::chosenVersion(value);
+            if (!version) return {};
+            w.storm.version = *version;
         } else if (word == "--documents") {
             w.documents = value;
         } else {

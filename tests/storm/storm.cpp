@@ -54,7 +54,7 @@ public:
         , topology_(options.workers > 0 ? cluster::makeTopology(3, options.workers)
                                         : weather_.topology())
         , settings_(weather_.settings())
-        , world_(topology_, cluster::configured(settings_).value(), seed)
+        , world_(topology_, cluster::configured(settings_, options.version).value(), seed)
         , raft_(court_, reference_)
         , history_(court_, reference_)
         , cluster_(court_, reference_)
@@ -62,7 +62,7 @@ public:
         witness_.watch(world_);
         outcome_.seed = seed;
         outcome_.document.topology = topology_;
-        outcome_.document.settings.values = settings_;
+        outcome_.document.settings = {settings_, options.version};
         outcome_.document.seed = seed;
     }
 

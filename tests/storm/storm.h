@@ -15,6 +15,7 @@ namespace cluster = maqueta::cluster;
 namespace sim = maqueta::sim;
 
 struct Options {
+    maqueta::api::Version version = {};
     sim::Duration length = sim::minutes(5); // of the storm itself
     sim::Duration calm = sim::minutes(15);  // given to come to rest afterwards
     // Ends as soon as this promise is broken; empty = as soon as any is.

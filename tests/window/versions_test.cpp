@@ -40,7 +40,7 @@ private Q_SLOTS:
 
     void theNextClusterHasTheChosenVersion() {
         stage_.settle();
-        QCOMPARE(stage_.picture().version.text(), api::newestVersion().text());
+        QCOMPARE(stage_.picture().version.text(), api::newestVersion.text());
         const auto menus = stage_.window().findChildren<QMenu*>();
         const auto versions = std::ranges::find(menus, "Kubernetes version", &QMenu::title);
         QVERIFY(versions != menus.end());

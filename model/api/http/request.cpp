@@ -20,7 +20,7 @@ using Type = FieldError::Type;
 constexpr std::string_view continueVersion = "meta.k8s.io/v1";
 
 std::optional<Failure> invalidOptions(std::string_view options, const FieldErrors& errors,
-                                      Version version = {}) {
+                                      Version version = oldestVersion) {
     if (errors.empty()) return std::nullopt;
     KindInfo kind;
     kind.group = "meta.k8s.io";

@@ -17,8 +17,8 @@ struct Call {
     std::string method; // "GET"
     std::string contentType;
     std::string userAgent;
-    base::JsonRef body;   // empty = none
-    Version version = {}; // of the server, which decides how a refusal prints values
+    base::JsonRef body;              // empty = none
+    Version version = oldestVersion; // of the server, which decides how a refusal prints values
 };
 
 std::variant<base::Ref<Request>, Failure> requestOf(const Call& call, const Url& url,

@@ -9,7 +9,7 @@
 namespace maqueta::api {
 
 struct DryRunOptions {
-    Version version = {};
+    Version version = oldestVersion;
     admission::Options admissionOptions = {};
     std::vector<std::string_view> disabledPlugins = {}; // They do not mutate.
     // Turn it off if the objects lack the Services and endpoints that tell whether a webhook is up.

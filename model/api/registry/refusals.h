@@ -32,6 +32,7 @@ Failure refuseOtherKind(std::string_view apiVersion, std::string_view kind);
 // What admission says: `pods "web-1" is forbidden: why`
 Failure forbid(const Object& object, const std::string& why);
 // The 422 of an object that is already decoded, so that custom kinds have their names.
-Failure refuseInvalid(const Object& object, const FieldErrors& errors, Version version = {});
+Failure refuseInvalid(const Object& object, const FieldErrors& errors,
+                      Version version = oldestVersion);
 
 } // namespace maqueta::api::registering

@@ -50,7 +50,7 @@ struct RequestContext {
     const authorization::UserInfo* user = nullptr;
     const store::Table* objects = nullptr;
     network::IpRange serviceRange = usualServiceRange;
-    Version version = {};                                   // of Kubernetes
+    Version version = oldestVersion;                        // of Kubernetes
     std::span<const std::string_view> disabledPlugins = {}; // --disable-admission-plugins
     ObjectRef* mutated = nullptr; // receives a new object as the mutating plugins leave it
 };
@@ -81,7 +81,7 @@ Outcome prepareCreateByUpdate(const RequestContext& context, Kind kind, const ba
 // that were left out get their defaults, and nothing is admitted, reset or validated.
 base::Result<ObjectRef> readKept(const base::Json& json);
 // The same for an object that is not kept yet: validation, too, may refuse it.
-Outcome readNew(Kind kind, const base::Json& json, Version version = {});
+Outcome readNew(Kind kind, const base::Json& json, Version version = oldestVersion);
 
 // `sub` is one that takes the whole object. The result is `current.object` itself when nothing
 // changes, so that nothing needs to be written.

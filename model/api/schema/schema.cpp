@@ -128,7 +128,7 @@ private:
         field.number = static_cast<std::uint8_t>(last + 1);
         readNumber(name, field.outer, field.number);
         field.name = name;
-        field.since = versionIn(base::cut(type, '^').second).value_or(Version());
+        field.since = versionIn(base::cut(type, '^').second).value_or(oldestVersion);
         type = base::cut(type, '^').first;
         if (type.ends_with('=')) {
             field.replaces = true;

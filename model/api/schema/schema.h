@@ -57,7 +57,7 @@ struct Field {
     // In protobuf; `outer` has a byte for the number of each embedded message around the field.
     std::string outer;
     std::uint8_t number = 0;
-    Version since; // To earlier ones it is an unknown field.
+    Version since = oldestVersion; // To earlier ones it is an unknown field.
     std::optional<Feature> gate;
 
     // The first version whose API server stores it.

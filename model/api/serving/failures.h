@@ -13,7 +13,7 @@ namespace maqueta::api {
 // What messages call the resource of a request: "deployments.apps", "pods".
 std::string resourceName(const Request& request);
 
-Failure notFound(const Request& request, std::string_view name, Version version = {});
+Failure notFound(const Request& request, std::string_view name, Version version = oldestVersion);
 Failure alreadyExists(const Request& request, std::string_view name);
 // "Operation cannot be fulfilled on pods "web-1": <why>"
 Failure conflict(const Request& request, std::string_view name, std::string_view why);

@@ -40,7 +40,7 @@ private:
 
 class Checks {
 public:
-    explicit Checks(Version version = {}) : version_(version) {}
+    explicit Checks(Version version = oldestVersion) : version_(version) {}
     bool has(Feature feature) const { return version_.has(feature); }
 
     void required(const Path& path, std::string_view detail = {});

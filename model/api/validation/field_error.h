@@ -32,7 +32,7 @@ struct FieldError {
 
     std::string_view reason() const; // "FieldValueInvalid"
     // "Invalid value: 70000: must be between 1 and 65535, inclusive"
-    std::string body(Version version = {}) const;
+    std::string body(Version version = oldestVersion) const;
     // "spec.ports[0]: Invalid value: ..."
     std::string text() const { return path + ": " + body(); }
 };
@@ -40,7 +40,7 @@ using FieldErrors = std::vector<FieldError>;
 
 // The 422 of a refused object: `Deployment.apps "web" is invalid: [a, b]`, with its causes.
 Failure invalidObject(const KindInfo& kind, std::string_view name, const FieldErrors& errors,
-                      Version version = {});
+                      Version version = oldestVersion);
 // The body of a metav1.Status.
 base::Json statusJson(const Failure& failure);
 

@@ -14,14 +14,14 @@ namespace maqueta::api {
 
 // `apiVersion` is that of the request, where the kind is served in several.
 FieldErrors validateCreate(const Object& object, const base::Json* tree = nullptr,
-                           std::string_view apiVersion = {}, Version version = {});
+                           std::string_view apiVersion = {}, Version version = oldestVersion);
 // The trees are of both states, or nullptr both.
 FieldErrors validateUpdate(const Object& before, const Object& now,
                            const base::Json* treeBefore = nullptr, const base::Json* tree = nullptr,
                            Subresource sub = Subresource::None, std::string_view apiVersion = {},
-                           Version version = {});
+                           Version version = oldestVersion);
 // Returns what a client is told beside the answer to a write that is valid.
 std::vector<std::string> warningsOf(const Object& object, const Object* before,
-                                    const base::Json& tree, Version version = {});
+                                    const base::Json& tree, Version version = oldestVersion);
 
 } // namespace maqueta::api

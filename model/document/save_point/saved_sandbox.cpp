@@ -3,6 +3,7 @@
 #include "document/save_point/saved_runtime.h"
 
 #include "base/hash.h"
+#include "document/migrations.h"
 #include "images/catalogue.h"
 #include "node/inside/volume_names.h"
 #include "shell/limits.h"
@@ -38,6 +39,7 @@ void treeFields(SavedIo io, shell::Tree& tree) {
                                                       std::string content(file.content.read());
                                                       row[6].content(content);
                                                       if (!row.reads()) return;
+                                                      upgradeSnapshot(content);
                                                       shell::File read = file;
                                                       read.content = shell::Bytes(content);
                                                       row.expect(tree.put(path, std::move(read)));

@@ -93,8 +93,8 @@ std::optional<Lesson> earlierVersionFor(const Lesson& lesson, const Lesson& copy
     if (!lesson.exercise || sameVersion(lesson, copy)) return std::nullopt;
     Lesson old = forClass(lesson);
     // A copy from before the exercise named a version of Kubernetes is judged on the one it had.
-    if (copy.stage.cluster.settings.version == api::Version())
-        old.stage.cluster.settings.version = {};
+    if (copy.stage.cluster.settings.version == api::oldestVersion)
+        old.stage.cluster.settings.version = api::oldestVersion;
     if (sameVersion(old, copy)) return old;
     for (const Marking& marking : lesson.exercise->earlier) {
         old.exercise->goals = marking.goals;

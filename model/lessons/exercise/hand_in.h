@@ -8,7 +8,7 @@
 
 namespace maqueta::lessons {
 
-inline constexpr int handInFormat = 1;
+inline constexpr int handInFormat = 2;
 inline constexpr std::size_t longestName = 100; // In characters.
 
 struct HandIn {

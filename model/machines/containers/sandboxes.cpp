@@ -170,11 +170,21 @@ base::Status Sandboxes::publish(const PublishImage& act) {
     if (!node::referenceError(act.image).empty())
         return base::refusal(
             {MAQUETA_TEXT("Refusals", "\"{image}\" cannot name an image"), {{"image", act.image}}});
-    node::ImageTable& images = own_.kubeletOptions.write().images;
-    images.publish(act.image);
-    for (const network::ProcessId id : w_.processesOf(ProcessKind::Kubelet))
-        supervisor().kubelet(id).setImages(images);
+    own_.kubeletOptions.write().images.publish(act.image);
+    tellKubeletsOfImages();
     return {};
+}
+
+void Sandboxes::assumeImages(const std::vector<std::string>& images) {
+    if (images.empty()) return;
+
+    for (const std::string& image : images) own_.kubeletOptions.write().images.assume(image);
+    tellKubeletsOfImages();
+}
+
+void Sandboxes::tellKubeletsOfImages() {
+    for (const network::ProcessId id : w_.processesOf(ProcessKind::Kubelet))
+        supervisor().kubelet(id).setImages(own_.kubeletOptions->images);
 }
 
 } // namespace maqueta::cluster

@@ -29,6 +29,7 @@ public:
     // Files follow their ConfigMaps and Secrets, and go with their PersistentVolume.
     void onWritten(const api::ObjectWritten& written);
     base::Status publish(const PublishImage& act);
+    void assumeImages(const std::vector<std::string>& images);
 
     // Begins the commands of a saved machine's containers again (sandboxes_resume.cpp).
     // `objects` has the specs of their pods.
@@ -60,6 +61,7 @@ public:
     void onLoadsDue();
 
 private:
+    void tellKubeletsOfImages();
     bool changeContainer(
         const RunningPod& pod, const std::string& container,
         const std::function<void(node::Runtime&, const base::Text&, sim::Time)>& change);

@@ -27,6 +27,7 @@ void EtcdOperator::shelve(ShelfSnapshot snapshot) {
     if (std::cmp_less(snapshot.content.bytes, (files.capacity() - files.bytes()) / 4))
         node::putFile(files, "snapshot-" + std::to_string(snapshot.number) + ".db",
                       packSnapshot(snapshot));
+    sandboxes().assumeImages(snapshot.assumedImages);
     own_.shelf.push_back(std::move(snapshot));
 }
 

@@ -5,6 +5,7 @@
 #include "store/disk.h"
 
 #include <string>
+#include <vector>
 
 namespace maqueta::cluster {
 
@@ -14,6 +15,8 @@ struct ShelfSnapshot {
     sim::Time taken;
     std::string file = {}; // The source file; empty if it was saved in this run.
     store::Snapshot content;
+    // Containers of these are assumed to work, because nothing says that their commands would.
+    std::vector<std::string> assumedImages = {};
 };
 
 } // namespace maqueta::cluster

@@ -35,7 +35,8 @@ Json headerOf(const ShelfSnapshot& snapshot) {
             {"term", content.term},
             {"index", content.index},
             {"clusterId", hexText(content.clusterId)},
-            {"hash", hexText(content.hash)}};
+            {"hash", hexText(content.hash)},
+            {"assumedImages", snapshot.assumedImages}};
 }
 
 // Takes the header over; what is wrong with it, or nothing.
@@ -52,6 +53,7 @@ std::optional<Error> readHeader(const Json& json, ShelfSnapshot& snapshot, std::
     content.bytes = static_cast<std::size_t>(f.number("bytes", 0, 0, INT64_MAX));
     content.term = static_cast<store::Term>(f.number("term", 0, 0, INT64_MAX));
     content.index = static_cast<store::Index>(f.number("index", 0, 0, INT64_MAX));
+    snapshot.assumedImages = f.texts("assumedImages");
     if (!fromHex(f.text("clusterId"), content.clusterId) || !fromHex(f.text("hash"), content.hash))
         f.fail({MAQUETA_TEXT("Refusals", "clusterId or hash is not 16 hexadecimal digits")});
     return f.error();

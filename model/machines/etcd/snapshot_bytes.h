@@ -18,7 +18,7 @@ namespace maqueta::cluster {
 
 struct ShelfSnapshot;
 
-inline constexpr int snapshotFormat = 1;
+inline constexpr int snapshotFormat = 2;
 inline constexpr std::uint64_t snapshotChecksumSeed = 0x6d61717565746121ULL;
 
 // Whether a file that begins like this means to be a snapshot.

@@ -53,7 +53,7 @@ std::string unreadChanges(const base::Json& manifest, const api::Pod& pod,
     if (manifest == original) return {};
     const base::Json now = unreadPartsOf(manifest, pod);
     const base::Json before =
-        unreadPartsOf(original, **node::staticPodOf(original, pod.nodeName, api::Version()));
+        unreadPartsOf(original, **node::staticPodOf(original, pod.nodeName, api::oldestVersion));
     std::set<std::string> names;
     for (const base::Json* side : {&now, &before})
         for (const auto& item : side->items())

@@ -10,6 +10,7 @@ namespace maqueta::scheduler {
 
 // What the scheduler decides about it, in the shape of verdict_json.h; an error in Kubernetes' own
 // words when the case holds something that no API server would.
-base::Result<base::Json> decideCase(const base::Json& input, api::Version version = {});
+base::Result<base::Json> decideCase(const base::Json& input,
+                                    api::Version version = api::oldestVersion);
 
 } // namespace maqueta::scheduler

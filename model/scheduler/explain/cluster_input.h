@@ -17,7 +17,7 @@ namespace maqueta::scheduler {
 
 // The pod as the API would keep it, or what Kubernetes says to it: `Pod "web" is invalid: ...`.
 base::Result<base::Ref<const api::Pod>> readIncomingPod(const base::Json& json,
-                                                        api::Version version = {});
+                                                        api::Version version = api::oldestVersion);
 
 class ClusterInput {
 public:
@@ -31,7 +31,7 @@ public:
                                                    api::Kind::MutatingAdmissionPolicy,
                                                    api::Kind::ValidatingAdmissionPolicy};
 
-    explicit ClusterInput(api::Version version = {}) { listers_.version = version; }
+    explicit ClusterInput(api::Version version = api::oldestVersion) { listers_.version = version; }
     api::Version version() const { return listers_.version; }
 
     // Kinds that no decision looks at are left out silently; two objects of one name are refused.

@@ -60,7 +60,7 @@ std::string answerDifference(SmallCluster& cluster, const SequenceState& state, 
 std::string replaySequence(const Json& sequence) {
     SmallClusterOptions options = recordedOptions();
     options.controllers.version =
-        api::versionIn(sequence.value("kubernetesVersion", "")).value_or(api::Version());
+        api::versionIn(sequence.value("kubernetesVersion", "")).value_or(api::oldestVersion);
     // No node sends heartbeats.
     options.controllers.nodeLifecycle.monitorGracePeriod = sim::minutes(24 * 60);
     options.controllers.nodeLifecycle.monitorPeriod = sim::minutes(60);

@@ -193,7 +193,7 @@ private Q_SLOTS:
     }
 
     void theToolsOfEtcd36DifferFromTheOlderOnes() {
-        tests::Administrator story(1, *cluster::configured({}, api::newestVersion()));
+        tests::Administrator story(1, *cluster::configured({}, api::newestVersion));
         story.type(plane(1), "ETCDCTL_API=3 etcdctl snapshot save a.db",
                    "unrecognized environment variable");
         story.type(plane(1), "etcdutl snapshot restore a.db && ls default.etcd", "member\n0");

@@ -92,7 +92,6 @@ private Q_SLOTS:
             QVERIFY2(base::contains(before.refused[0].message,
                                     "--kubernetes-version 1." + std::to_string(first)),
                      before.refused[0].message.c_str());
-            QCOMPARE(reviewOf(yaml, 32).needed.minor, first);
             QVERIFY2(reviewOf(yaml, first).refused.empty(), yaml.c_str());
         }
         QVERIFY(!base::contains(reviewOf(pod("colour: red"), 32).refused.at(0).message,
@@ -107,7 +106,6 @@ private Q_SLOTS:
             QVERIFY(base::contains(reviewOf(yaml, 32).refused.at(0).message, "-version 1.35"));
             const manifest::Review dropped = reviewOf(yaml, 34);
             QVERIFY(dropped.refused.empty());
-            QCOMPARE(dropped.needed.minor, 35);
         }
         QVERIFY(!base::contains(reviewOf(pod("", "restartPolicy: Maybe"), 32).refused.at(0).message,
                                 "--kubernetes-version"));
@@ -179,7 +177,6 @@ private Q_SLOTS:
             pod("", "restartPolicy: Never, restartPolicyRules: [{action: "
                     "RestartAllContainers, exitCodes: {operator: In, values: [1]}}]");
         QCOMPARE(reviewOf(yaml, 35).refused.size(), 1U);
-        QCOMPARE(reviewOf(yaml, 35).needed.minor, 36);
         QVERIFY(reviewOf(yaml, 36).refused.empty());
     }
 
@@ -327,8 +324,8 @@ private Q_SLOTS:
     }
 
     void everyPartHasTheVersion() {
-        tests::Street story(pod(""), api::newestVersion());
-        const std::string release(api::newestVersion().release().kubernetes);
+        tests::Street story(pod(""), api::newestVersion);
+        const std::string release(api::newestVersion.release().kubernetes);
         const api::ClusterView view = story.world().storeRoot();
         QCOMPARE(api::encode(*view.node("worker-1"), 0)["status"]["nodeInfo"]["kubeletVersion"],
                  release);
