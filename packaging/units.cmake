@@ -35,7 +35,7 @@ maqueta_unit(model      diagram     model/diagram)
 maqueta_unit(model      traffic     model/diagram/traffic model/diagram/layout/subjects/traffic_layout.cpp)
 maqueta_unit(model      figure      model/diagram/figure model/diagram/layered)
 maqueta_unit(model      story       model/story model/document/keeping.cpp model/document/preview.cpp
-    model/document/secrets.cpp model/document/application_graph.cpp)
+    model/document/application_graph.cpp)
 maqueta_unit(model      questions   model/application model/dump model/whatif model/expectations)
 maqueta_unit(model      lessons     model/lessons model/whatif/weak_spots model/application/editing
                                     model/application/wiring model/diagram/export model/diagram/notes)

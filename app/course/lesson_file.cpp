@@ -19,7 +19,12 @@ std::vector<std::string> builtInLessonIds() {
 
 base::Result<lessons::Lesson> loadLesson(const std::string& name) {
     const auto builtIn = lessonFiles().find(name + std::string(lessons::fileEnding));
-    if (builtIn != lessonFiles().end()) return lessons::readLesson(builtIn->second, name);
+    if (builtIn != lessonFiles().end()) {
+        auto lesson = lessons::readLesson(builtIn->second, name);
+        if (lesson) lesson->isBuiltIn = true;
+        return lesson;
+    }
+
     std::error_code unknown;
     if (!std::filesystem::exists(name, unknown) &&
         platform::withSlashes(name).find_first_of("/.") == std::string::npos) {

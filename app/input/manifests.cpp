@@ -187,7 +187,10 @@ base::Result<Objects> readPath(const fs::path& path, const InputOptions& options
     if (!objects) return objects;
     if (objects->empty())
         return base::refusal({MAQUETA_TEXT("Refusals", "no manifest found")}, path.string());
-    for (manifest::ManifestObject& object : *objects) object.rendered = true;
+    for (manifest::ManifestObject& object : *objects) {
+        object.rendered = true;
+        object.isExample = namesExample(path);
+    }
     return objects;
 }
 

@@ -18,6 +18,7 @@
 #include "diagram/board/board.h"
 #include "diagram/board/board_cache.h"
 #include "document/manifests.h"
+#include "document/own_text.h"
 #include "picture/picture.h"
 #include "views/canvas/hues.h"
 #include "views/export/figure/figure_frame.h"
@@ -141,33 +142,16 @@ workers are added if the pods need them. If some still do not get ready, the man
 written. Old API versions, placeholders in images and charts in subfolders are adapted, with a
 warning.
 
-An .svg or .png contains the simulation file, so Maqueta can open it again:
+An .svg or .png can contain the whole simulation, so that Maqueta opens it again. It does by
+default only if you brought no text but names: no manifests, notes, title or typed lines.
 
-  --no-document    do not embed the simulation file
-  --with-document  embed it in an .html too (--with-secrets implies this)
-  --with-secrets   include the values of Secrets, the lines typed in shells, requests to pods, and
-                   all files and logs. A picture that leaves them out opens from its saved state
+  --with-secrets   embed it in any case, also in an .html. Whoever gets the file can then read all
+                   manifests with their Secrets and comments, notes, typed lines, files and logs
+  --no-document    never embed it
+  --with-document  treat an .html like an .svg
 
 No display is needed. Exit status: 0 success, 1 failure, 2 wrong usage.
 )";
-
-std::string secretsNotice(const views::ExportSource& source, bool included,
-                          const history::Journal& journal) {
-    std::vector<std::string> parts;
-    if (source.hasSecrets) parts.emplace_back("the values of Secrets, the files of pods");
-    if (source.hasTyping)
-        parts.emplace_back(
-            "the lines typed in the terminal and other shells, requests sent to pods");
-    const std::string all = base::joined(parts, ", ") + ", logs and your own files on machines";
-    const char* stays = source.hasSecrets ? "" : " Files in pods stay.";
-    if (!included) return "The picture leaves out " + all + "; --with-secrets keeps them." + stays;
-
-    // A picture that was made of a picture cannot hold what that one had left out.
-    const history::SavePoint* begin = journal.begin();
-    const bool isOfPicture = begin && begin->reason == history::BeginReason::WithoutSecrets;
-    return "The picture contains " + all +
-           (isOfPicture ? ", except those that were left out earlier." : ".");
-}
 
 void tellLines(const QString& lines) {
     if (!lines.isEmpty()) print(stderr, "%s\n", qPrintable(lines));
@@ -228,6 +212,15 @@ void tellOfPicture(const views::Frame& frame, const ExportWish& wish) {
                   "--side-file.");
 }
 
+void tellOfOwnText(views::Embedding embedding) {
+    if (embedding == views::Embedding::UnlessOwnText)
+        tellLines("The picture has no simulation, because that holds your own text. "
+                  "--with-secrets embeds all of it.");
+    if (embedding == views::Embedding::Always)
+        tellLines("The picture contains the whole simulation: manifests with their Secrets, notes, "
+                  "typed lines, files and logs.");
+}
+
 views::ExportOutcome exportAsPage(Player& player, const views::ExportSource& source,
                                   const ExportWish& wish) {
     views::WebPage page = filmPage(player, wish.film, wish.options.subject);
@@ -235,7 +228,7 @@ views::ExportOutcome exportAsPage(Player& player, const views::ExportSource& sou
         return views::exportSlides(page, wish.options, wish.path, platform::replaceFile);
 
     page.theme = wish.theme;
-    page.document = source.documentText(wish.options.secrets);
+    page.document = source.embedded(wish.options.embedding);
     return views::exportWebPage(page, wish.options, wish.path, platform::replaceFile);
 }
 
@@ -272,9 +265,7 @@ int writeExport(const views::ExportSource& source, ExportWish& wish,
     if (outcome.kind == views::ExportOutcome::Kind::Failed)
         return complain(base::Error{.message = outcome.why.toStdString()}, workFailed);
     tellOfPicture(source.frame, wish);
-    if ((source.hasSecrets || source.hasTyping) && outcome.why.isEmpty())
-        print(stderr, "%s\n",
-              secretsNotice(source, wish.options.secrets, document.journal).c_str());
+    if (source.hasOwnText && outcome.why.isEmpty()) tellOfOwnText(wish.options.embedding);
     if (!outcome.why.isEmpty())
         complain(base::Error{.message = outcome.why.toStdString()}, success);
     return success;
@@ -290,9 +281,13 @@ views::ExportSource sourceOf(const document::Document& document, history::Histor
             print(stderr, "Left out, because the picture did not contain its values: %s\n",
                   object.c_str());
     }
-    if (wish.options.document && views::infoOf(wish.format).opens) {
+
+    // Save points take time, so they are made only for a picture that gets them.
+    source.hasOwnText = document::holdsOwnText(document);
+    const views::Embedding embedding = wish.options.embedding;
+    if (embedding != views::Embedding::Never && !source.withholds(embedding)) {
         putDocument(source, document::kept(document, history));
-        putView(source, wish.options.subject);
+        source.document = document::withView(source.document, wish.options.subject);
     }
     return source;
 }

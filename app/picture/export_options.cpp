@@ -187,6 +187,15 @@ base::Result<views::FigureOptions> figureWish(const Arguments& arguments) {
     return figure;
 }
 
+views::Embedding embeddingOf(const Arguments& arguments, const views::FormatInfo& info) {
+    using enum views::Embedding;
+    if (!info.opens || arguments.has("--no-document")) return Never;
+    if (arguments.has("--with-secrets")) return Always;
+
+    const bool isWebPage = info.format == views::PictureFormat::Html;
+    return isWebPage && !arguments.has("--with-document") ? Never : UnlessOwnText;
+}
+
 base::Status readThemeAndLanguage(const Arguments& arguments, ExportWish& wish) {
     const std::string theme = arguments.value("--theme").value_or("light");
     if (theme != "light" && theme != "dark")
@@ -218,7 +227,7 @@ base::Result<ExportWish> chartWish(const Arguments& arguments, ExportWish wish) 
 
     wish.chart = *choice;
     wish.chartTitle = views::toQString(arguments.value("--title").value_or(""));
-    wish.options.document = false;
+    wish.options.embedding = views::Embedding::Never;
     return wish;
 }
 
@@ -325,9 +334,7 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     options.transparent = arguments.has("--transparent");
     options.legend = !arguments.has("--no-legend");
     options.caption = !arguments.has("--no-caption");
-    options.document = !arguments.has("--no-document") &&
-                       (!web || firstGiven(arguments, {"--with-document", "--with-secrets"}));
-    options.secrets = arguments.has("--with-secrets");
+    options.embedding = embeddingOf(arguments, *info);
     wish.sideFile = arguments.value("--side-file");
     wish.strict = arguments.has("--strict");
     wish.drawsFolder =

@@ -1,7 +1,7 @@
 #include "app/picture/picture_document.h"
 
 #include "document/application_graph.h"
-#include "document/secrets.h"
+#include "document/own_text.h"
 
 namespace maqueta::app {
 
@@ -10,17 +10,7 @@ void putDocument(views::ExportSource& source, document::Document kept) {
     kept.handIn = kept.recording = nullptr;
     kept.typedTexts.clear();
     source.document = document::toText(kept);
-
-    const document::SharedDocument shared = document::forSharing(kept);
-    source.hasSecrets = shared.lacksSecrets;
-    source.hasTyping = shared.lacksTyping;
-    if (source.hasSecrets || source.hasTyping || shared.lacksCustomFields)
-        source.withoutSecrets = document::toText(shared.document);
-}
-
-void putView(views::ExportSource& source, cluster::Subject view) {
-    for (std::string* text : {&source.document, &source.withoutSecrets})
-        if (!text->empty()) *text = document::withView(*text, view);
+    source.hasOwnText = document::holdsOwnText(kept);
 }
 
 void putApplication(views::ExportSource& source, const history::History& history) {

@@ -6,10 +6,8 @@
 
 namespace maqueta::app {
 
-// Gives the source the text of what document::kept() made, whole and as it may be shared.
+// Gives the source the text of what document::kept() made.
 void putDocument(views::ExportSource& source, document::Document kept);
-// The documents that it has then open in this view.
-void putView(views::ExportSource& source, cluster::Subject view);
 // Gives it what a figure of the application needs. Its frame must have a picture.
 void putApplication(views::ExportSource& source, const history::History& history);
 

@@ -54,8 +54,8 @@ Player::Player(const document::Document& document, std::vector<base::Json> objec
     while (history_.now() < latest && !everyNodeReady(cluster::pictureOf(history_.world())))
         history_.advance(history_.now() + sim::milliseconds(500));
     if (!objects.empty()) {
-        const base::Status status = history_.act(
-            cluster::ApplyObjects{.objects = std::move(objects), .title = std::move(title)});
+        const base::Status status = history_.act(cluster::builtIn(
+            cluster::ApplyObjects{.objects = std::move(objects), .title = std::move(title)}));
         MAQUETA_CHECK(status.ok());
     }
     runTo(std::max(calm, history_.now()));

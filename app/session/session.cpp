@@ -364,12 +364,12 @@ void Session::actTogether(std::vector<cluster::Intervention> acts) {
     });
 }
 
-void Session::edit(cluster::EditObjects what) {
+void Session::edit(cluster::Intervention edit) {
     ++editsToShow_;
-    thread_.post([this, what = std::move(what)]() mutable {
+    thread_.post([this, what = std::move(edit)] {
         const auto shown = qScopeGuard([this] { --editsToShow_; });
         if (!thread_.player()) return Q_EMIT editAnswered({.message = tr("No cluster is open.")});
-        thread_.tell(thread_.player()->actions().edit(std::move(what)));
+        thread_.tell(thread_.player()->actions().edit(what));
         thread_.tellEditAnswers();
     });
 }

@@ -327,7 +327,16 @@ struct Intervention : InterventionVariant {
     bool operator==(const Intervention& other) const;
     // Qt's meta types would find the variant's, which does not compile.
     bool operator<(const Intervention&) const = delete;
+
+    // Maqueta wrote its texts, and a person gave at most names. No run reads it (own_text.h).
+    bool isBuiltIn = false;
 };
+
+// For what an example, a built-in lesson, the palette or the pointer has made.
+inline Intervention builtIn(Intervention act) {
+    act.isBuiltIn = true;
+    return act;
+}
 
 // "kubectl", "helm": the first word of its User-Agent.
 std::string clientName(const ClientRequest& act);

@@ -43,6 +43,7 @@ Json actToJson(const history::Act& act) {
     json["number"] = act.number;
     json["atNs"] = act.at.ns;
     if (act.ofOtherModel) json["otherModel"] = true;
+    if (act.what.isBuiltIn) json["builtIn"] = true;
     return json;
 }
 
@@ -93,8 +94,9 @@ history::Branch branchFromJson(const Json& json, const std::vector<history::Bran
             if (!af.error() && act.at < last)
                 af.fail({MAQUETA_TEXT("Refusals", "comes before the previous action")});
             act.ofOtherModel = af.flag("otherModel", false);
+            const bool isBuiltIn = af.flag("builtIn", false);
             Json bare = (*acts)[i];
-            for (const char* ours : {"number", "atNs", "otherModel"})
+            for (const char* ours : {"number", "atNs", "otherModel", "builtIn"})
                 if (bare.is_object()) bare.erase(ours);
             auto what = interventionFromJson(bare);
             if (!what) af.fail(what.error().sentence);
@@ -103,6 +105,7 @@ history::Branch branchFromJson(const Json& json, const std::vector<history::Bran
                 return b;
             }
             act.what = *std::move(what);
+            act.what.isBuiltIn = isBuiltIn;
             last = act.at;
             b.acts.push_back(std::move(act));
         }

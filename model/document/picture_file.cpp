@@ -25,8 +25,9 @@ constexpr std::string_view nameSpace = "urn:maqueta:document";
 constexpr std::size_t lineLength = 100;
 
 const char* const damaged = MAQUETA_TEXT("Refusals", "the simulation in this picture is damaged");
-const char* const noDocument =
-    MAQUETA_TEXT("Refusals", "there is no Maqueta simulation in this picture: export it with one");
+const char* const noDocument = MAQUETA_TEXT(
+    "Refusals", "there is no Maqueta simulation in this picture. To make one that opens, tick "
+                "Embed the simulation in the export dialog, or export it with --with-secrets");
 
 // --- PNG (https://www.w3.org/TR/png-3/)
 

@@ -179,6 +179,7 @@ struct Lesson {
     int minutes = 0; // It takes a person about so long.
     Words nowYou;    // It says what to try when the film is over.
     std::optional<Exercise> exercise;
+    bool isBuiltIn = false; // No file can say so. Its actions get Intervention::isBuiltIn.
 };
 
 // Reads a lesson; an error says what is wrong, and where.

@@ -163,6 +163,7 @@ private:
         const std::uint64_t number = out_.acts.size() + 1;
         if (Status status = world_.apply(what, number, *this); !status)
             return wrong(cluster::sentenceOf(what), sentenceOf(status.error()));
+        what.isBuiltIn = lesson_.isBuiltIn;
         out_.acts.push_back({world_.now(), std::move(what)});
         return {};
     }

@@ -24,9 +24,10 @@ struct ManifestObject {
     std::string file;
     int line = 0;
     int column = 0;
-    base::Places lines;    // by JSON pointers into json
-    std::string text = {}; // The object stands so in its file. An item of a list has none.
-    bool rendered = false; // A program printed it, so `file` is only a name for messages.
+    base::Places lines;     // by JSON pointers into json
+    std::string text = {};  // The object stands so in its file. An item of a list has none.
+    bool rendered = false;  // A program printed it, so `file` is only a name for messages.
+    bool isExample = false; // It is built into the program.
 
     // The error with the place of a field of this object, named by a JSON pointer.
     base::Error errorAt(std::string_view pointer, base::Sentence what) const;

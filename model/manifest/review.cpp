@@ -103,7 +103,7 @@ std::vector<Json> Review::objects() const {
     return out;
 }
 
-cluster::ApplyObjects Review::act(std::string title) const {
+cluster::Intervention Review::act(std::string title) const {
     cluster::ApplyObjects apply{.objects = objects(), .title = std::move(title)};
     for (const ReviewedObject& each : accepted) {
         apply.texts.push_back(each.manifest.text);
@@ -113,7 +113,12 @@ cluster::ApplyObjects Review::act(std::string title) const {
     for (const RefusedObject& each : refusedObjects)
         if (drawsRefused || each.lacksDefinition) apply.unapplied.push_back(each.json);
     apply.forDrawing = isDesign;
-    return apply;
+
+    const auto isBuiltIn = [](const ReviewedObject& each) {
+        return each.manifest.isExample || each.isStandIn();
+    };
+    if (!apply.unapplied.empty() || !std::ranges::all_of(accepted, isBuiltIn)) return apply;
+    return cluster::builtIn(std::move(apply));
 }
 
 std::vector<ToldRemark> Review::remarks() const {

@@ -63,7 +63,7 @@ struct Review {
     // have an image that the model does not know, so that alone is no reason to ask.
     bool isPlain() const;
     std::vector<base::Json> objects() const;
-    cluster::ApplyObjects act(std::string title) const;
+    cluster::Intervention act(std::string title) const; // An ApplyObjects.
     std::vector<ToldRemark> remarks() const;
     // Finds the remarks anew: which objects are missing depends on the cluster.
     void remarkFor(const store::Root& cluster);

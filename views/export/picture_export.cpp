@@ -153,8 +153,9 @@ ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& op
     if (!why.isEmpty())
         return {Kind::Failed, ExportText::tr("%1 is not written: %2").arg(shownPath(path), why)};
     QString remark;
-    if (infoOf(format).opens && options.document && !source.document.empty())
-        remark = addDocument(bytes, format, source.documentText(options.secrets), path);
+    if (const std::string inside = source.embedded(options.embedding);
+        infoOf(format).opens && !inside.empty())
+        remark = addDocument(bytes, format, inside, path);
     ExportOutcome outcome = writeFile(path, bytes, replace);
     if (outcome.kind == Kind::Done) outcome.why = remark;
     return outcome;

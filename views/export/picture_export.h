@@ -29,14 +29,16 @@ struct ExportSource {
     std::string objects = {};  // what was deployed, as YAML; empty = nothing
     std::string document = {}; // its text, for pictures that can be opened again
     std::shared_ptr<const story::Storyboard> storyboard = {}; // of the last action; may be none
-    std::string withoutSecrets = {}; // See document::forSharing(). Empty if nothing is left out.
-    bool hasSecrets = false;
-    bool hasTyping = false;
+    bool hasOwnText = true;       // That document has text that a person brought.
     QString appliedNames = {};    // Of the files that were applied. They name the application.
     QString whyNoStoryboard = {}; // Set when the last action reaches into an unknown past.
 
-    const std::string& documentText(bool withSecrets) const {
-        return withSecrets || withoutSecrets.empty() ? document : withoutSecrets;
+    // The whole document, or an empty text.
+    std::string embedded(Embedding embedding) const {
+        return embedding == Embedding::Never || withholds(embedding) ? std::string() : document;
+    }
+    bool withholds(Embedding embedding) const {
+        return embedding == Embedding::UnlessOwnText && hasOwnText;
     }
 };
 

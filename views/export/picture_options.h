@@ -17,6 +17,9 @@ namespace maqueta::views {
 struct PaintedShape;
 struct Written;
 
+// When a format that has room for it gets the simulation. See document/own_text.h.
+enum class Embedding : quint8 { Never, UnlessOwnText, Always };
+
 struct PictureOptions {
     static constexpr double largestScale = 4;
 
@@ -37,8 +40,7 @@ struct PictureOptions {
     bool presented = false;    // The slide that presenting shows, in place of `size`.
     bool addsServices = false; // See LayoutOptions::addsServices.
     CanvasChoices choices = {};
-    bool document = true; // inside the picture, where there is room for one
-    bool secrets = false; // that document has the values of Secrets
+    Embedding embedding = Embedding::UnlessOwnText;
     // With these it is a figure for a document. Its page then decides the size and what is drawn.
     std::optional<FigureOptions> figure = {};
     // They collect what is drawn, as those of Look do.

@@ -104,7 +104,8 @@ cluster::ExecInContainer ContainerShell::opening() const {
 }
 
 base::Status ContainerShell::open(Player& player) {
-    if (base::Status status = player.actions().actForClient(opening()); !status) return status;
+    if (base::Status status = player.actions().actForClient(cluster::builtIn(opening())); !status)
+        return status;
     const history::Journal& journal = player.history().journal();
     act_ = journal.pathAct(journal.pathLength() - 1)->number;
     own_ = busy_ = true;

@@ -228,9 +228,9 @@ void MachineActs::askAutoscaler(QPoint at) {
     form->onAccept([=, this] {
         const std::string name(api::clusterAutoscalerName);
         if (most->value() > 0)
-            act(cluster::ApplyObjects{
+            act(cluster::builtIn(cluster::ApplyObjects{
                 .objects = {api::clusterAutoscaler(most->value(), picture()->version)},
-                .title = name});
+                .title = name}));
         else
             act(cluster::DeleteObject{
                 "Deployment", std::string(api::names::systemNamespace), name, {}});

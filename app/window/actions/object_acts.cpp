@@ -123,7 +123,7 @@ bool ObjectActs::remove(const Part& part, QPoint) {
 void ObjectActs::edit(const cluster::EditObjects& what) {
     workspace_.canvas->settlePlaces(); // The units keep their places, whatever the edit adds.
     notify({});
-    session().edit(what);
+    session().edit(cluster::builtIn(what));
 }
 
 std::shared_ptr<const application::Graph> ObjectActs::graph() const {
@@ -258,7 +258,7 @@ void ObjectActs::applyExample(const QString& name) {
     apply.title = name.toStdString();
     for (manifest::ManifestObject& object : *objects)
         apply.objects.push_back(std::move(object.json));
-    act(std::move(apply));
+    act(cluster::builtIn(std::move(apply)));
 }
 
 } // namespace maqueta::app

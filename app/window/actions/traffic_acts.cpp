@@ -16,6 +16,13 @@
 #include <cmath>
 
 namespace maqueta::app {
+namespace {
+
+cluster::Intervention followed(std::string to) {
+    return cluster::builtIn(cluster::SendRequest{.pod = {}, .workload = {}, .to = std::move(to)});
+}
+
+} // namespace
 
 std::vector<Action> TrafficActs::actions() {
     return {{"whoTalks", tr("Who may talk to whom…"), {}, [this] { showWhoTalks(); }}};
@@ -32,20 +39,20 @@ void TrafficActs::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
     const QString follow = hands(tr("Follow a visitor's request"), std::nullopt);
     const auto rules = requestsThrough(views::idOf(part.object), *picture());
     if (rules.size() < 2) {
-        addAct(menu, follow, cluster::SendRequest{.pod = {}, .workload = {}, .to = aimOf(part)});
+        addAct(menu, follow, followed(aimOf(part)));
         return;
     }
 
     QMenu* choices = menu.addMenu(follow);
-    for (const auto& [place, request] : rules) addAct(*choices, views::menuAsIs(place), request);
+    for (const auto& [place, request] : rules)
+        addAct(*choices, views::menuAsIs(place), cluster::builtIn(request));
 }
 
 void TrafficActs::fillVisitorsMenu(QMenu& menu, const Part& part) {
     if (const auto now = picture())
         for (const cluster::VisitorsPicture& each : now->visitors)
             if (each.name == part.visitors.toStdString())
-                addAct(menu, hands(tr("Follow one of them"), std::nullopt),
-                       cluster::SendRequest{.pod = {}, .workload = {}, .to = each.to});
+                addAct(menu, hands(tr("Follow one of them"), std::nullopt), followed(each.to));
     menu.addAction(hands(tr("Send them away")), this, [=, this] { remove(part, {}); });
 }
 
@@ -147,7 +154,7 @@ void TrafficActs::askVisitors(const Part& part, QPoint at) {
     connect(rate, &QSpinBox::valueChanged, form, tell);
     connect(curve, &QComboBox::currentIndexChanged, form, tell);
     tell();
-    form->onAccept([=, this] { act(wish()); });
+    form->onAccept([=, this] { act(cluster::builtIn(wish())); });
     form->openBeside(at);
 }
 

@@ -2,6 +2,7 @@
 
 #include "app/platform/files.h"
 #include "app/window/dialogs/common.h"
+#include "document/own_text.h"
 #include "document/side_file_text.h"
 #include "views/chrome/widgets.h"
 #include "views/export/figure/figure_frame.h"
@@ -59,8 +60,7 @@ ExportDialog::ExportDialog(Preferences& preferences, Session& session, ExportSce
     , transparent_(new QCheckBox(tr("Transparent: no background"), this))
     , legend_(new QCheckBox(tr("Legend"), this))
     , caption_(new QCheckBox(tr("Caption below"), this))
-    , document_(new QCheckBox(tr("Embed the simulation"), this))
-    , secrets_(new QCheckBox(tr("With Secrets, typed lines and files"), this))
+    , embed_(new EmbedChoice(this))
     , preview_(new ExportPreview(scene_.source, this))
     , corrections_(new CorrectionsBar(scene_.source->frame, session, preview_->canvas(), this)) {
     setObjectName("export");
@@ -87,8 +87,9 @@ ExportDialog::ExportDialog(Preferences& preferences, Session& session, ExportSce
     length_->setRange(1, int(FilmOptions::longestPage));
     length_->setSuffix(tr(" s of animation"));
     for (QCheckBox* box : {stateless_, problems_, split_, wholeStory_, fromAction_, transparent_,
-                           titled_, legend_, foot_, caption_, document_, secrets_})
+                           titled_, legend_, foot_, caption_})
         form_->addRow(QString(), box);
+    form_->addRow(QString(), embed_);
     left->addStretch();
     if (const QString lacks = views::filmsLeftOutText(); !lacks.isEmpty())
         left->addWidget(views::wrappingLabel("soft", lacks, this));
@@ -112,7 +113,7 @@ ExportDialog::ExportDialog(Preferences& preferences, Session& session, ExportSce
     connectSaving(session);
     for (QComboBox* field : findChildren<QComboBox*>())
         connect(field, &QComboBox::currentIndexChanged, this, &ExportDialog::changed);
-    for (QCheckBox* box : findChildren<QCheckBox*>())
+    for (QCheckBox* box : findChildren<QCheckBox*>(Qt::FindDirectChildrenOnly))
         connect(box, &QCheckBox::toggled, this, &ExportDialog::changed);
     connect(this, &QDialog::finished, this, [this] {
         later_.stop();
@@ -204,6 +205,7 @@ void ExportDialog::takeCorrection() {
 }
 
 void ExportDialog::keepCorrections() {
+    embed_->setHasOwnText(scene_.source->hasOwnText || document::holdsOwnText(corrections()));
     if (!kept_ || *kept_ == corrections()) return;
     kept_ = corrections();
     corrections_->keep(*kept_);
@@ -299,15 +301,15 @@ void ExportDialog::recall() {
     legend_->setChecked(kept.value(exportKey("legend"), true).toBool());
     caption_->setChecked(kept.value(exportKey("caption"), true).toBool());
     length_->setValue(kept.value(exportKey("length"), int(FilmOptions().seconds)).toInt());
-    document_->setChecked(kept.value(exportKey("document"), true).toBool());
+    embed_->setUsual(kept.value(exportKey("document"), true).toBool());
     recallForFormat();
 }
 
 void ExportDialog::recallForFormat() {
     // A web page goes to many people, so it holds the document only when that is ticked for it.
     if (std::exchange(wasWebPage_, isWebPage()) != isWebPage())
-        document_->setChecked(!isWebPage() &&
-                              preferences_.settings().value(exportKey("document"), true).toBool());
+        embed_->setUsual(!isWebPage() &&
+                         preferences_.settings().value(exportKey("document"), true).toBool());
     length_->setMaximum(int(isWebPage() ? FilmOptions::longestPage : FilmOptions::longest));
     // A film with twice the pixels is rarely meant: it begins at one.
     const bool film = views::infoOf(format()).nature == views::Nature::Film;
@@ -345,7 +347,7 @@ void ExportDialog::remember() {
     kept.setValue(exportKey("legend"), legend_->isChecked());
     kept.setValue(exportKey("caption"), caption_->isChecked());
     kept.setValue(exportKey("length"), length_->value());
-    if (!isWebPage()) kept.setValue(exportKey("document"), document_->isChecked());
+    if (!isWebPage()) kept.setValue(exportKey("document"), embed_->usual());
 }
 
 views::PictureFormat ExportDialog::format() const {
@@ -392,8 +394,7 @@ views::PictureOptions ExportDialog::options() const {
         options.size = views::webPictureSize;
     // An animation may open on an empty cluster, and keeps one size.
     if (options.film) options.size = views::sizeOf(scene_.source->frame, options);
-    options.document = document_->isChecked();
-    options.secrets = views::infoOf(format()).opens && secrets_->isChecked();
+    options.embedding = embed_->embedding();
     return options;
 }
 
@@ -522,7 +523,7 @@ FilmOptions ExportDialog::film() const {
 }
 
 void ExportDialog::changed() {
-    const QObjectList besideDiagram{titled_, foot_, legend_, transparent_, document_, secrets_};
+    const QObjectList besideDiagram{titled_, foot_, legend_, transparent_};
     if (!besideDiagram.contains(sender())) preview_->forgetBoards();
 
     if (sender() == format_ || sender() == subject_) offerWhat();
@@ -533,7 +534,6 @@ void ExportDialog::changed() {
     title_->setText(titles_.value({subject(), kind()}));
 
     showRows();
-    secrets_->setEnabled(document_->isChecked());
     keepCorrections();
     later_.start(previewDelay);
 }
@@ -569,8 +569,7 @@ void ExportDialog::showRows() {
     // A selection is drawn without what surrounds it.
     form_->setRowVisible(legend_, drawn && what() != What::Selected);
     form_->setRowVisible(caption_, drawn && !paper && !isWebPage());
-    form_->setRowVisible(document_, info.opens && !wantsLesson());
-    form_->setRowVisible(secrets_, info.opens && !wantsLesson());
+    form_->setRowVisible(embed_, info.opens && !wantsLesson());
     // No namespace at all would mean every one, so the last that is ticked stays ticked.
     const bool one = figure().namespaces.size() == 1;
     const QSignalBlocker quiet(namespaces_);

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "app/picture/film.h"
+#include "app/window/dialogs/embed_choice.h"
 #include "app/window/dialogs/export_choices.h"
 #include "app/window/dialogs/export_preview.h"
 #include "app/window/figure/corrections_bar.h"
@@ -124,8 +125,7 @@ private:
     QCheckBox* transparent_;
     QCheckBox* legend_;
     QCheckBox* caption_;
-    QCheckBox* document_;
-    QCheckBox* secrets_; // it is not remembered: each picture needs a decision of its own
+    EmbedChoice* embed_;
     ExportPreview* preview_;
     CorrectionsBar* corrections_;
     QPushButton* copy_ = nullptr;

@@ -81,14 +81,16 @@ void EditorConnections::connectTyping() {
 
 void EditorConnections::connectEdits() {
     CanvasView* canvas = workspace_.canvas;
-    const auto send = [this](const cluster::EditObjects& act) {
+    const auto send = [this](const cluster::Intervention& act) {
         notify({}); // Clears the message about the previous edit.
         session().edit(act);
     };
-    connect(canvas, &CanvasView::editWanted, this, send);
+    connect(canvas, &CanvasView::editWanted, this,
+            [send](const cluster::EditObjects& act) { send(cluster::builtIn(act)); });
     connect(workspace_.dock->editor(), &views::EditorPanel::editWanted, canvas,
             &CanvasView::settlePlaces);
-    connect(workspace_.dock->editor(), &views::EditorPanel::editWanted, this, send);
+    connect(workspace_.dock->editor(), &views::EditorPanel::editWanted, this,
+            [send](const cluster::EditObjects& act) { send(act); });
     connect(&session(), &Session::editAnswered, this, &EditorConnections::showAnswer);
     connect(canvas, &CanvasView::editPreviewed, workspace_.dock->editor(),
             &views::EditorPanel::setPreview);
@@ -132,7 +134,7 @@ void EditorConnections::takeOffer() {
     }
 
     if (const application::Wire fix = fixOfBlockedRequest(frame))
-        session().edit(fix.act);
+        session().edit(cluster::builtIn(fix.act));
     else
         sendRequest();
 }
@@ -147,7 +149,7 @@ void EditorConnections::sendRequest() {
                               .as<diagram::TrafficLayout>();
     const api::ObjectId open = traffic ? traffic->open : views::idOf(selected().object);
     const auto send = [this](const cluster::SendRequest& request) {
-        session().act(request);
+        session().act(cluster::builtIn(request));
         session().play();
     };
     const auto rules = requestsThrough(open, *frame.picture);

@@ -3,7 +3,6 @@
 #include "app/course/lesson_file.h"
 #include "app/picture/film_page.h"
 #include "app/picture/lesson_page.h"
-#include "app/picture/picture_document.h"
 #include "app/platform/files.h"
 #include "app/platform/process.h"
 #include "app/playback/player.h"
@@ -11,6 +10,7 @@
 #include "app/window/dialogs/common.h"
 #include "app/window/files/document_files.h"
 #include "base/recover.h"
+#include "document/own_text.h"
 #include "views/export/report/lesson_sheet.h"
 #include "views/export/sheets.h"
 #include "views/export/slides.h"
@@ -148,7 +148,7 @@ PageWork pageWorkOf(const LessonToExport& lesson) {
 PageWork pageWorkOf(const views::ExportSource& source, const views::PictureOptions& options,
                     const FilmOptions& film, const QString& path) {
     return [text = source.document, path, film, subject = options.subject,
-            inside = options.document ? source.documentText(options.secrets) : std::string()](
+            inside = source.embedded(options.embedding)](
                lessons::Stop stop) -> base::Result<views::WebPage> {
         const auto player = playerOfText(text, path, film, stop);
         if (!player) return player.error();
@@ -158,26 +158,16 @@ PageWork pageWorkOf(const views::ExportSource& source, const views::PictureOptio
     };
 }
 
-// The documents were written before the dialog opened.
+// The document was written before the dialog opened.
 views::ExportSource withCorrections(views::ExportSource source, const ExportDialog& dialog) {
     const application::SideFile side = dialog.corrections();
     const bool isNeeded =
         dialog.options().isPaperBoard() || !side.empty() || source.frame.options().sideFile;
 
-    for (std::string* text : {&source.document, &source.withoutSecrets})
-        if (isNeeded && !text->empty()) *text = document::withFigure(*text, side);
-    putView(source, dialog.options().subject);
+    if (isNeeded) source.document = document::withFigure(source.document, side);
+    source.document = document::withView(source.document, dialog.options().subject);
+    source.hasOwnText = source.hasOwnText || document::holdsOwnText(side);
     return source;
-}
-
-QString writtenWithout(const views::ExportSource& source) {
-    if (source.hasSecrets)
-        return PictureSaver::tr("Written to %1, without the values of Secrets, typed lines, logs, "
-                                "your files and those of pods");
-    if (source.hasTyping)
-        return PictureSaver::tr("Written to %1, without typed lines, requests, logs and your "
-                                "files. Files in pods stay");
-    return PictureSaver::tr("Written to %1");
 }
 
 } // namespace
@@ -270,7 +260,7 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
     if (typed->format == views::PictureFormat::Html ||
         (typed->format == views::PictureFormat::Pdf && film.wholeStory)) {
         // The box that was ticked for a picture does not put the document on a web page.
-        options.document = options.document && wish.format() == typed->format;
+        if (wish.format() != typed->format) options.embedding = views::Embedding::Never;
         outcome = webPageOf(pageWorkOf(source, options, film, path), options, path, progress);
     } else if (typed->nature == views::Nature::Film) {
         film.seconds = std::min(film.seconds, FilmOptions::longest);
@@ -280,8 +270,9 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
         outcome = views::exportPicture(source, options, typed->format, path, platform::replaceFile,
                                        std::ref(progress));
     }
-    const bool withholds = typed->opens && options.document && !options.secrets;
-    const QString written = withholds ? writtenWithout(source) : tr("Written to %1");
+    const bool holdsOwnText = typed->opens && options.embedding == views::Embedding::Always;
+    const QString written =
+        holdsOwnText ? tr("Written to %1, with the whole simulation") : tr("Written to %1");
     tellOutcome(outcome, written.arg(views::shownPath(path)));
     if (outcome.kind == views::ExportOutcome::Kind::Done && outcome.why.isEmpty())
         Q_EMIT exported();
