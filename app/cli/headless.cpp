@@ -5,6 +5,7 @@
 #include "api/view/manifests.h"
 #include "api/walk.h"
 #include "app/console/output.h"
+#include "app/console/own_inputs.h"
 #include "app/console/progress_line.h"
 #include "app/input/manifests.h"
 #include "app/storage/document_file.h"
@@ -111,7 +112,8 @@ base::Result<HeadlessInput> headlessInput(const Arguments& arguments) {
                         .manifests = arguments.values("--apply"),
                         .script = arguments.value("--script").value_or(""),
                         .seed = {},
-                        .options = *options};
+                        .options = *options,
+                        .outputs = arguments.outputs()};
     if (const auto seed = arguments.value("--seed")) {
         auto number = parseCount(*seed);
         if (!number) return base::Error{"--seed: " + number.error().message};
@@ -162,6 +164,8 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
         auto script = readScript(input.script);
         if (!script) return script.error();
         plan.script = *std::move(script);
+        if (base::Status kept = checkInputsStay(input.outputs, plan.script.snapshotFiles); !kept)
+            return kept.error();
     }
     return plan;
 }

@@ -53,13 +53,13 @@ bool endsWithoutActions(const document::Document& document) {
 
 int runCommand(const std::vector<std::string>& words) {
     auto arguments = Arguments::parse(words,
-                                      {{"--apply"},
-                                       {"--script"},
+                                      {inputOption("--apply"),
+                                       inputOption("--script"),
                                        {"--for"},
                                        {"--seed"},
                                        {"--format"},
                                        {"--from"},
-                                       {"--out"},
+                                       saveOption,
                                        {"--help", false},
                                        {"--help-acts", false}},
                                       inputFlags);

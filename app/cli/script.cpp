@@ -24,9 +24,8 @@ bool namesSnapshot(const Json& act) {
     return act.is_object() && act.value("act", Json()) == "load-snapshot" &&
            !act.contains("content") && act.contains("file") && act["file"].is_string();
 }
-std::optional<Error> loadSnapshotInto(Json& act, const std::filesystem::path& folder) {
-    const std::filesystem::path file = act["file"].get<std::string>();
-    const auto bytes = readSnapshotFile(platform::pathFrom(folder.string(), file.string()));
+std::optional<Error> loadSnapshotInto(Json& act, const std::filesystem::path& file) {
+    const auto bytes = readSnapshotFile(file.string());
     if (!bytes) return bytes.error();
     act["file"] = file.filename().string();
     act["content"] = base::encodeBase64(*bytes);
@@ -64,8 +63,10 @@ public:
     }
 
 private:
-    base::Result<ScriptEntry> withSnapshot(Json json, std::size_t number) const {
-        if (auto error = loadSnapshotInto(json, folder_))
+    base::Result<ScriptEntry> withSnapshot(Json json, std::size_t number) {
+        script_.snapshotFiles.push_back(
+            platform::pathFrom(folder_.string(), json["file"].get<std::string>()));
+        if (auto error = loadSnapshotInto(json, script_.snapshotFiles.back()))
             return Error{.message =
                              "action " + std::to_string(number) + ": file: " + error->text()};
         return read(json, number);

@@ -24,7 +24,8 @@ struct ScriptEntry {
 
 struct Script {
     std::string file;
-    std::vector<ScriptEntry> entries = {}; // in order of time, then as they stand in the file
+    std::vector<ScriptEntry> entries = {};       // in order of time, then as they stand in the file
+    std::vector<std::string> snapshotFiles = {}; // Its actions have read these.
 
     // Refused when something would come after a run of that length, which `option` sets.
     base::Status fitsInto(sim::Duration length, std::string_view option) const;

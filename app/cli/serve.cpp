@@ -167,13 +167,13 @@ int servePlan(HeadlessPlan& plan, const ServeSettings& settings) {
 
 int serveCommand(const std::vector<std::string>& words) {
     auto arguments = Arguments::parse(words,
-                                      {{"--apply"},
+                                      {inputOption("--apply"),
                                        {"--port"},
-                                       {"--kubeconfig"},
+                                       outputOption("--kubeconfig"),
                                        {"--speed"},
                                        {"--open"},
                                        {"--from"},
-                                       {"--out"},
+                                       saveOption,
                                        {"--course", false},
                                        {"--help", false}},
                                       inputFlags);

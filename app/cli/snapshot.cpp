@@ -72,9 +72,14 @@ void printFacts(const Json& facts) {
 }
 
 int saveToFile(const std::vector<std::string>& words) {
-    auto arguments = Arguments::parse(
-        words, {{"--out"}, {"--machine"}, {"--apply"}, {"--script"}, {"--at"}, {"--seed"}},
-        inputFlags);
+    auto arguments = Arguments::parse(words,
+                                      {outputOption("--out"),
+                                       {"--machine"},
+                                       inputOption("--apply"),
+                                       inputOption("--script"),
+                                       {"--at"},
+                                       {"--seed"}},
+                                      inputFlags);
     if (!arguments) return wrongWay("save: " + arguments.error().message);
     const auto& files = arguments->positional();
     if (files.size() > 1) return wrongWay("save: more than one FILE: " + files[1]);
@@ -141,7 +146,7 @@ int showStatus(const std::vector<std::string>& words) {
 int restoreIntoDocument(const std::vector<std::string>& words) {
     auto arguments = Arguments::parse(
         words,
-        {{"--out"}, {"--any-cluster", false}, {"--bump-revision"}, {"--mark-compacted", false}});
+        {saveOption, {"--any-cluster", false}, {"--bump-revision"}, {"--mark-compacted", false}});
     if (!arguments) return wrongWay("restore: " + arguments.error().message);
     const auto& files = arguments->positional();
     if (files.size() != 2)

@@ -1,6 +1,7 @@
 #include "app/console/arguments.h"
 
 #include "app/console/output.h"
+#include "app/console/own_inputs.h"
 #include "base/strings.h"
 
 #include <algorithm>
@@ -50,7 +51,30 @@ base::Result<Arguments> Arguments::parse(const std::vector<std::string>& words,
             return base::Error{.message = name + " needs a value"};
         }
     }
+    if (const base::Status kept = out.checkPaths(options); !kept) return kept.error();
     return out;
+}
+
+base::Status Arguments::checkPaths(const std::vector<Option>& options) {
+    std::vector<std::string> inputs = positional_;
+    for (const Option& option : options) {
+        const std::vector<std::string> paths = values(option.name);
+        if (option.path == Option::Path::Read)
+            inputs.insert(inputs.end(), paths.begin(), paths.end());
+    }
+
+    for (const Option& option : options) {
+        const auto output = value(option.name);
+        const bool savesAgain = option.path == Option::Path::SavedAgain;
+        if (!output || (!savesAgain && option.path != Option::Path::Written)) continue;
+
+        outputs_.push_back(*output);
+        const std::size_t spared = savesAgain && !positional_.empty() ? 1 : 0;
+        if (base::Status kept = checkInputsStay({*output}, std::span(inputs).subspan(spared));
+            !kept)
+            return kept;
+    }
+    return {};
 }
 
 bool Arguments::has(std::string_view option) const {

@@ -19,11 +19,26 @@ enum ExitStatus : int { success = 0, workFailed = 1, wrongUsage = 2 };
 struct Option {
     std::string_view name; // "--for"
     bool takesValue = true;
+    // What a command does with the path that the option names. It reads all positional words.
+    enum class Path : std::uint8_t {
+        None,
+        Read,
+        Written,
+        SavedAgain // It is written, and may be the simulation that the first word names.
+    } path = Path::None;
 };
+
+constexpr Option inputOption(std::string_view name) {
+    return {name, true, Option::Path::Read};
+}
+constexpr Option outputOption(std::string_view name) {
+    return {name, true, Option::Path::Written};
+}
+inline constexpr Option saveOption{"--out", true, Option::Path::SavedAgain};
 
 class Arguments {
 public:
-    // An error names the word that was not understood.
+    // An error names the word that was not understood, or an output that would replace an input.
     static base::Result<Arguments> parse(const std::vector<std::string>& words,
                                          std::initializer_list<Option> own,
                                          std::span<const Option> shared = {});
@@ -33,8 +48,13 @@ public:
     std::optional<std::string> value(std::string_view option) const;
     std::vector<std::string> values(std::string_view option) const;
     const std::vector<std::string>& positional() const { return positional_; }
+    // For inputs that only another input names; see own_inputs.h.
+    const std::vector<std::string>& outputs() const { return outputs_; }
 
 private:
+    base::Status checkPaths(const std::vector<Option>& options);
+
+    std::vector<std::string> outputs_;
     std::vector<std::pair<std::string, std::string>> given_;
     std::vector<std::string> positional_;
 };

@@ -294,10 +294,6 @@ int exportLesson(const Lesson& lesson, const Arguments& arguments, WriteLessonPa
     const auto to = arguments.value("--to");
     const std::string language = arguments.value("--language").value_or("en");
     if (!to) return wrongLessonUsage("export: --to is missing: name the file to write");
-    std::error_code unknown;
-    if (std::filesystem::equivalent(*to, arguments.positional().front(), unknown))
-        return wrongLessonUsage(
-            "export: --to names the lesson itself, which would lose its solution");
     const bool withAnswers = !arguments.has("--without-answers");
     if (!withAnswers && !manifest::endsIn(*to, {".pdf"}))
         return wrongLessonUsage("export: --without-answers is for a .pdf");
@@ -316,10 +312,14 @@ base::Result<Arguments> argumentsOf(const std::string& verb,
     if (verb == "grade") return Arguments::parse(words, {{"--format"}, {"--language"}});
     if (verb == "check") return Arguments::parse(words, {{"--verbose", false}});
     if (verb == "export")
-        return Arguments::parse(words, {{"--to"}, {"--language"}, {"--without-answers", false}});
-    if (verb == "try")
         return Arguments::parse(
-            words, {{"--script"}, {"--solution", false}, {"--for"}, {"--name"}, {"--out"}});
+            words, {outputOption("--to"), {"--language"}, {"--without-answers", false}});
+    if (verb == "try")
+        return Arguments::parse(words, {inputOption("--script"),
+                                        {"--solution", false},
+                                        {"--for"},
+                                        {"--name"},
+                                        outputOption("--out")});
     return base::Error{.message = "unknown command: choose list, check, try, grade or export"};
 }
 

@@ -129,11 +129,4 @@ bool holdsCluster(const dump::Dump& dump) {
     });
 }
 
-bool isOneOf(const std::string& path, const std::vector<std::string>& files) {
-    return std::any_of(files.begin(), files.end(), [&](const std::string& file) {
-        std::error_code missing;
-        return fs::equivalent(path, file, missing);
-    });
-}
-
 } // namespace maqueta::app

@@ -17,7 +17,4 @@ bool isNode(const base::Json& object);
 // window reads manifests twice, and treats a pipe as manifests.
 bool holdsCluster(const dump::Dump& dump);
 
-// Returns whether writing to the path would replace a file that was read.
-bool isOneOf(const std::string& path, const std::vector<std::string>& files);
-
 } // namespace maqueta::app

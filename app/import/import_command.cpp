@@ -2,6 +2,7 @@
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
 #include "app/console/output.h"
+#include "app/console/own_inputs.h"
 #include "app/console/progress_line.h"
 #include "app/import/cluster_import.h"
 #include "app/import/context.h"
@@ -61,8 +62,8 @@ int importInto(const ClusterSource& source, const std::string& out) {
     };
     auto reading = readCluster(source, half(0));
     if (!reading) return complain(reading.error(), workFailed);
-    if (isOneOf(out, source.paths) || isOneOf(out, reading->files))
-        return complainUsage("import", "--out would replace the dump " + out);
+    if (const base::Status kept = checkInputsStay({out}, reading->files); !kept)
+        return complainUsage("import", kept.error().message);
     base::Warnings warnings = reading->warnings;
     warnings.insert(warnings.end(), reading->flaws.begin(), reading->flaws.end());
     const auto document = documentOfCluster(*std::move(reading), source, half(50));
@@ -89,7 +90,7 @@ int importInto(const ClusterSource& source, const std::string& out) {
 
 int importCommand(const std::vector<std::string>& words) {
     const auto arguments = Arguments::parse(
-        words, {{"--out"}, {"--context"}, {"--kubernetes-version"}, {"--help", false}});
+        words, {outputOption("--out"), {"--context"}, {"--kubernetes-version"}, {"--help", false}});
     if (!arguments) return complainUsage("import", arguments.error().message);
     if (arguments->has("--help")) {
         print(stdout, importHelp, contextCommand("NAME").c_str());

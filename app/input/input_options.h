@@ -21,8 +21,8 @@ struct InputOptions {
 };
 
 inline constexpr Option inputFlags[] = {
-    {"--target-namespace"},  {"--values"}, {"--set"}, {"--api-versions"}, {"--enable-helm", false},
-    {"--kubernetes-version"}};
+    {"--target-namespace"}, inputOption("--values"),  {"--set"},
+    {"--api-versions"},     {"--enable-helm", false}, {"--kubernetes-version"}};
 
 base::Result<InputOptions> inputOptions(const Arguments& arguments);
 // Prints a command's help, and then that of `inputFlags`. Returns the exit status.

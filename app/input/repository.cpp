@@ -1,5 +1,6 @@
 #include "app/input/repository.h"
 
+#include "app/input/remote_addresses.h"
 #include "app/input/variants.h"
 #include "app/platform/files.h"
 #include "base/bytes/encoding.h"
@@ -37,7 +38,7 @@ public:
                                  [](const auto& folder) { return folder.filename() != "base"; });
         for (std::size_t i = 0; i < folders.size(); ++i)
             if (i < mostBuiltFolders)
-                add(folders[i], folders[i]);
+                build(folders[i]);
             else
                 warn(manifest::mustBeBuilt(manifest::folderKind(folders[i])), folders[i]);
     }
@@ -59,6 +60,18 @@ public:
 private:
     void warn(base::Sentence says, const std::filesystem::path& path) {
         base::warn(input_.warnings, base::refusal(std::move(says), path.string()));
+    }
+
+    // Nobody has named this folder, so it must not use the network.
+    void build(const std::filesystem::path& folder) {
+        const auto remote = remoteAddressesOf(folder);
+        if (!remote) return base::warn(input_.warnings, remote.error());
+        if (remote->empty()) return add(folder, folder);
+
+        warn({MAQUETA_TEXT("Refusals", "this folder is left out, because it would fetch "
+                                       "{addresses}. To allow that, name the folder itself"),
+              {{"addresses", base::joined(*remote, ", ")}}},
+             folder);
     }
 
     void add(const std::filesystem::path& path, const std::filesystem::path& folder) {

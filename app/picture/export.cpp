@@ -486,7 +486,8 @@ int exportCommand(const std::vector<std::string>& words) {
                               .script = arguments->value("--script").value_or(""),
                               .seed = {},
                               .forDrawing = wish->options.isPaperBoard(),
-                              .options = *input});
+                              .options = *input,
+                              .outputs = arguments->outputs()});
     if (!plan) return complain(plan.error(), workFailed);
     if (base::Status fits =
             plan->script.fitsInto(lengthToRun(*plan, *wish, length.value_or(usualRun)), "--at");

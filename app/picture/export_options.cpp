@@ -235,10 +235,10 @@ base::Result<ExportWish> chartWish(const Arguments& arguments, ExportWish wish) 
 
 base::Result<Arguments> exportArguments(const std::vector<std::string>& words) {
     return Arguments::parse(words,
-                            {{"--apply"},
-                             {"--script"},
+                            {inputOption("--apply"),
+                             inputOption("--script"),
                              {"--at"},
-                             {"--to"},
+                             outputOption("--to"),
                              {"--theme"},
                              {"--subject"},
                              {"--chart"},
@@ -252,7 +252,7 @@ base::Result<Arguments> exportArguments(const std::vector<std::string>& words) {
                              {"--no-state", false},
                              {"--detail"},
                              {"--no-problems", false},
-                             {"--side-file"},
+                             inputOption("--side-file"),
                              {"--variant"},
                              {"--strict", false},
                              {"--size"},

@@ -2,6 +2,8 @@
 
 #include "acts/request_headers.h"
 #include "base/strings.h"
+#include "traffic/http/proxies.h"
+#include "traffic/known.h"
 
 #include <set>
 
@@ -22,18 +24,22 @@ bool takeRelayMark(std::string& request, const std::string& mark) {
     return true;
 }
 
-// Nobody chooses the headers on a port for the browser, so only those that a page needs pass.
-// Without the conditions of a cache, no server answers 304.
-bool isNeedlessForPage(std::string_view name) {
-    return !base::isListed(base::lowerCase(name), "host user-agent accept accept-language "
-                                                  "content-type content-length sec-fetch-dest");
-}
+// What a server needs to read a request and to choose its answer. Without the conditions of a
+// cache, no server answers 304.
+constexpr std::string_view allowedHeaders = "host user-agent accept accept-language content-type "
+                                            "content-length transfer-encoding sec-fetch-dest";
 
 // Returns the names of the credentials among the headers that were dropped.
-std::set<std::string> filterRequest(cluster::ConnectToPod& act) {
-    const bool isOfPage = act.way == cluster::ConnectToPod::Way::Outside;
-    cluster::FilteredRequest filtered = cluster::withoutHeaders(
-        act.bytes, isOfPage ? isNeedlessForPage : cluster::isCredentialHeader);
+std::set<std::string> filterRequest(cluster::ConnectToPod& act, const cluster::World& world) {
+    base::Ref<const traffic::Known> known = world.traffic()->known;
+    const auto isDropped = [&](std::string_view name) {
+        if (base::isListed(base::lowerCase(name), allowedHeaders)) return false;
+        if (cluster::isCredentialHeader(name)) return true;
+
+        known = traffic::known(world.storeRoot().table, known);
+        return !known->proxies->matchesOn(name);
+    };
+    cluster::FilteredRequest filtered = cluster::withoutHeaders(act.bytes, isDropped);
     act.bytes = std::move(filtered.bytes);
 
     std::erase_if(filtered.dropped, std::not_fn(cluster::isCredentialHeader));
@@ -44,7 +50,8 @@ std::set<std::string> filterRequest(cluster::ConnectToPod& act) {
 
 base::Status OutsideGate::connect(ServedCluster& cluster, cluster::ConnectToPod act) {
     const bool isTyped = takeRelayMark(act.bytes, cluster.relayMark());
-    const std::string dropped = isTyped ? "" : base::joined(filterRequest(act), ", ");
+    const std::string dropped =
+        isTyped ? "" : base::joined(filterRequest(act, cluster.world()), ", ");
     const std::string notice = act.session + ' ' + dropped;
 
     base::Status done = cluster.act(std::move(act));

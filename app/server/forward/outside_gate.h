@@ -2,8 +2,9 @@
 // proxy, or a port for the browser.
 //
 // Each request stays in the simulation file, which students hand in. A browser sends the cookies of
-// all of localhost to each of its ports, so credentials are dropped here. The terminal's own
-// requests keep theirs: those were typed in the simulation, and its relay marks them.
+// all of localhost to each of its ports, and any header may hold a key. So only a few allowed
+// headers pass, and those that an Ingress or a route matches on, unless they are logins. The
+// terminal's own requests keep all: those were typed in the simulation, and its relay marks them.
 #pragma once
 
 #include "app/server/handler/api_handler.h"

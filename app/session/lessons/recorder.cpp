@@ -306,6 +306,7 @@ void Recorder::checkAgain() {
 }
 
 void Recorder::edit(lessons::Lesson lesson) {
+    lesson.isBuiltIn = false; // The teacher's own actions will join it.
     backToRecording();
     opening_.cancel();
     const auto work = [lesson = std::move(lesson)](Job& job) {

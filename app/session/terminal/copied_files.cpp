@@ -1,6 +1,7 @@
 #include "app/session/terminal/copied_files.h"
 
 #include "api/codec/parts.h"
+#include "app/input/remote_addresses.h"
 #include "app/session/terminal/kubectl_line.h"
 #include "shell/limits.h"
 #include "yaml/yaml.h"
@@ -14,17 +15,12 @@ namespace {
 std::optional<std::string> confinedConfiguration(const std::string& folder, const std::string& text,
                                                  bool isKustomization);
 
-// kustomize reads the files and URLs that these members name.
-constexpr std::string_view membersWithPaths =
-    "bases components configurations crds env envs files generators patchesstrategicmerge path "
-    "paths resources targetfilepath transformers validators";
-
 void confinePaths(const std::string& folder, base::Json& value, const std::string& member) {
     if (value.is_structured())
         for (const auto& inner : value.items())
             confinePaths(folder, inner.value(),
                          value.is_array() ? member : base::lowerCase(inner.key()));
-    if (!value.is_string() || !base::isListed(member, membersWithPaths)) return;
+    if (!value.is_string() || !base::isListed(member, kustomizePathMembers)) return;
     const std::string text = value;
     // In some of the lists an entry may be a whole patch or configuration.
     if (const auto whole = manifest::parseYaml(text, {}, manifest::YamlRoot::Map);

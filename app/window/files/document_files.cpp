@@ -1,5 +1,6 @@
 #include "app/window/files/document_files.h"
 
+#include "app/console/own_inputs.h"
 #include "app/import/dump_files.h"
 #include "app/window/course/browser/path_sorter.h"
 #include "app/window/dialogs/common.h"
@@ -154,7 +155,7 @@ void DocumentFiles::tellCancelled() {
 }
 
 bool DocumentFiles::refusesToReplace(const QString& path) {
-    if (!isOneOf(path.toStdString(), dumpFiles_)) return false;
+    if (checkInputsStay({path.toStdString()}, dumpFiles_)) return false;
     Q_EMIT session_.refused(
         tr("This cluster was read from %1. Choose another name.").arg(QFileInfo(path).fileName()));
     return true;

@@ -56,6 +56,15 @@ const Proxy* Proxies::forVisitor(const HttpRequest& request) const {
     return best;
 }
 
+bool Proxies::matchesOn(std::string_view header) const {
+    const std::string wanted = base::lowerCase(header);
+    for (const Proxy& proxy : proxies_)
+        for (const HttpRule& rule : proxy.rules)
+            for (const ValueMatch& match : rule.headers)
+                if (base::lowerCase(match.name) == wanted) return true;
+    return false;
+}
+
 bool Proxies::isGatewayAddress(Ip address) const {
     return std::ranges::any_of(proxies_,
                                [&](const Proxy& one) { return hasAddress(one, address); });

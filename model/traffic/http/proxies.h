@@ -34,6 +34,8 @@ public:
     const Proxy* at(Ip address, std::int32_t port, std::string_view host) const;
     // Returns the controller whose pod this is, when its Service or its node leads to the port.
     const Proxy* inPod(const api::Object& pod, std::int32_t port, const Rules& services) const;
+    // Whether any rule tells requests apart by this header.
+    bool matchesOn(std::string_view header) const;
 
 private:
     std::vector<IngressController> controllers_;
