@@ -3,6 +3,10 @@
 #include "base/csv.h"
 #include "base/strings.h"
 
+#include <array>
+#include <cmath>
+#include <cstdio>
+
 namespace maqueta::app {
 namespace {
 
@@ -47,7 +51,19 @@ std::vector<std::string> remarksOnRows(const std::vector<lessons::Grade>& rows) 
     return out;
 }
 
-std::string gradesAsCsv(const lessons::Lesson& lesson, const std::vector<lessons::Grade>& rows) {
+std::string pointsText(double points) {
+    std::array<char, 32> digits{};
+    std::snprintf(digits.data(), digits.size(), "%lld.%02lld", std::llround(points * 100) / 100,
+                  std::llround(points * 100) % 100);
+
+    std::string text = digits.data();
+    text.erase(text.find_last_not_of('0') + 1);
+    if (text.ends_with('.')) text.pop_back();
+    return text;
+}
+
+std::string gradesAsCsv(const lessons::Lesson& lesson, const std::vector<lessons::Grade>& rows,
+                        double maximum) {
     std::string csv = std::string(base::csvByteOrderMark) + "file,name,solved";
     for (std::size_t i = 0; lesson.exercise && i < lesson.exercise->goals.size(); ++i)
         csv.append(",goal_").append(std::to_string(i + 1));
@@ -55,18 +71,19 @@ std::string gradesAsCsv(const lessons::Lesson& lesson, const std::vector<lessons
     const std::size_t questions = lessons::questionsOf(lesson).size();
     for (std::size_t i = 0; i < questions; ++i)
         csv.append(",question_").append(std::to_string(i + 1));
-    csv += ",hints,acts,minutes,error,id,grade,typed_name,remarks\r\n";
+    csv += ",hints,acts,minutes,error,id,grade,typed_name,remarks,attempts\r\n";
     const std::vector<std::string> remarks = remarksOnRows(rows);
     for (std::size_t i = 0; i < rows.size(); ++i) {
         const lessons::Grade& row = rows[i];
         csv += csvRow(row, questions) + ',' + row.student.id + ',' +
-               (row.error ? "" : std::to_string(row.percent)) + ',' + csvCell(row.name) + ',' +
-               csvCell(remarks[i]) + "\r\n";
+               (row.error ? "" : pointsText(lessons::pointsOf(row, maximum))) + ',' +
+               csvCell(row.name) + ',' + csvCell(remarks[i]) + ',' +
+               std::to_string(lessons::attemptsOf(row)) + "\r\n";
     }
     return csv;
 }
 
-bool isGuessed(const lessons::Grade& row) {
+bool isUncertain(const lessons::Grade& row) {
     return !row.error && !row.student.id.empty() && !row.student.isConfirmedBy(row.name);
 }
 
@@ -79,28 +96,31 @@ bool sharesItsId(const lessons::Grade& row, const std::vector<lessons::Grade>& r
 }
 
 std::string gradesToImport(const lessons::Lesson& lesson, const std::vector<lessons::Grade>& rows,
-                           lessons::Student::Platform platform, lessons::Language language) {
-    const bool moodle = platform == lessons::Student::Platform::Moodle;
-    const bool spanish = language == lessons::Language::Spanish;
+                           const GradebookImport& wish) {
+    const bool moodle = wish.platform == lessons::Student::Platform::Moodle;
+    const bool spanish = wish.language == lessons::Language::Spanish;
     std::string csv = base::csvByteOrderMark;
     if (!moodle)
-        csv += "Student,ID,Section," + csvCell(lesson.title.in(language)) +
-               "\r\nPoints Possible,,,100\r\n";
+        csv += "Student,ID,Section," + csvCell(lesson.title.in(wish.language)) +
+               "\r\nPoints Possible,,," + pointsText(wish.maximum) + "\r\n";
     else if (spanish)
         csv += "Identificador,Nombre completo,Calificación,Última modificación (calificación)\r\n";
     else
         csv += "Identifier,Full name,Grade,Last modified (grade)\r\n";
+
     for (const lessons::Grade& row : rows) {
-        if (row.error || row.student.platform != platform || sharesItsId(row, rows)) continue;
-        const std::string name = csvCell(row.student.name), grade = std::to_string(row.percent);
+        if (row.error || row.student.platform != wish.platform) continue;
+        if (sharesItsId(row, rows) || (isUncertain(row) && !wish.withUncertain)) continue;
+
+        const std::string name = csvCell(row.student.name);
+        const std::string grade = pointsText(lessons::pointsOf(row, wish.maximum));
+        const std::string participant =
+            (spanish ? "Participante " : "Participant ") + row.student.id;
         // A dash is Moodle's own date for a grade that was never changed.
-        csv += moodle
-                   ? base::joined(
-                         std::vector<std::string>{(spanish ? "Participante " : "Participant ") +
-                                                      row.student.id,
-                                                  name, grade, "-"},
-                         ",")
-                   : base::joined(std::vector<std::string>{name, row.student.id, "", grade}, ",");
+        using Cells = std::vector<std::string>;
+        csv += base::joined(moodle ? Cells{participant, name, grade, "-"}
+                                   : Cells{name, row.student.id, "", grade},
+                            ",");
         csv += "\r\n";
     }
     return csv;

@@ -6,18 +6,29 @@
 
 namespace maqueta::app {
 
-// `rows` are those of lessons::rowOf().
-std::string gradesAsCsv(const lessons::Lesson& lesson, const std::vector<lessons::Grade>& rows);
+// As short as it can be, with a decimal point: both platforms read that in every language.
+std::string pointsText(double points);
 
-// Whether only the path says whose the row is. Whoever writes a file to import must tell of it.
-bool isGuessed(const lessons::Grade& row);
+// `rows` are those of lessons::rowOf().
+std::string gradesAsCsv(const lessons::Lesson& lesson, const std::vector<lessons::Grade>& rows,
+                        double maximum);
+
+// Whether only the path says whose the row is. It may be another person's, or a group's.
+bool isUncertain(const lessons::Grade& row);
 // At most one of such rows can be that student's, so none of them is imported.
 bool sharesItsId(const lessons::Grade& row, const std::vector<lessons::Grade>& rows);
 
-// The file that the platform's gradebook imports, with a grade from 0 to 100 for each of its
-// students whose submission was checked. Moodle wants its headings in the teacher's language.
+struct GradebookImport {
+    lessons::Student::Platform platform = {};
+    lessons::Language language = {}; // Moodle wants its headings in the teacher's language.
+    double maximum = lessons::usualMaximum;
+    bool withUncertain = false;
+};
+
+// The file that the platform's gradebook imports, with a grade for each of its students whose
+// submission was checked. Whoever writes it must first list the rows that are left out.
 std::string gradesToImport(const lessons::Lesson& lesson, const std::vector<lessons::Grade>& rows,
-                           lessons::Student::Platform platform, lessons::Language language);
+                           const GradebookImport& wish);
 
 // Returns each row's remarks in English.
 std::vector<std::string> remarksOnRows(const std::vector<lessons::Grade>& rows);

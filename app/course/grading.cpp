@@ -154,7 +154,6 @@ private:
         grade.file = base::validUtf8(file.path);
         grade.isOther = file.isOther;
         grade.student = file.student;
-        grade.modified = file.modified;
         grade.content = file.content;
 
         const std::lock_guard lock(mutex_);

@@ -167,13 +167,10 @@ private:
             if (const int use = ++uses[path]; use > 1) path += " (" + std::to_string(use) + ')';
             std::string content = archive.readUpTo(headBytes);
             if (isWorthReading(content)) content += archive.readUpTo(largestHandIn);
-            const std::size_t first = files.size();
             if (archive.flaw() == Flaw::None)
                 addContent(path, content, depth, false);
             else if (archive.flaw() != Flaw::Stopped)
                 addFlaw(path, archive.flaw());
-            for (HandInFile& found : std::span(files).subspan(first))
-                found.modified = file->modified;
             archive.skipFile();
         }
         for (const auto& [link, target] : archive.links())

@@ -12,8 +12,7 @@ struct HandInFile {
     bool isOther = false;                           // No submission, as `error` says.
     std::shared_ptr<const std::string> packed = {}; // Null for a plain file on the disk.
     lessons::Student student = {};
-    std::int64_t modified = 0; // These two are as in a grade.
-    std::uint64_t content = 0;
+    std::uint64_t content = 0;              // As in a grade.
     std::vector<std::string> archives = {}; // Their paths, from the outermost on.
 
     base::Result<document::Document> read() const;

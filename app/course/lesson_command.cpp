@@ -27,7 +27,8 @@ constexpr const char* lessonHelp = R"(Usage: maqueta lesson list [--format text|
        maqueta lesson check LESSON [--verbose]
        maqueta lesson try LESSON [--script FILE | --solution] [--for 10m] [--name TEXT]
                           --out SUBMISSION
-       maqueta lesson grade LESSON SUBMISSION_OR_FOLDER... [--format F] [--language en|es]
+       maqueta lesson grade LESSON SUBMISSION_OR_FOLDER... [--format F] [--maximum N]
+                            [--with-uncertain] [--language en|es]
        maqueta lesson export LESSON --to OUT [--language en|es] [--without-answers]
 
 Checks, grades and exports lessons and exercises without a window. LESSON is a .maqueta-lesson
@@ -52,8 +53,12 @@ try     simulates a student and writes a submission. A refused action is reporte
 grade   replays each submission from the start of the exercise and prints one row for it. If a file
         cannot be graded, its row says why. Submissions are found by their content, in folders, zip
         and tar files. Other files get a row too, but do not count. The limit is 2,000 submissions
-        In a download from Moodle, Canvas or Teams, each student has one row: the newest attempt
+        In a download from Moodle, Canvas or Teams, each student has one row: the best attempt
   --format F        text, csv or json; or moodle or canvas, to import into their gradebooks
+  --maximum N       the grade of a perfect submission, such as 10, or the points of the assignment
+                    in Canvas (default: 100)
+  --with-uncertain  also import the rows whose typed name does not confirm the ID in their path.
+                    They are listed on standard error
   --language L      the language in which you use Moodle: en or es (default: en)
 
 export  writes OUT.html to watch in a browser, OUT.pdf as a teacher's sheet of two pages at most, or
@@ -172,7 +177,7 @@ int tryLesson(const Lesson& lesson, const Arguments& arguments) {
     return saved ? success : complain(saved.error(), workFailed);
 }
 
-Json rowAsJson(const lessons::Grade& grade, const std::string& remarks) {
+Json rowAsJson(const lessons::Grade& grade, const std::string& remarks, double maximum) {
     Json goals = Json::array();
     for (const lessons::Grade::Goal& goal : grade.goals)
         goals.push_back(goal.wasAsked ? Json(goal.met) : Json());
@@ -180,7 +185,9 @@ Json rowAsJson(const lessons::Grade& grade, const std::string& remarks) {
             {"name", lessons::nameOf(grade)},
             {"typed_name", grade.name},
             {"id", grade.student.id},
-            {"grade", grade.error ? Json() : Json(grade.percent)},
+            {"grade",
+             grade.error ? Json() : Json::parse(pointsText(lessons::pointsOf(grade, maximum)))},
+            {"attempts", lessons::attemptsOf(grade)},
             {"remarks", remarks},
             {"submission", !grade.isOther},
             {"solved", grade.solved},
@@ -191,8 +198,8 @@ Json rowAsJson(const lessons::Grade& grade, const std::string& remarks) {
             {"error", grade.error ? Json(grade.error->message) : Json()}};
 }
 
-void printGrades(const std::vector<lessons::Grade>& grades) {
-    print(stdout, "SOLVED  GOALS  BROKEN RULES  HINTS  ACTIONS  SUBMISSION\n");
+void printGrades(const std::vector<lessons::Grade>& grades, double maximum) {
+    print(stdout, "SOLVED  GOALS  BROKEN RULES  HINTS  ACTIONS  GRADE    SUBMISSION\n");
     const std::vector<std::string> remarks = remarksOnRows(grades);
     for (std::size_t i = 0; i < grades.size(); ++i) {
         const lessons::Grade& grade = grades[i];
@@ -202,12 +209,12 @@ void printGrades(const std::vector<lessons::Grade>& grades) {
         who = oneLine(who.empty() ? grade.file : who.append(" (").append(grade.file).append(")"));
         if (!remarks[i].empty()) who.append(": ").append(oneLine(remarks[i]));
         if (grade.error)
-            print(stdout, "%-44s %s: %s\n", grade.isOther ? "-" : "no", who.c_str(),
+            print(stdout, "%-53s %s: %s\n", grade.isOther ? "-" : "no", who.c_str(),
                   oneLine(grade.error->message).c_str());
         else
-            print(stdout, "%-7s %-6s %-13zu %-6zu %-8zu %s\n", grade.solved ? "yes" : "no",
+            print(stdout, "%-7s %-6s %-13zu %-6zu %-8zu %-8s %s\n", grade.solved ? "yes" : "no",
                   goals.c_str(), grade.brokenRules, grade.hints.size(), grade.steps.size(),
-                  who.c_str());
+                  pointsText(lessons::pointsOf(grade, maximum)).c_str(), who.c_str());
     }
     const auto others = std::ranges::count(grades, true, &lessons::Grade::isOther);
     const auto errors = std::ranges::count_if(grades, [](auto& g) { return g.error.has_value(); });
@@ -218,44 +225,65 @@ void printGrades(const std::vector<lessons::Grade>& grades) {
     print(stdout, "A + marks a goal that is met.\n");
 }
 
-void warnOfImport(const std::vector<lessons::Grade>& rows, lessons::Student::Platform platform) {
+void warnOfImport(const std::vector<lessons::Grade>& rows, const GradebookImport& wish) {
     for (const lessons::Grade& row : rows) {
         if (row.isOther && !row.student) continue;
 
         const std::string file = oneLine(row.file);
         const char* id = row.student.id.c_str();
-        if (row.error || row.student.platform != platform)
+        if (row.error || row.student.platform != wish.platform)
             print(stderr, "%s gets no grade\n", file.c_str());
         else if (sharesItsId(row, rows))
             print(stderr, "%s gets no grade: somebody else has the ID %s, too\n", file.c_str(), id);
-        else if (isGuessed(row))
-            print(stderr, "%s: the ID %s is only a guess from the path. The typed name is \"%s\"\n",
-                  file.c_str(), id, oneLine(row.name).c_str());
+        else if (isUncertain(row))
+            print(stderr,
+                  "%s%s: the ID %s is only a guess from the path. The typed name is \"%s\"\n",
+                  file.c_str(), wish.withUncertain ? "" : " gets no grade without --with-uncertain",
+                  id, oneLine(row.name).c_str());
     }
 
-    if (platform == lessons::Student::Platform::Moodle)
+    if (wish.platform == lessons::Student::Platform::Moodle)
         print(stderr, "Do not import this for a group assignment: Moodle would give a group's "
                       "grade to the participant with the group's number.\n");
 }
 
-int printImport(const Lesson& lesson, const std::vector<lessons::Grade>& rows, bool moodle,
-                Language language) {
-    using enum lessons::Student::Platform;
-    const lessons::Student::Platform platform = moodle ? Moodle : Canvas;
-    if (std::ranges::none_of(rows, [&](auto& row) { return row.student.platform == platform; }))
+int printImport(const Lesson& lesson, const std::vector<lessons::Grade>& rows,
+                const GradebookImport& wish) {
+    if (std::ranges::none_of(rows,
+                             [&](auto& row) { return row.student.platform == wish.platform; }))
         return complain({.message = "no file's name has a student's ID: grade the zip as you "
                                     "downloaded it from that platform. An anonymous download from "
                                     "Canvas has no IDs, so use --format csv for it"},
                         workFailed);
 
-    warnOfImport(rows, platform);
-    std::fputs(gradesToImport(lesson, rows, platform, language).c_str(), stdout);
+    warnOfImport(rows, wish);
+    std::fputs(gradesToImport(lesson, rows, wish).c_str(), stdout);
     return success;
+}
+
+base::Result<GradebookImport> gradebookIn(const Arguments& arguments, const std::string& format) {
+    using enum lessons::Student::Platform;
+    GradebookImport wish{.withUncertain = arguments.has("--with-uncertain")};
+    if (format == "moodle") wish.platform = Moodle;
+    if (format == "canvas") wish.platform = Canvas;
+    wish.language = arguments.value("--language") == "es" ? Language::Spanish : Language::English;
+
+    if (const auto given = arguments.value("--maximum")) {
+        const Json number = Json::parse(*given, nullptr, false);
+        if (!number.is_number() || number < 1 || number > lessons::largestMaximum)
+            return base::Error{.message = "--maximum is a number from 1 to " +
+                                          pointsText(lessons::largestMaximum) +
+                                          ", such as 10 or 7.5"};
+        wish.maximum = number;
+    }
+    return wish;
 }
 
 int gradeLesson(const Lesson& lesson, const Arguments& arguments) {
     const auto format = formatOf(arguments, {"text", "csv", "json", "moodle", "canvas"});
     if (!format) return wrongLessonUsage("--format can be text, csv, json, moodle or canvas");
+    const auto wish = gradebookIn(arguments, *format);
+    if (!wish) return wrongLessonUsage(wish.error().message);
     const std::vector<std::string>& words = arguments.positional();
     if (words.size() < 2) return wrongLessonUsage("grade: name a submission, or a folder of them");
     const auto files = handInFiles({words.begin() + 1, words.end()});
@@ -273,15 +301,13 @@ int gradeLesson(const Lesson& lesson, const Arguments& arguments) {
             lessons::joinRow(rows[row], grade);
         else
             rows.push_back(grade);
-    if (format == "moodle" || format == "canvas")
-        return printImport(lesson, rows, format == "moodle",
-                           arguments.value("--language") == "es" ? Language::Spanish
-                                                                 : Language::English);
-    if (format == "text") printGrades(rows);
-    if (format == "csv") std::fputs(gradesAsCsv(lesson, rows).c_str(), stdout);
+    if (wish->platform != lessons::Student::Platform::None) return printImport(lesson, rows, *wish);
+    if (format == "text") printGrades(rows, wish->maximum);
+    if (format == "csv") std::fputs(gradesAsCsv(lesson, rows, wish->maximum).c_str(), stdout);
     Json all = Json::array();
     const std::vector<std::string> remarks = remarksOnRows(rows);
-    for (std::size_t i = 0; i < rows.size(); ++i) all.push_back(rowAsJson(rows[i], remarks[i]));
+    for (std::size_t i = 0; i < rows.size(); ++i)
+        all.push_back(rowAsJson(rows[i], remarks[i], wish->maximum));
     if (format == "json") printJson(all);
     std::error_code unknown;
     if (std::ranges::all_of(*files, &HandInFile::isOther) &&
@@ -309,7 +335,9 @@ int exportLesson(const Lesson& lesson, const Arguments& arguments, WriteLessonPa
 base::Result<Arguments> argumentsOf(const std::string& verb,
                                     const std::vector<std::string>& words) {
     if (verb == "list") return Arguments::parse(words, {{"--format"}});
-    if (verb == "grade") return Arguments::parse(words, {{"--format"}, {"--language"}});
+    if (verb == "grade")
+        return Arguments::parse(
+            words, {{"--format"}, {"--language"}, {"--maximum"}, {"--with-uncertain", false}});
     if (verb == "check") return Arguments::parse(words, {{"--verbose", false}});
     if (verb == "export")
         return Arguments::parse(

@@ -122,7 +122,7 @@ private Q_SLOTS:
         for (const char* name : {"a;=1", "a\t+1", "a,@b", "a\n-1", "a; \"=1", " =1", "\t=1"}) {
             lessons::Grade grade = lessons::ungraded(lesson_, {.message = name});
             grade.file = grade.name = name;
-            const QString csv = QString::fromStdString(app::gradesAsCsv(lesson_, {grade}));
+            const QString csv = QString::fromStdString(app::gradesAsCsv(lesson_, {grade}, 100));
             QVERIFY2(!csv.contains(QRegularExpression("[,;\t\n][ \"]*[-=+@]")), qPrintable(csv));
         }
     }

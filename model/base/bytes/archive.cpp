@@ -179,7 +179,7 @@ std::optional<ArchiveReader::File> ArchiveReader::nextFile() {
             return File{
                 std::string(path ? path
                                  : nameInZipHeader(bytes_.substr(0, positionIn(stream_.get())))),
-                static_cast<std::uint64_t>(archive_entry_size(entry)), archive_entry_mtime(entry)};
+                static_cast<std::uint64_t>(archive_entry_size(entry))};
         }
     }
     return {};

@@ -52,9 +52,8 @@ class ArchiveReader {
 public:
     enum class Flaw { None, Damaged, Encrypted, UnknownMethod, Stopped };
     struct File {
-        std::string path;          // Unchecked: it may be absolute, hold "..", or not be UTF-8.
-        std::uint64_t size = 0;    // As the archive claims; 0 if it does not say.
-        std::int64_t modified = 0; // Seconds since 1970; only their order can be relied on.
+        std::string path;       // Unchecked: it may be absolute, hold "..", or not be UTF-8.
+        std::uint64_t size = 0; // As the archive claims; 0 if it does not say.
     };
     // Called after each piece with the bytes unpacked so far, including those of skipped files.
     // Returning false stops the reader, which has no limit of its own.

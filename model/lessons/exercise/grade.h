@@ -39,7 +39,6 @@ struct Grade {
     std::string file;
     std::string name; // As it was typed.
     Student student;
-    std::int64_t modified = 0;           // Seconds since 1970, if an archive has the file's time.
     std::uint64_t content = 0;           // A hash of the file; 0 if it was not read.
     std::vector<std::string> superseded; // The student's other submissions.
     // Set if the file could not be graded. All the exercise's goals are then listed as open.

@@ -1,8 +1,7 @@
 #include "lessons/results/class_results.h"
 
-#include <re2/re2.h>
-
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <tuple>
 
@@ -39,22 +38,12 @@ std::vector<Trouble> troublesOfOne(const Grade& grade) {
     return out;
 }
 
-// Browsers and Moodle name a second file "work (1).maqueta".
-int copyNumberOf(const Grade& grade) {
-    static const RE2 numbered(R"(\((\d{1,6})\)[^/(]*$)");
-    int number = 0;
-    RE2::PartialMatch(grade.file, numbered, &number);
-    return number;
-}
-
+// No platform says reliably which attempt is the last, so the best counts. The rest only breaks
+// ties.
 bool supersedes(const Grade& one, const Grade& other) {
-    // A platform may give each file the time at which it packed it.
-    constexpr std::int64_t packingSeconds = 60;
-    const bool timesTell = std::abs(one.modified - other.modified) > packingSeconds;
-    const auto rank = [&](const Grade& grade) {
-        return std::tuple(!grade.isOther, !grade.error, grade.student.upload,
-                          timesTell ? grade.modified : 0, copyNumberOf(grade), grade.end,
-                          grade.file);
+    const auto rank = [](const Grade& grade) {
+        return std::tuple(!grade.isOther, !grade.error, grade.percent, grade.solved,
+                          grade.student.upload, grade.file);
     };
     return rank(one) >= rank(other) || one.file == other.file;
 }
@@ -113,6 +102,14 @@ const std::string& nameOf(const Grade& grade) {
     return grade.student ? grade.student.name : grade.name;
 }
 
+std::size_t attemptsOf(const Grade& row) {
+    return row.superseded.size() + (row.isOther ? 0 : 1);
+}
+
+double pointsOf(const Grade& grade, double maximum) {
+    return std::round(grade.percent * maximum) / 100;
+}
+
 std::vector<base::Sentence> remarksOn(const Grade& grade, const std::string& typed,
                                       const Grade* twin, const std::string& twinName) {
     std::vector<base::Sentence> out;
@@ -124,8 +121,8 @@ std::vector<base::Sentence> remarksOn(const Grade& grade, const std::string& typ
     if (grade.student && !grade.student.answersTo(grade.name))
         out.push_back({MAQUETA_TEXT("Findings", "typed the name {name}"), {{"name", typed}}});
     if (!grade.superseded.empty())
-        out.push_back({MAQUETA_TEXT("Findings", "the newest readable of {count} submissions"),
-                       {{"count", std::to_string(grade.superseded.size() + 1)}}});
+        out.push_back({MAQUETA_TEXT("Findings", "the best of {count} attempts"),
+                       {{"count", std::to_string(attemptsOf(grade))}}});
     if (grade.isOfEarlierVersion)
         out.push_back({MAQUETA_TEXT("Findings", "graded by the goals of an earlier version")});
     return out;

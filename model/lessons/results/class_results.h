@@ -6,6 +6,9 @@
 namespace maqueta::lessons {
 
 inline constexpr std::size_t mostTroubles = 3;
+// The grade of a perfect submission, unless the teacher gives another, up to the largest.
+inline constexpr double usualMaximum = 100;
+inline constexpr double largestMaximum = 9999;
 
 // In the order of a grade's answers.
 std::vector<const Question*> questionsOf(const Lesson& lesson);
@@ -18,8 +21,11 @@ const Grade::Command* stepOf(const Grade& grade, std::uint64_t act);
 // A class has one row for each student whom a platform names, and else one for each file. Returns
 // the row of a grade, which is `rows.size()` if it needs a new one.
 std::size_t rowOf(const std::vector<Grade>& rows, const Grade& grade);
-// The row keeps the newest submission that could be checked.
+// The row keeps the best attempt that could be checked.
 void joinRow(Grade& row, Grade grade);
+std::size_t attemptsOf(const Grade& row);
+// The grade out of the teacher's maximum, to two decimals.
+double pointsOf(const Grade& grade, double maximum);
 // Returns the platform's name of the student, or else the one that was typed.
 const std::string& nameOf(const Grade& grade);
 

@@ -59,6 +59,11 @@ void ResultsModel::hideNames(bool hidden) {
     retell();
 }
 
+void ResultsModel::setMaximum(double maximum) {
+    maximum_ = maximum;
+    retell();
+}
+
 void ResultsModel::retell() {
     if (columns_.empty()) return;
     if (!grades_.empty()) Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
@@ -184,7 +189,7 @@ QString ResultsModel::shown(int row, int at) const {
     const Kind kind = column(at).kind;
     if (kind == Kind::Name) return nameOf(row);
     if (one.error) return {};
-    if (kind == Kind::Grade) return QString::number(one.percent);
+    if (kind == Kind::Grade) return shownLocale().toString(lessons::pointsOf(one, maximum_));
     if (kind == Kind::Hints) return QString::number(one.hints.size());
     if (kind == Kind::Minutes) return QString::number(qRound((one.end - one.turn).seconds() / 60));
     const std::size_t right = lessons::rightAnswers(one);

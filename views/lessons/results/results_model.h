@@ -38,6 +38,7 @@ public:
     // hash, because the alphabet would give the names away. The CSV always has the names.
     void numberFiles(QStringList files);
     void hideNames(bool hidden);
+    void setMaximum(double maximum);
     void retell(); // Every text may have changed.
 
     const lessons::Lesson* lesson() const { return lesson_.get(); }
@@ -45,6 +46,7 @@ public:
     const lessons::Grade& grade(int row) const { return grades_[std::size_t(row)]; }
     const ResultsColumn& column(int index) const { return columns_[std::size_t(index)]; }
     bool namesHidden() const { return hidden_; }
+    double maximum() const { return maximum_; }
     QString nameOf(int row) const;
     QString fileOf(int row) const; // Empty while names are hidden.
     QString reasonOf(int row) const;
@@ -78,6 +80,7 @@ private:
     sim::Duration longest_;
     int judged_ = 0;
     bool hidden_ = false;
+    double maximum_ = lessons::usualMaximum;
 };
 
 class ResultsOrder final : public QSortFilterProxyModel {

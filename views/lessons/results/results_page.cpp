@@ -4,6 +4,7 @@
 #include "views/chrome/widgets.h"
 #include "views/lessons/lesson_words.h"
 #include "views/style/as_is.h"
+#include "views/style/texts.h"
 
 #include <QBoxLayout>
 #include <QKeyEvent>
@@ -23,6 +24,16 @@ QBoxLayout* resultsRow(std::initializer_list<QWidget*> widgets, QWidget* owner =
     return row;
 }
 
+// Shows "10" and "7.5", without zeros at the end.
+class PointsBox final : public QDoubleSpinBox {
+public:
+    using QDoubleSpinBox::QDoubleSpinBox;
+
+    QString textFromValue(double value) const override {
+        return locale().toString(value).remove(locale().groupSeparator());
+    }
+};
+
 } // namespace
 
 ResultsPage::ResultsPage(QWidget* replay, QWidget* parent)
@@ -34,6 +45,7 @@ ResultsPage::ResultsPage(QWidget* replay, QWidget* parent)
     , add_(new QPushButton(main_))
     , csv_(new QPushButton(main_))
     , import_(new QPushButton(main_))
+    , maximum_(new PointsBox(main_))
     , title_(new ElidedLabel({}, main_, "resultsTitle"))
     , totals_(new ElidedLabel({}, main_, "soft"))
     , notice_(new MessageBar("resultsNotice", main_))
@@ -56,12 +68,16 @@ void ResultsPage::compose() {
     add_->setObjectName("addHandIns");
     csv_->setObjectName("saveCsv");
     import_->setObjectName("saveToImport");
+    maximum_->setObjectName("maximumGrade");
+    maximum_->setRange(1, lessons::largestMaximum);
+    maximum_->setValue(results_->maximum());
+    maximum_->setButtonSymbols(QAbstractSpinBox::NoButtons);
     head_ = resultsRow({});
     titles_ = resultsRow({title_, totals_, nullptr});
     QBoxLayout* left = resultsRow({board_});
     left->addLayout(titles_, 1);
     head_->addLayout(left, 1);
-    head_->addLayout(resultsRow({hide_, add_, csv_, import_}));
+    head_->addLayout(resultsRow({hide_, add_, maximum_, csv_, import_}));
 
     QBoxLayout* cards = resultsRow({});
     for (TroubleCard*& card : cards_) cards->addWidget(card = new TroubleCard(main_), 1);
@@ -106,6 +122,7 @@ void ResultsPage::connectParts() {
     for (QPushButton* button : {csv_, import_})
         connect(button, &QPushButton::clicked, this,
                 [=, this] { Q_EMIT csvWanted(button == import_); });
+    connect(maximum_, &QDoubleSpinBox::valueChanged, results_, &ResultsModel::setMaximum);
     connect(notice_, &MessageBar::accepted, this, &ResultsPage::noticeAnswered);
     connect(notice_, &MessageBar::cancelled, this, &ResultsPage::noticeAnswered);
     connect(otherClass_, &QToolButton::clicked, this, &ResultsPage::classWanted);
@@ -282,6 +299,10 @@ void ResultsPage::retranslate() {
     board_->setToolTip(shownAsIs(board_->accessibleName() + " (Esc)"));
     hide_->setText(tr("Hide names"));
     add_->setText(tr("Add submissions…"));
+    maximum_->setLocale(shownLocale());
+    maximum_->setPrefix(tr("Out of") + ' ');
+    maximum_->setAccessibleName(tr("Maximum grade"));
+    maximum_->setToolTip(maximum_->accessibleName());
     csv_->setText(tr("Save as CSV…"));
     order_->setToolTip(tr("Sort the rows"));
     otherClass_->setText(tr("Another class…"));
@@ -306,7 +327,7 @@ void ResultsPage::place() {
     panel_->setVisible(any && (!overlay_ || revealed_));
     foot_->setGeometry(0, high, width(), foot);
     keys_->setVisible(any && width() >= scaled(1300));
-    int buttons = 0;
+    int buttons = maximum_->sizeHint().width();
     for (const QWidget* button : {board_, hide_, add_, csv_, import_})
         if (!button->isHidden()) buttons += button->sizeHint().width();
     const int room = main_->width() - buttons - 2 * resultsMargin - 48;

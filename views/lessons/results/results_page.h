@@ -7,6 +7,7 @@
 #include "views/lessons/results/results_table.h"
 #include "views/lessons/results/trouble_card.h"
 
+#include <QDoubleSpinBox>
 #include <array>
 
 namespace maqueta::views {
@@ -66,6 +67,7 @@ private:
     QWidget* main_;
     QBoxLayout *head_ = nullptr, *titles_ = nullptr;
     QPushButton *board_, *hide_, *add_, *csv_, *import_;
+    QDoubleSpinBox* maximum_;
     ElidedLabel *title_, *totals_;
     MessageBar* notice_;
     std::array<TroubleCard*, lessons::mostTroubles> cards_{};

@@ -1,10 +1,10 @@
 #include "app/window/course/results/confirm_students.h"
 
-#include "app/course/grade_tables.h"
+#include "views/style/texts.h"
 
+#include <QCheckBox>
 #include <QCoreApplication>
 #include <QMessageBox>
-#include <QPushButton>
 
 namespace maqueta::app {
 namespace {
@@ -19,26 +19,26 @@ QString doubtAbout(const lessons::Grade& row, const std::vector<lessons::Grade>&
     if (sharesItsId(row, rows))
         return StudentDoubts::tr("%1 (%2) gets no grade: somebody else has that ID, too.")
             .arg(name, id);
-    if (isGuessed(row))
-        return StudentDoubts::tr("%1 (%2) is only a guess: the typed name is “%3”.")
+    if (isUncertain(row))
+        return StudentDoubts::tr("%1 (%2) is uncertain: the typed name is “%3”.")
             .arg(name, id, QString::fromStdString(row.name).simplified());
     return {};
 }
 
 } // namespace
 
-bool confirmStudents(std::vector<lessons::Grade>& rows, lessons::Student::Platform platform,
-                     QWidget* parent) {
+std::optional<GradebookImport> confirmStudents(const std::vector<lessons::Grade>& rows,
+                                               GradebookImport wish, QWidget* parent) {
     constexpr qsizetype mostShown = 8;
     QStringList doubts;
     for (const lessons::Grade& row : rows) doubts << doubtAbout(row, rows);
     doubts.removeAll(QString());
-    const bool mayBeGroups = platform == lessons::Student::Platform::Moodle;
-    if (doubts.isEmpty() && !mayBeGroups) return true;
 
     QStringList paragraphs{
+        StudentDoubts::tr("The grades go from 0 to %1. The assignment must have that maximum.")
+            .arg(views::shownLocale().toString(wish.maximum)),
         StudentDoubts::tr("The students' IDs come from the names of the files.")};
-    if (mayBeGroups)
+    if (wish.platform == lessons::Student::Platform::Moodle)
         paragraphs << StudentDoubts::tr(
             "Do not import this for a group assignment: Moodle would give a group's grade to the "
             "participant with the group's number.");
@@ -49,14 +49,12 @@ bool confirmStudents(std::vector<lessons::Grade>& rows, lessons::Student::Platfo
     box.setTextFormat(Qt::PlainText);
     box.setText(paragraphs.join("\n\n"));
     if (doubts.size() > mostShown) box.setDetailedText(doubts.join('\n'));
-    if (std::ranges::any_of(rows, isGuessed))
-        box.setDefaultButton(
-            box.addButton(StudentDoubts::tr("Save &without the guesses"), QMessageBox::AcceptRole));
+    if (std::ranges::any_of(rows, isUncertain))
+        box.setCheckBox(new QCheckBox(StudentDoubts::tr("&Include the uncertain rows"), &box));
 
-    const int answer = box.exec();
-    if (answer == QMessageBox::Cancel) return false;
-    if (answer != QMessageBox::Save) std::erase_if(rows, isGuessed);
-    return true;
+    if (box.exec() != QMessageBox::Save) return std::nullopt;
+    wish.withUncertain = box.checkBox() && box.checkBox()->isChecked();
+    return wish;
 }
 
 } // namespace maqueta::app

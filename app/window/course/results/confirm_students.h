@@ -1,16 +1,15 @@
-// A gradebook believes every ID that it imports. So the teacher decides about those that are
-// guesses.
+// A gradebook believes every ID that it imports. So the teacher sees the rows whose person is
+// uncertain before the file is saved, and they stay out of it unless a tick includes them.
 #pragma once
 
-#include "lessons/exercise/grade.h"
+#include "app/course/grade_tables.h"
 
 class QWidget;
 
 namespace maqueta::app {
 
-// Asks if there is any doubt, and removes the rows that are to be left out. Returns false on
-// Cancel.
-bool confirmStudents(std::vector<lessons::Grade>& rows, lessons::Student::Platform platform,
-                     QWidget* parent);
+// Returns the wish with the teacher's answer, or nothing on Cancel.
+std::optional<GradebookImport> confirmStudents(const std::vector<lessons::Grade>& rows,
+                                               GradebookImport wish, QWidget* parent);
 
 } // namespace maqueta::app

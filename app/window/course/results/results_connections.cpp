@@ -15,6 +15,7 @@
 #include "views/lessons/lesson_words.h"
 #include "views/lessons/results/results_page.h"
 #include "views/style/file_names.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QDropEvent>
@@ -213,8 +214,14 @@ void ResultsConnections::drop(const QStringList& paths) {
 void ResultsConnections::saveCsv(bool toImport) {
     std::vector<lessons::Grade> grades = page_->results().grades();
     const bool isPartial = grading_->waiting() > 0;
-    if (toImport && !confirmStudents(grades, page_->results().gradebook(), workspace_.window))
-        return;
+    const double maximum = page_->results().maximum();
+    std::optional<GradebookImport> wish;
+    if (toImport) {
+        wish = confirmStudents(grades,
+                               {page_->results().gradebook(), views::lessonLanguage(), maximum},
+                               workspace_.window);
+        if (!wish) return;
+    }
 
     const QString name =
         QFileInfo(grading_->exercise().name).completeBaseName() + (toImport ? "-import" : "");
@@ -224,19 +231,17 @@ void ResultsConnections::saveCsv(bool toImport) {
     if (path.isEmpty() || !page_->results().lesson()) return;
     std::ranges::sort(grades, {}, &lessons::Grade::file);
     const lessons::Lesson& lesson = *page_->results().lesson();
-    const base::Status saved = platform::replaceFile(
-        path.toStdString(), toImport ? gradesToImport(lesson, grades, page_->results().gradebook(),
-                                                      views::lessonLanguage())
-                                     : gradesAsCsv(lesson, grades));
-    said_ =
-        !saved ? views::errorText(saved.error())
-        : isPartial
-            ? tr("%1 has only the %2 submissions that are checked so far, with their names.")
-                  .arg(QFileInfo(path).fileName(), QString::number(grades.size()))
-        : toImport
-            ? tr("%1 has a grade from 0 to 100 for each student who was identified and checked.")
-                  .arg(QFileInfo(path).fileName())
-            : tr("%1 has all rows, with their names.").arg(QFileInfo(path).fileName());
+    const base::Status saved =
+        platform::replaceFile(path.toStdString(), wish ? gradesToImport(lesson, grades, *wish)
+                                                       : gradesAsCsv(lesson, grades, maximum));
+    said_ = !saved ? views::errorText(saved.error())
+            : isPartial
+                ? tr("%1 has only the %2 submissions that are checked so far, with their names.")
+                      .arg(QFileInfo(path).fileName(), QString::number(grades.size()))
+            : toImport
+                ? tr("%1 has a grade from 0 to %2 for each student who was identified and checked.")
+                      .arg(QFileInfo(path).fileName(), views::shownLocale().toString(maximum))
+                : tr("%1 has all rows, with their names.").arg(QFileInfo(path).fileName());
     showState();
 }
 
