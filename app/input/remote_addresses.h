@@ -14,8 +14,8 @@ inline constexpr std::string_view kustomizePathMembers =
     "bases components configurations crds env envs files generators patchesstrategicmerge path "
     "paths resources targetfilepath transformers validators";
 
-// The addresses that building the folder would fetch, also for its bases, plugins and schemas. Fails for a
-// kustomization that cannot be read, because nobody knows what that one fetches.
+// The addresses that building the folder would fetch, also for its bases, plugins and schemas.
+// Fails for a kustomization that cannot be read, because nobody knows what that one fetches.
 base::Result<std::set<std::string>> remoteAddressesOf(const std::filesystem::path& folder);
 
 } // namespace maqueta::app

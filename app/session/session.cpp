@@ -364,12 +364,12 @@ void Session::actTogether(std::vector<cluster::Intervention> acts) {
     });
 }
 
-void Session::edit(cluster::Intervention edit) {
+void Session::edit(cluster::EditObjects what, bool isBuiltIn) {
     ++editsToShow_;
-    thread_.post([this, what = std::move(edit)] {
+    thread_.post([this, what = std::move(what), isBuiltIn]() mutable {
         const auto shown = qScopeGuard([this] { --editsToShow_; });
         if (!thread_.player()) return Q_EMIT editAnswered({.message = tr("No cluster is open.")});
-        thread_.tell(thread_.player()->actions().edit(what));
+        thread_.tell(thread_.player()->actions().edit(std::move(what), isBuiltIn));
         thread_.tellEditAnswers();
     });
 }

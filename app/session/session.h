@@ -136,7 +136,7 @@ public:
     void actTogether(std::vector<cluster::Intervention> acts); // They are undone in one step.
     // Each edit gets one editAnswered(), in their order, after its frame and its inspection. One
     // that changes nothing, or that the API refuses for what it says, leaves no step to undo.
-    void edit(cluster::Intervention edit); // An EditObjects.
+    void edit(cluster::EditObjects what, bool isBuiltIn = false); // See cluster::Intervention.
     void undo();
     void redo();
     void undoTo(std::size_t done); // until that many entries of Moment::edits are done

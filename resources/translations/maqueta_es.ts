@@ -5590,12 +5590,12 @@
         <translation>escribió el nombre {name}</translation>
     </message>
     <message>
-        <source>the newest readable of {count} submissions</source>
-        <translation>la más reciente legible de {count} entregas</translation>
-    </message>
-    <message>
         <source>graded by the goals of an earlier version</source>
         <translation>calificada con los objetivos de una versión anterior</translation>
+    </message>
+    <message>
+        <source>the best of {count} attempts</source>
+        <translation>el mejor de {count} intentos</translation>
     </message>
 </context>
 <context>
@@ -13142,10 +13142,6 @@
         <translation>la simulación que hay en esta imagen está dañada</translation>
     </message>
     <message>
-        <source>there is no Maqueta simulation in this picture: export it with one</source>
-        <translation>en esta imagen no hay ninguna simulación de Maqueta: expórtala con una</translation>
-    </message>
-    <message>
         <source>it is saved without the state of its cluster, which is too large or unreadable: a later version will repeat its actions, and may come to another cluster</source>
         <translation>se ha guardado sin el estado de su clúster, que es demasiado grande o ilegible: una versión posterior repetirá sus acciones y puede llegar a otro clúster</translation>
     </message>
@@ -13376,6 +13372,14 @@
     <message>
         <source>Each picture shows what its sentence says.</source>
         <translation>Cada imagen muestra lo que dice su frase.</translation>
+    </message>
+    <message>
+        <source>this folder is left out, because it would fetch {addresses}. To allow that, name the folder itself</source>
+        <translation>esta carpeta se omite, porque descargaría {addresses}. Para permitirlo, indica la propia carpeta</translation>
+    </message>
+    <message>
+        <source>there is no Maqueta simulation in this picture. To make one that opens, tick Embed the simulation in the export dialog, or export it with --with-secrets</source>
+        <translation>en esta imagen no hay ninguna simulación de Maqueta. Para crear una que se abra, marca Incluir la simulación al exportar, o expórtala con --with-secrets</translation>
     </message>
 </context>
 <context>
@@ -20520,10 +20524,6 @@
         <translation>%1 (%2) queda sin nota: otra persona tiene el mismo ID.</translation>
     </message>
     <message>
-        <source>%1 (%2) is only a guess: the typed name is “%3”.</source>
-        <translation>%1 (%2) es solo una suposición: el nombre escrito es «%3».</translation>
-    </message>
-    <message>
         <source>The students&apos; IDs come from the names of the files.</source>
         <translation>Los ID de los alumnos salen de los nombres de los archivos.</translation>
     </message>
@@ -20532,8 +20532,16 @@
         <translation>No lo importes en una tarea en grupo: Moodle daría la nota de un grupo al participante que tenga el número del grupo.</translation>
     </message>
     <message>
-        <source>Save &amp;without the guesses</source>
-        <translation>Guardar &amp;sin las suposiciones</translation>
+        <source>%1 (%2) is uncertain: the typed name is “%3”.</source>
+        <translation>%1 (%2) es una fila dudosa: el nombre escrito es «%3».</translation>
+    </message>
+    <message>
+        <source>The grades go from 0 to %1. The assignment must have that maximum.</source>
+        <translation>Las notas van de 0 a %1. La tarea debe tener ese máximo.</translation>
+    </message>
+    <message>
+        <source>&amp;Include the uncertain rows</source>
+        <translation>&amp;Incluir las filas dudosas</translation>
     </message>
 </context>
 <context>
@@ -23962,6 +23970,17 @@
     </message>
 </context>
 <context>
+    <name>maqueta::app::EmbedChoice</name>
+    <message>
+        <source>Embed the simulation</source>
+        <translation>Incluir la simulación</translation>
+    </message>
+    <message>
+        <source>Whoever gets the file can then read all your manifests, Secrets, notes, typed lines and files.</source>
+        <translation>Quien reciba el archivo podrá leer todos tus manifiestos, Secrets, notas, líneas escritas y archivos.</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::ExerciseConnections</name>
     <message>
         <source>The copy that failed</source>
@@ -24095,10 +24114,6 @@
         <translation>Tal como está escrita, sin estado</translation>
     </message>
     <message>
-        <source>Embed the simulation</source>
-        <translation>Incluir la simulación</translation>
-    </message>
-    <message>
         <source> s of animation</source>
         <translation> s de animación</translation>
     </message>
@@ -24157,10 +24172,6 @@
     <message>
         <source>Storyboard of the last action</source>
         <translation>Viñetas de la última acción</translation>
-    </message>
-    <message>
-        <source>With Secrets, typed lines and files</source>
-        <translation>Con Secrets, líneas escritas y archivos</translation>
     </message>
     <message>
         <source>Inside etcd</source>
@@ -25116,10 +25127,6 @@ GPL-3.0-or-later</translation>
         <translation>%1-respuestas</translation>
     </message>
     <message>
-        <source>Written to %1, without the values of Secrets, typed lines, logs, your files and those of pods</source>
-        <translation>Escrito en %1, sin los valores de los Secrets, las líneas escritas, los logs, tus archivos ni los de los pods</translation>
-    </message>
-    <message>
         <source>Arranging the diagram…</source>
         <translation>Organizando el diagrama…</translation>
     </message>
@@ -25128,8 +25135,8 @@ GPL-3.0-or-later</translation>
         <translation>No hay viñetas: %1.</translation>
     </message>
     <message>
-        <source>Written to %1, without typed lines, requests, logs and your files. Files in pods stay</source>
-        <translation>Escrito en %1, sin las líneas escritas, las peticiones, los logs ni tus archivos. Los archivos de los pods se quedan</translation>
+        <source>Written to %1, with the whole simulation</source>
+        <translation>Escrito en %1, con toda la simulación</translation>
     </message>
 </context>
 <context>
@@ -25588,8 +25595,8 @@ GPL-3.0-or-later</translation>
         <translation>En esta copia, “Tú” es %1. El menú Lecciones › Resultados de la clase lleva de vuelta.</translation>
     </message>
     <message>
-        <source>%1 has a grade from 0 to 100 for each student who was identified and checked.</source>
-        <translation>%1 tiene una nota de 0 a 100 para cada alumno identificado y comprobado.</translation>
+        <source>%1 has a grade from 0 to %2 for each student who was identified and checked.</source>
+        <translation>%1 tiene una nota de 0 a %2 para cada alumno identificado y comprobado.</translation>
     </message>
 </context>
 <context>
@@ -29023,6 +29030,14 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Save for %1…</source>
         <translation>Guardar para %1…</translation>
+    </message>
+    <message>
+        <source>Out of</source>
+        <translation>Sobre</translation>
+    </message>
+    <message>
+        <source>Maximum grade</source>
+        <translation>Nota máxima</translation>
     </message>
 </context>
 <context>

@@ -72,7 +72,7 @@ private Q_SLOTS:
 
     void aFieldThatTheClusterDropsDoesNotCount() {
         const QByteArray huge = "  resources: {requests: {cpu: 500}}\n";
-        const QString dropped = explain("500m", {}, huge);
+        const QString dropped = explain("500m", {"--kubernetes-version", "1.32"}, huge);
         QVERIFY2(dropped.contains("goes to worker-2") && dropped.contains("1.32 drops resources"),
                  qPrintable(dropped));
         const QString kept = explain("500m", {"--kubernetes-version", "1.34"}, huge);
@@ -81,14 +81,15 @@ private Q_SLOTS:
 
     void aRefusalNamesTheVersionThatAcceptsThePod() {
         const QByteArray search = "  dnsConfig: {searches: [_sip.example.org]}\n";
-        QVERIFY(explain("500m", {}, search).contains("--kubernetes-version 1.33"));
+        QVERIFY(explain("500m", {"--kubernetes-version", "1.32"}, search)
+                    .contains("--kubernetes-version 1.33"));
         QVERIFY(explain("500m", {"--kubernetes-version", "1.33"}, search).contains("goes to"));
         const QString wrong = explain("500m", {}, "  dnsPolicy: Maybe\n");
         QVERIFY(wrong.startsWith("failed") && !wrong.contains("--kubernetes-version"));
     }
 
     void theRankingSaysWhatDecidesAndWhatIsEqualOnce() {
-        QCOMPARE(explain("500m"),
+        QCOMPARE(explain("500m", {"--kubernetes-version", "1.32"}),
                  QStringLiteral(
                      "Pod default/next goes to worker-2.\n"
                      "2 of 5 nodes take it.\n"

@@ -144,6 +144,7 @@ webhooks:
         QVERIFY(read("full.svg").contains("2 of 2 pods ready"));
         QVERIFY(read("full.svg").contains("2 more workers"));
         // The picture holds its document, from which the manifests can be drawn without state.
+        QCOMPARE(draw({"--with-secrets", "--to", "a.svg"}).status, 0);
         QCOMPARE(run({"a.svg", "--subject", "application", "--no-state", "--no-document", "--title",
                       "Plan B", "--to", "c.svg"})
                      .status,
@@ -570,7 +571,7 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
                           "b}}, spec: {containers: [{name: c, image: '${REGISTRY}/desk:1'}]}}}}");
         write("side.yaml", "{labels: {desk: Front desk}, hide: [gone]}");
         const Ending ending = run({"--apply", "old.yaml", "--subject", "application", "--side-file",
-                                   "side.yaml", "--to", "old.svg"});
+                                   "side.yaml", "--with-secrets", "--to", "old.svg"});
         for (const char* remark : {"read as apps/v1", "read as \"desk:1\"", "that name: gone"})
             QVERIFY2(ending.errors.contains(remark), remark);
 

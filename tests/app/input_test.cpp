@@ -78,7 +78,7 @@ private Q_SLOTS:
                 "which is incompatible with Kubernetes v1.32.13' >&2; exit 1;; esac\n"
                 "echo \"" +
                     pod("a") + '"');
-        const Ending refused = run("-chart");
+        const Ending refused = start({"run", "--apply", "-chart", "--kubernetes-version", "1.32"});
         QCOMPARE(refused.status, 1);
         QVERIFY2(refused.errors.contains("--kubernetes-version"), qPrintable(refused.errors));
         const QString out =
@@ -95,8 +95,8 @@ private Q_SLOTS:
     }
     void aClusterThatHasRunKeepsItsVersion() {
         QCOMPARE(start({"run", "--for", "40s", "--out", "idle.maqueta"}).status, 0);
-        const Ending ending = start({"run", "idle.maqueta", "--kubernetes-version", "1.36"});
-        QVERIFY2(ending.status > 0 && ending.errors.contains("its cluster has Kubernetes 1.32"),
+        const Ending ending = start({"run", "idle.maqueta", "--kubernetes-version", "1.32"});
+        QVERIFY2(ending.status > 0 && ending.errors.contains("its cluster has Kubernetes 1.36"),
                  qPrintable(ending.errors));
     }
     void aVersionThatIsNotSimulatedIsRefused() {

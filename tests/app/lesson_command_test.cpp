@@ -91,25 +91,50 @@ private Q_SLOTS:
         const QJsonArray rows = listed({"lesson", "grade", exercise_, "m"});
         QCOMPARE(rows.size(), 4);
         QCOMPARE(rows[0]["grade"].toInt(-1), 0);
-        QVERIFY(rows[1]["remarks"].toString().contains("of 2 submissions"));
+        QVERIFY(rows[1]["remarks"].toString().contains("the best of 2 attempts"));
         QCOMPARE(rows[2]["remarks"].toString(), "same file as Íñigo Seat. typed the name inigo");
         QCOMPARE(rows[3]["remarks"].toString(), "same file as Seat Two");
-        const QString csv = start({"lesson", "grade", exercise_, "m", "--format", "moodle"}).out;
+        const QString csv =
+            start({"lesson", "grade", exercise_, "m", "--format", "moodle", "--with-uncertain"})
+                .out;
         QVERIFY2(csv.contains("Participant 13,\"Seat Three\",100,-"), qPrintable(csv));
         QCOMPARE(start({"lesson", "grade", exercise_, "m", "--format", "canvas"}).status, 1);
     }
 
-    void theLastUploadToCanvasCounts() {
+    void theBestUploadToCanvasCounts() {
         submit("c/oneseat_21_999_a.maqueta", "Seat One", true);
         submit("c/oneseat_LATE_21_1000_a-1.maqueta", "Seat One", false);
         const QString csv = start({"lesson", "grade", exercise_, "c", "--format", "canvas"}).out;
         QVERIFY2(csv.contains("Student,ID,Section,") && csv.count("oneseat") == 1 &&
-                     csv.contains("\"oneseat\",21,,0"),
+                     csv.contains("\"oneseat\",21,,100"),
                  qPrintable(csv));
         // These names only look like those of Canvas.
         submit("d/lab_1_20261231_one.maqueta", "One", true);
         submit("d/lab_1_20261231_two.maqueta", "Two", false);
         QCOMPARE(listed({"lesson", "grade", exercise_, "d"}).size(), 2);
+    }
+
+    void theBestAttemptCountsOutOfTheTeachersMaximum() {
+        const QString folder = "best/Seat Three_4711_assignsubmission_file/";
+        submit(folder + "first.maqueta", "Seat Three", false, "20m");
+        submit(folder + "final.maqueta", "Seat Three", true);
+        submit(folder + "last (1).maqueta", "Seat Three", false);
+        const QStringList grade{"lesson", "grade", exercise_, "best", "--maximum"};
+
+        const QJsonArray rows = listed(grade + QStringList{"10"});
+        QCOMPARE(rows.size(), 1);
+        QCOMPARE(rows[0]["grade"].toDouble(), 10.0);
+        QCOMPARE(rows[0]["attempts"].toInt(), 3);
+        QCOMPARE(rows[0]["remarks"].toString(), "the best of 3 attempts");
+        QVERIFY(start(grade + QStringList{"7.5", "--format", "moodle"}).out.contains(",7.5,-"));
+        for (const char* wrong : {"0", "-1", "ten", "1e9"})
+            QCOMPARE(start(grade + QStringList{wrong}).status, 2);
+
+        submit("points/seatone_21_999_a.maqueta", "Seat One", true);
+        const QString csv =
+            start({"lesson", "grade", exercise_, "points", "--format", "canvas", "--maximum", "25"})
+                .out;
+        QVERIFY2(csv.contains("Points Possible,,,25") && csv.contains(",21,,25"), qPrintable(csv));
     }
 
     void theNameOfAFolderOrOfItsArchiveMergesNobody() {
@@ -139,10 +164,12 @@ private Q_SLOTS:
 
     void anIdThatIsAGuessIsCalledOne() {
         submit("g/Team Red_7_assignsubmission_file/w.maqueta", "Seat One", true);
-        const QString warned =
-            start({"lesson", "grade", exercise_, "g", "--format", "moodle"}).errors;
-        QVERIFY2(warned.contains("ID 7 is only a guess") && warned.contains("group"),
-                 qPrintable(warned));
+        const QStringList grade{"lesson", "grade", exercise_, "g", "--format", "moodle"};
+        const auto usual = start(grade);
+        QVERIFY2(usual.errors.contains("ID 7 is only a guess") && usual.errors.contains("group"),
+                 qPrintable(usual.errors));
+        QVERIFY(!usual.out.contains("Participant 7"));
+        QVERIFY(start(grade + QStringList{"--with-uncertain"}).out.contains("Participant 7"));
 
         submit("e/lab_1_20261230_one.maqueta", "One", true);
         submit("e/lab_1_20261231_two.maqueta", "Two", false);

@@ -5,6 +5,7 @@
 #include <QJsonObject>
 #include <QRegularExpression>
 
+#include <QDir>
 #include <csignal>
 
 using maqueta::tests::Ending;
@@ -58,42 +59,100 @@ private Q_SLOTS:
         QCOMPARE(read("years.maqueta"), before);
     }
 
-    void aPictureHasValuesOfSecretsOnlyWhenAsked() {
-        if (!start({"export", "--help"}).out.contains("--with-secrets")) QSKIP("built headless");
+    void aPictureWithoutItsSimulationSaysHowToMakeOne() {
         write("till.yaml", "apiVersion: v1\nkind: Secret\nmetadata: {name: till}\n"
                            "stringData: {pin: open}\n");
         const QStringList words{"export", "--apply", "till.yaml", "--at", "30s", "--to"};
         const Ending plain = start(words + QStringList{"plain.png"});
         QCOMPARE(plain.errors.split('\n').filter("--with-secrets").size(), 1);
         const Ending yaml = start({"export", "plain.png", "--to", "plain.yaml"});
-        QCOMPARE(yaml.status, 0);
-        QVERIFY(yaml.errors.contains("saved state") && yaml.errors.contains("default/till"));
-        QVERIFY(read("plain.yaml").contains("default/till") && !read("plain.yaml").contains("pin"));
+        QCOMPARE(yaml.status, 1);
+        QVERIFY2(yaml.errors.contains("--with-secrets"), qPrintable(yaml.errors));
 
         QCOMPARE(start(words + QStringList{"whole.svg", "--with-secrets"}).status, 0);
         QCOMPARE(start({"export", "whole.svg", "--to", "whole.yaml"}).errors, "");
         QVERIFY(read("whole.yaml").contains("stringData: {pin: open}"));
     }
 
-    void aPictureKeepsStaticPodsButNoTypedLine() {
-        if (!start({"export", "--help"}).out.contains("--with-secrets")) QSKIP("built headless");
-        write("typed", R"({"at": "30s", "act": "exec", "pod": "node/worker-1", "command": ["sh", )"
-                       R"("-c", "pin=sesame; echo $0 > /etc/kubernetes/manifests/bell.yaml", )"
-                       R"("{apiVersion: v1, kind: Pod, metadata: {name: bell}, )"
-                       R"(spec: {containers: [{name: a, image: nginx}]}}"]})");
-
-        for (const QByteArray kind : {"Secret", "ConfigMap"}) {
-            write("a.yaml",
-                  "{apiVersion: v1, metadata: {name: a}, data: {a: YQ==}, kind: " + kind + '}');
-            const Ending exported = start({"export", "--apply", "a.yaml", "--script", "typed",
-                                           "--at", "90s", "--to", "a.svg"});
-            QVERIFY2(exported.errors.contains("typed in the terminal"),
-                     qPrintable(exported.errors));
-
-            const Ending run = start({"run", "a.svg", "--for", "1m", "--out", "a.maqueta"});
-            QVERIFY2(run.out.contains("1 Running"), qPrintable(run.out));
-            QVERIFY(!read("a.maqueta").contains("sesame"));
+    void theShopOutlivesEachControlPlaneAsInTheWindow() {
+        for (const QByteArray machine : {"control-plane-1", "control-plane-2", "control-plane-3"}) {
+            write("loss.jsonl", R"({"at": "1m", "act": "power-off", "machine": ")" + machine + R"("}
+                {"at": "3m", "expect": "reaches", "from": "default/web", "to": "api:8080"})");
+            const Ending ending =
+                start({"run", "--apply", "example:shop", "--script", "loss.jsonl", "--for", "4m"});
+            QVERIFY2(ending.status == 0, qPrintable(ending.errors));
+            QVERIFY(ending.out.contains("Kubernetes 1.36"));
         }
+    }
+
+    void noOutputReplacesAnInput_data() {
+        QTest::addColumn<QString>("input");
+        QTest::addColumn<QString>("line");
+        const auto row = [](const char* input, const char* line) {
+            QTest::newRow(line) << input << line;
+        };
+        row("m.yaml", "run --apply m.yaml --out m.yaml");
+        row("m.yaml", "run a.maqueta --apply . --out ./m.yaml");
+        row("m.yaml", "serve --apply m.yaml --out m.yaml");
+        row("m.yaml", "export --apply m.yaml --to m.yaml");
+        row("m.yaml",
+            "export --apply example:shop --subject application --side-file m.yaml --to m.yaml");
+        row("m.yaml", "whatif a.maqueta --fit m.yaml --weak-spots --remedies m.yaml");
+        row("m.yaml", "import m.yaml --out m.yaml");
+        row("s.jsonl", "run --script s.jsonl --out s.jsonl");
+        row("a.maqueta", "snapshot save a.maqueta --out a.maqueta");
+        row("a.snapshot", "snapshot save a.maqueta --script s.jsonl --out a.snapshot");
+        row("a.snapshot", "snapshot restore a.maqueta a.snapshot --out a.snapshot");
+        row("a.svg", "export a.svg --to a.svg");
+        row("a.maqueta-lesson", "lesson try a.maqueta-lesson --out a.maqueta-lesson");
+        row("a.maqueta-lesson", "lesson export a.maqueta-lesson --to a.maqueta-lesson");
+    }
+    void noOutputReplacesAnInput() {
+        QFETCH(const QString, input);
+        QFETCH(const QString, line);
+        write("m.yaml", pod(""));
+        write("s.jsonl", R"({"at": "1s", "act": "load-snapshot", "file": "a.snapshot"})");
+        for (const QString making :
+             {"run --for 20s --out a.maqueta", "run a.maqueta --for 1s --out a.maqueta",
+              "snapshot save a.maqueta --out a.snapshot", "export a.maqueta --to a.svg",
+              "lesson export first-pod --to a.maqueta-lesson"})
+            if (!read(making.section(' ', -1)).size() || making.startsWith("run a"))
+                QCOMPARE(start(making.split(' ')).status, 0);
+
+        const QByteArray before = read(input);
+        const Ending ending = start(line.split(' '));
+        QVERIFY2(ending.status > 0 && ending.errors.contains("one of this command's inputs"),
+                 qPrintable(ending.errors));
+        QCOMPARE(read(input), before);
+    }
+
+    void aKustomizationThatNobodyNamedFetchesNothing_data() {
+        QTest::addColumn<QByteArray>("kustomization");
+        const auto row = [](const char* name, const QByteArray& text) {
+            QTest::newRow(name) << text;
+        };
+        row("a resource", "resources: ['http://127.0.0.1:1/a.yaml']");
+        row("a patch", "patches: [{path: 'http://127.0.0.1:1/a.yaml'}]");
+        row("a generator",
+            "configMapGenerator: [{name: a, files: ['k=http://127.0.0.1:1/a.yaml']}]");
+        row("a base's", "resources: [../.base]");
+        row("a plugin's", "transformers: [../.base/plugin.yaml]");
+    }
+    void aKustomizationThatNobodyNamedFetchesNothing() {
+        QFETCH(const QByteArray, kustomization);
+        for (const char* folder : {"repo/extra", "repo/.base"}) QDir(folder_.path()).mkpath(folder);
+        write("repo/pod.yaml", pod(""));
+        write("repo/extra/kustomization.yaml", kustomization);
+        write("repo/.base/kustomization.yaml", "Components: ['http://127.0.0.1:1/a.yaml']");
+        write("repo/.base/plugin.yaml", "{apiVersion: builtin, kind: PatchTransformer, "
+                                        "path: 'http://127.0.0.1:1/a.yaml'}");
+
+        const Ending ending = start({"export", "--apply", "repo", "--subject", "application",
+                                     "--no-state", "--to", "repo.mmd"});
+        QCOMPARE(ending.status, 0);
+        QVERIFY2(
+            ending.errors.contains("left out, because it would fetch http://127.0.0.1:1/a.yaml"),
+            qPrintable(ending.errors));
     }
 
     void controlCharactersAreShownAsSigns() {

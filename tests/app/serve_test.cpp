@@ -229,7 +229,7 @@ private Q_SLOTS:
                                          "--speed", "20", "--out", "end.maqueta"});
         QVERIFY(serving.line().endsWith("/kubeconfig"));
         const Ending version = kubectl({"version"});
-        QVERIFY2(version.out.contains("Server Version: v1.32"),
+        QVERIFY2(version.out.contains("Server Version: v1.36"),
                  qPrintable(version.out + version.errors));
         qInfo("%s", qPrintable(version.out.section('\n', 0, 0)));
 

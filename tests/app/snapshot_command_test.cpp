@@ -121,9 +121,13 @@ private Q_SLOTS:
                                                    "/tests/data/documents/library.snapshot");
         const Ending ending = start({"snapshot", "restore", "new.maqueta", old, "--any-cluster"});
         QCOMPARE(ending.status, 0);
-        QVERIFY2(ending.errors.contains("kubelet.readsCommands is turned off"),
-                 qPrintable(ending.errors));
-        QVERIFY(read("new.maqueta").contains(R"("kubelet.readsCommands": 0)"));
+
+        const Ending later = start({"run", "new.maqueta", "--for", "10m", "--format", "json"});
+        QVERIFY2(later.out.contains("postgres") && !later.out.contains("CrashLoopBackOff"),
+                 qPrintable(later.out));
+        QVERIFY(!read("new.maqueta").contains("readsCommands"));
+        QVERIFY(
+            start({"snapshot", "status", old, "--format", "json"}).out.contains(R"("format": 1)"));
     }
 
     void whatIsWrongWithAFileIsSaid_data() {
@@ -133,10 +137,10 @@ private Q_SLOTS:
         QByteArray altered = whole;
         altered[whole.size() / 2] = static_cast<char>(altered[whole.size() / 2] ^ 1);
         QByteArray newer = whole;
-        newer.replace(0, 18, "maqueta snapshot 2");
+        newer.replace(0, 18, "maqueta snapshot 3");
         QTest::newRow("cut off") << whole.left(whole.size() - 40) << "is cut off";
         QTest::newRow("altered") << altered << "does not match its checksum";
-        QTest::newRow("of another format") << newer << "is a snapshot of format 2";
+        QTest::newRow("of another format") << newer << "is a snapshot of format 3";
         QTest::newRow("a document") << document(1, 1) << "is not a snapshot";
         QTest::newRow("empty") << QByteArray() << "is not a snapshot";
     }

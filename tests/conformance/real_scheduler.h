@@ -9,6 +9,7 @@ namespace maqueta::tests {
 // The controllers were recorded with these settings (tests/README.md).
 inline SmallClusterOptions recordedOptions() {
     SmallClusterOptions options;
+    options.controllers.version = api::Version{32};
     options.controllers.qps = 500;
     options.controllers.burst = 1000;
     options.controllers.clusterCidr = {};

@@ -119,7 +119,8 @@ public:
     }
     // The API server starts anew: it knows no change of before.
     void restartServer() {
-        server_ = api::ApiServer({.defaultStorageClass = false}, sim::Rng(options_.seed));
+        server_ = api::ApiServer({.defaultStorageClass = false, .version = version()},
+                                 sim::Rng(options_.seed));
         server_.start(serverOut_);
         manager_.onConnectionLost(api::ConnectionEnd::Reset, managerOut_);
         runUntil([this] { return server_.ready(); }, sim::seconds(20));

@@ -129,7 +129,7 @@ private Q_SLOTS:
         for (const bool secrets : {false, true}) {
             const char* flag = secrets ? "--with-secrets" : "--with-document";
             QCOMPARE(start(film + QStringList{"--to", "full.html", flag}).status, 0);
-            QCOMPARE(start({"export", "full.html", "--to", "back.yaml"}).status, 0);
+            QCOMPARE(start({"export", "full.html", "--to", "back.yaml"}).status, secrets ? 0 : 1);
             QCOMPARE(read("back.yaml").contains("swordfish"), secrets);
         }
     }

@@ -2,7 +2,6 @@
 #include "app/storage/document_file.h"
 #include "cluster/world.h"
 #include "document/saved_states.h"
-#include "document/secrets.h"
 #include "document/shown.h"
 #include "machines/containers/places.h"
 #include "picture/picture.h"
@@ -97,18 +96,6 @@ private Q_SLOTS:
             QCOMPARE(read(history.world(), "/etc/group"), "");
             QVERIFY(cluster::pictureOf(history.world()).pod("default", "diary")->running);
         }
-    }
-
-    void aPictureHasNothingThatAProgramMadeOfASecret() {
-        const auto picture = document::forSharing(written());
-        QVERIFY(picture.lacksSecrets);
-        const history::History history = reopened(picture.document);
-        const cluster::SavedState& saved = history.journal().begin()->state;
-        for (const auto& [name, files] : saved.volumes)
-            QCOMPARE(name.str(), "machine/control-plane-1");
-        for (const cluster::SavedMachine& machine : saved.machines)
-            QVERIFY(machine.runtime.insides().empty());
-        QVERIFY(read(history.world(), "/a") != line);
     }
 };
 

@@ -85,10 +85,10 @@ private Q_SLOTS:
         QCOMPARE(refusal(""), std::string("backup.snapshot: is not a snapshot"));
         QCOMPARE(refusal("{\"version\": 1}"), std::string("backup.snapshot: is not a snapshot"));
         std::string newer = cluster::packSnapshot(saved());
-        newer.replace(newer.find(" 1\n"), 3, " 2\n");
+        newer.replace(newer.find(" 2\n"), 3, " 3\n");
         QCOMPARE(refusal(newer),
-                 std::string("backup.snapshot: is a snapshot of format 2; this version reads "
-                             "format 1"));
+                 std::string("backup.snapshot: is a snapshot of format 3; this version reads "
+                             "format 2"));
     }
 
     // API servers note in the store how far they have compacted it: a key of no object.

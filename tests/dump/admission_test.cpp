@@ -341,7 +341,7 @@ private Q_SLOTS:
         QCOMPARE(imported("v1.34.1-eks-1"), "1.34");
         QCOMPARE(imported("v1.29.2+k3s1"), "1.32, the nearest");
         QCOMPARE(imported("v1.80.0"), api::newestVersion.text() + ", the nearest");
-        QCOMPARE(imported(""), "1.32");
+        QCOMPARE(imported(""), api::newestVersion.text());
         const auto chosen = dump::importDump({objects, "v1.33.0"}, {.version = api::Version{35}});
         QCOMPARE(chosen->settings.version.text(), "1.35");
     }

@@ -6,6 +6,7 @@
 #include "base/bytes/base64.h"
 #include "base/hash.h"
 #include "document/document.h"
+#include "document/migrations.h"
 #include "document/packed.h"
 #include "document/picture_file.h"
 #include "document/save_point_text.h"
@@ -78,9 +79,10 @@ bool fuzzSavedState(std::string_view bytes) {
 // The input is a file without its checksum, for the same reason.
 bool fuzzSnapshot(std::string_view bytes) {
     static_cast<void>(cluster::unpackSnapshot(bytes, "f"));
-    const std::string file =
-        std::string(bytes) +
-        cluster::hexText(base::hashBytes(bytes, cluster::snapshotChecksumSeed)) + "\n";
+    std::string file = std::string(bytes) +
+                       cluster::hexText(base::hashBytes(bytes, cluster::snapshotChecksumSeed)) +
+                       "\n";
+    document::upgradeSnapshot(file);
     const auto snapshot = cluster::unpackSnapshot(file, "f");
     if (!snapshot) return false;
     require(cluster::unpackSnapshot(cluster::packSnapshot(*snapshot), "f").ok(),

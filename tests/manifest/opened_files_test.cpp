@@ -51,7 +51,7 @@ spec:
 
 private Q_SLOTS:
     void init() {
-        story_.emplace();
+        story_.emplace(api::oldestVersion); // It drops image volumes.
         story_->openFiles({{"settings.yaml", settings_}, {"web.yaml", web_}});
     }
 

@@ -49,7 +49,7 @@ private Q_SLOTS:
         QVERIFY(c->message.view().starts_with("container runtime network not ready: "));
         QCOMPARE(w.first<node::NodeRegistered>()->existed, false);
         QCOMPARE(text(n->statusRest->value["nodeInfo"]["kubeletVersion"].get<std::string>()),
-                 text("v1.32.13"));
+                 text("v1.36.4"));
 
         w.edit<api::Node>("", "worker-1", [](api::Node& e) { e.podCidr = "10.244.1.0/24"; });
         w.run(0.1);

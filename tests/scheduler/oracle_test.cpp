@@ -28,6 +28,7 @@ base::Ref<const T> kept(const Json& json) {
 class Both {
 public:
     explicit Both(std::uint64_t seed) : rng_(seed) {
+        listers_.version = api::oldestVersion; // The plain scheduler follows Kubernetes 1.32.
         list({{"apiVersion", "v1"},
               {"kind", "Service"},
               {"metadata", {{"name", "a"}, {"namespace", "default"}}},

@@ -253,7 +253,7 @@ private Q_SLOTS:
                  spec:
                    maxReplicas: 2
                    targetCPUUtilizationPercentage: 30
-                   scaleTargetRef: {kind: Deployment, name: d})")}};
+                   scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: d})")}};
         for (auto [url, object] : objects) {
             object["metadata"]["name"] = url.substr(url.rfind('/') + 1);
             url += "?fieldManager=helm&fieldValidation=Strict";

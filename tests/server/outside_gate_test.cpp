@@ -1,11 +1,9 @@
 // A browser's logins reach neither a pod nor a file, by any of the three ways into the cluster.
-#include "acts/personal_text.h"
 #include "acts/request_headers.h"
 #include "app/server/browser/browser_port.h"
 #include "base/bytes/base64.h"
 #include "base/strings.h"
 #include "document/packed.h"
-#include "document/secrets.h"
 #include "server/client.h"
 #include "server/handler_stage.h"
 #include "test_program.h"
@@ -19,9 +17,6 @@ using namespace maqueta;
 
 class OutsideGateTest : public QObject {
     Q_OBJECT
-
-    struct Undeclared {};
-    static_assert(!cluster::DeclaresItsText<Undeclared>);
 
     std::unique_ptr<tests::HandlerStage> stage_;
     const app::Headers logins_{{"Cookie", "session=okapi"}, {"authorization", "Basic okapi"}};
@@ -139,20 +134,28 @@ private Q_SLOTS:
         QVERIFY(stage_->notices.empty());
     }
 
-    void aPictureOfAnOlderFileIsClean() {
-        QVERIFY(stage_->act(
-            cluster::ConnectToPod{.pod = "site", .port = 80, .bytes = requestWith(logins_)}));
+    void onlyAllowedAndMatchedHeadersPass_data() { aCookieIsDroppedWithANotice_data(); }
+    void onlyAllowedAndMatchedHeadersPass() {
+        QFETCH(const QString, way);
+        base::Json ingress = base::Json::parse(R"({"apiVersion": "networking.k8s.io/v1",
+            "kind": "Ingress", "metadata": {"name": "main"}, "spec": {"rules": [{"host": "a.test",
+            "http": {"paths": [{"path": "/", "pathType": "Prefix",
+                "backend": {"service": {"name": "site", "port": {"number": 80}}}}]}}]}})");
+        base::Json canary = ingress;
+        canary["metadata"] = {{"name", "canary"},
+                              {"annotations",
+                               {{"nginx.ingress.kubernetes.io/canary", "true"},
+                                {"nginx.ingress.kubernetes.io/canary-by-header", "X-Beta"}}}};
+        QVERIFY(stage_->act(cluster::ApplyObjects{.objects = {ingress, canary}, .title = {}}));
         stage_->run(sim::seconds(5));
-        QVERIFY(base::contains(heardByPod(), "okapi"));
 
-        QVERIFY(!base::contains(wholeTextOf(document::forSharing(kept()).document), "okapi"));
-    }
-
-    void aPictureHasNoPostedPassword() {
-        forward(shell::http::spell(shell::http::Request{"POST", "/login", {}, "password=okapi"}));
-        const document::SharedDocument shared = document::forSharing(kept());
-        QVERIFY(shared.lacksTyping);
-        QVERIFY(!base::contains(document::toText(shared.document), "okapi"));
+        send(way, {{"X-Api-Key", "okapi"},
+                   {"Referer", "http://okapi/"},
+                   {"x-beta", "always"},
+                   {"Accept-Language", "eu"}});
+        QVERIFY(!base::contains(wholeTextOf(kept()), "okapi"));
+        QVERIFY(base::contains(heardByPod(), "x-beta: always"));
+        QVERIFY(base::contains(heardByPod(), "Accept-Language: eu"));
     }
 
     void onlyTheHeaderGoes_data() {

@@ -91,7 +91,7 @@ private Q_SLOTS:
             if (hasSeveral) QVERIFY2(workersWithDns == 2, made.id);
 
             const auto settings = app::playerOf(made, {})->document().settings.values;
-            QCOMPARE(settings.contains("cluster.dnsOnWorkers"), hasSeveral);
+            QCOMPARE(settings.at("cluster.dnsOnWorkers") == 1, hasSeveral);
         }
     }
 };

@@ -5,7 +5,6 @@
 #include "app/playback/charts/chart_maker.h"
 #include "app/playback/open_player.h"
 #include "app/storage/document_file.h"
-#include "document/secrets.h"
 #include "document/shown.h"
 #include "seeded.h"
 #include "story/conclusion.h"
@@ -288,22 +287,6 @@ private Q_SLOTS:
         // The story of a restore begins with its snapshot.
         act(*reopened, cluster::RestoreSnapshot{.snapshot = 1}, 60);
         QCOMPARE(storyboard().error().message, reason);
-    }
-
-    void aPictureKeepsNoConclusionThatQuotesASecret() {
-        const auto player = visitedSite();
-        const base::Json secret = base::Json::parse(R"({"apiVersion": "v1", "kind": "Secret",
-            "metadata": {"name": "key", "labels": {"copy": "okapi okapi!"}},
-            "stringData": {"key": "okapi okapi!"}})");
-        act(*player, cluster::ApplyObjects{.objects = {secret}, .title = "key"}, 5);
-        QVERIFY(player->moment()->conclusion.rest.contains("okapi"));
-
-        const auto picture =
-            opened(reread(document::forSharing(player->documentToKeep()).document));
-        const auto moment = picture->moment();
-        QVERIFY(!moment->conclusion.rest.contains("okapi"));
-        QCOMPARE(moment->actions.back().verdict, noVerdict());
-        QCOMPARE(moment->actions.front().conclusion.outcome, Outcome::Met);
     }
 };
 

@@ -245,10 +245,11 @@ private Q_SLOTS:
         const views::ExerciseState before = stateOf(*player);
         QVERIFY(before.solved() && before.hints.size() == 1);
         base::Json file = document::toJson(fileOf(*player));
+        const auto configuration = *lesson_.stage.cluster.settings.configuration();
         for (const bool other : {false, true}) {
             if (other) file["model"] = file["model"].get<int>() + 1;
             const app::Resumed again =
-                app::resumedPlayer(*document::fromJson(file, "file"), {}, patiently());
+                app::resumedPlayer(*document::fromJson(file, "file"), configuration, patiently());
             QCOMPARE(again.redone, other);
             QVERIFY(stateOf(*again.player) == before);
             QCOMPARE(again.player->begin().ns, player->begin().ns);
@@ -256,7 +257,7 @@ private Q_SLOTS:
         }
         file["handIn"]["format"] = 99;
         const app::Resumed plain =
-            app::resumedPlayer(*document::fromJson(file, "file"), {}, patiently());
+            app::resumedPlayer(*document::fromJson(file, "file"), configuration, patiently());
         QVERIFY(plain.whyPlain && !plain.player->lesson().exercise());
         QVERIFY(plain.player->document().handIn == file["handIn"]);
     }

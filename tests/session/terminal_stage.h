@@ -21,9 +21,10 @@ public:
         player_->pause();
     }
     static std::unique_ptr<app::Player>
-    playerOf(cluster::Topology topology = cluster::courseTopology()) {
+    playerOf(cluster::Topology topology = cluster::courseTopology(), api::Version version = {}) {
         document::Document document;
         document.topology = std::move(topology);
+        document.settings.version = version;
         qInfo("seed %d", int(document.seed));
         return std::make_unique<app::Player>(std::move(document), std::vector<base::Json>(), "",
                                              sim::Time() + sim::seconds(30));

@@ -264,6 +264,9 @@ private Q_SLOTS:
     }
     void etcdIsRestored() {
         QFETCH(QString, restore);
+        // Its etcd 3.5 still has `etcdctl snapshot restore`.
+        stage_ = std::make_unique<TerminalStage>(
+            TerminalStage::playerOf(cluster::courseTopology(), api::Version{32}));
         deployWeb();
         run("ssh controlplane");
         const QString saved = run(

@@ -197,6 +197,7 @@ spec: {nodeselector: {a: b}, containers: [{name: c, image: "c:1"}]}
         saved.topology = cluster::makeTopology(1, 1);
         saved.journal.add(sim::Time{} + sim::seconds(1), *scripted);
         base::Json json = document::toJson(saved);
+        json["version"] = 3;
         std::string text = json.dump();
         const std::string field = "\"validation\":\"strict\"";
         QVERIFY(text.find(field) != std::string::npos);

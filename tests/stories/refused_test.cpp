@@ -61,7 +61,7 @@ private Q_SLOTS:
         std::string altered = whole;
         altered[altered.size() / 2] ^= 1;
         std::string newer = whole;
-        newer.replace(newer.find(" 1\n"), 3, " 7\n");
+        newer.replace(newer.find(" 2\n"), 3, " 7\n");
         Story other(cluster::makeTopology(5, 2));
         other.boot();
         other.act(cluster::SaveSnapshot{});
@@ -72,7 +72,7 @@ private Q_SLOTS:
               {"altered", file(altered),
                "s.snapshot: is damaged: its content does not match its checksum"},
               {"of another version", file(newer),
-               "s.snapshot: is a snapshot of format 7; this version reads format 1"},
+               "s.snapshot: is a snapshot of format 7; this version reads format 2"},
               {"of another cluster", file(cluster::packSnapshot(foreign)),
                "s.snapshot: is a snapshot of another etcd cluster: " +
                    cluster::hexText(foreign.content.clusterId) + ", while this one is " +

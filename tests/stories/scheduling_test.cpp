@@ -1,4 +1,5 @@
 // Where pods go, and why some go nowhere.
+#include "cluster/defaults.h"
 #include "stories/story.h"
 #include "test_program.h"
 
@@ -53,7 +54,7 @@ private Q_SLOTS:
     }
 
     void aPodThatFitsNowhereSaysSoInTheSchedulersOwnWords() {
-        Story story;
+        Story story(cluster::defaultTopology(), 1, *cluster::configured({}, api::oldestVersion));
         story.boot();
         story.deploy("huge", 1, "16", "64Mi");
         story.run(sim::seconds(10));

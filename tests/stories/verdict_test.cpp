@@ -1,4 +1,5 @@
 // "Why is my pod there?": asked of a running cluster.
+#include "cluster/defaults.h"
 #include "picture/query/verdict.h"
 #include "stories/story.h"
 #include "test_program.h"
@@ -40,7 +41,7 @@ private Q_SLOTS:
     }
 
     void aPendingPodHasTheSameMessageAsItsCondition() {
-        Story story;
+        Story story(cluster::defaultTopology(), 1, *cluster::configured({}, api::oldestVersion));
         story.boot();
         story.deploy("huge", 1, "16", "64Mi");
         story.run(sim::seconds(10));

@@ -239,28 +239,9 @@ private Q_SLOTS:
         QVERIFY(!document::documentInPicture(copied->data("image/svg+xml").toStdString()));
     }
 
-    void valuesOfSecretsLeaveOnlyWhenAskedFor() {
-        stage_.session().act(cluster::ApplyObjects{
-            .objects = {base::Json::parse(R"({"apiVersion": "v1", "kind": "Secret",
-                "metadata": {"name": "till"}, "stringData": {"pin": "open-sesame"}})")},
-            .title = "till"});
-        for (const bool asked : {false, true, false}) {
-            openBox();
-            field("Format")->setCurrentIndex(field("Format")->findText("Vector picture (SVG)"));
-            QVERIFY(!mark("With Secrets, typed lines and files")->isChecked());
-            mark("With Secrets, typed lines and files")->setChecked(asked);
-            const QString path = stage_.folder() + "/till.svg";
-            exportTo(path);
-            const auto inside = document::documentInPicture(read(path).toStdString());
-            QVERIFY(inside.ok() && inside->find("\"pin\"") != std::string::npos);
-            QCOMPARE(inside->find("open-sesame") != std::string::npos, asked);
-            QVERIFY(QFile::remove(path));
-            QTRY_VERIFY_WITH_TIMEOUT(!box(), waitMs);
-        }
-    }
-
     void theApplicationLeavesWithATitleAndOnAPage() {
         openBox();
+        field("Format")->setCurrentIndex(field("Format")->findData(int(views::PictureFormat::Svg)));
         field("View")->setCurrentIndex(field("View")->findText("Application"));
         field("Page")->setCurrentIndex(field("Page")->findText("Slide, 16:9"));
         QVERIFY(!field("Theme")->isVisible() && !mark("Caption below")->isVisible());

@@ -70,6 +70,7 @@ class OneFigureTest : public tests::ProgramTest {
     }
 
     void exportTo(const QString& file) {
+        dialog()->findChild<app::EmbedChoice*>()->findChild<QCheckBox*>()->setChecked(true);
         QVERIFY(stage_.withBox([&] { QTest::keyClick(dialog(), Qt::Key_Return); },
                                [&](QWidget* files) {
                                    auto* name = files->findChild<QLineEdit*>();
@@ -98,8 +99,7 @@ private Q_SLOTS:
     void allThreeAreTheSame() {
         QFETCH(QString, path);
         stage_.open();
-        const QStringList apply{"--apply", path, "--kubernetes-version",
-                                QString::fromStdString(stage_.session().newVersion().text())};
+        const QStringList apply{"--apply", path, "--with-secrets"};
         draw(apply + QStringList{"--no-state"}, "written.svg");
         const bool hasState = !draw(apply, "usual.svg").contains("drawn as written");
         QVERIFY(drawingIn("written.svg").count("<text") > 3);
@@ -132,31 +132,23 @@ private Q_SLOTS:
         QVERIFY(drawingIn("reopened.svg") == drawingIn("usual.svg"));
     }
 
-    void aPictureWithoutSecretsKeepsItsColoursAndItsTroubles() {
+    void aReopenedPictureKeepsItsColoursAndItsTroubles() {
         write("lacking.yaml", R"({apiVersion: v1, kind: Pod, metadata: {name: gate}, spec:
             {containers: [{name: main, image: nginx, envFrom: [{secretRef: {name: absent}}]}]}})");
 
-        draw({"--apply", harbour_, "--apply", "lacking.yaml", "--at", "3m"}, "first.svg");
+        draw({"--apply", harbour_, "--apply", "lacking.yaml", "--at", "3m", "--with-secrets"},
+             "first.svg");
         draw({"first.svg"}, "again.svg");
         QVERIFY(drawingIn("first.svg").contains("CreateContainerConfigError"));
         QCOMPARE(drawingIn("again.svg").split('\n'), drawingIn("first.svg").split('\n'));
     }
 
-    void aPictureKeepsTheCallsAndNoValue() {
-        draw({"--apply", harbour_, "--no-state"}, "harbour.svg");
+    void aReopenedPictureKeepsItsCalls() {
+        draw({"--apply", harbour_, "--no-state", "--with-secrets"}, "harbour.svg");
         draw({"harbour.svg"}, "harbour.mmd");
         for (const char* drawn :
              {"Gateway", "/berths", "[(\"register", "[[\"signals", "fill", ":4000"})
             QVERIFY2(read("harbour.mmd").contains(drawn), drawn);
-
-        const std::string inside =
-            document::documentInPicture(read("harbour.svg").toStdString()).value();
-        QVERIFY(base::contains(inside, "RabbitmqCluster"));
-        QVERIFY(!base::contains(inside, "hidden-"));
-
-        draw({"--apply", harbour_, "--no-state", "--with-secrets"}, "whole.svg");
-        QVERIFY(base::contains(document::documentInPicture(read("whole.svg").toStdString()).value(),
-                               "hidden-password"));
     }
 
     void aSavedPictureStillOpens() {

@@ -99,7 +99,9 @@ Sheets::Sheets(const Frame& frame, const PictureOptions& wanted, const Progress&
         return;
     if (options.figure) {
         const Frame still = figureFrame(frame, options);
-        title_ = toQString(diagram::plainText(figureTitle(still, *options.figure).toStdString()));
+        const QString title = figureTitle(still, *options.figure);
+        // A file holds no text that it does not show.
+        if (options.figure->titled) title_ = toQString(diagram::plainText(title.toStdString()));
         if (options.isPaperBoard() && frame.figureApplication()) {
             const QString calls = crossingCallsText(*frame.figureApplication(), *options.figure);
             if (!calls.isEmpty()) options_.figure->remarks << calls;

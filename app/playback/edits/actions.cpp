@@ -138,9 +138,10 @@ base::Status Actions::perform(cluster::Intervention what, const Displayed& seen,
     return {};
 }
 
-Reply Actions::edit(const cluster::Intervention& edit) {
-    const auto& what = std::get<cluster::EditObjects>(edit);
-    if (const base::Status status = lesson_.permits(edit); !status) {
+Reply Actions::edit(cluster::EditObjects what, bool isBuiltIn) {
+    cluster::Intervention act = what;
+    act.isBuiltIn = isBuiltIn;
+    if (const base::Status status = lesson_.permits(act); !status) {
         awaitedEdits_.refuse(what, status.error());
         return {};
     }
@@ -149,10 +150,10 @@ Reply Actions::edit(const cluster::Intervention& edit) {
     history_.advance(history_.now()); // An act comes after every event of its moment.
     if (!awaitedEdits_.tryOut(history_, what)) return {};
     Reply told;
-    if (const base::Status status = perform(edit, playhead_.displayed(), told); !status)
+    if (const base::Status status = perform(act, playhead_.displayed(), told); !status)
         return Reply::refusal(status.error());
     edits_.attach(editor_.changeCanvas(afterRenaming(editor_.document(), what)));
-    awaitedEdits_.await(history_, what);
+    awaitedEdits_.await(history_, std::move(what));
     if (playhead_.pausedByUndo_) playhead_.play();
     playhead_.waitsForEdit_ = !goToAnswer(edits_.done().back().act);
     return told;

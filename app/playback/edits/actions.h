@@ -30,7 +30,7 @@ public:
     base::Status actForClient(cluster::Intervention what);
     // Sends an edit to the API and jumps to the response. If that takes over two simulated seconds,
     // the cluster instead runs in real time until the response comes or the user pauses.
-    Reply edit(const cluster::Intervention& edit); // An EditObjects.
+    Reply edit(cluster::EditObjects what, bool isBuiltIn = false);
     // Returns the answers that have arrived. With `giveUp`, all pending edits fail as unanswered.
     std::vector<views::EditAnswer> takeEditAnswers(bool giveUp = false);
     // Prepares for an action: pauses, leaves the lesson, and runs the events due at the cursor.

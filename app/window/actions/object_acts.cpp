@@ -123,7 +123,7 @@ bool ObjectActs::remove(const Part& part, QPoint) {
 void ObjectActs::edit(const cluster::EditObjects& what) {
     workspace_.canvas->settlePlaces(); // The units keep their places, whatever the edit adds.
     notify({});
-    session().edit(cluster::builtIn(what));
+    session().edit(what, /*isBuiltIn=*/true);
 }
 
 std::shared_ptr<const application::Graph> ObjectActs::graph() const {

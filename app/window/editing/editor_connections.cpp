@@ -81,16 +81,16 @@ void EditorConnections::connectTyping() {
 
 void EditorConnections::connectEdits() {
     CanvasView* canvas = workspace_.canvas;
-    const auto send = [this](const cluster::Intervention& act) {
+    const auto send = [this](const cluster::EditObjects& act, bool isBuiltIn) {
         notify({}); // Clears the message about the previous edit.
-        session().edit(act);
+        session().edit(act, isBuiltIn);
     };
     connect(canvas, &CanvasView::editWanted, this,
-            [send](const cluster::EditObjects& act) { send(cluster::builtIn(act)); });
+            [send](const cluster::EditObjects& act) { send(act, /*isBuiltIn=*/true); });
     connect(workspace_.dock->editor(), &views::EditorPanel::editWanted, canvas,
             &CanvasView::settlePlaces);
     connect(workspace_.dock->editor(), &views::EditorPanel::editWanted, this,
-            [send](const cluster::EditObjects& act) { send(act); });
+            [send](const cluster::EditObjects& act) { send(act, /*isBuiltIn=*/false); });
     connect(&session(), &Session::editAnswered, this, &EditorConnections::showAnswer);
     connect(canvas, &CanvasView::editPreviewed, workspace_.dock->editor(),
             &views::EditorPanel::setPreview);
@@ -134,7 +134,7 @@ void EditorConnections::takeOffer() {
     }
 
     if (const application::Wire fix = fixOfBlockedRequest(frame))
-        session().edit(cluster::builtIn(fix.act));
+        session().edit(fix.act, /*isBuiltIn=*/true);
     else
         sendRequest();
 }

@@ -24,6 +24,7 @@ const std::map<std::string, std::string>& excludedCases() {
 
 SmallClusterOptions options() {
     SmallClusterOptions options;
+    options.controllers.version = api::Version{32};
     options.binder = false; // pods stood where their specs said
     return options;
 }
@@ -169,7 +170,8 @@ HttpResponse ApiRecording::watch(app::RequestInfo asked, const std::string& case
 }
 
 HttpResponse ApiRecording::send(const HttpRequest& http, const std::string& caseId) {
-    app::RequestInfo asked = app::parseRequest(http, cluster_.server().picture().table, {});
+    app::RequestInfo asked =
+        app::parseRequest(http, cluster_.server().picture().table, cluster_.version());
     using What = app::RequestInfo::What;
     if (!asked.request) return asked.page;
     if (asked.what == What::Watch) return watch(std::move(asked), caseId);

@@ -15,6 +15,7 @@ constexpr sim::Duration step = sim::milliseconds(20);
 
 SmallClusterOptions optionsOfRecording() {
     SmallClusterOptions options;
+    options.controllers.version = api::Version{32};
     options.controllers.qps = 500;
     options.controllers.burst = 1000;
     options.controllers.clusterCidr = {};

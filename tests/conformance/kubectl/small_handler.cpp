@@ -54,7 +54,7 @@ app::ShownMoment SmallHandler::shown() const {
 void SmallHandler::ask(app::RequestNumber number, const app::HttpRequest& http) {
     const std::int64_t unixNow = std::time(nullptr);
     app::RequestInfo asked =
-        app::parseRequest(http, cluster_.server().picture().table, {}, unixNow);
+        app::parseRequest(http, cluster_.server().picture().table, cluster_.version(), unixNow);
     using What = app::RequestInfo::What;
     if (!asked.request) {
         if (http.target.starts_with("/apis?") || http.target == "/apis") forgetMetrics(asked.page);

@@ -127,7 +127,7 @@ def ask_model(maqueta: str, steps: list[str], folder: str) -> list[list[str]]:
     script = Path(folder) / "script.json"
     script.write_text(json.dumps([dict(act, at=f"{29 * (i + 1)}s") for i, act in enumerate(acts)]))
     output = subprocess.check_output([maqueta, "run", "--script", str(script), "--format", "json",
-                                      "--for", f"{29 * (len(acts) + 1)}s"])
+                                      "--kubernetes-version", "1.32", "--for", f"{29 * (len(acts) + 1)}s"])
     # The model's warning of a split is its own, and tests/session/terminal_test.cpp checks it.
     return [masked(re.sub(r"\[model\] Warning: etcd has several members.*\n", "", each["output"]), each["exit_code"])
             for each in json.loads(output)["commands"]]

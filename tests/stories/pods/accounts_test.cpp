@@ -261,7 +261,7 @@ spec: {serviceAccountName: clerk, containers: [{name: main, image: "desk:1"}]}
         const std::string json = R"( -H "Content-Type: application/json")";
         const std::pair<std::string, std::string> rows[] = {
             {"$API/healthz", "ok"},
-            {"https://$KUBERNETES_SERVICE_HOST:443/version", R"("minor": "32")"},
+            {"https://$KUBERNETES_SERVICE_HOST:443/version", R"("minor": "36")"},
             {"$API/api", R"(forbidden: User \"system:anonymous\" cannot get path \"/api\")"},
             {"-H 'Authorization: Bearer eyJ.a.b' $API/version", R"("code": 401)"},
             {own + " $API/api", R"("kind": "APIVersions")"},

@@ -34,8 +34,10 @@ private:
             found_.storesWrite = true;
         if (beat.kind == PodReady && beat.object.starts_with("Pod default/probe-"))
             found_.startsPod = true;
-        if (beat.kind == RequestStep && beat.get(field::question) == 1 && beat.get(field::ok))
-            ++resolved_;
+        if (beat.kind != RequestStep || beat.get(field::question) != 1) return;
+
+        ++lookedUp_;
+        if (beat.get(field::ok)) ++resolved_;
     }
 
     void act(const cluster::Intervention& what) {
@@ -64,13 +66,14 @@ private:
         }
     }
 
-    // Each lookup draws one of CoreDNS's pods.
+    // Each lookup draws one of CoreDNS's pods. Over a bad link, its answer comes late.
     void lookUp() {
         constexpr int lookups = 5;
+        constexpr int resolverTimeout = 5; // s
         for (int i = 0; i < lookups; ++i) {
             act(cluster::SendRequest{
                 .pod = {}, .workload = "probe", .to = "http://kubernetes:443"});
-            run(1);
+            for (int second = 0; second < resolverTimeout && lookedUp_ <= i; ++second) run(1);
         }
         found_.resolvesName = resolved_ >= lookups;
     }
@@ -78,6 +81,7 @@ private:
     cluster::World world_;
     std::uint64_t acts_ = 1000;
     Abilities found_;
+    int lookedUp_ = 0;
     int resolved_ = 0;
 };
 

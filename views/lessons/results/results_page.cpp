@@ -302,7 +302,7 @@ void ResultsPage::retranslate() {
     maximum_->setLocale(shownLocale());
     maximum_->setPrefix(tr("Out of") + ' ');
     maximum_->setAccessibleName(tr("Maximum grade"));
-    maximum_->setToolTip(maximum_->accessibleName());
+    maximum_->setToolTip(tr("Maximum grade"));
     csv_->setText(tr("Save as CSV…"));
     order_->setToolTip(tr("Sort the rows"));
     otherClass_->setText(tr("Another class…"));

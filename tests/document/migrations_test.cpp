@@ -1,0 +1,182 @@
+// An old file keeps its meaning, a hand-written one gets today's defaults, and reopening breaks
+// nothing.
+#include "app/storage/document_file.h"
+#include "app/storage/snapshot_file.h"
+#include "base/bytes/base64.h"
+#include "base/strings.h"
+#include "document/migrations.h"
+#include "document/picture_file.h"
+#include "document/preview.h"
+#include "document/shown.h"
+#include "lessons/exercise/hand_in.h"
+#include "machines/etcd/snapshot_bytes.h"
+#include "manifest/manifest.h"
+#include "manifest/read_file.h"
+
+using namespace maqueta;
+using base::Json;
+
+class MigrationsTest : public QObject {
+    Q_OBJECT
+
+    static Json handWritten(const cluster::Topology& topology, int format) {
+        const Json saved = document::toJson(document::newCluster(topology));
+        return {{"format", "maqueta"}, {"version", format}, {"topology", saved["topology"]}};
+    }
+
+    static Json withAct(const Json& act) {
+        Json json = handWritten(cluster::defaultTopology(), 3);
+        json["journal"]["branches"] = {{{"name", "main"}, {"acts", {act}}}};
+        json["journal"]["branches"][0]["acts"][0].update({{"number", 1}, {"atNs", 0}});
+        return json;
+    }
+
+    static Json lessonOfFormat(int format) {
+        return {{"format", format},
+                {"id", "a"},
+                {"title", "A"},
+                {"stage", Json::object()},
+                {"beats", {{{"id", "b"}, {"afterMs", 1}, {"bold", "B"}}}}};
+    }
+
+    static bool hasNewDefaults(const document::Settings& settings) {
+        const cluster::Configuration configuration = settings.configuration().value();
+        return configuration.version() == api::newestVersion &&
+               configuration.apiServer.dnsOnWorkers && configuration.kubelet.readsCommands;
+    }
+
+    static bool hasOldDefaults(const document::Settings& settings) {
+        return settings.version.minor == 32 && !settings.configuration()->apiServer.dnsOnWorkers;
+    }
+
+    static document::Document calmBakery() {
+        const document::Document fresh = document::newCluster(cluster::defaultTopology());
+        history::History run = tests::opened(fresh);
+        run.advance(run.now() + sim::seconds(20));
+
+        cluster::ApplyObjects apply;
+        const auto objects = manifest::readManifests(tests::documentPath("bakery.yaml"));
+        for (const manifest::ManifestObject& object : objects.value())
+            apply.objects.push_back(object.json);
+        MAQUETA_CHECK(run.act(apply).ok());
+        run.advance(run.now() + sim::minutes(2));
+        return document::kept(fresh, run);
+    }
+
+    static document::Document reopened(const QString& way) {
+        if (way.endsWith(".svg") || way.endsWith(".maqueta"))
+            return app::loadDocument(tests::documentPath(way.toStdString())).value();
+
+        const document::Document saved = calmBakery();
+        if (way == "another model") return tests::fromOtherModel(saved).value();
+        if (way == "a preview") return document::Preview::of(saved, {})->document();
+
+        Json json = document::toJson(saved);
+        if (way == "another fingerprint") json["seed"] = 2;
+        const std::string picture = document::embedInSvg("<svg></svg>", json.dump());
+        return document::fromFileContent(way == "a picture" ? picture : json.dump(), {}).value();
+    }
+
+private Q_SLOTS:
+    void aHandWrittenFileIsANewClusterInEveryFormat() {
+        for (int format = 1; format <= document::formatVersion; ++format) {
+            for (const cluster::Topology& topology :
+                 {cluster::defaultTopology(), cluster::courseTopology(),
+                  cluster::makeTopology(3, 1)})
+                QVERIFY(document::fromJson(handWritten(topology, format), {}).value() ==
+                        document::newCluster(topology));
+        }
+        QVERIFY(hasNewDefaults(document::newCluster(cluster::defaultTopology()).settings));
+    }
+
+    void aFileWithAPastKeepsTheOldDefaults() {
+        Json withModel = handWritten(cluster::defaultTopology(), 3);
+        withModel["model"] = 25;
+        const document::Document recent = document::fromJson(withModel, {}).value();
+        QVERIFY(hasOldDefaults(recent.settings));
+        QVERIFY(recent.settings.configuration()->kubelet.readsCommands);
+        QVERIFY(document::fromJson(document::toJson(recent), {}).value() == recent);
+
+        const auto first = document::fromJson(withAct({{"act", "heal-everything"}}), {});
+        QVERIFY(hasOldDefaults(first.value().settings));
+        QVERIFY(!first->settings.configuration()->kubelet.readsCommands);
+    }
+
+    void whatAnOldFileNamesStays() {
+        Json json = handWritten(cluster::defaultTopology(), 3);
+        json.update({{"model", 25},
+                     {"kubernetesVersion", "1.36"},
+                     {"settings", {{"cluster.dnsOnWorkers", 1}}}});
+        QVERIFY(hasNewDefaults(document::fromJson(json, {}).value().settings));
+    }
+
+    void aLessonHasTheDefaultsOfItsFormat() {
+        const lessons::Lesson old = lessons::lessonFromJson(lessonOfFormat(1), {}).value();
+        QVERIFY(hasOldDefaults(old.stage.cluster.settings));
+        QVERIFY(hasOldDefaults(lessons::lessonFromJson(toJson(old), {})->stage.cluster.settings));
+        QVERIFY(hasNewDefaults(
+            lessons::lessonFromJson(lessonOfFormat(2), {}).value().stage.cluster.settings));
+    }
+
+    void anOldRequestLosesItsCookies() {
+        const std::string request = "POST / HTTP/1.1\r\nCookie: okapi\r\nContent-Length: 1\r\n\r\n";
+        for (const Json& bytes : {Json{{"text", request + 'a'}},
+                                  Json{{"base64", base::encodeBase64(request + '\xff')}}}) {
+            Json act{{"act", "connect"}, {"pod", "site"}};
+            act.update(bytes);
+            const document::Document read = document::fromJson(withAct(act), {}).value();
+            const auto& connect = std::get<cluster::ConnectToPod>(read.journal.path()[0]->what);
+            QVERIFY(connect.bytes.starts_with("POST / HTTP/1.1\r\nContent-Length: 1\r\n\r\n"));
+        }
+    }
+
+    void aDamagedOldSnapshotIsStillRefused() {
+        const std::string whole =
+            app::readSnapshotFile(tests::documentPath("etcd.snapshot")).value();
+        QVERIFY(whole.starts_with("maqueta snapshot 2\n"));
+
+        QFile file(QString::fromStdString(tests::documentPath("etcd.snapshot")));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        std::string damaged = file.readAll().toStdString();
+        ++damaged[damaged.size() / 2];
+        document::upgradeSnapshot(damaged);
+        QVERIFY(base::contains(cluster::unpackSnapshot(damaged, {}).error().message, "checksum"));
+    }
+
+    void theSamplesOfTheNewestFormatsOpen() {
+        QVERIFY(hasNewDefaults(reopened("bakery.maqueta").settings));
+        QVERIFY(app::loadSnapshotFile(tests::documentPath("bakery.snapshot")).value().content.keys >
+                0);
+
+        const std::string folder = tests::sourceDir() + "/tests/data/lessons/";
+        const auto lesson =
+            lessons::readLesson(manifest::readFile(folder + "format-2.maqueta-lesson").value(), {});
+        const auto handIn =
+            lessons::handInOf(app::loadDocument(folder + "format-2.maqueta").value());
+        QVERIFY(lessons::sameVersion(lesson.value(), handIn.value().lesson));
+    }
+
+    void aCalmClusterStaysCalm_data() {
+        QTest::addColumn<QString>("way");
+        // The picture is of format 3, which left out the files of pods.
+        for (const char* way : {"a replay", "a picture", "another model", "another fingerprint",
+                                "a preview", "bakery.maqueta", "bakery.svg"})
+            QTest::newRow(way) << way;
+    }
+    void aCalmClusterStaysCalm() {
+        QFETCH(const QString, way);
+        history::History run = tests::opened(reopened(way));
+
+        for (int second = 0; second < 600; second += 5) {
+            run.advance(run.now() + sim::seconds(5));
+            const cluster::Picture now = cluster::pictureOf(run.world());
+            QCOMPARE(now.pods.size(), std::size_t{2});
+            for (const cluster::PodPicture& pod : now.pods)
+                QVERIFY2(pod.isFine() && pod.restarts == 0,
+                         qPrintable(QString::number(second) + " s: " + pod.name.c_str()));
+        }
+    }
+};
+
+MAQUETA_TEST(MigrationsTest)
+#include "migrations_test.moc"
