@@ -112,8 +112,7 @@ base::Result<HeadlessInput> headlessInput(const Arguments& arguments) {
                         .manifests = arguments.values("--apply"),
                         .script = arguments.value("--script").value_or(""),
                         .seed = {},
-                        .options = *options,
-                        .outputs = arguments.outputs()};
+                        .options = *options};
     if (const auto seed = arguments.value("--seed")) {
         auto number = parseCount(*seed);
         if (!number) return base::Error{"--seed: " + number.error().message};
@@ -164,7 +163,8 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
         auto script = readScript(input.script);
         if (!script) return script.error();
         plan.script = *std::move(script);
-        if (base::Status kept = checkInputsStay(input.outputs, plan.script.snapshotFiles); !kept)
+        if (base::Status kept = checkInputsStay(input.options.outputs, plan.script.snapshotFiles);
+            !kept)
             return kept.error();
     }
     return plan;

@@ -23,7 +23,6 @@ struct HeadlessInput {
     bool forDrawing = false; // The manifests are adapted, and left to app/picture/design.h.
     InputOptions options = {};
     bool course = false; // Without a file, the course cluster instead of the default one.
-    std::vector<std::string> outputs = {}; // The files that the command will write.
 };
 // From the first positional argument, --apply, --script, --seed and `inputFlags`.
 base::Result<HeadlessInput> headlessInput(const Arguments& arguments);

@@ -83,10 +83,6 @@ std::string gradesAsCsv(const lessons::Lesson& lesson, const std::vector<lessons
     return csv;
 }
 
-bool isUncertain(const lessons::Grade& row) {
-    return !row.error && !row.student.id.empty() && !row.student.isConfirmedBy(row.name);
-}
-
 bool sharesItsId(const lessons::Grade& row, const std::vector<lessons::Grade>& rows) {
     const auto hasThatId = [&](const lessons::Grade& other) {
         return !other.error && other.student.platform == row.student.platform &&

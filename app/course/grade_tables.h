@@ -13,8 +13,6 @@ std::string pointsText(double points);
 std::string gradesAsCsv(const lessons::Lesson& lesson, const std::vector<lessons::Grade>& rows,
                         double maximum);
 
-// Whether only the path says whose the row is. It may be another person's, or a group's.
-bool isUncertain(const lessons::Grade& row);
 // At most one of such rows can be that student's, so none of them is imported.
 bool sharesItsId(const lessons::Grade& row, const std::vector<lessons::Grade>& rows);
 

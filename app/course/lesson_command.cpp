@@ -240,6 +240,10 @@ void warnOfImport(const std::vector<lessons::Grade>& rows, const GradebookImport
                   "%s%s: the ID %s is only a guess from the path. The typed name is \"%s\"\n",
                   file.c_str(), wish.withUncertain ? "" : " gets no grade without --with-uncertain",
                   id, oneLine(row.name).c_str());
+
+        if (mayBeTooLow(row))
+            print(stderr, "%s may not be the best attempt. Another could not be graded: %s\n",
+                  file.c_str(), oneLine(row.whyOneIsUngraded.text()).c_str());
     }
 
     if (wish.platform == lessons::Student::Platform::Moodle)

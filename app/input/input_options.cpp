@@ -9,7 +9,8 @@ base::Result<InputOptions> inputOptions(const Arguments& arguments) {
                          .values = arguments.values("--values"),
                          .set = arguments.values("--set"),
                          .apiVersions = arguments.values("--api-versions"),
-                         .enableHelm = arguments.has("--enable-helm")};
+                         .enableHelm = arguments.has("--enable-helm"),
+                         .outputs = arguments.outputs()};
     if (const auto named = arguments.value("--kubernetes-version")) {
         const auto version = api::chosenVersion(*named);
         if (!version) return base::Error{"--kubernetes-version: " + version.error().message};

@@ -18,6 +18,7 @@ struct InputOptions {
     std::optional<api::Version> version = {}; // of Kubernetes
     bool adapts = false;      // For a drawing: see adapted_manifests.h and repository.h.
     std::string variant = {}; // The folder to draw, of several that define the same workloads.
+    std::vector<std::string> outputs = {}; // The command writes these, so they must not be read.
 };
 
 inline constexpr Option inputFlags[] = {

@@ -4,8 +4,10 @@
 #include "api/validation/name_rules.h"
 #include "api/view/manifests.h"
 #include "app/console/output.h"
+#include "app/console/own_inputs.h"
 #include "app/input/adapted_manifests.h"
 #include "app/input/built_in_files.h"
+#include "app/input/folder_sources.h"
 #include "app/input/helm.h"
 #include "app/input/links.h"
 #include "app/input/repository.h"
@@ -266,6 +268,10 @@ base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputO
     };
     Objects all;
     for (const fs::path& path : paths) {
+        if (!options.outputs.empty())
+            if (base::Status kept = checkInputsStay(options.outputs, pathsBehind(path)); !kept)
+                return kept.error();
+
         base::Result<Objects> objects = readAdapted(path, options, read, input);
         // A pattern such as *.yaml also brings a chart's values.
         if (!objects && options.adapts && paths.size() > 1 && !mayHoldManifests(path)) {

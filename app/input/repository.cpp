@@ -1,6 +1,6 @@
 #include "app/input/repository.h"
 
-#include "app/input/remote_addresses.h"
+#include "app/input/folder_sources.h"
 #include "app/input/variants.h"
 #include "app/platform/files.h"
 #include "base/bytes/encoding.h"

@@ -106,10 +106,6 @@ The application and the two figures always use it. The other views use it when y
                   slide (16:9, filled, without a footer, and without a title unless you give one)
   --no-title      omit the title
   --no-footer     omit the footer
-
-As a slide, control-plane is the architecture, workloads the placement of the pods, and traffic the
-application. For the view itself:
-
   --page presented  the slide that presenting shows, with its caption and without buttons. A .png
                     has 3840x2160 pixels. The slides of --film story are made so
 
@@ -214,7 +210,7 @@ void tellOfPicture(const views::Frame& frame, const ExportWish& wish) {
 
 void tellOfOwnText(views::Embedding embedding) {
     if (embedding == views::Embedding::UnlessOwnText)
-        tellLines("The picture has no simulation, because that holds your own text. "
+        tellLines("The picture has no simulation, because that may hold your own text. "
                   "--with-secrets embeds all of it.");
     if (embedding == views::Embedding::Always)
         tellLines("The picture contains the whole simulation: manifests with their Secrets, notes, "
@@ -486,8 +482,7 @@ int exportCommand(const std::vector<std::string>& words) {
                               .script = arguments->value("--script").value_or(""),
                               .seed = {},
                               .forDrawing = wish->options.isPaperBoard(),
-                              .options = *input,
-                              .outputs = arguments->outputs()});
+                              .options = *input});
     if (!plan) return complain(plan.error(), workFailed);
     if (base::Status fits =
             plan->script.fitsInto(lengthToRun(*plan, *wish, length.value_or(usualRun)), "--at");

@@ -2,6 +2,8 @@
 
 #include "base/strings.h"
 
+#include <re2/re2.h>
+
 #include <algorithm>
 
 namespace maqueta::document {
@@ -22,9 +24,19 @@ concept HoldsOnlyNames =
           cluster::ResizePod, cluster::UndoRollout, cluster::DeleteObject, cluster::Cordon,
           cluster::Drain, cluster::RemoveWorker, cluster::PublishImage>;
 
-// Whether an address has a path, a query or a login beside its host or its Service.
+// No object, label or image has a blank in its name, or a login before it.
+bool isName(std::string_view text) {
+    static const RE2 name(R"([\w.:/*-]*(@sha256:[0-9a-f]+)?)");
+    return RE2::FullMatch(text, name);
+}
+
+bool hasOnlyNames(const base::Json& json) {
+    if (json.is_string()) return isName(json.get_ref<const std::string&>());
+    return !json.is_structured() || std::ranges::all_of(json, hasOnlyNames);
+}
+
+// Whether an address has a path beside its host or its Service.
 bool isMoreThanName(std::string_view address) {
-    if (address.find_first_of("@?#") != std::string_view::npos) return true;
     if (address.ends_with('/')) address.remove_suffix(1);
 
     const bool hasTwoSlashes = address.starts_with("service/") || base::contains(address, "://");
@@ -42,8 +54,10 @@ bool isOwnText(const history::Act& act) {
         else
             return !HoldsOnlyNames<Act>;
     };
-    return !act.what.isBuiltIn &&
-           std::visit(holdsText, static_cast<const cluster::InterventionVariant&>(act.what));
+    if (act.what.isBuiltIn) return false;
+
+    return std::visit(holdsText, static_cast<const cluster::InterventionVariant&>(act.what)) ||
+           !hasOnlyNames(toJson(act.what));
 }
 
 } // namespace
@@ -53,7 +67,11 @@ bool holdsOwnText(const Document& document) {
     const auto hasOwnAct = [](const history::Branch& branch) {
         return std::ranges::any_of(branch.acts, isOwnText);
     };
-    return document.origin || holdsOwnText(document.figure) ||
+    const bool labelsAreNames =
+        isName(document.groupBy) && isName(document.fleet.columns) && isName(document.fleet.rows) &&
+        std::ranges::all_of(document.topology.machines, isName, &cluster::MachineSpec::zone);
+
+    return document.origin || !labelsAreNames || holdsOwnText(document.figure) ||
            std::ranges::any_of(document.notes, hasText) ||
            std::ranges::any_of(document.journal.branches(), hasOwnAct);
 }

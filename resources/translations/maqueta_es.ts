@@ -5597,6 +5597,10 @@
         <source>the best of {count} attempts</source>
         <translation>el mejor de {count} intentos</translation>
     </message>
+    <message>
+        <source>an attempt could not be graded: {why}</source>
+        <translation>no se pudo calificar un intento: {why}</translation>
+    </message>
 </context>
 <context>
     <name>FormText</name>
@@ -20542,6 +20546,10 @@
     <message>
         <source>&amp;Include the uncertain rows</source>
         <translation>&amp;Incluir las filas dudosas</translation>
+    </message>
+    <message>
+        <source>%1 (%2) has another attempt, which could not be graded.</source>
+        <translation>%1 (%2) tiene otro intento, que no se pudo calificar.</translation>
     </message>
 </context>
 <context>

@@ -137,6 +137,22 @@ private Q_SLOTS:
         QVERIFY2(csv.contains("Points Possible,,,25") && csv.contains(",21,,25"), qPrintable(csv));
     }
 
+    void noAttemptOrOtherPersonGoesUnnoticed() {
+        const QString folder = "cut/Seat One_7_assignsubmission_file/";
+        submit(folder + "a.maqueta", "Seat One", false);
+        submit(folder + "b.maqueta", "One", false);
+        write(folder + "final.maqueta", read(folder + "a.maqueta").left(3000));
+        const auto moodle = start({"lesson", "grade", exercise_, "cut", "--format", "moodle"});
+        QVERIFY2(moodle.errors.contains("could not be graded"), qPrintable(moodle.errors));
+        QVERIFY(moodle.out.contains("Participant 7"));
+
+        submit("part/tenthseat_21_999_a.maqueta", "Seat Ten", true);
+        QVERIFY(!start({"lesson", "grade", exercise_, "part", "--format", "canvas"})
+                     .out.contains(",21,"));
+        QCOMPARE(listed({"lesson", "grade", exercise_, "part"})[0]["remarks"].toString(),
+                 "typed the name Seat Ten");
+    }
+
     void theNameOfAFolderOrOfItsArchiveMergesNobody() {
         submit("curso_2026_2027_k8s/one.maqueta", "Seat One", true);
         submit("curso_2026_2027_k8s/two.maqueta", "Seat Two", false);

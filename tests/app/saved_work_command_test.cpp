@@ -126,6 +126,23 @@ private Q_SLOTS:
         QCOMPARE(read(input), before);
     }
 
+    void noOutputReplacesWhatAnInputBringsIn() {
+        write("base/pod.yaml", pod(""));
+        write("base/kustomization.yaml", "resources: [pod.yaml]");
+        write("overlay/kustomization.yaml", "resources: [../base]\n"
+                                            "configMapGenerator: [{name: a, files: [a.json]}]");
+        write("overlay/a.json", "{}");
+        write("linked/other.yaml", pod(""));
+        QVERIFY(QFile::link("../base/pod.yaml", folder_.filePath("linked/pod.yaml")));
+
+        for (const QString line : {"run --apply overlay --out base/pod.yaml",
+                                   "export --apply overlay --to base/kustomization.yaml",
+                                   "export --apply . --subject application --to overlay/a.json",
+                                   "export --apply linked --to base/pod.yaml"})
+            QVERIFY2(start(line.split(' ')).errors.contains("one of this command's inputs"),
+                     qPrintable(line));
+    }
+
     void aKustomizationThatNobodyNamedFetchesNothing_data() {
         QTest::addColumn<QByteArray>("kustomization");
         const auto row = [](const char* name, const QByteArray& text) {

@@ -130,6 +130,18 @@ private Q_SLOTS:
             }
     }
 
+    void aNameCountsAsOneOnlyInTheFormOfOne() {
+        const auto holdsText = [](const cluster::Intervention& act) {
+            document::Document document;
+            document.journal.add({}, act);
+            return document::holdsOwnText(document);
+        };
+        QVERIFY(!holdsText(cluster::PublishImage{"registry.example:5000/team/web:1.2"}));
+        QVERIFY(holdsText(cluster::PublishImage{"me:quagga@registry.example/web:1"}));
+        QVERIFY(holdsText(cluster::ChangeMachine{.machine = "worker-1", .zone = "pin is 7"}));
+        QVERIFY(holdsText(cluster::SetVisitors{.name = "pin is 7", .to = "service/default/web"}));
+    }
+
     void theCommandLineHidesNoMarker_data() {
         QTest::addColumn<QString>("words");
         QTest::newRow("manifests") << "--apply marked.yaml";

@@ -110,7 +110,7 @@ QFileDialog QToolButton:checked { background: @line; }
 QSplitter { qproperty-handleWidth: 10; }
 QSplitter::handle { image: url(:/icons/grip.svg); }
 QMessageBox QLabel#qt_msgbox_label { font-size: 14px; padding: 6px 0 12px 0; }
-QLineEdit, QSpinBox, QComboBox { background: @canvas; color: @ink; border: 1px solid @line2;
+QLineEdit, QAbstractSpinBox, QComboBox { background: @canvas; color: @ink; border: 1px solid @line2;
     border-radius: 7px;
     padding: 5px 8px; min-height: 18px; selection-background-color: @ink;
     selection-color: @canvas; }

@@ -41,6 +41,7 @@ struct Grade {
     Student student;
     std::uint64_t content = 0;           // A hash of the file; 0 if it was not read.
     std::vector<std::string> superseded; // The student's other submissions.
+    base::Sentence whyOneIsUngraded;     // Empty if all of those could be graded.
     // Set if the file could not be graded. All the exercise's goals are then listed as open.
     std::optional<base::Error> error;
     bool isOther = false;            // The file is no submission, and counts in no total.

@@ -43,7 +43,8 @@ std::vector<Trouble> troublesOfOne(const Grade& grade) {
 bool supersedes(const Grade& one, const Grade& other) {
     const auto rank = [](const Grade& grade) {
         return std::tuple(!grade.isOther, !grade.error, grade.percent, grade.solved,
-                          grade.student.upload, grade.file);
+                          grade.student.isConfirmedBy(grade.name), grade.student.upload,
+                          grade.file);
     };
     return rank(one) >= rank(other) || one.file == other.file;
 }
@@ -89,11 +90,16 @@ std::size_t rowOf(const std::vector<Grade>& rows, const Grade& grade) {
 
 void joinRow(Grade& row, Grade grade) {
     std::vector<std::string> others = std::move(row.superseded);
+    base::Sentence why = std::move(row.whyOneIsUngraded);
     if (supersedes(grade, row)) std::swap(row, grade);
+
     // Teams has all of a student's work in one tree, so what was not checked is no attempt there.
-    if (!grade.isOther && !(grade.error && grade.student.platform == Student::Platform::Teams) &&
-        std::ranges::count(others, grade.file) == 0)
-        others.push_back(grade.file);
+    const bool isAttempt =
+        !grade.isOther && !(grade.error && grade.student.platform == Student::Platform::Teams);
+    if (isAttempt && std::ranges::count(others, grade.file) == 0) others.push_back(grade.file);
+    if (isAttempt && grade.error && grade.file != row.file) why = base::sentenceOf(*grade.error);
+
+    row.whyOneIsUngraded = std::move(why);
     std::erase(others, row.file);
     row.superseded = std::move(others);
 }
@@ -106,6 +112,14 @@ std::size_t attemptsOf(const Grade& row) {
     return row.superseded.size() + (row.isOther ? 0 : 1);
 }
 
+bool isUncertain(const Grade& row) {
+    return !row.error && !row.student.id.empty() && !row.student.isConfirmedBy(row.name);
+}
+
+bool mayBeTooLow(const Grade& row) {
+    return !row.error && !row.whyOneIsUngraded.empty() && row.percent < 100;
+}
+
 double pointsOf(const Grade& grade, double maximum) {
     return std::round(grade.percent * maximum) / 100;
 }
@@ -113,16 +127,20 @@ double pointsOf(const Grade& grade, double maximum) {
 std::vector<base::Sentence> remarksOn(const Grade& grade, const std::string& typed,
                                       const Grade* twin, const std::string& twinName) {
     std::vector<base::Sentence> out;
+    if (!grade.superseded.empty())
+        out.push_back({MAQUETA_TEXT("Findings", "the best of {count} attempts"),
+                       {{"count", std::to_string(attemptsOf(grade))}}});
+    if (!grade.whyOneIsUngraded.empty())
+        out.push_back({MAQUETA_TEXT("Findings", "an attempt could not be graded: {why}"),
+                       {},
+                       {{"why", grade.whyOneIsUngraded}}});
     if (twin)
         out.push_back({twin->content == grade.content
                            ? MAQUETA_TEXT("Findings", "same file as {name}")
                            : MAQUETA_TEXT("Findings", "same actions at the same moments as {name}"),
                        {{"name", twinName}}});
-    if (grade.student && !grade.student.answersTo(grade.name))
+    if (isUncertain(grade) || (grade.student && !grade.student.answersTo(grade.name)))
         out.push_back({MAQUETA_TEXT("Findings", "typed the name {name}"), {{"name", typed}}});
-    if (!grade.superseded.empty())
-        out.push_back({MAQUETA_TEXT("Findings", "the best of {count} attempts"),
-                       {{"count", std::to_string(attemptsOf(grade))}}});
     if (grade.isOfEarlierVersion)
         out.push_back({MAQUETA_TEXT("Findings", "graded by the goals of an earlier version")});
     return out;

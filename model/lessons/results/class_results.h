@@ -24,6 +24,10 @@ std::size_t rowOf(const std::vector<Grade>& rows, const Grade& grade);
 // The row keeps the best attempt that could be checked.
 void joinRow(Grade& row, Grade grade);
 std::size_t attemptsOf(const Grade& row);
+// Whether only the path says whose the row is. It may be another person's, or a group's.
+bool isUncertain(const Grade& row);
+// Whether an attempt that could not be graded may have been better.
+bool mayBeTooLow(const Grade& row);
 // The grade out of the teacher's maximum, to two decimals.
 double pointsOf(const Grade& grade, double maximum);
 // Returns the platform's name of the student, or else the one that was typed.

@@ -46,10 +46,18 @@ bool Student::answersTo(std::string_view typed) const {
 }
 
 bool Student::isConfirmedBy(std::string_view typed) const {
-    const std::size_t words = plainWordsOf(typed).size();
+    std::vector<std::string> words = plainWordsOf(typed);
+    if (words.empty() || !answersTo(typed)) return false;
+
     // A Moodle group may be named after its members.
-    const bool isOnlyAPart = platform == Platform::Moodle && words < plainWordsOf(name).size();
-    return words > 0 && !isOnlyAPart && answersTo(typed);
+    if (platform == Platform::Moodle) return words.size() >= plainWordsOf(name).size();
+    if (platform != Platform::Canvas) return true;
+
+    // "danielmartin" is also a part of other names, so the words must leave nothing over.
+    std::string rest = base::joined(plainWordsOf(name), "");
+    std::ranges::sort(words, std::greater(), &std::string::size);
+    for (const std::string& word : words) rest = base::replaced(rest, word, " ");
+    return base::trimmed(rest).empty();
 }
 
 Student studentOfFolders(const std::string& path) {

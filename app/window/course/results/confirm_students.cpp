@@ -1,5 +1,6 @@
 #include "app/window/course/results/confirm_students.h"
 
+#include "lessons/results/class_results.h"
 #include "views/style/texts.h"
 
 #include <QCheckBox>
@@ -22,6 +23,9 @@ QString doubtAbout(const lessons::Grade& row, const std::vector<lessons::Grade>&
     if (isUncertain(row))
         return StudentDoubts::tr("%1 (%2) is uncertain: the typed name is “%3”.")
             .arg(name, id, QString::fromStdString(row.name).simplified());
+    if (mayBeTooLow(row))
+        return StudentDoubts::tr("%1 (%2) has another attempt, which could not be graded.")
+            .arg(name, id);
     return {};
 }
 
@@ -49,7 +53,7 @@ std::optional<GradebookImport> confirmStudents(const std::vector<lessons::Grade>
     box.setTextFormat(Qt::PlainText);
     box.setText(paragraphs.join("\n\n"));
     if (doubts.size() > mostShown) box.setDetailedText(doubts.join('\n'));
-    if (std::ranges::any_of(rows, isUncertain))
+    if (std::ranges::any_of(rows, lessons::isUncertain))
         box.setCheckBox(new QCheckBox(StudentDoubts::tr("&Include the uncertain rows"), &box));
 
     if (box.exec() != QMessageBox::Save) return std::nullopt;

@@ -1,4 +1,4 @@
-// What kustomize or helm would fetch for a folder, found without running them.
+// What kustomize or helm would read and fetch for a folder, found without running them.
 #pragma once
 
 #include "base/result.h"
@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <set>
 #include <string>
+#include <vector>
 
 namespace maqueta::app {
 
@@ -17,5 +18,9 @@ inline constexpr std::string_view kustomizePathMembers =
 // The addresses that building the folder would fetch, also for its bases, plugins and schemas.
 // Fails for a kustomization that cannot be read, because nobody knows what that one fetches.
 base::Result<std::set<std::string>> remoteAddressesOf(const std::filesystem::path& folder);
+
+// What reading this file or folder reads beside its own manifests: the targets of its links, and
+// the bases and files of its kustomizations.
+std::vector<std::string> pathsBehind(const std::filesystem::path& input);
 
 } // namespace maqueta::app

@@ -1,12 +1,12 @@
-#include "app/input/remote_addresses.h"
+#include "app/input/folder_sources.h"
 
 #include "api/codec/parts.h"
+#include "app/input/links.h"
 #include "app/platform/files.h"
 #include "base/strings.h"
+#include "manifest/folder.h"
 #include "manifest/read_file.h"
 #include "yaml/yaml.h"
-#include "app/input/links.h"
-#include "manifest/folder.h"
 
 #include <re2/re2.h>
 
@@ -19,7 +19,7 @@ bool isRemoteAddress(const std::string& entry) {
     return RE2::PartialMatch(entry, remote);
 }
 
-class RemoteSearch {
+class SourceSearch {
 public:
     base::Result<std::set<std::string>> run(const std::filesystem::path& folder) && {
         if (manifest::folderKind(folder) == manifest::FolderKind::HelmChart)
@@ -29,6 +29,11 @@ public:
 
         if (failure_) return *failure_;
         return std::move(addresses_);
+    }
+
+    std::set<std::filesystem::path> pathsOf(const std::filesystem::path& kustomization) && {
+        inFolder(kustomization);
+        return std::move(visited_);
     }
 
 private:
@@ -119,7 +124,29 @@ private:
 } // namespace
 
 base::Result<std::set<std::string>> remoteAddressesOf(const std::filesystem::path& folder) {
-    return RemoteSearch().run(folder);
+    return SourceSearch().run(folder);
+}
+
+std::vector<std::string> pathsBehind(const std::filesystem::path& input) {
+    namespace fs = std::filesystem;
+    std::vector<std::string> paths;
+    const auto addKustomization = [&](const fs::path& file) {
+        if (manifest::kindBeginningWith(file) != manifest::FolderKind::Kustomization) return;
+        for (const fs::path& path : SourceSearch().pathsOf(fs::absolute(file).parent_path()))
+            paths.push_back(path.string());
+    };
+
+    addKustomization(input);
+    std::error_code failed;
+    for (fs::recursive_directory_iterator
+             entry(input, fs::directory_options::skip_permission_denied, failed),
+         end;
+         !failed && entry != end; entry.increment(failed)) {
+        if (std::error_code ignored; entry->is_symlink(ignored))
+            paths.push_back(entry->path().string());
+        addKustomization(entry->path());
+    }
+    return paths;
 }
 
 } // namespace maqueta::app
