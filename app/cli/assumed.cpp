@@ -13,7 +13,6 @@ namespace maqueta::app {
 
 base::Json assumedOf(const cluster::World& world, const cluster::Picture& picture) {
     base::Json rows = base::Json::array();
-    if (!world.kubeletOptions().readsCommands) return rows;
     std::map<std::pair<std::string, std::string>, int> counts;
     for (const cluster::PodPicture& pod : picture.pods) {
         if (pod.system) continue;

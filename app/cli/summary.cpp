@@ -30,6 +30,7 @@ Json jsonOf(const cluster::WorkloadPicture& w) {
     }
     out["replicas"] = w.wanted;
     out["ready"] = w.ready;
+    if (w.isDeployment()) out["available"] = w.available;
     if (cluster::runsOnce(w.kind)) {
         out["succeeded"] = w.succeeded;
         out["failed"] = w.failed;
@@ -54,26 +55,17 @@ Json jsonOf(const cluster::VisitorsPicture& v) {
 struct Counts {
     std::map<std::string, int> phases;
     Json pending = Json::array();
-    Json deployments = Json::array();
-    Json workloads = Json::array(); // of the other kinds
+    Json workloads = Json::array();
 
     void add(const cluster::PodPicture& p, const cluster::Picture& picture) {
         ++phases[std::string(picture.phaseOf(p))];
         if (p.phase == "Pending")
             pending.push_back({{"pod", p.ns + "/" + p.name}, {"reason", picture.why(p).text()}});
     }
-    void add(const cluster::WorkloadPicture& w) {
-        if (!w.isDeployment()) return workloads.push_back(jsonOf(w));
-        deployments.push_back({{"namespace", w.ns},
-                               {"name", w.name},
-                               {"replicas", w.wanted},
-                               {"ready", w.ready},
-                               {"available", w.available}});
-    }
+    void add(const cluster::WorkloadPicture& w) { workloads.push_back(jsonOf(w)); }
     void putInto(Json& out) const {
         out["pods"] = phases;
         out["pending"] = pending;
-        out["deployments"] = deployments;
         out["workloads"] = workloads;
     }
 };
@@ -274,6 +266,24 @@ void keepWithinLines(Json& json) {
         for (Json& part : json) keepWithinLines(part);
 }
 
+void printWorkloads(const Json& workloads) {
+    Json deployments = Json::array();
+    Json others = Json::array();
+    for (const Json& w : workloads) (w["kind"] == "Deployment" ? deployments : others).push_back(w);
+
+    if (!deployments.empty()) print(stdout, "\nDeployments (ready, available of desired)\n");
+    int width = widthOfNames(deployments, 40);
+    for (const Json& d : deployments)
+        print(stdout, "  %-*s %d, %d of %d\n", width, pathOf(d).c_str(), d["ready"].get<int>(),
+              d["available"].get<int>(), d["replicas"].get<int>());
+
+    if (!others.empty()) print(stdout, "\nOther workloads\n");
+    width = widthOfNames(others, 27);
+    for (const Json& w : others)
+        print(stdout, "  %-12s %-*s %s\n", w["kind"].get<std::string>().c_str(), width,
+              pathOf(w).c_str(), stateOf(w).c_str());
+}
+
 } // namespace
 
 void printSummary(const Json& summary) {
@@ -307,16 +317,7 @@ void printSummary(const Json& summary) {
     else if (!exact && std::count(s["working"].begin(), s["working"].end(), "") > 0)
         print(stdout, "(The control plane has started again, and needs some seconds to choose its "
                       "leaders.)\n");
-    if (!s["deployments"].empty()) print(stdout, "\nDeployments (ready, available of desired)\n");
-    width = widthOfNames(s["deployments"], 40);
-    for (const Json& d : s["deployments"])
-        print(stdout, "  %-*s %d, %d of %d\n", width, pathOf(d).c_str(), d["ready"].get<int>(),
-              d["available"].get<int>(), d["replicas"].get<int>());
-    if (!s["workloads"].empty()) print(stdout, "\nOther workloads\n");
-    width = widthOfNames(s["workloads"], 27);
-    for (const Json& w : s["workloads"])
-        print(stdout, "  %-12s %-*s %s\n", w["kind"].get<std::string>().c_str(), width,
-              pathOf(w).c_str(), stateOf(w).c_str());
+    printWorkloads(s["workloads"]);
     for (const Json& group : s["visitors"]) printVisitors(group);
     std::string pods;
     for (const auto& [phase, count] : s["pods"].items())

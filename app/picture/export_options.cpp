@@ -330,7 +330,6 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
         options.figure = *std::move(figure);
         options.figure->kind = kind;
     }
-    options.addsServices = !web && !options.figure;
     options.transparent = arguments.has("--transparent");
     options.legend = !arguments.has("--no-legend");
     options.caption = !arguments.has("--no-caption");

@@ -99,7 +99,6 @@ struct Moment {
     std::optional<sim::Time> runBegins;
     bool recorded = false; // the displayed moment lies before it
     history::UnknownPast unknownPast;
-    bool readsCommands = true;
     bool building = false;     // The Application view edits, and time passes by the clock.
     bool followsClock = false; // See Playhead::setTyping().
     bool maySkipWait = false;

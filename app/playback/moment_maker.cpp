@@ -193,7 +193,6 @@ std::shared_ptr<Moment> MomentMaker::moment() {
                [this](const diagram::Director::Told& one) { return captionOf(&one); });
     out->shown = playhead_.shown();
     out->playing = playhead_.playing_ || playhead_.hurried_;
-    out->readsCommands = history_.world().configuration().kubelet.readsCommands;
     out->rests = playhead_.rests();
     out->pacing = playhead_.pacing_;
     out->building = playhead_.storyRate_.has_value();

@@ -101,10 +101,6 @@ private:
     }
 
     Entry command(const api::Container& c) const {
-        const QString works = tr("It assumes that the program works.");
-        if (!world_.configuration().kubelet.readsCommands)
-            return {tr("The model does not run its command."),
-                    works + ' ' + tr("The Cluster menu turns commands on for this simulation.")};
         if (!images::isKnown(c.image))
             return {tr("The model does not know this image."),
                     tr("It assumes that the program works, and answers requests with a page "
@@ -116,7 +112,8 @@ private:
                     tr("From there on it assumes that the container does its work.")};
         if (record && !record->current.read &&
             record->current.running(world_.localTime(place.machine)))
-            return {tr("The model does not run its command."), works};
+            return {tr("The model does not run its command."),
+                    tr("It assumes that the program works.")};
         const QString line = commandOf(c);
         if (line.isEmpty()) return {tr("The model runs the image's own command.")};
         return {tr("The model runs its command:"), line};

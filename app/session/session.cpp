@@ -211,25 +211,6 @@ void Session::openKept(const QString& path, const QString& before) {
     });
 }
 
-void Session::setReadsCommands(bool reads) {
-    thread_.change([this, reads](Player& player) {
-        if (player.lesson().exercise())
-            return Q_EMIT refused(tr("Not in this exercise: its settings stay as they are"));
-        auto document =
-            document::withSetting(player.documentToKeep(), "kubelet.readsCommands", reads ? 1 : 0);
-        if (!document) return thread_.refuse(document.error());
-        const auto configuration = document->settings.configuration();
-        if (!configuration) return thread_.refuse(configuration.error());
-        SeenFile file = std::move(files_.seen);
-        take(openPlayer(*std::move(document), *configuration,
-                        [](sim::Duration, sim::Duration) { return true; }));
-        files_.seen = std::move(file);
-        thread_.player()->editor().setChanged();
-        thread_.player()->play();
-        thread_.showAtOnce();
-    });
-}
-
 // --- saving
 
 void Session::save(const QString& path, const Saving& how) {

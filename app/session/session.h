@@ -118,8 +118,6 @@ public:
     // Writes the work under the student's name. It then counts as saved, but the file does not
     // become the document's. handedIn() or saveFailed() answers.
     void handIn(const QString& path, const QString& name);
-    // The run begins anew at the displayed moment, with kubelet.readsCommands on or off.
-    void setReadsCommands(bool reads);
 
     // For checkpoints and beats of what is open, now and later.
     void setMemoryBudget(std::size_t bytes);

@@ -206,9 +206,6 @@ inline constexpr std::int64_t usualRevisionBump = 1'000'000'000;
 struct ApplyObjects {
     std::vector<base::Json> objects;
     std::string title; // for the timeline: "Online shop", a file's name
-    // AsBefore: of documents that were saved before objects were checked to the last field. What
-    // ran then runs again; only what would be read as another type is refused.
-    enum class Validation : std::uint8_t { Strict, AsBefore } validation = Validation::Strict;
 
     // A run reads none of the following.
     std::vector<std::string> texts = {};    // Of each object in its file. The list may be empty.

@@ -56,10 +56,8 @@ struct DeleteOptions {
     std::int64_t resourceVersion = 0; // precondition; 0 = none
 };
 
-// What to do with fields that the API does not know (metav1.FieldValidation). AsBefore is for acts
-// that the first versions of this program saved: they checked no more than the metadata of objects
-// that are kept, and asked for no definition of a custom resource.
-enum class FieldValidation : std::uint8_t { Ignore, Warn, Strict, AsBefore };
+// What to do with fields that the API does not know (metav1.FieldValidation).
+enum class FieldValidation : std::uint8_t { Ignore, Warn, Strict };
 
 struct Request : base::RefCounted {
     Verb verb = Verb::Get;

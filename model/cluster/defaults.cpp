@@ -47,8 +47,6 @@ constexpr std::array settingTable{
     MAQUETA_SECONDS("kubelet.crashLastBackoff", kubelet.crashLastBackoff, "pkg/kubelet/kubelet.go"),
     MAQUETA_SECONDS("kubelet.pullFirstBackoff", kubelet.pullFirstBackoff, "pkg/kubelet/kubelet.go"),
     MAQUETA_SECONDS("kubelet.pullLastBackoff", kubelet.pullLastBackoff, "pkg/kubelet/kubelet.go"),
-    MAQUETA_NUMBER("kubelet.readsCommands", kubelet.readsCommands, "", 0, 1,
-                   "Maqueta's own: containers do what their command says"),
     MAQUETA_SECONDS("kubelet.initContainerRun", kubelet.initContainerRun,
                     "Maqueta's own: how long an assumed init container runs"),
     MAQUETA_SECONDS("kubelet.jobContainerRun", kubelet.jobContainerRun,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "acts/intervention.h"
+#include "api/protocol.h"
 #include "base/bytes/base64.h"
 #include "base/strings.h"
 #include "base/utf8.h"
@@ -57,9 +58,8 @@ inline auto choicesOf(cluster::FaultKind) {
     }
     return choices;
 }
-inline auto choicesOf(cluster::ApplyObjects::Validation) {
-    using Validation = cluster::ApplyObjects::Validation;
-    return Choices<Validation>{{Validation::Strict, Validation::AsBefore}, {"strict", "as-before"}};
+inline auto choicesOf(api::FieldValidation) {
+    return Choices<api::FieldValidation>{{api::FieldValidation::Strict}, {"strict"}};
 }
 inline auto choicesOf(cluster::Misbehave::How) {
     using How = cluster::Misbehave::How;

@@ -201,7 +201,11 @@ std::optional<Error> readJournal(const Json* json, bool ofThisModel, history::Jo
 } // namespace
 
 base::Result<cluster::Configuration> Settings::configuration() const {
-    return cluster::configured(values, version);
+    auto configuration = cluster::configured(values, version);
+    if (!configuration) return configuration;
+
+    for (const std::string& image : assumedImages) configuration->kubelet.images.assume(image);
+    return configuration;
 }
 
 Document newCluster(cluster::Topology topology) {
@@ -238,6 +242,7 @@ Json toJson(const Document& d) {
               {"layout", layout},
               {"notes", notesToJson(d.notes)},
               {"groupBy", d.groupBy}};
+    if (!d.settings.assumedImages.empty()) json["assumedImages"] = d.settings.assumedImages;
     if (!d.fleet.columns.empty()) json["nodeColumns"] = d.fleet.columns;
     if (!d.fleet.rows.empty()) json["nodeRows"] = d.fleet.rows;
     if (!d.handIn.is_null()) json["handIn"] = d.handIn;
@@ -345,6 +350,7 @@ base::Result<Document> fromJson(Json json, const std::string& file) {
         d.figure = *std::move(figure);
         d.keepsFigureSettings = d.figure.empty();
     }
+    d.settings.assumedImages = f.texts("assumedImages");
     d.view = cluster::subjectNamed(f.text("view"));
     d.groupBy = f.text("groupBy");
     d.fleet = {f.text("nodeColumns"), f.text("nodeRows")};

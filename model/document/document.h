@@ -44,6 +44,8 @@ struct Settings {
     // are the defaults.
     std::map<std::string, double> values;
     api::Version version = {}; // of Kubernetes
+    // Their containers run no command, and are assumed to work.
+    std::vector<std::string> assumedImages = {};
 
     // The reason when a value is unknown or out of range.
     base::Result<cluster::Configuration> configuration() const;

@@ -323,9 +323,8 @@ constexpr auto tableOfActs = std::tuple(
                      a.standIns);
             io.flag({"forDrawing", "draw a design, whose pods are all blue", true}, a.forDrawing,
                     false);
-            io.choice({"validation",
-                       "refuse unknown fields, or accept them as older versions of Maqueta did"},
-                      a.validation, ApplyObjects::Validation::Strict);
+            auto validation = api::FieldValidation::Strict;
+            io.choice({"validation", "unknown fields are refused"}, validation, validation);
         }),
     row<ScaleObject>(
         "scale", "sets the number of replicas, as kubectl scale does",

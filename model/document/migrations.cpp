@@ -2,8 +2,12 @@
 
 #include "acts/request_headers.h"
 #include "api/authentication/namespace_objects.h"
+#include "api/codec/codec.h"
 #include "api/codec/parts.h"
+#include "api/codec/versions.h"
+#include "api/discovery.h"
 #include "api/kinds/pod_rest.h"
+#include "api/schema/tree.h"
 #include "api/system_objects.h"
 #include "api/view/cluster_view.h"
 #include "api/walk.h"
@@ -11,8 +15,10 @@
 #include "base/hash.h"
 #include "base/strings.h"
 #include "cluster/defaults.h"
+#include "document/save_point_text.h"
 #include "history/save_point.h"
 #include "machines/etcd/snapshot_bytes.h"
+#include "node/images.h"
 
 #include <algorithm>
 #include <set>
@@ -23,6 +29,7 @@ namespace {
 using base::Json;
 
 constexpr int firstModelThatReadsCommands = 6;
+constexpr const char* commandsSetting = "kubelet.readsCommands";
 
 // Returns `missing` for a member that is not there or is no number.
 double numberIn(const Json& object, const char* member, double missing) {
@@ -51,15 +58,11 @@ void dropCookies(Json& connect) {
         connect["base64"] = base::encodeBase64(request.bytes);
 }
 
-void keepSetting(Json& cluster, const char* name, int oldDefault) {
-    Json& settings = cluster["settings"];
-    if (settings.is_null() || settings.is_object()) settings.emplace(name, oldDefault);
-}
-
 // `cluster` is a simulation, or the stage of a lesson.
 void keepOldDefaults(Json& cluster) {
     cluster.emplace("kubernetesVersion", "1.32");
-    keepSetting(cluster, cluster::dnsOnWorkersSetting, 0);
+    if (Json& settings = cluster["settings"]; settings.is_null() || settings.is_object())
+        settings.emplace(cluster::dnsOnWorkersSetting, 0);
 }
 
 void upgradeSubmission(Json& submission) {
@@ -69,22 +72,107 @@ void upgradeSubmission(Json& submission) {
     if (submission.contains("lesson")) upgradeLesson(submission["lesson"]);
 }
 
-// The models that read no commands made no root certificate either. Their pods have run with any
-// command and without a password, and must go on like that.
-std::vector<std::string> imagesThatNeverRan(const store::Table& objects) {
-    const api::ClusterView view(objects);
-    if (view.get(api::Kind::ConfigMap, "default", api::authentication::rootCertificateMap))
-        return {};
+using Images = std::set<std::string>;
 
-    std::set<std::string> images;
-    api::forEachObject(objects, api::Kind::Pod, {}, [&](const api::Object& object) {
-        if (api::isSystemObject(object)) return;
-        const api::PodSpec& spec = *static_cast<const api::Pod&>(object).spec;
-        for (const auto* containers : {&spec.initContainers, &spec.containers})
-            for (const api::Container& container : *containers)
-                images.insert(container.image.str());
+// An image that no registry could have stays out, so that its pods still wait.
+void addImages(const Json& json, Images& images) {
+    if (!json.is_structured()) return;
+
+    const std::string image(api::codec::textAt(json, "image"));
+    if (node::referenceError(image).empty() && !node::saysItIsMissing(image)) images.insert(image);
+    for (const Json& part : json) addImages(part, images);
+}
+
+void addImages(const store::Table& objects, Images& images) {
+    for (const api::KindInfo& info : api::allKinds())
+        api::forEachObject(objects, info.kind, {}, [&](const api::Object& object) {
+            if (!api::isSystemObject(object)) addImages(api::encode(object, 0), images);
+        });
+}
+
+// A snapshot may have brought objects that no action names.
+void addImagesOfSavePoints(const Json& simulation, Images& images) {
+    for (const Json& branch : api::codec::at(simulation, "journal", "branches"))
+        for (const char* member : {"begin", "left"})
+            if (const auto saved = savePointIn(std::string(api::codec::textAt(branch, member))))
+                addImages(saved->state.store.root.table, images);
+}
+
+// Returns whether `cluster` had turned the commands of containers off, and forgets that setting.
+bool takeCommandsOff(Json& cluster) {
+    if (!api::codec::at(cluster, "settings", commandsSetting).is_number()) return false;
+
+    const bool wereOff = cluster["settings"][commandsSetting] == 0;
+    cluster["settings"].erase(commandsSetting);
+    return wereOff;
+}
+
+// Its pods have run with any command and without a password, and must go on like that.
+void assumeImagesOf(Json& simulation) {
+    Images images;
+    addImages(api::codec::at(simulation, "journal"), images);
+    addImagesOfSavePoints(simulation, images);
+    simulation["assumedImages"] = images;
+}
+
+// Returns a definition that takes any such object.
+Json definitionFor(const std::string& apiVersion, const std::string& kind) {
+    const auto [group, version] = base::cut(apiVersion, '/');
+    const std::string plural = api::guessPlural(kind);
+    const Json anything{{"type", "object"}, {"x-kubernetes-preserve-unknown-fields", true}};
+    const Json served{{"name", version},
+                      {"served", true},
+                      {"storage", true},
+                      {"schema", {{"openAPIV3Schema", anything}}}};
+    return {{"apiVersion", "apiextensions.k8s.io/v1"},
+            {"kind", "CustomResourceDefinition"},
+            {"metadata",
+             {{"name", plural + '.' + std::string(group)},
+              {"annotations", {{"api-approved.kubernetes.io", "unapproved"}}}}},
+            {"spec",
+             {{"group", group},
+              {"scope", "Namespaced"},
+              {"names", {{"kind", kind}, {"plural", plural}}},
+              {"versions", Json::array({served})}}}};
+}
+
+// Format 1 ignored unknown fields and API versions, and asked for no definition of a custom kind.
+// `defined` has the kinds that have got one so far.
+void makeStrict(Json& apply, std::set<std::string>& defined) {
+    apply["validation"] = "strict";
+    if (!api::codec::at(apply, "objects").is_array()) return;
+
+    Json& objects = apply["objects"];
+    for (const Json& object : objects)
+        if (api::codec::at(object, "kind") == "CustomResourceDefinition")
+            defined.emplace(api::codec::textAt(object, "spec", "names", "kind"));
+
+    Json definitions = Json::array();
+    for (Json& object : objects) {
+        const std::string version(api::codec::textAt(object, "apiVersion"));
+        const std::string name(api::codec::textAt(object, "kind"));
+        const api::Kind kind = api::findKind(version, name);
+        if (kind == api::Kind::Other) {
+            if (api::mayBeCustom(version, name) && defined.insert(name).second)
+                definitions.push_back(definitionFor(version, name));
+            continue;
+        }
+
+        if (api::servedKind(version, name) != kind)
+            object["apiVersion"] = api::info(kind).apiVersion();
+        if (const auto* type = api::codec::schemaOf(kind, object["apiVersion"].get<std::string>()))
+            object = api::schema::readWhatFits(object, *type);
+    }
+    objects.insert(objects.end(), definitions.begin(), definitions.end());
+}
+
+void makeAppliesStrict(Json& file, bool wasStrictByDefault) {
+    std::set<std::string> defined;
+    forEachActCalled("apply", file, [&](Json& apply) {
+        const Json& validation = api::codec::at(apply, "validation");
+        if (validation.is_null() ? !wasStrictByDefault : validation == "as-before")
+            makeStrict(apply, defined);
     });
-    return {images.begin(), images.end()};
 }
 
 // Its own command makes its other files again, and ConfigMaps are still in the store.
@@ -138,18 +226,20 @@ bool isHandWritten(const Json& simulation) {
 
 void upgradeSimulation(Json& simulation) {
     const double format = numberIn(simulation, "version", 0);
-    if (format < 1 || format > 3 || isHandWritten(simulation)) return;
+    if (format < 1 || format > 3) return;
+
+    const bool namesCommands = !api::codec::at(simulation, "settings", commandsSetting).is_null();
+    const bool commandsWereOff = takeCommandsOff(simulation);
+    if (isHandWritten(simulation)) return;
 
     simulation["version"] = 4;
     keepOldDefaults(simulation);
-    if (numberIn(simulation, "model", 0) < firstModelThatReadsCommands)
-        keepSetting(simulation, "kubelet.readsCommands", 0);
     if (simulation.contains("handIn")) upgradeSubmission(simulation["handIn"]);
-
     forEachActCalled("connect", simulation, dropCookies);
-    if (simulation.contains("journal"))
-        forEachActCalled("apply", simulation["journal"],
-                         [](Json& apply) { apply.emplace("validation", "as-before"); });
+    if (simulation.contains("journal")) makeAppliesStrict(simulation["journal"], false);
+
+    const bool knewCommands = numberIn(simulation, "model", 0) >= firstModelThatReadsCommands;
+    if (commandsWereOff || (!knewCommands && !namesCommands)) assumeImagesOf(simulation);
 }
 
 void upgradeLesson(Json& lesson) {
@@ -158,6 +248,13 @@ void upgradeLesson(Json& lesson) {
     lesson["format"] = 2;
     keepOldDefaults(lesson["stage"]);
     forEachActCalled("connect", lesson, dropCookies);
+    makeAppliesStrict(lesson, true);
+    if (!takeCommandsOff(lesson["stage"])) return;
+
+    // A submission's copy of the lesson lacks the solution, and must get the same list.
+    Images images;
+    for (const char* part : {"stage", "beats"}) addImages(api::codec::at(lesson, part), images);
+    lesson["stage"]["assumedImages"] = images;
 }
 
 void upgradeSnapshot(std::string& bytes) {
@@ -176,19 +273,26 @@ void upgradeSnapshot(std::string& bytes) {
     if (!isWhole) return;
     bytes.replace(checked, checksumLine, checksum());
 
-    // Most have the certificate, and a large one takes a while to unpack.
+    // The models that ran no commands made no root certificate either.
     if (base::contains(bytes, api::authentication::rootCertificateMap)) return;
     auto snapshot = cluster::unpackSnapshot(bytes, {});
     if (!snapshot) return;
 
-    snapshot->assumedImages = imagesThatNeverRan(snapshot->content.root.table);
-    if (!snapshot->assumedImages.empty()) bytes = cluster::packSnapshot(*snapshot);
+    Images images;
+    addImages(snapshot->content.root.table, images);
+    snapshot->assumedImages.assign(images.begin(), images.end());
+    bytes = cluster::packSnapshot(*snapshot);
 }
 
-// Pictures once held a simulation without the values of Secrets, and without the files of pods.
 void upgradeSavePoint(history::SavePoint& savePoint) {
-    if (savePoint.reason != history::BeginReason::WithoutSecrets) return;
+    // The first save points did not name etcd's leader, but their beats may tell of an election.
+    if (!savePoint.state.etcdLeader.valid())
+        for (const cluster::Beat& beat : savePoint.told)
+            if (beat.kind == cluster::BeatKind::LeaderElected)
+                savePoint.state.etcdLeader = beat.machine;
 
+    // Pictures once held a simulation without the values of Secrets and the files of pods.
+    if (savePoint.reason != history::BeginReason::WithoutSecrets) return;
     for (cluster::SavedMachine& machine : savePoint.state.machines)
         assumeWhatLostFiles(machine, savePoint.state);
 }

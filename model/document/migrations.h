@@ -8,9 +8,10 @@
 //            2  Adds `model`, and a save point for each branch.
 //            3  Adds all optional members but `builtIn` of an action.
 //            4  A missing `kubernetesVersion` is the newest, and no longer 1.32. Requests have no
-//               cookies. Every `apply` names its validation.
+//               cookies. Every `apply` is strict. `assumedImages` takes the place of the setting
+//               `kubelet.readsCommands`.
 // Lesson     2  Its stage starts a new cluster (newCluster()). In 1 it had Kubernetes 1.32, and
-//               CoreDNS stayed on a control plane.
+//               CoreDNS stayed on a control plane. Its actions and settings change as above.
 // Submission 2  Holds a lesson of format 2.
 // Snapshot   2  Adds `assumedImages`.
 #pragma once

@@ -188,15 +188,6 @@ void storesFields(SavedIo io, SavedState& state) {
     all.erase(all.begin());
 }
 
-// An older file does not name etcd's leader, but its beats may tell of the last election.
-void leaderField(SavedIo io, history::SavePoint& savePoint) {
-    network::MachineId& leader = savePoint.state.etcdLeader;
-    if (io.has("etcdLeader", leader.valid()))
-        return io.field("etcdLeader", leader.value, 0, std::ssize(savePoint.state.machines) - 1);
-    for (const cluster::Beat& beat : savePoint.told)
-        if (beat.kind == cluster::BeatKind::LeaderElected) leader = beat.machine;
-}
-
 void savePointFields(SavedIo io, history::SavePoint& savePoint) {
     SavedState& state = savePoint.state;
     io.field("acts", savePoint.acts, 0, INT32_MAX);
@@ -227,7 +218,8 @@ void savePointFields(SavedIo io, history::SavePoint& savePoint) {
         importedFields(io["imported"], detached(state.imported));
     if (io.has("rules", !state.rules.empty())) io["rules"].list(state.rules, savedRulesFields);
     toldFields(io["told"], savePoint.told, state);
-    leaderField(io, savePoint);
+    if (io.has("etcdLeader", state.etcdLeader.valid()))
+        io.field("etcdLeader", state.etcdLeader.value, 0, std::ssize(state.machines) - 1);
     if (io.has("openShells", !savePoint.openShells.empty()))
         io["openShells"].list(savePoint.openShells,
                               [](SavedIo item, std::uint64_t& act) { item.value(act); });

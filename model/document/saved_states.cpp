@@ -79,12 +79,4 @@ base::Result<history::Journal> fromSavedStates(const history::Journal& journal,
     return out;
 }
 
-base::Result<Document> withSetting(Document kept, const std::string& name, double value) {
-    auto journal = fromSavedStates(kept.journal, BeginReason::OtherSetting);
-    if (!journal) return journal.error();
-    kept.journal = *std::move(journal);
-    kept.settings.values[name] = value;
-    return kept;
-}
-
 } // namespace maqueta::document

@@ -11,10 +11,6 @@ namespace maqueta::document {
 base::Result<history::Journal> fromSavedStates(const history::Journal& journal,
                                                history::BeginReason reason);
 
-// A run is a function of its settings, so one with another setting begins at the save points that
-// kept() has made.
-base::Result<Document> withSetting(Document kept, const std::string& name, double value);
-
 base::Error damagedSavedState();
 
 } // namespace maqueta::document

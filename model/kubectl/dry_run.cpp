@@ -88,7 +88,7 @@ std::optional<Refusal> DryRun::applyOnce(const KubectlRequest& request) {
     context.rng = &rng;
     context.ns = ns;
     context.version = version_;
-    context.fieldValidation = request.validation;
+    context.fieldValidation = api::FieldValidation::Strict;
     if (custom) context.plural = custom->plural;
     if (custom) api::custom::describeKind(context, table_, request.apiVersion, request.kindName);
     if (runs_) context.source = this;

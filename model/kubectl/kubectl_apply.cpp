@@ -187,9 +187,7 @@ Json patchFor(const KubectlRequest& request, const Json& live) {
     // kubectl cannot note what it applied there. The API server says what is wrong with it.
     const Json& given = api::codec::at(manifest, "metadata", "annotations");
     if (!given.is_null() && !given.is_object()) return manifest;
-    const bool plain =
-        request.kind == api::Kind::Other || request.validation == api::FieldValidation::AsBefore;
-    if (plain) return applyPatch(live, manifest);
+    if (request.kind == api::Kind::Other) return applyPatch(live, manifest);
     Json merged = api::applyManifest(request.kind, live, withoutStatus(lastApplied(live)),
                                      withoutStatus(manifest));
     // The same text as when the object was created, or none.

@@ -8,7 +8,6 @@
 #include "api/registry/limits.h"
 #include "api/serving/failures.h"
 #include "base/strings.h"
-#include "kubectl/dry_run.h"
 #include "kubectl/kubectl_apply.h"
 
 #include <algorithm>
@@ -58,7 +57,7 @@ KubectlRequest resizeRequest(const ResizePod& resize, std::uint64_t act) {
     return e;
 }
 
-base::Result<KubectlRequest> applyRequest(std::uint64_t act, const Json& manifest, bool strict) {
+base::Result<KubectlRequest> applyRequest(std::uint64_t act, const Json& manifest) {
     using api::codec::textAt;
     const std::string apiVersion = textAt(manifest, "apiVersion").str();
     const std::string kind = textAt(manifest, "kind").str();
@@ -67,8 +66,7 @@ base::Result<KubectlRequest> applyRequest(std::uint64_t act, const Json& manifes
         return base::refusal(
             {MAQUETA_TEXT("Refusals", "the object to apply lacks apiVersion, kind or metadata")});
     KubectlRequest e{.act = act};
-    e.kind = strict ? api::servedKind(apiVersion, kind) : api::findKind(apiVersion, kind);
-    e.validation = strict ? api::FieldValidation::Strict : api::FieldValidation::AsBefore;
+    e.kind = api::servedKind(apiVersion, kind);
     e.apiVersion = apiVersion;
     e.kindName = kind;
     e.name = textAt(*meta, "name");
@@ -78,7 +76,7 @@ base::Result<KubectlRequest> applyRequest(std::uint64_t act, const Json& manifes
     const std::string group =
         !base::contains(apiVersion, '/') ? "" : "." + apiVersion.substr(0, apiVersion.find('/'));
     e.title = base::lowerCase(kind) + group + "/" + e.name;
-    e.json = base::shareJson(strict ? withoutServersFields(manifest) : manifest);
+    e.json = base::shareJson(withoutServersFields(manifest));
     return e;
 }
 
@@ -116,39 +114,20 @@ std::vector<api::CustomKind> kindsDefinedIn(const std::vector<Json>& objects) {
     return kinds;
 }
 
-// Says beside what an older document applied what would become of it today.
-void compareWithToday(const std::vector<Json>& objects, std::vector<KubectlRequest>& requests) {
-    std::vector<std::pair<KubectlRequest, KubectlRequest*>> today;
-    for (std::size_t i = 0; i < objects.size(); ++i)
-        if (auto strict = applyRequest(requests[i].act, objects[i], true))
-            today.emplace_back(*std::move(strict), &requests[i]);
-    std::stable_partition(today.begin(), today.end(),
-                          [](const auto& pair) { return comesFirst(pair.first); });
-    DryRun run(nullptr, api::oldestVersion);
-    for (const auto& [strict, replayed] : today)
-        if (const auto refusal = run.apply(strict))
-            replayed->remark = "taken as when this document was saved; now it would be refused: " +
-                               refusal->message;
-}
-
 base::Result<std::vector<KubectlRequest>> applyRequests(const ApplyObjects& apply,
                                                         std::uint64_t number) {
-    const bool strict = apply.validation == ApplyObjects::Validation::Strict;
     const std::vector<api::CustomKind> defined = kindsDefinedIn(apply.objects);
     std::vector<KubectlRequest> requests;
     for (const Json& object : apply.objects) {
         if (base::Status fits = withinModel(object); !fits) return fits.error();
-        auto request = applyRequest(number, object, strict);
+        auto request = applyRequest(number, object);
         if (!request) return request.error();
         request->definedBeside = std::any_of(defined.begin(), defined.end(), [&](const auto& kind) {
             return kind.serves(request->apiVersion, request->kindName);
         });
         requests.push_back(*std::move(request));
     }
-    if (strict)
-        std::stable_partition(requests.begin(), requests.end(), comesFirst);
-    else
-        compareWithToday(apply.objects, requests);
+    std::stable_partition(requests.begin(), requests.end(), comesFirst);
     return requests;
 }
 
@@ -159,7 +138,7 @@ base::Result<KubectlRequest> editRequest(const ObjectEdit& edit, std::uint64_t n
              {{"field", pointer.substr(pointer.rfind('/') + 1)}}});
     if (base::Status fits = withinModel(edit.after); !fits) return fits.error();
     const bool creates = edit.before.is_null();
-    auto request = applyRequest(number, creates ? edit.after : edit.before, true);
+    auto request = applyRequest(number, creates ? edit.after : edit.before);
     if (!request) return request;
     if (!creates && request->name.empty())
         return base::refusal(

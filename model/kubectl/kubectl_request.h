@@ -39,15 +39,11 @@ struct KubectlRequest {
     base::Text title{};                           // "deployment.apps/web"
     std::optional<std::int64_t> timeoutSeconds{}; // Drain; none = it waits as long as it takes
     bool force = false;                           // Drain: pods that nothing replaces go, too
-    // Apply: how the server checks the object, whether the same input defines its kind, and what is
-    // said beside the answer.
-    api::FieldValidation validation = api::FieldValidation::Strict;
-    bool definedBeside = false;
-    base::Text remark{};
-    api::RequestRef request{}; // Client
-    base::JsonRef before{};    // Edit: the manifest that the user changed into `json`.
-    bool ofEdit = false;       // Part of EditObjects, so a refusal ends the whole action.
-    bool ofRemoval = false;    // Part of RemoveWorker, which a refusal ends, too.
+    bool definedBeside = false;                   // Apply: the same input defines its kind.
+    api::RequestRef request{};                    // Client
+    base::JsonRef before{}; // Edit: the manifest that the user changed into `json`.
+    bool ofEdit = false;    // Part of EditObjects, so a refusal ends the whole action.
+    bool ofRemoval = false; // Part of RemoveWorker, which a refusal ends, too.
 };
 
 // A request for an object that is named as kubectl takes it: "deploy", "pods", "Deployment".

@@ -89,7 +89,7 @@ void Person::send(base::Ref<api::Request> request, PersonOutbox& out) {
         request->ns = e.ns;
         request->name = e.name;
         if (e.type == KubectlRequest::Type::Apply || e.ofEdit)
-            request->fieldValidation = e.validation;
+            request->fieldValidation = api::FieldValidation::Strict;
     }
     request->userAgent = "kubectl";
     awaited_ = ++lastTicket_;
@@ -253,7 +253,7 @@ void Person::finish(const api::Response& response, std::string_view verb, Person
                           .ok = response.ok(),
                           .code = response.code,
                           .reason = response.failure.reason,
-                          .message = response.ok() ? e.remark : response.failure.message,
+                          .message = response.failure.message,
                           .object = response.object,
                           .warnings = response.warnings};
     if (e.type == KubectlRequest::Type::Client) {

@@ -89,8 +89,8 @@ void clusterFields(FieldIo& io, document::Document& setup) {
     json.erase("model");
     json.erase("journal");
     io.field("seed", json["seed"]);
-    for (const char* name : {"kubernetesVersion", "topology", "settings", "layout", "notes",
-                             "groupBy", "nodeColumns", "nodeRows"})
+    for (const char* name : {"kubernetesVersion", "topology", "settings", "assumedImages", "layout",
+                             "notes", "groupBy", "nodeColumns", "nodeRows"})
         if (io.has(name, true)) io.field(brief(name), json[name]);
     if (io.reads()) io.take(document::fromJson(std::move(json), {}), setup);
 }

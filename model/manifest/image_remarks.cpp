@@ -123,7 +123,6 @@ RemarkSubject subjectOf(const base::Sentence& remark) {
 }
 
 void addImageRemarks(Review& review, const cluster::World& world) {
-    if (!world.kubeletOptions().readsCommands) return;
     std::vector<std::pair<const ReviewedObject*, const Json*>> workloads;
     for (ReviewedObject& object : review.accepted) {
         const PodOfObject pod = podOf(object);

@@ -123,13 +123,13 @@ Json storedForm(const Json& written, const store::Root& cluster, api::Version ve
     context.rng = &rng;
     context.ns = key.ns;
     context.version = version;
-    context.fieldValidation = api::FieldValidation::AsBefore; // It has been accepted already.
+    context.fieldValidation = api::FieldValidation::Ignore; // It has been accepted already.
     if (kind == api::Kind::Other)
         api::custom::describeKind(context, cluster.table, api::codec::textAt(written, "apiVersion"),
                                   key.kind);
     if (const api::Outcome made = api::prepareCreate(context, kind, asked))
         return asManifest(*made.object());
-    // An earlier version, or a real cluster, has accepted what this server refuses.
+    // A real cluster may have accepted what this server refuses.
     const auto kept = api::readKept(asked);
     return kept ? asManifest(**kept) : Json();
 }

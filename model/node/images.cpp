@@ -1,5 +1,6 @@
 #include "node/images.h"
 
+#include "api/kinds/pod.h"
 #include "base/strings.h"
 #include "images/catalogue.h"
 #include "images/reference.h"
@@ -129,6 +130,11 @@ void ImageTable::assume(const Text& name) {
     image.imported = true;
     image.startUp = {}; // No probe may give up a program that nobody has timed.
     set(std::move(image));
+}
+
+bool ImageTable::assumesAnyOf(const api::PodSpec& pod) const {
+    return std::ranges::any_of(pod.containers,
+                               [&](const api::Container& c) { return find(c.image).imported; });
 }
 
 const Image& ImageTable::find(std::string_view name) const {

@@ -11,6 +11,10 @@
 #include <string_view>
 #include <vector>
 
+namespace maqueta::api {
+struct PodSpec;
+}
+
 namespace maqueta::node {
 
 using base::Text;
@@ -27,7 +31,8 @@ struct Image {
     // A program that ends by itself does so after this time with this code; absent: never.
     std::optional<sim::Duration> runsFor;
     std::int32_t exitCode = 0;
-    // A dump or a snapshot names it. Its containers are assumed to run, and to have all they need.
+    // A dump or a saved file names it. Its containers are assumed to run, and to have all they
+    // need.
     bool imported = false;
 };
 
@@ -46,6 +51,7 @@ public:
     const Image& other() const { return *other_; }
     void set(Image image);
     void assume(const Text& name); // See Image::imported.
+    bool assumesAnyOf(const api::PodSpec& pod) const;
     // The named image, or other().
     const Image& find(std::string_view name) const;
     // Whether the registry has it: a person or the table says so, or else its name does.

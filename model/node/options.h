@@ -74,10 +74,6 @@ struct KubeletOptions {
     // An imported cluster has its DNS Service at this address (--cluster-dns).
     network::Ip clusterDns;
 
-    // Without this the model assumes what every container does, as it does for an unknown image.
-    // The kubelet then also leaves a container running whose image has changed, and checks neither
-    // runAsNonRoot nor the keys that a volume names. Documents of earlier models rely on that.
-    bool readsCommands = true;
     // Where the image of an assumed container says nothing of its own (ImageTable), a program that
     // is there to end does so by itself, with exit code 0: an init container after the first of
     // these, a container of a pod that is not to be restarted always after the second. All others,

@@ -17,8 +17,7 @@ const PullJob* Puller::begin(const KubeletOptions& options, const Runtime& runti
     PullJob& job = jobs_.write().front();
     const Image& image = options.images.find(job.image);
     job.startedAt = now;
-    job.willFail = !options.images.exists(job.image) ||
-                   (options.readsCommands && !options.images.doubtOf(job.image).empty());
+    job.willFail = !options.images.exists(job.image) || !options.images.doubtOf(job.image).empty();
     job.endsAt = now + options.registryRoundTrip;
     // Layers that are there need not come again.
     if (!job.willFail && !runtime.hasImage(job.image)) {

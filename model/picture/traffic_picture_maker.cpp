@@ -158,14 +158,12 @@ void addClosedPort(const traffic::Service& service, const api::ClusterView& view
 
 void paintServices(const Signs& signs, const traffic::Rules& rules, const api::ClusterView& view,
                    const World& world, Picture& picture) {
-    // Without their commands, the model knows no more of programs than their manifests declare.
-    const bool knowsPorts = world.configuration().kubelet.readsCommands;
     for (const ServicePicture& service : signs.services) {
         if (!picture.scope.shows(service.ns, api::isAddOn("Service", service.ns, service.name)))
             continue;
 
         picture.services.push_back(service);
-        const traffic::Service* rule = knowsPorts ? rules.find(service.ns, service.name) : nullptr;
+        const traffic::Service* rule = rules.find(service.ns, service.name);
         if (rule && !rule->headless())
             addClosedPort(*rule, view, world.dataplane(), picture.services.back());
     }

@@ -239,9 +239,7 @@ std::optional<sim::Time> Visits::workOff(const Visit& visit, const node::PodReco
     const shell::ContainerState* program = inside ? inside->container(server.name) : nullptr;
     const sim::Duration cost =
         program && program->costOfVisit.ns > 0 ? program->costOfVisit : cpuPerAnswer;
-    if (work.container.empty())
-        work.container =
-            w_.kubeletOptions().readsCommands ? server.name : record.containers.front().name;
+    if (work.container.empty()) work.container = server.name;
     const std::int64_t limit =
         pod.pod->cpuLimit > 0 ? pod.pod->cpuLimit : w_.machine(pod.machine).spec.cpuMilli;
     // A visit that stands for many could take a costly program far beyond its limit.

@@ -153,8 +153,7 @@ const node::ContainerRecord* WorldDataplane::listener(const api::Pod& pod,
             return unlessSilent(record->find(real->config->name), now);
 
     // No port is guessed for a node's address: kube-proxy declares none, and would get them all.
-    const bool guesses =
-        tcp && port.number != 0 && w_.kubeletOptions().readsCommands && dialled != Dialled::Node;
+    const bool guesses = tcp && port.number != 0 && dialled != Dialled::Node;
     return unlessSilent(listenerBySpec(*pod.spec, *record, port, guesses, w_.kubeletOptions(), now),
                         now);
 }

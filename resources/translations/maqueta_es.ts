@@ -1246,22 +1246,6 @@
         <translation>Las cargas se muestran solo por su nombre.</translation>
     </message>
     <message>
-        <source>{n} more workloads</source>
-        <translation>{n} cargas más</translation>
-    </message>
-    <message>
-        <source>Desired state</source>
-        <translation>Estado deseado</translation>
-    </message>
-    <message>
-        <source>Running on the workers</source>
-        <translation>En marcha en los workers</translation>
-    </message>
-    <message>
-        <source>{n} of {all}</source>
-        <translation>{n} de {all}</translation>
-    </message>
-    <message>
         <source>No call is known besides those drawn.</source>
         <translation>No se conocen más llamadas que las dibujadas.</translation>
     </message>
@@ -8063,10 +8047,6 @@
         <translation>Su × lo repara, y también Supr.</translation>
     </message>
     <message>
-        <source>The Cluster menu turns commands on for this simulation.</source>
-        <translation>El menú Clúster activa los comandos para esta simulación.</translation>
-    </message>
-    <message>
         <source>Resize waits</source>
         <translation>Redimensión en espera</translation>
     </message>
@@ -9236,10 +9216,6 @@
     <message>
         <source>Selected</source>
         <translation>Lo seleccionado</translation>
-    </message>
-    <message>
-        <source>Settings</source>
-        <translation>Ajustes</translation>
     </message>
     <message>
         <source>&amp;Lessons</source>
@@ -13982,10 +13958,6 @@
     <message>
         <source>service ingress http url port-forward</source>
         <translation>navegador</translation>
-    </message>
-    <message>
-        <source>kubelet.readsCommands containers do what their command says</source>
-        <translation>los contenedores hacen lo que dice su comando</translation>
     </message>
     <message>
         <source>one beat forward</source>
@@ -23504,10 +23476,6 @@
         <translation>Log de un pod</translation>
     </message>
     <message>
-        <source>Run container commands</source>
-        <translation>Ejecutar comandos de contenedores</translation>
-    </message>
-    <message>
         <source>Logs</source>
         <translation>Logs</translation>
     </message>
@@ -23518,26 +23486,6 @@
     <message>
         <source>Files</source>
         <translation>Archivos</translation>
-    </message>
-    <message>
-        <source>Turn it on</source>
-        <translation>Activar</translation>
-    </message>
-    <message>
-        <source>Turn it off</source>
-        <translation>Desactivar</translation>
-    </message>
-    <message>
-        <source>Containers that start from here on run their command. One that would fail on a real cluster fails here, too.</source>
-        <translation>Los contenedores que arranquen desde ahora ejecutan su comando. El que fallaría en un clúster real también falla aquí.</translation>
-    </message>
-    <message>
-        <source>Containers that start from here on do not run their command. The model assumes that they work.</source>
-        <translation>Los contenedores que arranquen desde ahora no ejecutan su comando. El modelo supone que funcionan.</translation>
-    </message>
-    <message>
-        <source>The cluster goes on from this moment. What came before can still be read, but not played or undone.</source>
-        <translation>El clúster sigue desde este momento. Lo anterior aún se puede leer, pero no reproducir ni deshacer.</translation>
     </message>
     <message>
         <source>%1 has no container at this moment.</source>
@@ -23856,10 +23804,6 @@
     <message>
         <source>A setting was changed at %1: the run can be read up to there, and the cluster goes on from its saved state.</source>
         <translation>Se cambió un ajuste en %1: la ejecución se puede leer hasta ahí, y el clúster sigue desde su estado guardado.</translation>
-    </message>
-    <message>
-        <source>An older Maqueta ran this: it can be read up to %1, and goes on from there. Its containers do not run their commands; the Cluster menu turns that on.</source>
-        <translation>Esto lo ejecutó una Maqueta anterior: se puede leer hasta %1 y sigue desde ahí. Sus contenedores no ejecutan sus comandos; se activa en el menú Clúster.</translation>
     </message>
     <message>
         <source>Preparing “%1”…</source>
@@ -24441,10 +24385,6 @@
     <message>
         <source>A copy: nothing here reaches your cluster</source>
         <translation>Una copia: nada de lo que pasa aquí llega a tu clúster</translation>
-    </message>
-    <message>
-        <source>In this simulation containers do not run their commands. The Cluster menu turns that on.</source>
-        <translation>En esta simulación los contenedores no ejecutan sus comandos. Se activa en el menú Clúster.</translation>
     </message>
     <message>
         <source>%1 (the open cluster)</source>
@@ -25960,10 +25900,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>the run</source>
         <translation>la ejecución</translation>
-    </message>
-    <message>
-        <source>Not in this exercise: its settings stay as they are</source>
-        <translation>No en este ejercicio: sus ajustes se quedan como están</translation>
     </message>
     <message>
         <source>Another version of Maqueta saved this work, so the actions of its last branch were done again. Its file stays as it is.</source>

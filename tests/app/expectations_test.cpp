@@ -113,7 +113,7 @@ private Q_SLOTS:
         QCOMPARE(verdicts(summary), QString("1+2+3+4-"));
         // The summary counts all of them, because a person brought them.
         QCOMPARE(summary["pods"]["Running"].toInt(), 7);
-        QVERIFY(summary["system"]["deployments"].isArray());
+        QVERIFY(summary["system"]["workloads"].isArray());
     }
 
     void theyChangeNothing() {

@@ -125,7 +125,7 @@ private Q_SLOTS:
         const Ending later = start({"run", "new.maqueta", "--for", "10m", "--format", "json"});
         QVERIFY2(later.out.contains("postgres") && !later.out.contains("CrashLoopBackOff"),
                  qPrintable(later.out));
-        QVERIFY(!read("new.maqueta").contains("readsCommands"));
+        QVERIFY(!read("new.maqueta").contains("assumedImages"));
         QVERIFY(
             start({"snapshot", "status", old, "--format", "json"}).out.contains(R"("format": 1)"));
     }

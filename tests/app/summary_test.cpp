@@ -118,7 +118,7 @@ webhooks:
         QCOMPARE(after["pods"]["Unknown"].toInt(), dark);
         QCOMPARE(after["pods"]["Running"].toInt(), 17 - dark);
         QCOMPARE(after["pending"].toArray().size(), 1);
-        for (const char* part : {"pods", "pending", "deployments"})
+        for (const char* part : {"pods", "pending", "workloads"})
             QVERIFY2(after["system"].toObject().contains(part), part);
     }
 

@@ -452,7 +452,6 @@ private Q_SLOTS:
         picture.services.push_back(
             {.ns = "default", .name = "db", .type = "ClusterIP", .address = {}, .ports = {}});
         diagram::LayoutOptions options;
-        options.addsServices = true;
         for (const auto subject : {cluster::Subject::ControlPlane, cluster::Subject::Workloads,
                                    cluster::Subject::Traffic}) {
             options.subject = subject;

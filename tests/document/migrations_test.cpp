@@ -42,7 +42,7 @@ class MigrationsTest : public QObject {
     static bool hasNewDefaults(const document::Settings& settings) {
         const cluster::Configuration configuration = settings.configuration().value();
         return configuration.version() == api::newestVersion &&
-               configuration.apiServer.dnsOnWorkers && configuration.kubelet.readsCommands;
+               configuration.apiServer.dnsOnWorkers && settings.assumedImages.empty();
     }
 
     static bool hasOldDefaults(const document::Settings& settings) {
@@ -94,12 +94,56 @@ private Q_SLOTS:
         withModel["model"] = 25;
         const document::Document recent = document::fromJson(withModel, {}).value();
         QVERIFY(hasOldDefaults(recent.settings));
-        QVERIFY(recent.settings.configuration()->kubelet.readsCommands);
         QVERIFY(document::fromJson(document::toJson(recent), {}).value() == recent);
 
         const auto first = document::fromJson(withAct({{"act", "heal-everything"}}), {});
         QVERIFY(hasOldDefaults(first.value().settings));
-        QVERIFY(!first->settings.configuration()->kubelet.readsCommands);
+    }
+
+    void podsThatRanWithoutCommandsAreReplacedWell_data() {
+        QTest::addColumn<int>("model");
+        QTest::newRow("a model without commands") << 5;
+        QTest::newRow("commands turned off") << 25;
+    }
+    void podsThatRanWithoutCommandsAreReplacedWell() {
+        QFETCH(const int, model);
+        const Json pod = Json::parse(R"({"containers": [
+            {"name": "a", "image": "postgres:16", "securityContext": {"runAsNonRoot": true}},
+            {"name": "b", "image": "ngnix", "livenessProbe": {"exec": {"command": ["false"]}}}],
+            "volumes": [{"name": "v", "hostPath": {"path": "/opt/x.sock", "type": "Socket"}}]})");
+        Json deployment = tests::Story::deployment("db", 1, "1m", "1Mi");
+        deployment["spec"]["template"]["spec"] = pod;
+        Json json = withAct({{"act", "apply"}, {"objects", {deployment}}});
+        json["model"] = model;
+        if (model > 5) json["settings"]["kubelet.readsCommands"] = 0;
+
+        history::History run = tests::opened(document::fromJson(json, {}).value());
+        run.advance(run.now() + sim::minutes(2));
+        const cluster::Picture before = cluster::pictureOf(run.world());
+        QVERIFY(run.act(cluster::DeleteObject{"Pod", "default", before.pods[0].name, {}}).ok());
+        run.advance(run.now() + sim::minutes(10));
+
+        const cluster::Picture after = cluster::pictureOf(run.world());
+        QVERIFY(after.pods[0].name != before.pods[0].name);
+        QVERIFY(after.pods[0].look == cluster::PodLook::Ready && after.pods[0].restarts == 0);
+    }
+
+    void whatFormat1AcceptedIsStillApplied() {
+        const Json objects = Json::parse(R"([
+            {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a"},
+             "spec": {"nodeselector": {"a": "b"}, "containers": [{"name": "c", "image": "c:1"}]}},
+            {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}, "data": 7},
+            {"apiVersion": "policy/v1beta1", "kind": "PodDisruptionBudget",
+             "metadata": {"name": "a"}, "spec": {"minAvailable": 1}},
+            {"apiVersion": "toys.example/v1", "kind": "Kite", "metadata": {"name": "a"}}])");
+        const Json json = withAct({{"act", "apply"}, {"objects", objects}});
+        history::History run = tests::opened(document::fromJson(json, {}).value());
+        run.advance(run.now() + sim::minutes(2));
+
+        const store::Root root = run.world().storeRoot();
+        for (const std::string kind :
+             {"pods", "configmaps", "poddisruptionbudgets", "toys.example/kites"})
+            QVERIFY2(root.table.find(base::Text("/registry/" + kind + "/default/a")), kind.c_str());
     }
 
     void whatAnOldFileNamesStays() {

@@ -162,10 +162,7 @@ private Q_SLOTS:
     }
 
     void theCatalogueOfImagesForeseesMistakes() {
-        cluster::Configuration assuming;
-        assuming.kubelet.readsCommands = false;
-        const cluster::World world(cluster::defaultTopology(), {}, 1),
-            old(cluster::defaultTopology(), assuming, 1);
+        const cluster::World world(cluster::defaultTopology(), {}, 1);
         const std::pair<std::string, std::string> rows[] = {
             {"image: nginx, ports: [{containerPort: 443}, {containerPort: 80}]", ""},
             {"image: nginx, ports: [{containerPort: 8080}]",
@@ -186,7 +183,6 @@ private Q_SLOTS:
                 "}]}}\n---\n{apiVersion: v1, kind: Service, metadata: {name: a}, spec: {selector: "
                 "{app: a}, ports: [{port: 1, targetPort: 80}]}}\n";
             Review review = manifest::review(read(text.c_str()), nullptr);
-            manifest::addImageRemarks(review, old);
             QVERIFY2(review.accepted.size() == 2 && review.remarks().empty(), container.c_str());
             manifest::addImageRemarks(review, world);
             QCOMPARE(review.remarks().size(), std::size_t{expected.empty() ? 0U : 1U});

@@ -131,9 +131,7 @@ private Q_SLOTS:
     void aSnapshotOfFormat1IsRestored() {
         const auto bytes = app::readSnapshotFile(tests::documentPath("library.snapshot"));
         QVERIFY(bytes.ok());
-        // `maqueta snapshot restore` sets this for the pods of an earlier model.
-        history::History history(cluster::defaultTopology(),
-                                 *cluster::configured({{"kubelet.readsCommands", 0}}), 1);
+        history::History history(cluster::defaultTopology(), {}, 1);
         history.advance(sim::Time{} + sim::minutes(1));
         QVERIFY(history
                     .act(cluster::LoadSnapshot{.file = "library.snapshot",

@@ -179,44 +179,6 @@ status: {replicas: 2, availableReplicas: 2}
         }
     }
 
-    void actsOfOlderDocumentsRunAsTheyRan() {
-        const base::Json pod = objectsIn(R"(
-apiVersion: v1
-kind: Pod
-metadata: {name: a}
-spec: {nodeselector: {a: b}, containers: [{name: c, image: "c:1"}]}
-)")[0];
-        const base::Json act = {{"act", "apply"}, {"objects", {pod}}, {"title", "old"}};
-        const auto scripted = document::interventionFromJson(act);
-        QVERIFY(scripted.ok());
-        QVERIFY(std::get<ApplyObjects>(*scripted).validation == ApplyObjects::Validation::Strict);
-        QVERIFY(document::toJson(*scripted)["validation"] == "strict");
-
-        // A document that lacks the field, as the first versions wrote it.
-        document::Document saved;
-        saved.topology = cluster::makeTopology(1, 1);
-        saved.journal.add(sim::Time{} + sim::seconds(1), *scripted);
-        base::Json json = document::toJson(saved);
-        json["version"] = 3;
-        std::string text = json.dump();
-        const std::string field = "\"validation\":\"strict\"";
-        QVERIFY(text.find(field) != std::string::npos);
-        text.replace(text.find(field), field.size(), "\"title\":\"old\"");
-        const auto old = document::fromJson(base::Json::parse(text), "old.maqueta");
-        QVERIFY2(old.ok(), old ? "" : old.error().text().c_str());
-        const auto& kept = std::get<ApplyObjects>(old->journal.path().at(0)->what);
-        QVERIFY(kept.validation == ApplyObjects::Validation::AsBefore);
-        QVERIFY(document::toJson(cluster::Intervention(kept))["validation"] == "as-before");
-
-        Story story(cluster::makeTopology(1, 1));
-        story.boot();
-        const auto said = apply(story, kept);
-        QVERIFY2(said.at(0).ok, said.at(0).message.c_str());
-        QVERIFY(said.at(0).message.find("unknown field \"spec.nodeselector\"") !=
-                std::string::npos);
-        QVERIFY(stored(story.world().storeRoot(), "/registry/pods/default/a"));
-    }
-
     void theReviewNamesThePlace() {
         const auto reviewed = [](const char* text) {
             auto objects = manifest::readManifestText(text, "f.yaml");

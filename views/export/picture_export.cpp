@@ -108,9 +108,8 @@ Encoded renderPng(const Frame& frame, const PictureOptions& options, const Progr
     return {bytes};
 }
 
-diagram::Outline renderOutline(const Frame& frame, const PictureOptions& asked) {
+diagram::Outline renderOutline(const Frame& frame, const PictureOptions& options) {
     if (!frame.picture) return {};
-    const PictureOptions options = fittedToSlide(frame, asked);
     Frame shown = frame;
     if (options.figure) {
         shown = figureFrame(frame, options);

@@ -34,11 +34,10 @@ struct PictureOptions {
         1; // of PNG and films: 2 = twice as many pixels each way, up to largestScale
     bool transparent = false; // no ground below the parts
     cluster::Subject subject = cluster::Subject::ControlPlane;
-    bool legend = true;        // where the whole cluster is drawn
-    bool caption = true;       // the strip below, when the frame has a caption
-    bool film = false;         // It is a frame of an animation, and has a clock.
-    bool presented = false;    // The slide that presenting shows, in place of `size`.
-    bool addsServices = false; // See LayoutOptions::addsServices.
+    bool legend = true;     // where the whole cluster is drawn
+    bool caption = true;    // the strip below, when the frame has a caption
+    bool film = false;      // It is a frame of an animation, and has a clock.
+    bool presented = false; // The slide that presenting shows, in place of `size`.
     CanvasChoices choices = {};
     Embedding embedding = Embedding::UnlessOwnText;
     // With these it is a figure for a document. Its page then decides the size and what is drawn.

@@ -205,7 +205,6 @@ diagram::LayoutOptions screenLayout(const Frame& frame, const PictureOptions& op
     }
     // A view and a film show what the window shows.
     layout.onPaper = options.view.isNull() && !options.film && !options.presented;
-    layout.addsServices = options.addsServices && layout.onPaper;
     layout.controls = false;
     return layout;
 }

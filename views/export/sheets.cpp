@@ -92,7 +92,7 @@ QByteArray withoutTimeStamps(QByteArray pdf) {
 } // namespace
 
 Sheets::Sheets(const Frame& frame, const PictureOptions& wanted, const Progress& progress)
-    : options_(fittedToSlide(frame, wanted)), title_(ExportText::tr("A Kubernetes cluster")) {
+    : options_(wanted), title_(ExportText::tr("A Kubernetes cluster")) {
     if (!frame.picture) return;
     const PictureOptions& options = options_;
     if (options.figure && options.figure->kind == Figure::Storyboard && !options.figure->storyboard)

@@ -124,7 +124,7 @@ std::vector<Logs::Line> Logs::read(Reader& reader, const cluster::World& world) 
     if (!run.read && !std::exchange(reader.toldStart, true))
         add(atEnd(run.startedAt - skew),
             found.container->image + " starts on " + pod.nodeName +
-                (world.kubeletOptions().readsCommands && !images::isKnown(found.container->image) &&
+                (!images::isKnown(found.container->image) &&
                          startLinesOf(found.container->image, pod).empty()
                      ? ". The model does not know this image, and assumes that it works"
                      : ""));

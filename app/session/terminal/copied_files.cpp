@@ -1,7 +1,7 @@
 #include "app/session/terminal/copied_files.h"
 
 #include "api/codec/parts.h"
-#include "app/input/remote_addresses.h"
+#include "app/input/folder_sources.h"
 #include "app/session/terminal/kubectl_line.h"
 #include "shell/limits.h"
 #include "yaml/yaml.h"

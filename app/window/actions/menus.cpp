@@ -65,7 +65,7 @@ std::vector<Action> MenuTable::rows() {
         menu("cluster", tr("&Cluster"),
              "addWorker add deploy - break repair - takeSnapshot snapshots - whatIf sendRequest "
              "whoTalks "
-             "connect - selected settings"),
+             "connect - selected"),
         menu("background", {},
              "addWorker add deploy - break repair - takeSnapshot snapshots - whoTalks"),
         menu("add", tr("Add"), "customWorker addControlPlane addEtcd autoscaler"),
@@ -74,7 +74,6 @@ std::vector<Action> MenuTable::rows() {
         menu("snapshots", tr("Restore snapshot"), "snapshotList - loadSnapshot saveSnapshot"),
         menu("connect", tr("Connect"), "letClientsIn realShell openInBrowser closeBrowserPorts"),
         menu("selected", tr("Selected"), "partMenu"),
-        menu("settings", tr("Settings"), "readsCommands"),
 
         menu("lessons", tr("&Lessons"),
              "course backToLesson nextLesson demonstrations openLessons - record results "
@@ -177,8 +176,6 @@ constexpr std::pair<std::string_view, const char*> keywordTable[] = {
     {"newCourse", QT_TRANSLATE_NOOP("Search", "new cluster controlplane node01 exam")},
     {"letClientsIn", QT_TRANSLATE_NOOP("Search", "kubeconfig let kubectl in")},
     {"openInBrowser", QT_TRANSLATE_NOOP("Search", "service ingress http url port-forward")},
-    {"readsCommands",
-     QT_TRANSLATE_NOOP("Search", "kubelet.readsCommands containers do what their command says")},
     {"nextBeat", QT_TRANSLATE_NOOP("Search", "one beat forward")},
     {"previousBeat", QT_TRANSLATE_NOOP("Search", "one beat back")},
     {"course", QT_TRANSLATE_NOOP("Search", "lessons exercises the course")},

@@ -97,11 +97,6 @@ std::vector<Action> ContainerCommands::actions() {
          tr("A folder to the terminal…"),
          {},
          [this] { copyToTerminal({askFolder(workspace_.window, tr("Copy to the terminal"))}); }},
-        {"readsCommands",
-         tr("Run container commands"),
-         {},
-         [this] { askAboutCommands(); },
-         [this] { return readsCommands(); }},
     };
 }
 
@@ -127,28 +122,6 @@ void ContainerCommands::copyToTerminal(const QStringList& paths) {
     if (paths.value(0).isEmpty()) return;
     dock_->showPage(DockPages::Page::Terminal);
     dock_->terminal()->copyIn(paths);
-}
-
-bool ContainerCommands::readsCommands() const {
-    const auto moment = session().latest();
-    return !moment || moment->readsCommands;
-}
-
-// The past cannot be played after this change, so the user is asked.
-void ContainerCommands::askAboutCommands() {
-    const bool reads = !readsCommands();
-    auto* form = new Popover(tr("Run container commands"),
-                             reads ? tr("Turn it on") : tr("Turn it off"), workspace_.window);
-    form->addWords(
-        (reads ? tr("Containers that start from here on run their command. One that would fail on "
-                    "a real cluster fails here, too.")
-               : tr("Containers that start from here on do not run their command. The model "
-                    "assumes that they work.")) +
-        "\n\n" +
-        tr("The cluster goes on from this moment. What came before can still be read, but "
-           "not played or undone."));
-    form->onAccept([this, reads] { session().setReadsCommands(reads); });
-    form->openOver(*workspace_.window);
 }
 
 // A workload gives a pod that is ready, or else one that runs, or else its newest.

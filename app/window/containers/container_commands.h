@@ -27,8 +27,6 @@ public:
 
 private:
     void copyToTerminal(const QStringList& paths);
-    bool readsCommands() const;
-    void askAboutCommands();
 
     // Accept a pod or something that has pods. The first two accept a machine, too.
     void openShell(const Part& part, QPoint at);

@@ -214,10 +214,6 @@ QString DocumentFiles::whyRunBeginsLater(const Moment& moment) {
     case history::BeginReason::Imported: return tr("A copy: nothing here reaches your cluster");
     case history::BeginReason::OtherModel: break;
     }
-    if (!moment.readsCommands)
-        return tr("An older Maqueta ran this: it can be read up to %1, and goes on from there. Its "
-                  "containers do not run their commands; the Cluster menu turns that on.")
-            .arg(at);
     return tr("Another version of Maqueta ran this: it can be read up to %1, and the "
               "cluster goes on from there.")
         .arg(at);

@@ -207,10 +207,7 @@ void FileCommands::showOpened() {
     workspace_.layout->showBoard();
     wasRecorded_ = saidRecorded_ = false;
     const auto moment = session().latest();
-    // An earlier notice spoke of the cluster before.
-    notify(!moment || moment->readsCommands ? QString()
-                                            : tr("In this simulation containers do not run their "
-                                                 "commands. The Cluster menu turns that on."));
+    notify({}); // An earlier notice spoke of the cluster before.
     workspace_.selection->clear();
     if (moment && moment->viewOfPicture) workspace_.view->show(*moment->viewOfPicture);
 }

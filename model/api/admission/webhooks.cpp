@@ -188,7 +188,6 @@ std::optional<MatchedWebhook> refusingWebhook(const ObjectSource& source,
 std::vector<MatchedWebhook> webhooksOfWrite(const ObjectSource& source, const Request& request,
                                             const Object& object, const Object* oldObject,
                                             sim::Time now) {
-    if (request.fieldValidation == FieldValidation::AsBefore) return {};
     const bool deletes = request.verb == Verb::Delete || request.verb == Verb::DeleteCollection;
     const char* operation = deletes                                      ? "DELETE"
                             : request.verb == Verb::Create || !oldObject ? "CREATE"

@@ -203,7 +203,7 @@ Json encodeForApi(const Object& object, std::int64_t resourceVersion) {
     const schema::Struct* type = schema::structOf(object.kind);
     if (!type) return tree;
     if (!hasStruct(object.kind)) {
-        // Controllers and older versions write empty values that Go would not print.
+        // Controllers and imports write empty values that Go would not print.
         if (auto read = schema::read(tree, *type)) tree = *std::move(read);
         schema::addEmpty(tree, *type);
     }

@@ -16,8 +16,7 @@ namespace maqueta::api {
 struct DecodeOptions {
     // What the body is when it does not say: the kind of the request's URL.
     Kind expected = Kind::Other;
-    // The first versions of this program took any object of a kind without a struct. When this is
-    // set such an object is not refused either: it loses the fields that have a wrong type.
+    // An object of a kind without a struct is then not refused: it loses its mistyped fields.
     bool lenient = false;
     // Receives the paths of fields that the API does not know ("spec.bogus").
     std::vector<std::string>* unknownFields = nullptr;

@@ -252,7 +252,7 @@ FieldErrors checkDefinition(const Object& definition, const Object* before) {
                        "spec.versions[*].schema instead");
     FieldErrors errors = checks.take();
     if (!before || errors.empty()) return errors;
-    // Older versions of this program stored definitions unchecked. Such a one may keep its faults.
+    // An import stores definitions unchecked. Such a one may keep its faults.
     std::set<std::string> old;
     for (const FieldError& error : checkDefinition(*before, nullptr)) old.insert(error.text());
     std::erase_if(errors, [&](const FieldError& error) { return old.contains(error.text()); });

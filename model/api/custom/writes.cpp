@@ -97,8 +97,7 @@ void describeKind(RequestContext& context, const store::Table& table, std::strin
 
 std::optional<Failure> decode(const RequestContext& context, codec::Body& body,
                               std::vector<std::string>& unknown) {
-    if (body.kind == Kind::CustomResourceDefinition &&
-        context.fieldValidation != FieldValidation::AsBefore)
+    if (body.kind == Kind::CustomResourceDefinition)
         if (const base::Status read = readInnerSchemas(body.tree); !read)
             return registering::refuseUndecodable(body, read.error().message);
     if (!context.customVersion || !schemaIn(*context.customVersion).is_object() ||
@@ -130,9 +129,7 @@ void prepare(const RequestContext& context, Object& now, const Object* before, S
 std::optional<FieldErrors> validate(const RequestContext& context, const Object& now,
                                     const Object* before, Subresource sub) {
     if (context.customVersion) return checkCustomObject(context, now, before, sub);
-    if (now.kind != Kind::CustomResourceDefinition ||
-        context.fieldValidation == FieldValidation::AsBefore)
-        return std::nullopt;
+    if (now.kind != Kind::CustomResourceDefinition) return std::nullopt;
     Checks checks;
     checkMetaAs(checks, now.kind, now, before);
     checks.add(sub == Subresource::Status ? checkDefinitionStatus(now)

@@ -21,7 +21,7 @@ std::optional<Failure> checkVersion(const RequestContext& context, const codec::
     // The cluster's own parts may name a custom object by a version that it does not have.
     const bool custom = body.kind == Kind::Other;
     if (context.apiVersion.empty() || given == context.apiVersion.view() ||
-        (custom && context.manager.empty()) || context.fieldValidation == FieldValidation::AsBefore)
+        (custom && context.manager.empty()))
         return std::nullopt;
     if (custom || base::contains(given, '/'))
         return badRequest("the API version in the data (" + given +
@@ -36,30 +36,28 @@ std::optional<Failure> checkVersion(const RequestContext& context, const codec::
 RequestBody readRequestBody(const RequestContext& context, Kind kind, const base::Json& json) {
     if (auto failure = checkSize(json)) return *std::move(failure);
     std::vector<std::string> unknown;
-    const bool lenient = context.fieldValidation == FieldValidation::AsBefore;
     base::Json whole = json.is_null() ? base::Json::object() : json;
     if (whole.is_object() && kind != Kind::Other && !context.apiVersion.empty() &&
         codec::at(whole, "apiVersion").is_null())
         whole["apiVersion"] = context.apiVersion.view();
-    if (const schema::Struct* type = lenient ? nullptr : schema::structOf(kind))
+    if (const schema::Struct* type = schema::structOf(kind))
         for (const schema::LaterField& later : schema::fieldsAfter(context.version, whole, *type))
             if (later.field->since > context.version) {
                 whole[later.owner].erase(later.field->name);
                 unknown.push_back(later.path);
             }
-    auto body =
-        codec::readBody(whole, {.expected = kind, .lenient = lenient, .unknownFields = &unknown});
+    auto body = codec::readBody(whole, {.expected = kind, .unknownFields = &unknown});
     if (!body) return badRequest(body.error().message);
     if (kind == Kind::Other && body->kind != Kind::Other)
         return refuseOtherKind(body->apiVersion, body->kindName);
     if (kind == Kind::Other && !mayBeCustom(body->apiVersion, body->kindName))
         return unknownKind(body->apiVersion, body->kindName);
     if (auto failure = checkVersion(context, *body)) return *std::move(failure);
-    if (!lenient && body->tree.contains("metadata")) body->tree["metadata"].erase("selfLink");
+    if (body->tree.contains("metadata")) body->tree["metadata"].erase("selfLink");
     if (auto failure = custom::decode(context, *body, unknown)) return *std::move(failure);
     applyDefaults(body->kind, body->tree);
     if (auto failure = checkSize(body->tree)) return *std::move(failure);
-    if (unknown.empty() || lenient || context.fieldValidation == FieldValidation::Ignore)
+    if (unknown.empty() || context.fieldValidation == FieldValidation::Ignore)
         return std::move(*body);
     if (context.fieldValidation == FieldValidation::Strict)
         return refuseUndecodable(*body, "strict decoding error: " +

@@ -152,7 +152,7 @@ std::optional<Failure> allocateNodePorts(const Object& service, Json& spec, cons
     }
     if (needsNodePorts(old)) keepNodePorts(spec, old);
 
-    // Older versions of this program let two Services hold one port. Both keep it.
+    // A port that the Service holds is not checked again.
     for (const std::int64_t own : nodePortsIn(old)) taken.erase(own);
     PortAllocator allocator(std::move(taken), context);
 

@@ -56,8 +56,8 @@ Failure refuseUid(const Object& current, const Object& body) {
                                        body.meta.uid + ", UID in object meta: " + current.meta.uid);
 }
 
-// Validation reads a stored object in the form that a new body has. Older versions of this program
-// stored objects as they came, and their spelling must not count as a change.
+// Validation reads a stored object in the form that a new body has. An import stores objects as
+// they come, and their spelling must not count as a change.
 Json storedTree(const Versioned& object) {
     const schema::Struct* type = schema::structOf(object->kind);
     if (!type) return encode(object);

@@ -20,11 +20,9 @@ std::optional<Failure> discover(const store::Table& table, RequestRef& request) 
     const Text &apiVersion = request->apiVersion, &kind = request->kindName;
     if (!mayBeCustom(apiVersion, kind)) return unknownKind(apiVersion, kind);
     std::optional<CustomKind> custom = findCustomKind(table, apiVersion, kind);
-    const FieldValidation validation = request->fieldValidation;
     const bool creates = request->verb == Verb::Create;
     // An owner whose definition has gone may still be asked for.
-    if (!custom && (validation == FieldValidation::Strict ||
-                    (creates && validation != FieldValidation::AsBefore)))
+    if (!custom && (request->fieldValidation == FieldValidation::Strict || creates))
         return unknownKind(apiVersion, kind);
     // An object or its owner may be named in a version that is served no more.
     if (!custom) custom = findDefinition(table, apiVersion, kind);

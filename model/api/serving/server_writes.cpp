@@ -370,7 +370,7 @@ WritePlan ApiServer::planChange(const Operation& op, sim::Time now) {
     about.source = &source;
     about.warnings = &warnings;
     const Request& request = *op.request;
-    if (request.kind == Kind::Other && request.fieldValidation != FieldValidation::AsBefore)
+    if (request.kind == Kind::Other)
         custom::describeKind(about, picture_.table, request.apiVersion, request.kindName);
     // A custom object is changed in the version of the request, and stored in that of its kind.
     const base::Json* spec = about.customSpec;

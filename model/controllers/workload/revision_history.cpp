@@ -88,7 +88,7 @@ Outcome RevisionHistory::find(const api::LabelSelector& selector) {
     const Json data = revisionDataOf(template_);
     auto equal = std::find_if(all_.rbegin(), all_.rend(),
                               [&](const Versioned& r) { return dataOf(r) == data; });
-    // Older versions of this program stored a template as it was spelled. It is the same one.
+    // An import stores a template as it is spelled. It is the same one.
     const api::schema::Struct& type = *api::schema::structOf(owner_->kind);
     if (equal == all_.rend())
         equal = std::find_if(all_.rbegin(), all_.rend(), [&](const Versioned& r) {

@@ -61,7 +61,7 @@ Survey::Survey(const application::Graph& graph, const cluster::Picture* picture,
     std::vector<std::string> workloads;
     for (const application::Node& node : graph.nodes)
         if (node.as<application::Workload>()) workloads.push_back(node.id.name);
-    if (!onPaper() && !options.addsServices) namePrefix_ = namePrefixOf(workloads);
+    if (!onPaper()) namePrefix_ = namePrefixOf(workloads);
 
     planObjects();
     planGroups();

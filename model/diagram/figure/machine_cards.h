@@ -1,5 +1,5 @@
-// Draws machines, processes and pods for the architecture, the placement slide and storyboards, so
-// that the three share their grid, their states and their legend.
+// Draws machines, processes and pods for the architecture and storyboards, so
+// that both share their grid, their states and their legend.
 #pragma once
 
 #include "base/strings.h"

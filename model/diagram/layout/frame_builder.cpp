@@ -89,9 +89,7 @@ FrameBuilder::FrameBuilder(const cluster::Picture& of, const LayoutOptions& with
                            Counted& kept)
     : picture(of), options(with), words(fit.words), counted(kept), width_(baseWidth) {
     layout.fit = fit;
-    if (!with.addsServices)
-        layout.namePrefix =
-            counted.once<NamePrefix>([&] { return NamePrefix{namePrefixOf(of)}; }).text;
+    layout.namePrefix = counted.once<NamePrefix>([&] { return NamePrefix{namePrefixOf(of)}; }).text;
     if (!with.room.empty())
         width_ = std::max(leastWidth,
                           std::floor(with.room.w / fit.scale) - 2 * (frameMargin + highwayEnd));
@@ -286,18 +284,14 @@ void FrameBuilder::placeRamps() {
     }
 }
 
-// A window shows only what belongs to a Gateway.
+// Only what belongs to a Gateway.
 TrafficRecords FrameBuilder::recordsBelow() const {
     const bool hasGateway = base::findBy(picture.routers, &cluster::RouterPicture::kind, "Gateway");
-    if (roadless() || (!options.addsServices && !hasGateway)) return {};
+    if (roadless() || !hasGateway) return {};
 
     const auto& all =
         counted.once<TrafficRecords>([&] { return trafficRecordsOf(picture, graph); });
-    return options.addsServices ? all : behindGateways(all, picture);
-}
-
-bool FrameBuilder::opensRecordsBelow() const {
-    return options.addsServices && layout.fit.band == Fold::None;
+    return behindGateways(all, picture);
 }
 
 double FrameBuilder::placeRecordsBelow(double y) {
@@ -305,17 +299,12 @@ double FrameBuilder::placeRecordsBelow(double y) {
     const TrafficRecords records = recordsBelow();
     const ServiceBand band{picture, records, &records.front()};
     ShapeSketch sketch(layout.shapes, words, options.local);
-    if (opensRecordsBelow())
-        addOpenBand(sketch, band, box);
-    else
-        addServiceBand(sketch, band, box);
+    addServiceBand(sketch, band, box);
     return box.bottom();
 }
 
 void FrameBuilder::placeWorkers() {
-    if (const TrafficRecords records = recordsBelow(); !records.empty())
-        recordsHeight_ = rampHeight + (opensRecordsBelow() ? openBandHeight(records, width_, words)
-                                                           : 3.6 * words);
+    if (!recordsBelow().empty()) recordsHeight_ = rampHeight + 3.6 * words;
     const double y = layout.highway.bottom() + (roadless()  ? 0
                                                 : asTiles() ? rampHeight / 2
                                                             : rampHeight);

@@ -91,7 +91,6 @@ private:
     bool roadless() const { return layout.highway.w > 0 && layout.highway.empty(); }
     bool asTiles() const;
     TrafficRecords recordsBelow() const;
-    bool opensRecordsBelow() const;
     double placeRecordsBelow(double y); // Returns the y below them.
     const CardContents& contents() const;
     double legendHeight() const;

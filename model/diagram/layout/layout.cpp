@@ -30,7 +30,7 @@ std::optional<Layout> layoutOfShapes(const Picture& picture, const LayoutOptions
     if (options.subject == Traffic) return trafficLayoutOf(picture, options, graph);
     if (options.subject == Store && picture.store) return storeLayoutOf(picture, options);
     if (options.subject == Workloads && !showsFleetAlone(picture, options))
-        return gridLayoutOf(picture, options, graph);
+        return gridLayoutOf(picture, options);
     return {};
 }
 

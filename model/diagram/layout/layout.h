@@ -74,8 +74,6 @@ struct LayoutOptions {
     cluster::Subject subject = cluster::Subject::ControlPlane;
     bool onPaper = false; // The picture cannot scroll, so all of it is fitted in, notes included.
     bool controls = true; // An export keeps the places of the buttons, and draws none.
-    // The command line's plain picture has the Services in every view, and whole names.
-    bool addsServices = false;
     // The rest concerns the application and the figures of the cluster.
     double pageWidth = 0;   // 0 means a window. On a page, cards fill the width in rows.
     double pageHeight = 0;  // What the page leaves for the diagram. 0 means any height.

@@ -10,9 +10,7 @@ namespace {
 using Form = DrawnShape::Form;
 using Look = DrawnShape::Look;
 
-constexpr double sheetGap = 0.45, leastOpenWidth = 27, narrowestOpen = 24, widestOpen = 38,
-                 openHeight = 4.8, bandHeading = 1.8;
-constexpr std::size_t mostOpen = 60;
+constexpr double sheetGap = 0.45, narrowestOpen = 24, widestOpen = 38;
 
 std::string recordsOfEtcd(const ShapeSketch& sketch) {
     return sketch.say({MAQUETA_TEXT("Traffic", "etcd's records")});
@@ -136,10 +134,6 @@ ScrolledList addInPages(ShapeSketch& sketch, const ServiceBand& band, Box room) 
     return list;
 }
 
-std::size_t openColumns(double width, double words) {
-    return std::max<std::size_t>(1, std::size_t(width / (leastOpenWidth * words)));
-}
-
 } // namespace
 
 ScrolledList addServiceBand(ShapeSketch& sketch, const ServiceBand& band, const Box& box) {
@@ -149,35 +143,6 @@ ScrolledList addServiceBand(ShapeSketch& sketch, const ServiceBand& band, const 
     ScrolledList list = addInPages(sketch, band, room);
     list.box = box;
     return list;
-}
-
-double openBandHeight(const TrafficRecords& records, double width, double words) {
-    const std::size_t columns = openColumns(width, words),
-                      rows = (std::min(records.size(), mostOpen) + columns - 1) / columns;
-    return (bandHeading + static_cast<double>(rows) * (openHeight + sheetGap)) * words;
-}
-
-void addOpenBand(ShapeSketch& sketch, const ServiceBand& band, const Box& box) {
-    const double words = sketch.words(), gap = sheetGap * words;
-    const std::size_t shown = std::min(band.records.size(), mostOpen),
-                      columns = openColumns(box.w, words);
-    TextRow heading(sketch, sketch.add(DrawnShape{Form::Band, box}),
-                    {box.x + words, box.y, box.w - 2 * words, bandHeading * words});
-    heading.put("Services", boldText);
-    heading.put(recordsOfEtcd(sketch), softText);
-    sketch.leaveOut(band.records.size() - shown);
-    if (shown < band.records.size())
-        heading.put(othersCount(sketch, band.records.size() - shown), usualText);
-
-    const double pitch = (box.w - gap) / static_cast<double>(columns);
-    for (std::size_t i = 0; i < shown; ++i) {
-        const std::size_t row = i / columns;
-        const Box sheet{box.x + gap + pitch * static_cast<double>(i % columns),
-                        box.y + (bandHeading + static_cast<double>(row) * (openHeight + sheetGap)) *
-                                    words,
-                        pitch - gap, openHeight * words};
-        addOpenRecord(sketch, band.picture, band.records[i], sheet, Look::Plain);
-    }
 }
 
 } // namespace maqueta::diagram

@@ -20,8 +20,4 @@ struct ServiceBand {
 // count of the rest turns the page.
 ScrolledList addServiceBand(ShapeSketch& sketch, const ServiceBand& band, const Box& box);
 
-// For paper, where nobody can click: the first 60 records are all expanded.
-double openBandHeight(const TrafficRecords& records, double width, double words);
-void addOpenBand(ShapeSketch& sketch, const ServiceBand& band, const Box& box);
-
 } // namespace maqueta::diagram

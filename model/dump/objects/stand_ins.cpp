@@ -98,7 +98,7 @@ private:
 
     // A pod that exists was admitted, so its account and its classes were there.
     void collect(const api::Object& user, const api::PodSpec& spec, bool started, bool admitted) {
-        for (const node::Need& need : node::needsOf(spec, true)) {
+        for (const node::Need& need : node::needsOf(spec)) {
             Wanted& wanted = want(need.kind, user, need.name, started);
             if (!need.key.empty() &&
                 (started || !objects_.find(need.kind, user.meta.ns, need.name)))

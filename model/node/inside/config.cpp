@@ -84,8 +84,7 @@ shell::Words commandOf(const api::ContainerRest& rest, const images::ImageConfig
 
 bool isRead(const api::Container& container, const KubeletOptions& options) {
     const Image& image = options.images.find(container.image);
-    return options.readsCommands && !image.runsFor && !image.imported &&
-           images::isKnown(container.image);
+    return !image.runsFor && !image.imported && images::isKnown(container.image);
 }
 
 bool lacksCommand(const api::Container& container, const KubeletOptions& options) {

@@ -167,7 +167,7 @@ void Kubelet::InsideWorker::assume(const Text& name) {
     ContainerWork& known = p_.containers[*indexOfContainer(*p_.object().spec, name)];
     if (known.runId != its.current.id) return;
     known.probes = probeTimes(*spec, k_.options_->images.find(its.image), its.current, its.silence,
-                              s_.now, p_.heardAt, k_.options_->readsCommands);
+                              s_.now, p_.heardAt);
     known.silence = its.silence;
     p_.retryAt = s_.now;
 }

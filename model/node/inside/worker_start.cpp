@@ -24,7 +24,6 @@ Sources Kubelet::InsideWorker::sources() const {
 }
 
 std::string Kubelet::InsideWorker::configError(std::size_t index) const {
-    if (!k_.options_->readsCommands) return {};
     const api::Container& container = containerAt(*p_.object().spec, index);
     if (k_.options_->images.find(container.image).imported) return {};
     // A container that starts again reads its variables again.

@@ -86,8 +86,7 @@ void Kubelet::InsideWorker::giveUp(const api::Container& container, ProbeKind ki
 
     const auto own = api::readProbe(probeOf(container, kind)).terminationGracePeriodSeconds;
     stop(container.name, &container, {},
-         own && k_.options_->readsCommands ? std::max(sim::seconds(*own), k_.options_->leastGrace)
-                                           : k_.graceOf(p_));
+         own ? std::max(sim::seconds(*own), k_.options_->leastGrace) : k_.graceOf(p_));
 }
 
 void Kubelet::InsideWorker::killAndWait(const api::Container& container, std::string_view why) {

@@ -40,9 +40,8 @@ bool tellsOfUnknownImage(const api::Pod& pod, const api::Container& container,
                          const KubeletOptions& options, Outbox& out) {
     constexpr std::size_t mostObjects = 10'000;
     const Image& image = options.images.find(container.image);
-    return options.readsCommands && !image.imported && !image.runsFor &&
-           pod.meta.ns != "kube-system" && out.objects().size() <= mostObjects &&
-           !images::isKnown(container.image);
+    return !image.imported && !image.runsFor && pod.meta.ns != "kube-system" &&
+           out.objects().size() <= mostObjects && !images::isKnown(container.image);
 }
 
 PodName nameOf(const PodState& p) {
@@ -132,7 +131,7 @@ bool Kubelet::crashBackoff(PodState& p, std::size_t index, Work& s) {
     if (!r || r->sandboxAttempt != record->sandboxAttempt || !r->current.ended(s.now)) return false;
     const sim::Time endedAt = r->current.endsAt;
     Trouble& trouble = p.containers[index].trouble.write();
-    if (options_->readsCommands && r->image != c.image) {
+    if (r->image != c.image) {
         trouble.crashBackoff = {};
         return false;
     }
@@ -192,7 +191,7 @@ bool Kubelet::needImage(std::uint32_t number, PodState& p, std::size_t index, Wo
         return true;
     }
     if (const Text& failed = p.containers[index].trouble->pulledImage;
-        options_->readsCommands && !failed.empty() && failed != c.image)
+        !failed.empty() && failed != c.image)
         p.containers[index].trouble.write().pullBackoff = {};
     const Trouble& trouble = *p.containers[index].trouble;
     const sim::Time until = trouble.pullUpdatedAt + trouble.pullBackoff;
@@ -261,7 +260,7 @@ void Kubelet::pulled(PodState& p, const PullJob& job, Work& s) {
 void Kubelet::pullFailed(PodState& p, const PullJob& job, Work& s) {
     const api::Container& c = containerAt(*p.object().spec, job.container);
     const std::string full = fullImageName(job.image);
-    const std::string doubt = options_->readsCommands ? options_->images.doubtOf(job.image) : "";
+    const std::string doubt = options_->images.doubtOf(job.image);
     const std::string message =
         "rpc error: code = NotFound desc = failed to pull and unpack image " + inQuotes(full) +
         ": failed to resolve reference " + inQuotes(full) + ": " + full + ": not found" +
@@ -302,8 +301,7 @@ ProgramEnd Kubelet::programEnd(const api::Pod& pod, std::size_t index, sim::Time
     const Text& policy = c.restartPolicy.empty() ? spec.restartPolicy : c.restartPolicy;
     const bool job = policy == "OnFailure" || policy == "Never";
     if (isInit(spec, index)) return {.at = now + options_->initContainerRun, .assumed = true};
-    if (job && !(options_->readsCommands && staysUp(c)))
-        return {.at = now + options_->jobContainerRun, .assumed = true};
+    if (job && !staysUp(c)) return {.at = now + options_->jobContainerRun, .assumed = true};
     return {};
 }
 

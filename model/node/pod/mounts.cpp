@@ -100,9 +100,9 @@ bool Kubelet::hasMounts(std::uint32_t number, PodState& p, Work& s) {
         return false;
     };
 
-    // A dump does not tell what its machines hold.
-    const bool checksHostPaths =
-        options_->readsCommands && !options_->imported && !s.runtime.find(p.uid);
+    // A dump does not tell what its machines hold, and an assumed program has all that it needs.
+    const bool checksHostPaths = !options_->imported && !s.runtime.find(p.uid) &&
+                                 !options_->images.assumesAnyOf(*p.object().spec);
     if (checksHostPaths) {
         if (const api::Volume* volume =
                 firstWrongHostPath(*p.object().spec, config_->name, s.out, *pods_)) {

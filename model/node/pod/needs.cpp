@@ -9,7 +9,7 @@ namespace maqueta::node {
 
 using api::Kind;
 
-std::vector<Need> needsOf(const api::PodSpec& spec, bool withFiles) {
+std::vector<Need> needsOf(const api::PodSpec& spec) {
     std::vector<Need> needs;
     for (const api::Reference& reference : api::referencesOf(spec, {})) {
         if (!reference.blocksStart()) continue;
@@ -18,7 +18,7 @@ std::vector<Need> needsOf(const api::PodSpec& spec, bool withFiles) {
                         {},
                         reference.volume,
                         reference.container};
-        if (reference.keys.empty() || (!withFiles && !need.volume.empty()))
+        if (reference.keys.empty())
             needs.push_back(need);
         else
             for (const api::Located& key : reference.keys)

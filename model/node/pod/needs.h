@@ -42,8 +42,7 @@ struct Needs {
 // Returns "configmap "settings" not found" or the like, and nothing when the object will do.
 std::string lackOf(const Need& need, const api::Object* object);
 
-// What is optional is left out, and what every namespace has. The keys that a volume names count
-// only where containers have files.
-std::vector<Need> needsOf(const api::PodSpec& spec, bool withFiles = false);
+// What is optional is left out, and what every namespace has.
+std::vector<Need> needsOf(const api::PodSpec& spec);
 
 } // namespace maqueta::node

@@ -56,11 +56,10 @@ bool failsIn(const base::JsonRef& probe, const Silence& silence) {
 }
 
 ProbeTimes probeTimes(const api::Container& container, const Image& image, const Run& run,
-                      const Silence& silence, sim::Time seen, sim::Time ticks, bool readsCommands) {
+                      const Silence& silence, sim::Time seen, sim::Time ticks) {
     // A dump says which of its pods are ready.
     const auto alwaysFails = [&](const base::JsonRef& probe) {
-        return readsCommands && !image.imported &&
-               knownStatusOf(api::readProbe(probe).command).value_or(0) != 0;
+        return !image.imported && knownStatusOf(api::readProbe(probe).command).value_or(0) != 0;
     };
     const sim::Time up = run.startedAt + image.startUp;
     const auto probing = [&](const base::JsonRef& probe) {

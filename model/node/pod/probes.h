@@ -28,7 +28,7 @@ struct ProbeTimes {
 // `run`: the container's present one; `seen`: when the kubelet noticed it; `ticks`: when the pod's
 // probes began to tick.
 ProbeTimes probeTimes(const api::Container& container, const Image& image, const Run& run,
-                      const Silence& silence, sim::Time seen, sim::Time ticks, bool readsCommands);
+                      const Silence& silence, sim::Time seen, sim::Time ticks);
 
 bool failsIn(const base::JsonRef& probe, const Silence& silence);
 

@@ -62,15 +62,13 @@ ContainerState notLocated() {
 
 class Maker {
 public:
-    Maker(const PodState& state, const PodRecord* record, sim::Time now, bool ending,
-          bool readsCommands)
+    Maker(const PodState& state, const PodRecord* record, sim::Time now, bool ending)
         : state_(state)
         , pod_(state.object())
         , spec_(*pod_.spec)
         , record_(record)
         , now_(now)
-        , ending_(ending)
-        , readsCommands_(readsCommands) {}
+        , ending_(ending) {}
 
     ContainerStatus container(std::size_t index) const;
     PodPhase phase(const api::PodStatus& status) const;
@@ -88,15 +86,12 @@ private:
     const PodRecord* record_;
     sim::Time now_;
     bool ending_;
-    bool readsCommands_;
 };
 
 ContainerState Maker::endOf(const Run& run, const ContainerRecord& record) const {
-    static const Text noneRuns = Text::constant(
-        "Programs do not run in a model: one that is there to end does so by itself");
     static const Text notKnown = Text::constant(
         "The model does not know this program, and assumes that it ends well after a while");
-    if (run.assumed) return terminated(run, readsCommands_ ? notKnown : noneRuns);
+    if (run.assumed) return terminated(run, notKnown);
     return terminated(run,
                       &run == &record.current ? record.notes->message : record.notes->lastMessage);
 }
@@ -107,8 +102,8 @@ ContainerStatus Maker::container(std::size_t index) const {
     const api::Container& c = containerAt(spec_, index);
     const ContainerRecord* record = record_ ? record_->find(c.name) : nullptr;
     // A container whose image was changed must not seem to have ended for good until the relist.
-    const bool replaced = readsCommands_ && record && record->last.happened() &&
-                          !startsAgain(spec_, index, record->last.exitCode);
+    const bool replaced =
+        record && record->last.happened() && !startsAgain(spec_, index, record->last.exitCode);
     const sim::Time seen =
         replaced ? std::max(state_.seenAt, record->current.startedAt) : state_.seenAt;
     const Run* run = visibleRun(record, seen);
@@ -134,7 +129,7 @@ ContainerStatus Maker::container(std::size_t index) const {
     if (run->running(seen) && !(ending_ && run->ended(now_))) {
         status.state.type = ContainerState::Type::Running;
         status.state.startedAt = run->startedAt;
-        if (readsCommands_) status.image = record->image;
+        status.image = record->image;
         const bool probed = work && work->runId == run->id && !isEphemeral(spec_, index);
         status.started = probed && work->probes.startedAt <= now_;
         // An init container is ready once it has done its work.
@@ -379,7 +374,7 @@ api::PodStatus makePodStatus(const PodState& state, const PodRecord* record, con
                              sim::Time now, bool ending, const KubeletOptions& options) {
     const api::Pod& pod = state.object();
     const api::PodSpec& spec = *pod.spec;
-    const Maker maker(state, record, now, ending, options.readsCommands);
+    const Maker maker(state, record, now, ending);
     api::PodStatus status;
     status.qosClass = pod.status.qosClass;
     status.nominatedNodeName = pod.status.nominatedNodeName;

@@ -112,10 +112,8 @@ bool Kubelet::admit(std::uint32_t number, PodState& p, Work& s) {
     p.containers.resize(countWithEphemeral(*pod.spec));
     const bool adopted = record && (config_->like || resumed_);
     p.gatesAssumed = options_->imported && pod.meta.creationTime > options_->imported->at &&
-                     std::ranges::any_of(pod.spec->containers, [&](const api::Container& c) {
-                         return options_->images.find(c.image).imported;
-                     });
-    if (std::vector<Need> needs = needsOf(*pod.spec, options_->readsCommands); !needs.empty()) {
+                     options_->images.assumesAnyOf(*pod.spec);
+    if (std::vector<Need> needs = needsOf(*pod.spec); !needs.empty()) {
         p.needs.write().all = std::move(needs);
         p.needs.write().met = adopted && record->anyRunning(s.now);
     }
@@ -273,7 +271,7 @@ void Kubelet::lookAtContainers(PodState& p, const PodRecord* record, sim::Time s
             continue;
         const sim::Time seen = std::max(relistFrom(run.startedAt), startedAt_);
         work.probes = probeTimes(c, options_->images.find(c.image), run, r->silence,
-                                 std::min(seen, s.now), p.heardAt, options_->readsCommands);
+                                 std::min(seen, s.now), p.heardAt);
         if (options_->imported)
             probeAsInDump(work.probes, pod, c, *r, std::min(seen, s.now), *options_);
         work.runId = run.id;
@@ -319,7 +317,7 @@ void Kubelet::planPass(PodState& p, const PodRecord* record) const {
                     [&](const api::Container& c) { return inSandbox(*record, c); });
     const auto plan = [&](std::size_t i) { p.plan |= containerBit(i); };
     const auto changed = [&](const ContainerRecord& r, std::size_t i) {
-        const bool image = options_->readsCommands && r.image != containerAt(spec, i).image;
+        const bool image = r.image != containerAt(spec, i).image;
         return (image || (p.restartsToResize & containerBit(i)) != 0) &&
                r.current.running(p.passAt);
     };

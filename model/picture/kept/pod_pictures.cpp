@@ -116,8 +116,8 @@ std::string volumeNodeOf(const api::ClusterView& view, const api::Pod& pod) {
 }
 
 // A volume that the pod's node cannot fill.
-Obstacle missingVolumeOf(const api::ClusterView& view, const api::Pod& pod, bool withFiles) {
-    for (const node::Need& need : node::needsOf(*pod.spec, withFiles)) {
+Obstacle missingVolumeOf(const api::ClusterView& view, const api::Pod& pod) {
+    for (const node::Need& need : node::needsOf(*pod.spec)) {
         if (need.volume.empty()) continue;
         const api::Object* object = view.get(need.kind, pod.meta.ns, need.name);
         if (node::lackOf(need, object).empty()) continue;
@@ -340,8 +340,7 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
     Obstacle obstacle;
     if (object.nodeName.empty() && !object.finished())
         obstacle = obstacleOf(root, object, *picture);
-    if (picture->look == PodLook::Starting)
-        obstacle = missingVolumeOf(root, object, world.configuration().kubelet.readsCommands);
+    if (picture->look == PodLook::Starting) obstacle = missingVolumeOf(root, object);
     picture->obstacle = std::move(obstacle.says);
     picture->volumeNode = volumeNodeOf(root, object);
     const PodEvidence evidence{root,

@@ -323,20 +323,13 @@ private Q_SLOTS:
         }
     }
 
-    void anotherImageRestartsTheContainerOnlyWhereCommandsAreRead() {
-        for (const bool reads : {true, false}) {
-            cluster::Configuration configuration;
-            configuration.kubelet.readsCommands = reads;
-            Workshop story(configuration);
-            const std::string policy = reads ? onlyOnce : "";
-            story.start("swap", "image: 'nginx:1.26'", policy);
-            story.run(sim::seconds(20));
-            story.start("swap", nginxImage, policy);
-            story.run(sim::seconds(20));
-            story.expect("swap",
-                         reads ? "^Running ready 1.*definition changed" : "^Running ready 0");
-            QCOMPARE(cluster::findPod(story.world(), "default", "swap").sandbox != nullptr, reads);
-        }
+    void anotherImageRestartsTheContainer() {
+        Workshop story;
+        story.start("swap", "image: 'nginx:1.26'", onlyOnce);
+        story.run(sim::seconds(20));
+        story.start("swap", nginxImage, onlyOnce);
+        story.run(sim::seconds(20));
+        story.expect("swap", "^Running ready 1.*definition changed");
     }
 };
 

@@ -130,15 +130,6 @@ private Q_SLOTS:
         QTest::keyClick(shell(), Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(shell()->text().contains("root@typo"), waitMs);
     }
-
-    void theSwitchKeepsThePods() {
-        stage_.session().setReadsCommands(false);
-        QTRY_VERIFY_WITH_TIMEOUT(!stage_.now().readsCommands, waitMs);
-        stage_.session().pause();
-        stage_.settle();
-        runOn(30);
-        QVERIFY(stage_.picture().pod("default", "box")->running);
-    }
 };
 
 MAQUETA_TEST(InsidesTest)

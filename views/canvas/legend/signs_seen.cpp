@@ -72,8 +72,7 @@ void seePodTraffic(SeenKeys& seen, const cluster::PodPicture& pod) {
 void seePods(SeenKeys& seen, const CanvasScene& scene) {
     const cluster::Picture& picture = scene.picture();
     const diagram::Layout& layout = scene.layout();
-    const bool traffic =
-        layout.as<diagram::TrafficLayout>() || scene.frame().options().addsServices;
+    const bool traffic = layout.as<diagram::TrafficLayout>();
 
     for (const std::uint32_t index : podsSampledForLegend(picture)) {
         const cluster::PodPicture& pod = picture.pods[index];
@@ -151,8 +150,7 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
             if (taint != controlPlaneTaint) seen.insert("Taint");
     if (const auto* grid = layout.grid()) seeGrid(seen, *grid, picture);
 
-    const bool hasServices =
-        layout.grid() ? scene.frame().options().addsServices : !layout.shapes.shapes.empty();
+    const bool hasServices = !layout.grid() && !layout.shapes.shapes.empty();
     if (hasServices && !picture.services.empty()) seen.insert("Endpoint");
     for (const diagram::DrawnLine& line : layout.shapes.lines)
         if (line.kind == diagram::DrawnLine::Kind::Packet) seen.insert("Packet");

@@ -5,7 +5,6 @@
 #include "application/figure/guesses.h"
 #include "application/graph_maker.h"
 #include "diagram/figure/architecture.h"
-#include "diagram/figure/placement.h"
 #include "diagram/figure/storyboard_figure.h"
 #include "views/canvas/hues.h"
 #include "views/export/figure/view_page.h"
@@ -87,22 +86,6 @@ bool wantsArrangement(const Frame& window, const Frame& still, const PictureOpti
 
 } // namespace
 
-PictureOptions fittedToSlide(const Frame& frame, PictureOptions options) {
-    constexpr std::size_t mostMachines = 30;
-    if (!options.figure || !infoOf(options.figure->page).filled || options.isOwnFigure() ||
-        !frame.picture || frame.picture->machines.size() > mostMachines ||
-        !frame.options().notes.empty())
-        return options;
-    switch (options.subject) {
-    case cluster::Subject::ControlPlane: options.figure->kind = Figure::Architecture; break;
-    case cluster::Subject::Workloads: options.figure->kind = Figure::Placement; break;
-    case cluster::Subject::Traffic: options.subject = cluster::Subject::Application; break;
-    case cluster::Subject::Store:
-    case cluster::Subject::Application: break;
-    }
-    return options;
-}
-
 Frame figureFrame(const Frame& frame, const PictureOptions& options) {
     if (options.isViewOnPage()) return frameOnPage(frame, options);
 
@@ -153,8 +136,6 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
 diagram::Board ownFigure(const Frame& frame, const FigureOptions& options) {
     if (options.kind == Figure::Architecture)
         return diagram::architectureOf(*frame.picture, frame.options());
-    if (options.kind == Figure::Placement)
-        return diagram::placementOf(*frame.picture, frame.options());
     return options.storyboard ? diagram::storyboardFigure(*options.storyboard, frame.options())
                               : diagram::Board();
 }

@@ -9,10 +9,6 @@
 
 namespace maqueta::views {
 
-// A view of the machines has no room on a slide at 18 pt, so a figure stands for it: the
-// architecture, the placement or the application. None does where notes or the tiles of a large
-// cluster would be lost.
-PictureOptions fittedToSlide(const Frame& frame, PictureOptions options);
 // The options must have a figure. The result always has a picture, a graph and a layout.
 Frame figureFrame(const Frame& frame, const PictureOptions& options);
 // A figure that is no view. The frame comes from figureFrame().

@@ -51,9 +51,8 @@ constexpr const PageInfo& infoOf(Page page) {
     return figurePageTable[static_cast<std::size_t>(page)];
 }
 
-// Beside the print layouts of the four views, there are figures of the cluster. Placement is the
-// Workloads view on a slide.
-enum class Figure : quint8 { View, Architecture, Storyboard, Placement };
+// Beside the print layouts of the four views, there are figures of the cluster.
+enum class Figure : quint8 { View, Architecture, Storyboard };
 
 struct FigureOptions {
     Figure kind = Figure::View;

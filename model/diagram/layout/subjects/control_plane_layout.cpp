@@ -172,8 +172,7 @@ private:
         out_.tray.box = {row.right() - more, row.y, right - inset + more, row.h};
         if (frame_.options.told.reports) openReportedState(right, taken, waiting.all > 0);
         out_.rail = {row.right(), topRow, right, head};
-        if (frame_.options.onPaper && !frame_.options.addsServices && !folded())
-            addUpperRecords(cards, row, head);
+        if (frame_.options.onPaper && !folded()) addUpperRecords(cards, row, head);
 
         const double gap = 1.3 * words + (folded() ? 16 : 24);
         band.lane = band.box.bottom() + gap / 2 + 3;

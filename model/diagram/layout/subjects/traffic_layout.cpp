@@ -27,23 +27,16 @@ struct TrafficRoom {
     Fit fit;
     double width = 0;
     double roomy = 1;
-    bool allOpen = false;
 };
 
-TrafficRoom trafficRoomOf(const LayoutOptions& options, const TrafficRecords& records,
-                          bool mayOpenAll) {
+TrafficRoom trafficRoomOf(const LayoutOptions& options) {
     const Room& room = options.room;
-    if (room.empty()) return {{.words = unfoldedWords}, usualColumns, 1, mayOpenAll};
+    if (room.empty()) return {{.words = unfoldedWords}, usualColumns, 1};
 
     const double legend = options.drawsLegend() ? legendRows : 0;
     const auto pixelsFor = [&](double columns, double rows) {
         return std::min(room.w / columns, room.h / (rows + legend));
     };
-    const double whenOpen =
-        pixelsFor(usualColumns, allRows.full - recordsRow.full +
-                                    openBandHeight(records, usualColumns - 2 * trafficMargin, 1));
-    if (mayOpenAll && whenOpen >= room.lettering.smallest)
-        return {fitOfText(room.lettering, whenOpen), usualColumns, 1, true};
 
     // Rows get lower before text gets smaller than a class can read.
     const double readable =
@@ -160,12 +153,12 @@ Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& opt
         return !picture.isOutsideContext(record.id.ns);
     });
     const std::optional<ToldRequest> request = toldRequestOf(picture, options.traffic.request);
-    const TrafficRoom room = trafficRoomOf(options, records, options.addsServices && !request);
+    const TrafficRoom room = trafficRoomOf(options);
     const double words = room.fit.words;
 
     Layout layout;
     layout.fit = room.fit;
-    if (!options.addsServices) layout.namePrefix = namePrefixOf(picture);
+    layout.namePrefix = namePrefixOf(picture);
     layout.fit.legend = room.roomy > 0.5;
     TrafficDraft draft{picture,
                        options,
@@ -184,11 +177,7 @@ Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& opt
         return row;
     };
 
-    const double allOpen = openBandHeight(records, row.w, words) / words;
-    if (room.allOpen)
-        addOpenBand(draft.sketch, band, next(betweenRows, {allOpen, allOpen}));
-    else
-        layout.list = addServiceBand(draft.sketch, band, next(betweenRows, recordsRow));
+    layout.list = addServiceBand(draft.sketch, band, next(betweenRows, recordsRow));
     draft.middle = next(betweenRows, middleRow);
     addNetwork(draft, next(betweenRows, networkRow));
     addNodeCards(draft, next(linksRow, workersRow));

@@ -4,7 +4,6 @@
 #include "diagram/layout/fleet/what_if_marks.h"
 #include "diagram/layout/frame_builder.h"
 #include "diagram/layout/gaps.h"
-#include "diagram/traffic/service_band.h"
 
 #include <algorithm>
 
@@ -23,7 +22,7 @@ Fit gridFitOf(const LayoutOptions& options, const GridColumns& columns, const Re
     const Room& room = options.room;
     if (room.empty()) return {.words = unfoldedWords};
 
-    const double readable = options.addsServices ? 0 : 15 * room.lettering.letters;
+    const double readable = 15 * room.lettering.letters;
     const double whole =
         std::max(0.75 * usualGridWidth, columns.widthWithWholeNames(needs.inTwoLines));
     const double wanted = std::max(readable, std::min(room.h / height, room.w / whole));
@@ -131,8 +130,7 @@ void layOutFleetAlone(FrameBuilder& frame) {
     frame.finish();
 }
 
-Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& options,
-                    const application::Graph* graph) {
+Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& options) {
     Layout layout;
     WorkloadsLayout& grid = layout.subject.emplace<WorkloadsLayout>();
     grid.showsNetwork =
@@ -141,16 +139,10 @@ Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& option
     const GridOwners owners = gridOwnersOf(picture, options);
     RecordNeeds needs = recordNeedsOf(owners, options);
 
-    const TrafficRecords services =
-        options.addsServices ? trafficRecordsOf(picture, graph) : TrafficRecords();
-    const auto heightOfServices = [&](double all) {
-        return services.empty() ? 0 : 1 + openBandHeight(services, all - 2 * gridMargin, 1);
-    };
     const double legend = options.drawsLegend() ? gridLegend : 0,
                  buttons = options.room.buttons ? 1.3 : 0.4;
 
-    layout.fit = gridFitOf(options, columns, needs,
-                           usualGridHeight + legend + heightOfServices(usualGridWidth));
+    layout.fit = gridFitOf(options, columns, needs, usualGridHeight + legend);
     layout.fit.legend = false;
     const double words = layout.fit.words, pixels = words * layout.fit.scale;
     const double width =
@@ -168,8 +160,7 @@ Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& option
                     std::move(needs)};
     Box room{gridMargin * words, 0, (width - 2 * gridMargin) * words, 0};
     const double network = grid.showsNetwork ? networkRow : 0;
-    const double height =
-        options.room.h / pixels - buttons - legend - heightOfServices(width) - network;
+    const double height = options.room.h / pixels - buttons - legend - network;
 
     // A low grid has narrower columns, and so may need more rows of badges.
     draft.isLow = !options.room.empty() && isTooLowForTwoLines(owners, height);
@@ -179,10 +170,7 @@ Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& option
     double y = placeGrid(draft, owners, room);
     placeGridNetwork(draft);
 
-    if (!services.empty())
-        addOpenBand(draft.sketch, {picture, services, &services.front()},
-                    {room.x, y + words, room.w, (heightOfServices(width) - 1) * words});
-    y += (heightOfServices(width) + buttons) * words;
+    y += buttons * words;
     layout.legend = {room.x, y, room.w, legend * words};
     layout.bounds = {0, 0, width * words, layout.legend.bottom()};
     return layout;

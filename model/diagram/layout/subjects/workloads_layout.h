@@ -75,7 +75,6 @@ struct WorkloadsLayout {
 bool showsFleetAlone(const cluster::Picture& picture, const LayoutOptions& options);
 void layOutFleetAlone(FrameBuilder& frame);
 
-Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& options,
-                    const application::Graph* graph);
+Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& options);
 
 } // namespace maqueta::diagram

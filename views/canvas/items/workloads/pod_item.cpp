@@ -152,8 +152,7 @@ void PodItem::draw(Drawing& d) {
     }
     style.plain = inTray_;
     d.painter().setOpacity(appear);
-    const bool traffic = !inTray_ && (canvas().layout().as<diagram::TrafficLayout>() ||
-                                      canvas().frame().options().addsServices);
+    const bool traffic = !inTray_ && canvas().layout().as<diagram::TrafficLayout>();
     if (traffic && !pod.policies.empty()) {
         // A small pod stands close to its neighbours, so it steps back to make room for its fence.
         const bool small = slot_.name != diagram::PodName::Below;
