@@ -149,7 +149,7 @@ private Q_SLOTS:
         submit("part/tenthseat_21_999_a.maqueta", "Seat Ten", true);
         QVERIFY(!start({"lesson", "grade", exercise_, "part", "--format", "canvas"})
                      .out.contains(",21,"));
-        QCOMPARE(listed({"lesson", "grade", exercise_, "part"})[0]["remarks"].toString(),
+        QCOMPARE(listed({"lesson", "grade", exercise_, "part"})[0].toObject()["remarks"].toString(),
                  "typed the name Seat Ten");
     }
 
