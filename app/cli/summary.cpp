@@ -269,7 +269,7 @@ void keepWithinLines(Json& json) {
 void printWorkloads(const Json& workloads) {
     Json deployments = Json::array();
     Json others = Json::array();
-    for (const Json& w : workloads) (w["kind"] == "Deployment" ? deployments : others).push_back(w);
+    for (const Json& w : workloads) (w.contains("available") ? deployments : others).push_back(w);
 
     if (!deployments.empty()) print(stdout, "\nDeployments (ready, available of desired)\n");
     int width = widthOfNames(deployments, 40);

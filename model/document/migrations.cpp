@@ -160,8 +160,10 @@ void makeStrict(Json& apply, std::set<std::string>& defined) {
 
         if (api::servedKind(version, name) != kind)
             object["apiVersion"] = api::info(kind).apiVersion();
-        if (const auto* type = api::codec::schemaOf(kind, object["apiVersion"].get<std::string>()))
-            object = api::schema::readWhatFits(object, *type);
+        const auto* type = api::codec::schemaOf(kind, object["apiVersion"].get<std::string>());
+        if (!type) continue;
+        object = api::schema::readWhatFits(object, *type);
+        api::schema::dropUnknown(object, *type);
     }
     objects.insert(objects.end(), definitions.begin(), definitions.end());
 }

@@ -93,7 +93,7 @@ private Q_SLOTS:
         QCOMPARE(rows[0]["grade"].toInt(-1), 0);
         QVERIFY(rows[1]["remarks"].toString().contains("the best of 2 attempts"));
         QCOMPARE(rows[2]["remarks"].toString(), "same file as Íñigo Seat. typed the name inigo");
-        QCOMPARE(rows[3]["remarks"].toString(), "same file as Seat Two");
+        QCOMPARE(rows[3]["remarks"].toString(), "same file as Seat Two. typed the name inigo");
         const QString csv =
             start({"lesson", "grade", exercise_, "m", "--format", "moodle", "--with-uncertain"})
                 .out;

@@ -127,6 +127,7 @@ private Q_SLOTS:
     }
 
     void noOutputReplacesWhatAnInputBringsIn() {
+        for (const char* name : {"base", "overlay", "linked"}) QDir(folder_.path()).mkdir(name);
         write("base/pod.yaml", pod(""));
         write("base/kustomization.yaml", "resources: [pod.yaml]");
         write("overlay/kustomization.yaml", "resources: [../base]\n"

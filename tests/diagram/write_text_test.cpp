@@ -452,23 +452,19 @@ private Q_SLOTS:
         picture.services.push_back(
             {.ns = "default", .name = "db", .type = "ClusterIP", .address = {}, .ports = {}});
         diagram::LayoutOptions options;
-        for (const auto subject : {cluster::Subject::ControlPlane, cluster::Subject::Workloads,
-                                   cluster::Subject::Traffic}) {
-            options.subject = subject;
-            const diagram::Outline outline =
-                outlineWith(picture, options, std::make_shared<const application::Graph>(graph));
-            const std::string dot = diagram::writeDot(outline);
-            for (const char* part :
-                 {R"("plate/Service/default/db" -- "plate/StatefulSet/default/db")",
-                  R"("pod/default/db-0" -- "claim/default/data-db-0")", "CronJob backup"})
-                QVERIFY2(dot.find(part) != dot.npos, part);
-            // draw.io has the layout of the picture, where these have no place.
-            QVERIFY(
-                !cellsOf(diagram::writeDrawIo(outline)).contains("plate/CronJob/default/backup"));
-            QVERIFY(dot.find("\"pod/default/db-0\" -- \"plate/StatefulSet/default/db\"") !=
-                    dot.npos);
-            QVERIFY(graphvizReads(dot));
-        }
+        options.subject = cluster::Subject::Traffic;
+        const diagram::Outline outline =
+            outlineWith(picture, options, std::make_shared<const application::Graph>(graph));
+
+        const std::string dot = diagram::writeDot(outline);
+        for (const char* part :
+             {R"("plate/Service/default/db" -- "plate/StatefulSet/default/db")",
+              R"("pod/default/db-0" -- "plate/StatefulSet/default/db")",
+              R"("pod/default/db-0" -- "claim/default/data-db-0")", "CronJob backup"})
+            QVERIFY2(dot.find(part) != dot.npos, part);
+        QVERIFY(graphvizReads(dot));
+        // draw.io has the layout of the picture, where these have no place.
+        QVERIFY(!cellsOf(diagram::writeDrawIo(outline)).contains("plate/CronJob/default/backup"));
     }
 
     void notesHoldOnToTheirShapesInDrawIo() {

@@ -27,7 +27,7 @@ class MigrationsTest : public QObject {
     static Json withAct(const Json& act) {
         Json json = handWritten(cluster::defaultTopology(), 3);
         json["journal"]["branches"] = {{{"name", "main"}, {"acts", {act}}}};
-        json["journal"]["branches"][0]["acts"][0].update({{"number", 1}, {"atNs", 0}});
+        json["journal"]["branches"][0]["acts"][0].update({{"number", 1}, {"atNs", 30'000'000'000}});
         return json;
     }
 

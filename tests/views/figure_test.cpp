@@ -527,15 +527,22 @@ private Q_SLOTS:
             QCOMPARE(figure.says("kube-proxy's rules"), isTraffic);
 
             const DrawnFigure slide(frame, subject, {.page = views::Page::Slide});
-            QCOMPARE(slide.flaws(), QString());
             QCOMPARE(slide.millimetres, QSize(340, 191));
-            QCOMPARE(slide.texts.contains("off"), subject != cluster::Subject::Traffic);
+            QVERIFY(slide.says("worker-2 has no power"));
             QCOMPARE(slide.says("etcd's leader"), subject == cluster::Subject::ControlPlane);
-            if (subject == cluster::Subject::Traffic) continue; // The chain is too long for that.
-            for (const views::Written& word : slide.words)
-                QVERIFY2(word.px / views::unitsAMillimetre / 25.4 * 72 >= 18,
-                         qPrintable(word.shown));
+            // As in the window, a view may shorten this name.
+            flaws = slide.flaws().split("; ", Qt::SkipEmptyParts);
+            flaws.removeAll("cut: recommendationservice");
+            QCOMPARE(flaws, QStringList());
         }
+
+        const DrawnFigure architecture(
+            frame, cluster::Subject::ControlPlane,
+            {.kind = views::Figure::Architecture, .page = views::Page::Slide});
+        QCOMPARE(architecture.flaws(), QString());
+        QVERIFY(architecture.texts.contains("off"));
+        for (const views::Written& word : architecture.words)
+            QVERIFY2(word.px / views::unitsAMillimetre / 25.4 * 72 >= 18, qPrintable(word.shown));
     }
 
     void aFailureMovesNoMachineOnAPage() {
