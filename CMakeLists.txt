@@ -11,7 +11,7 @@ option(MAQUETA_SHELL "Run the person's own shell in the window (needs a pseudo-t
 option(MAQUETA_TESTS "Build the tests" ON)
 option(MAQUETA_SANITIZED_TESTS "Also run some tests under sanitizers (tests/sanitized.cmake)" OFF)
 option(MAQUETA_FUZZER "Build the fuzzer of the parsers (needs clang)" OFF)
-option(MAQUETA_QUICK_BUILD "Optimize only the code in which a run spends its time (packaging/hot_files)" OFF)
+option(MAQUETA_QUICK_BUILD "Optimize each library only as much as it asks for (packaging/libraries.cmake)" OFF)
 option(MAQUETA_MIMALLOC "Let the programs take their memory from mimalloc" OFF)
 set(MAQUETA_BUILT_IN_FILES "" CACHE STRING "Patterns of fonts and of Qt's translations that go into the program")
 if(WIN32 AND MAQUETA_GUI AND MAQUETA_SHELL)
@@ -44,9 +44,14 @@ if(WIN32)
     add_link_options(-static LINKER:--stack,8388608)
 endif()
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
+# moc needs no library, so it waits for none. The target autogen runs it everywhere, for lint.sh.
+set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
+set(CMAKE_GLOBAL_AUTOGEN_TARGET ON)
+# The moc of Qt 6.4 fails in <chrono> or <concepts> unless it knows libstdc++'s macros. With the compiler's, it is slower.
+set(CMAKE_AUTOMOC_MOC_OPTIONS --include cstddef)
+set(CMAKE_AUTOMOC_COMPILER_PREDEFINES OFF)
 include(packaging/jobs.cmake)
 include(packaging/libraries.cmake)
-include(packaging/units.cmake)
 
 find_package(nlohmann_json REQUIRED)
 find_package(ZLIB REQUIRED)
@@ -110,6 +115,7 @@ endfunction()
 function(maqueta_embed target namespace function)
     set(entries "")
     foreach(file IN LISTS ARGN)
+        cmake_path(ABSOLUTE_PATH file)
         file(READ ${file} text)
         cmake_path(GET file FILENAME name)
         string(APPEND entries "{\"${name}\", R\"embedded(${text})embedded\"},\n")
@@ -135,29 +141,15 @@ endfunction()
 set(standard_headers packaging/precompiled.h model/acts/intervention.h model/api/kinds/node.h model/api/kinds/pod_rest.h
     model/api/protocol.h)
 list(TRANSFORM standard_headers PREPEND ${CMAKE_SOURCE_DIR}/)
-maqueta_sources(model EXCEPT model_number.cpp)
-# A test is built with another number of the model. An archive lets its own function take the place of this one.
-add_library(maqueta_number STATIC model/cluster/model_number.cpp)
-target_link_libraries(maqueta_number PRIVATE maqueta_options)
-maqueta_library(simulation PRECOMPILED ${standard_headers}
-    LINKS maqueta_options maqueta_number nlohmann_json::nlohmann_json PkgConfig::RE2 PkgConfig::YAML ZLIB::ZLIB EXPAT::EXPAT
-          Boost::headers OpenSSL::Crypto LibArchive::LibArchive)
-maqueta_library(model ABOVE simulation PRECOMPILED ${standard_headers})
-maqueta_embed(maqueta_simulation_api_rare maqueta::api::schema fieldFiles
-    model/api/schema/fields.txt model/api/schema/other_fields.txt)
-maqueta_embed(maqueta_simulation_api_rare maqueta::api addOnFiles model/api/add_ons.json)
-maqueta_embed(maqueta_simulation_api_rare maqueta::api timeZoneFiles model/api/time_zones/zones.txt)
-maqueta_embed(maqueta_simulation_api_rare maqueta::api bootstrapPolicyFiles model/api/authorization/bootstrap_policy.txt)
-maqueta_embed(maqueta_model_story maqueta::story translationFiles resources/translations/maqueta_es.ts)
-# libarchive includes <windows.h>, whose macros must not reach other files.
-set_source_files_properties(model/base/bytes/archive.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-# g++ takes an empty std::optional that a vector moves for one that was never set (GCC bug 80635).
-foreach(unit shell shell_hot shell_rare shell_rare_hot)
-    if(TARGET maqueta_simulation_${unit})
-        target_compile_options(maqueta_simulation_${unit} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
-    endif()
-endforeach()
+add_subdirectory(model)
 
+find_package(Qt6 REQUIRED COMPONENTS Core)
+add_library(maqueta_qt INTERFACE)
+target_link_libraries(maqueta_qt INTERFACE Qt6::Core)
+# The model has members called emit and slots: those words are left to it.
+target_compile_definitions(maqueta_qt INTERFACE QT_NO_KEYWORDS)
+# On Windows Qt declares a stream operator for an incomplete type, and fails when it asks whether JSON converts to that.
+target_compile_definitions(maqueta_qt INTERFACE $<$<PLATFORM_ID:Windows>:QT_NO_DEBUG_STREAM>)
 if(MAQUETA_GUI)
     find_package(Qt6 REQUIRED COMPONENTS Widgets Svg Charts LinguistTools)
     set(window_headers <QtWidgets> ${standard_headers} ${CMAKE_SOURCE_DIR}/model/picture/picture.h)

@@ -1,43 +1,53 @@
 # The program. Its headless commands need no GUI module; the window and the pictures join in when MAQUETA_GUI is on.
 # Everything that needs the operating system is in platform: see README.md.
 if(WIN32)
-    set(system platform/windows desktop/windows)
+    set(other_systems "posix|linux|macos")
     set(system_libraries advapi32 ole32 shell32 user32 uuid ws2_32 mswsock)
 elseif(APPLE)
-    set(system platform/posix platform/macos desktop/macos)
+    set(other_systems "windows|linux")
     set(system_libraries objc)
 else()
-    set(system platform/posix platform/linux desktop/linux)
+    set(other_systems "windows|macos")
 endif()
 if(MAQUETA_SHELL)
-    set(without window/left_out/own_shell.cpp)
+    set(without window/left_out/)
 else()
-    set(without window/shell/ platform/posix/pseudo_terminal.cpp)
+    set(without window/shell/ platform/posix/pseudo_terminal)
 endif()
-# Of these two folders, only the files at the top are for every system.
-maqueta_sources(platform desktop EXCEPT "/.*/")
-maqueta_sources(${system} storage console input server import explain cli whatif course bench EXCEPT ${without})
-maqueta_library(commands ABOVE model LINKS Boost::headers OpenSSL::SSL ${system_libraries} PRECOMPILED ${standard_headers})
+set(precompiled <QString> ${standard_headers})
+
+# The macros of the system's headers, which Boost.Asio includes too, must not reach other files.
+set(sockets server/transport/listener.cpp server/transport/loopback_call.cpp)
+maqueta_library(platform none platform EXCEPT "^platform/(${other_systems}|allocator|launcher)/" ${without}
+    USES maqueta_base maqueta_qt ${system_libraries})
+maqueta_library(server light server EXCEPT ${sockets} USES maqueta_model maqueta_platform OpenSSL::SSL)
+maqueta_library(sockets none ${sockets} USES maqueta_server)
+target_link_libraries(maqueta_server PUBLIC maqueta_sockets)
 # Asio has a memory fence, of which g++ warns that the thread sanitizer does not see it.
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")
-    target_compile_options(maqueta_commands_usage INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)
+    target_compile_options(maqueta_sockets PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)
 endif()
-file(GLOB examples CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/examples/*.yaml)
-maqueta_embed(maqueta_commands_cli maqueta::app exampleFiles ${examples})
-file(GLOB lessons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/lessons/*.maqueta-lesson ${CMAKE_SOURCE_DIR}/resources/lessons/*.json)
-maqueta_embed(maqueta_commands_cli maqueta::app lessonFiles ${lessons})
-maqueta_embed(maqueta_commands_cli maqueta::app desktopFiles ${CMAKE_SOURCE_DIR}/resources/icons/org.maqueta.Maqueta.svg
-    ${CMAKE_SOURCE_DIR}/packaging/org.maqueta.Maqueta.desktop ${CMAKE_SOURCE_DIR}/packaging/org.maqueta.Maqueta.mime.xml)
+maqueta_library(commands none storage console input desktop import explain cli whatif course
+    EXCEPT "^desktop/(${other_systems})/" USES maqueta_server)
+maqueta_library(bench light bench USES maqueta_commands)
+
+file(GLOB examples CONFIGURE_DEPENDS ../resources/examples/*.yaml)
+maqueta_embed(maqueta_commands maqueta::app exampleFiles ${examples})
+file(GLOB lessons CONFIGURE_DEPENDS ../resources/lessons/*.maqueta-lesson ../resources/lessons/*.json)
+maqueta_embed(maqueta_commands maqueta::app lessonFiles ${lessons})
+maqueta_embed(maqueta_commands maqueta::app desktopFiles ../resources/icons/org.maqueta.Maqueta.svg
+    ../packaging/org.maqueta.Maqueta.desktop ../packaging/org.maqueta.Maqueta.mime.xml)
 
 add_executable(maqueta main.cpp)
 maqueta_memory(maqueta)
-maqueta_level(maqueta cold)
+target_link_libraries(maqueta PRIVATE maqueta_bench)
 
-if(NOT MAQUETA_GUI)
-    target_link_libraries(maqueta PRIVATE maqueta_commands)
-else()
-    maqueta_sources(playback session picture window window_bench EXCEPT ${without})
-    maqueta_library(window ABOVE commands views MOC PRECOMPILED ${window_headers})
+if(MAQUETA_GUI)
+    set(precompiled ${window_headers})
+    maqueta_library(playback light playback USES maqueta_views maqueta_server)
+    maqueta_library(session none picture session USES maqueta_playback maqueta_commands)
+    maqueta_library(window none window window_bench EXCEPT ${without} USES maqueta_session maqueta_bench)
+    set_target_properties(maqueta_playback maqueta_session maqueta_window PROPERTIES AUTOMOC ON)
     target_compile_definitions(maqueta PRIVATE MAQUETA_GUI)
     # The icons and the manual, compiled once for the program and its tests.
     add_library(maqueta_resources OBJECT ${CMAKE_SOURCE_DIR}/resources/resources.qrc)

@@ -63,9 +63,9 @@ cxx=$(dirname "$(x86_64-w64-mingw32-g++-posix -print-libgcc-file-name)")/include
 
 say "$tidy"
 # What Qt's moc writes is included by the sources.
-ninja -C build/tidy -t targets all | sed -n 's/^\(.*\.pch\): .*/\1/p' | xargs ninja -C build/tidy --quiet mocs
+ninja -C build/tidy -t targets all | sed -n 's/^\(.*\.pch\): .*/\1/p' | xargs ninja -C build/tidy --quiet autogen
 sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -u |
-    grep -vE '/(planted|planted_[a-z_]*\.dir|\.rcc|embedded|[a-z_]*_autogen)/|/cmake_pch\.' |
+    grep -vE '/(planted|storm_planted\.dir|\.rcc|embedded|[a-z_]*_autogen)/|/cmake_pch\.' |
     GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -d '\n' -n 1 -P 2 "$tidy" --quiet -p build/tidy >>$findings 2>>build/tidy/counts.log ||
     found=1
 grep -A 8 'error: ' $findings || true

@@ -8,10 +8,9 @@
 # weight_of PRESET OBJECT
 weight_of() {
     unit=build/$1/${2%.*}
-    case $1:$2 in
-    *.pch | *.gch) echo 16 && return ;;
-    release:*_hot.dir/*) bytes_a_second=3700 ;;
-    release:*) bytes_a_second=12000 ;;
+    case $2 in *.pch | *.gch) echo 16 && return ;; esac
+    case $(ninja -C "build/$1" -f plan.ninja -t commands -s "$2") in
+    *' -O0 '*) bytes_a_second=12000 ;;
     *) bytes_a_second=3700 ;;
     esac
 

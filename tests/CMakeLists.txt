@@ -2,10 +2,7 @@
 # <folder>_tests, linked to the library that holds that layer; ctest calls it once for each file, as "<folder>/<name>". The
 # tests of the model use QtCore alone. Where the preset says so, the files of a folder are compiled together, which
 # takes a fifth of the time: names outside of their classes must differ.
-find_package(Qt6 REQUIRED COMPONENTS Core Test)
-if(MAQUETA_GUI)
-    find_package(Qt6 REQUIRED COMPONENTS Widgets)
-endif()
+find_package(Qt6 REQUIRED COMPONENTS Test)
 
 # The QTRY_ macros of Qt 6.8 narrow a number, and the compiler blames the test. This has to follow maqueta_options.
 add_library(test_options INTERFACE)
@@ -13,12 +10,17 @@ if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8)
     target_compile_options(test_options INTERFACE -Wno-conversion)
 endif()
 
-# What every test program has: main(), and headers that are read once for all of them.
+add_library(test_main OBJECT test_program.cpp)
+target_link_libraries(test_main PRIVATE maqueta_options test_options maqueta_qt Qt6::Test)
+# The folders of this checkout are known to one source only, so that a compiler's cache serves every checkout.
+target_compile_definitions(test_main PRIVATE MAQUETA_SOURCE_DIR="${CMAKE_SOURCE_DIR}" MAQUETA_BINARY_DIR="${CMAKE_BINARY_DIR}")
+
+# The options of a kind of test, and the headers that are read once for all of them.
+file(CONFIGURE OUTPUT empty.cpp CONTENT "")
 function(maqueta_test_base name headers)
-    add_library(${name} OBJECT test_program.cpp)
+    add_library(${name} STATIC ${CMAKE_CURRENT_BINARY_DIR}/empty.cpp)
     target_include_directories(${name} PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-    target_link_libraries(${name} PUBLIC maqueta_options test_options Qt6::Core Qt6::Test ${ARGN})
-    target_compile_definitions(${name} PUBLIC QT_NO_KEYWORDS)
+    target_link_libraries(${name} PUBLIC maqueta_options test_options maqueta_qt Qt6::Test ${ARGN})
     target_compile_options(${name} PUBLIC $<$<OR:$<CONFIG:Release>,$<BOOL:${MAQUETA_QUICK_BUILD}>>:-O0>) # the work is done in the libraries
     # g++ takes a test that is compiled together with others for a header.
     target_compile_options(${name} PUBLIC $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
@@ -30,9 +32,6 @@ maqueta_test_base(test_base_cluster test_headers_cluster.h)
 if(MAQUETA_GUI)
     maqueta_test_base(test_base_gui test_headers_window.h Qt6::Widgets)
 endif()
-# The folders of this checkout are known to one source only, so that a compiler's cache serves every checkout.
-set_source_files_properties(test_program.cpp PROPERTIES
-    COMPILE_DEFINITIONS "MAQUETA_SOURCE_DIR=\"${CMAKE_SOURCE_DIR}\";MAQUETA_BINARY_DIR=\"${CMAKE_BINARY_DIR}\"")
 
 # The folders whose code has several threads. Their tests carry the label threads, and thread_tests builds them.
 set(with_threads server session saving)
@@ -41,22 +40,6 @@ if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")
     add_library(tsan_clone OBJECT tsan_clone.cpp)
 endif()
 set(MAQUETA_TEST_SLOWDOWN 1 CACHE STRING "Tests may take this many times as long as usual")
-
-# maqueta_test_mocs(PROGRAM FILE...) runs Qt's moc on tests, without include paths (packaging/moc.cmake).
-function(maqueta_test_mocs program)
-    set(folder ${CMAKE_CURRENT_BINARY_DIR}/${program}_autogen/mocs)
-    file(MAKE_DIRECTORY ${folder})
-    foreach(file IN LISTS ARGN)
-        cmake_path(GET file STEM name)
-        add_custom_command(OUTPUT ${folder}/${name}.moc DEPENDS ${file} VERBATIM
-            COMMAND Qt6::moc -i -o ${folder}/${name}.moc ${CMAKE_CURRENT_SOURCE_DIR}/${file})
-        list(APPEND mocs ${folder}/${name}.moc)
-    endforeach()
-    add_custom_target(${program}_mocs DEPENDS ${mocs})
-    add_dependencies(${program} ${program}_mocs)
-    add_dependencies(mocs ${program}_mocs)
-    target_include_directories(${program} PRIVATE ${folder})
-endfunction()
 
 # maqueta_tests(FOLDER BASE LIBRARY...): the program of all tests of a folder ("." is this one). A test that ran
 # nothing of its own fails: QtTest counts initTestCase and cleanupTestCase as two. One that skipped all of it, because
@@ -89,14 +72,21 @@ function(maqueta_tests folder base)
         set(program ${folder}_tests)
         set(place ${folder}/)
     endif()
-    add_executable(${program} ${files})
-    set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-    maqueta_test_mocs(${program} ${files})
-    target_link_libraries(${program} PRIVATE ${base} ${ARGN})
-    maqueta_memory(${program})
+
+    # As a library, the unoptimized tests are linked after the optimized code (packaging/libraries.cmake).
+    set(cases ${program}_cases)
+    add_library(${cases} STATIC ${files})
+    set_target_properties(${cases} PROPERTIES AUTOMOC ON)
+    target_link_libraries(${cases} PUBLIC ${base} ${ARGN})
     if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
-        target_precompile_headers(${program} REUSE_FROM ${base})
+        target_precompile_headers(${cases} REUSE_FROM ${base})
     endif()
+    add_executable(${program} $<TARGET_OBJECTS:test_main>)
+    set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests
+        LINK_LIBRARY_OVERRIDE_${cases} WHOLE_ARCHIVE)
+    target_link_libraries(${program} PRIVATE ${cases})
+    maqueta_memory(${program})
+
     foreach(file IN LISTS files)
         get_filename_component(name ${file} NAME_WE)
         string(REGEX REPLACE "_test$" "" name ${name})
@@ -117,40 +107,31 @@ function(maqueta_tests folder base)
     endif()
 endfunction()
 
-# maqueta_kit(TARGET LEVEL): code that drives the model and compares.
-function(maqueta_kit target level)
-    target_include_directories(${target} PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-    maqueta_level(${target} ${level})
-    maqueta_precompiled(${target} ${level} ${standard_headers})
-endfunction()
-
 # What replays recordings of real Kubernetes, and the small cluster that it does so in: also for stories of the
 # controllers.
-file(GLOB kit CONFIGURE_DEPENDS conformance/*.cpp conformance/*.h conformance/sequences/*.cpp conformance/sequences/*.h)
-list(FILTER kit EXCLUDE REGEX "(main|_test)\\.cpp$")
-add_library(conformance_kit STATIC ${kit})
-target_link_libraries(conformance_kit PUBLIC maqueta_simulation_usage)
-maqueta_kit(conformance_kit cold)
+set(precompiled ${standard_headers})
+maqueta_library(replay none conformance EXCEPT "(main|_test)[.]cpp$" "^conformance/(api|kubectl)/" USES maqueta_model)
+target_include_directories(maqueta_replay PUBLIC .)
 
 foreach(layer base sim network shell images api scheduler node)
-    maqueta_tests(${layer} test_base maqueta_simulation)
+    maqueta_tests(${layer} test_base maqueta_model)
 endforeach()
 foreach(layer store controllers)
-    maqueta_tests(${layer} test_base maqueta_simulation conformance_kit)
+    maqueta_tests(${layer} test_base maqueta_replay)
 endforeach()
-maqueta_tests(history test_base_cluster maqueta_simulation)
-foreach(layer cluster expectations lessons application diagram manifest)
+foreach(layer history cluster expectations lessons application diagram manifest)
     maqueta_tests(${layer} test_base_cluster maqueta_model)
 endforeach()
 # These save files, or try clusters that come from dumps.
 foreach(layer document dump whatif)
-    maqueta_tests(${layer} test_base_cluster maqueta_commands)
+    maqueta_tests(${layer} test_base_cluster maqueta_bench)
 endforeach()
 # These tests replace files on full disks and in programs that are killed.
-maqueta_tests(platform test_base_cluster maqueta_commands $<TARGET_NAME_IF_EXISTS:maqueta_windows_resources>)
+maqueta_tests(platform test_base_cluster maqueta_commands)
+target_link_libraries(platform_tests PRIVATE $<TARGET_NAME_IF_EXISTS:maqueta_windows_resources>)
 # A build whose model has another number opens what the program saved.
 maqueta_tests(newer_model test_base_cluster maqueta_commands)
-target_sources(newer_model_tests PRIVATE newer_model/model_number.cpp)
+target_sources(newer_model_tests_cases PRIVATE newer_model/model_number.cpp)
 add_dependencies(newer_model_tests maqueta)
 # Stories of whole clusters, through time.
 maqueta_tests(stories test_base_cluster maqueta_model)
@@ -158,7 +139,8 @@ maqueta_tests(stories test_base_cluster maqueta_model)
 # display and get the program's resources.
 if(MAQUETA_GUI)
     foreach(folder views session window saving course)
-        maqueta_tests(${folder} test_base_gui maqueta_window maqueta_resources)
+        maqueta_tests(${folder} test_base_gui maqueta_window)
+        target_link_libraries(${folder}_tests PRIVATE maqueta_resources)
     endforeach()
     # The terminal's kubectl looks for its editor beside the running program.
     file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
@@ -181,13 +163,13 @@ if(MAQUETA_GUI)
     set_property(TEST window/first_clicks window/whole_pictures APPEND PROPERTY
         ENVIRONMENT QTEST_FUNCTION_TIMEOUT=7200000)
 endif()
-maqueta_tests(conformance test_base maqueta_simulation)
+maqueta_tests(conformance test_base maqueta_model)
 # Of what real clients meet, from the socket on.
 maqueta_tests(server test_base_cluster maqueta_commands)
-target_sources(server_tests PRIVATE server/client.cpp)
+target_sources(server_tests_cases PRIVATE server/client.cpp)
 # These give odd input to everything that reads some. The preset fuzz adds libFuzzer: see fuzz/main.cpp.
 maqueta_tests(fuzz test_base_cluster maqueta_commands)
-target_sources(fuzz_tests PRIVATE fuzz/parsers.cpp)
+target_sources(fuzz_tests_cases PRIVATE fuzz/parsers.cpp)
 if(MAQUETA_FUZZER)
     add_executable(fuzzer fuzz/main.cpp fuzz/parsers.cpp)
     target_include_directories(fuzzer PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
@@ -205,12 +187,11 @@ if(MAQUETA_GUI)
 endif()
 
 # build/<preset>/conformance: see conformance/main.cpp.
-file(GLOB through_server CONFIGURE_DEPENDS conformance/api/*.cpp conformance/api/*.h conformance/kubectl/*.cpp conformance/kubectl/*.h)
-add_executable(conformance conformance/main.cpp ${through_server})
+set(precompiled <QString> ${standard_headers})
+maqueta_library(replay_clients none conformance/api conformance/kubectl USES maqueta_replay maqueta_commands)
+add_executable(conformance conformance/main.cpp)
 maqueta_memory(conformance)
-maqueta_kit(conformance cold)
-set_target_properties(conformance PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
-target_link_libraries(conformance PRIVATE maqueta_commands conformance_kit)
+target_link_libraries(conformance PRIVATE maqueta_replay_clients)
 foreach(folder controllers sequences)
     add_test(NAME conformance/${folder} COMMAND ${CMAKE_COMMAND} -DPROGRAM=$<TARGET_FILE:conformance> -DKIND=controllers
         -DFOLDER=${folder} -DROOT=${CMAKE_SOURCE_DIR} -P ${CMAKE_CURRENT_SOURCE_DIR}/conformance/outside.cmake)
@@ -253,24 +234,17 @@ foreach(kind raft kubectl)
 endforeach()
 
 # build/<preset>/storm: see storm/main.cpp; and the proof that its checkers can fail, storm/planted/main.cpp.
-file(GLOB storm_sources CONFIGURE_DEPENDS storm/*.cpp storm/*.h)
-list(FILTER storm_sources EXCLUDE REGEX "main\\.cpp$")
-add_library(storm_kit STATIC ${storm_sources})
-target_link_libraries(storm_kit PUBLIC maqueta_simulation_usage)
-maqueta_kit(storm_kit hot)
-target_link_libraries(diagram_tests PRIVATE storm_kit) # for its topologies
+set(precompiled ${standard_headers})
+maqueta_library(storm light storm EXCEPT "main[.]cpp$" USES maqueta_model)
+target_include_directories(maqueta_storm PUBLIC .)
+target_link_libraries(diagram_tests_cases PUBLIC maqueta_storm) # for its topologies
 add_executable(storm storm/main.cpp)
-maqueta_kit(storm cold)
 maqueta_memory(storm)
-set_target_properties(storm PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
-target_link_libraries(storm PRIVATE maqueta_commands storm_kit)
-add_executable(storm_planted storm/planted/main.cpp)
-target_link_libraries(storm_planted PRIVATE storm_kit)
-maqueta_kit(storm_planted cold)
-maqueta_memory(storm_planted)
-include(storm/planted/bugs.cmake)
-add_test(NAME storm/planted COMMAND storm_planted)
-set_tests_properties(storm/planted PROPERTIES LABELS storm TIMEOUT 900)
+target_link_libraries(storm PRIVATE maqueta_storm maqueta_commands)
+# Apple's linker cannot let a second definition of a function take the place of the first.
+if(NOT APPLE)
+    include(storm/planted/bugs.cmake)
+endif()
 add_test(NAME storm/short COMMAND storm --seeds 1..8 --for 5m)
 add_test(NAME storm/long CONFIGURATIONS Long COMMAND storm --seeds 9..60 --for 5m)
 set_tests_properties(storm/short storm/long PROPERTIES LABELS storm TIMEOUT 900)

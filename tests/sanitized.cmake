@@ -1,47 +1,45 @@
 # The tests "sanitized/...": the parsers, the server, the session and one test of the window under the address and
-# undefined-behaviour sanitizers. Only the units that hold that code are compiled again. The others come from this
-# build, because a second whole build, such as the preset asan, takes longer than all of continuous integration may.
-set(sanitized_units maqueta_simulation_requests maqueta_simulation_shell maqueta_commands_cli maqueta_commands_listener
-    maqueta_window_playback maqueta_window_session maqueta_window_dialogs)
+# undefined-behaviour sanitizers. Only that code is compiled again, and the linker takes it instead of the libraries'.
+# A second whole build, such as the preset asan, takes longer than all of continuous integration may.
 set(sanitized_folders fuzz server session saving)
 # These spend their time in the simulation.
 set(too_long "fuzz/wrong_types|session/(captions|drop_preview|lesson|past|reasons|typed_exercises)")
 set(sanitizers -fsanitize=address,undefined -fno-sanitize-recover=all)
 
-get_target_property(others maqueta_window MAQUETA_UNITS)
-foreach(unit IN LISTS sanitized_units)
-    string(REGEX MATCH "^maqueta_[a-z]+" library ${unit})
-    set(sources "")
-    foreach(original ${unit} ${unit}_hot)
-        if(TARGET ${original})
-            get_target_property(more ${original} SOURCES)
-            list(APPEND sources ${more})
-            list(REMOVE_ITEM others ${original})
-        endif()
-    endforeach()
-    list(SORT sources)
+# sanitize(NAME LIBRARY PATH... [EXCEPT PATTERN...]) compiles these sources with the options of that library.
+function(sanitize name library)
+    maqueta_sources(files ${ARGN})
+    add_library(sanitized_${name} OBJECT ${files})
+    target_link_libraries(sanitized_${name} PRIVATE ${library})
+    target_compile_options(sanitized_${name} PRIVATE -O0 ${sanitizers})
+    maqueta_precompile(sanitized_${name} sanitized ${precompiled})
+    set(sanitized ${sanitized} sanitized_${name} PARENT_SCOPE)
+endfunction()
 
-    add_library(sanitized_${unit} OBJECT ${sources})
-    target_link_libraries(sanitized_${unit} PRIVATE ${library}_usage)
-    target_compile_options(sanitized_${unit} PRIVATE -O0 ${sanitizers})
-    if(library STREQUAL "maqueta_window")
-        add_dependencies(sanitized_${unit} ${unit}_moc)
-        maqueta_precompiled(sanitized_${unit} sanitized ${window_headers})
-    else()
-        maqueta_precompiled(sanitized_${unit} sanitized ${standard_headers})
+set(precompiled ${standard_headers})
+sanitize(parsers maqueta_model ../model/api/validation ../model/api/http ../model/yaml ../model/manifest ../model/document
+    EXCEPT /validation/objects/)
+sanitize(shell maqueta_model ../model/shell ../model/images EXCEPT "/(applets/(awk|files|text)|net|programs)/")
+set(precompiled <QString> ${standard_headers})
+foreach(library server sockets commands playback session window)
+    if(library STREQUAL "playback")
+        set(precompiled ${window_headers})
     endif()
-    set_property(GLOBAL PROPERTY level_of_sanitized_${unit} hot)
+    get_target_property(files maqueta_${library} SOURCES)
+    list(FILTER files INCLUDE REGEX "^[a-z].*[.]cpp$")
+    list(TRANSFORM files PREPEND ../app/)
+    sanitize(${library} maqueta_${library} ${files})
 endforeach()
 
-# The linker keeps the first copy of an inline function, and that has to be the one with the checks.
-list(TRANSFORM sanitized_units PREPEND sanitized_)
 get_directory_property(tests TESTS)
 foreach(folder IN LISTS sanitized_folders)
     set(program sanitized_${folder}_tests)
-    add_executable(${program} "$<FILTER:$<TARGET_OBJECTS:${folder}_tests>,EXCLUDE,[.][gp]ch$>")
-    set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests LINKER_LANGUAGE CXX)
-    target_link_libraries(${program} PRIVATE test_base_gui maqueta_window_usage maqueta_resources ${sanitizers})
-    maqueta_link_units(${program} PRIVATE ${sanitized_units} ${others})
+    add_executable(${program} $<TARGET_OBJECTS:test_main>)
+    set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests
+        LINK_LIBRARY_OVERRIDE_${folder}_tests_cases WHOLE_ARCHIVE)
+    target_link_libraries(${program} PRIVATE ${sanitized} ${folder}_tests_cases
+        maqueta_window maqueta_resources ${sanitizers})
+    target_link_options(${program} PRIVATE LINKER:--allow-multiple-definition)
     foreach(test IN LISTS tests)
         if(test MATCHES "^(${too_long})$" OR NOT test MATCHES "^${folder}/(.*)")
             continue()

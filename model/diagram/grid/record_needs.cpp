@@ -54,16 +54,16 @@ RecordNeeds recordNeedsOf(const GridOwners& owners, const LayoutOptions& options
     chooseNames(owners, needs);
 
     double kind = 0;
-    std::int64_t mostPods = 88; // Room for two digits, so that scaling moves nothing.
+    std::int64_t widestCount = 88; // Room for two digits, so that scaling moves nothing.
     for (const PodOwner& owner : owners.owners) {
         kind = std::max(kind, labelWidth(owner.id.kind, 1));
-        while (mostPods < owner.wanted) mostPods = 10 * mostPods + 8;
+        while (widestCount < owner.wanted) widestCount = 10 * widestCount + 8;
     }
 
     const double name = std::min(widestOf(needs.names), widestWholeName);
-    const double count = labelWidth("×" + std::to_string(mostPods), 1, Typeface::Bold);
-    const double ready =
-        labelWidth(localText(readyCountOf(mostPods, mostPods), options.local), 1, Typeface::Bold);
+    const double count = labelWidth("×" + std::to_string(widestCount), 1, Typeface::Bold);
+    const double ready = labelWidth(
+        localText(readyCountOf(widestCount, widestCount), options.local), 1, Typeface::Bold);
     const double head =
         beforeName + name + betweenFacts + count + (options.room.buttons ? scaleButtons : 0);
     const double facts = kind + betweenFacts + ready;

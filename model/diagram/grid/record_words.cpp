@@ -307,11 +307,11 @@ bool RecordWords::repeatsState(std::span<const Line> shown) const {
     return !state.empty() && std::ranges::count(shown, state, &Line::lead) > 0;
 }
 
-std::string RecordWords::spoken(const std::string& wholeName) const {
+std::string RecordWords::spoken(const std::string& fullName) const {
     std::vector<std::string> parts{count, repeatsState(lines) ? "" : state};
     for (const Line& line : lines) parts.insert(parts.end(), {line.lead, line.text, line.note});
     std::erase(parts, "");
-    return kind + ' ' + wholeName + ": " + base::joined(parts, ", ");
+    return kind + ' ' + fullName + ": " + base::joined(parts, ", ");
 }
 
 RecordWords recordWordsOf(const GridDraft& draft, const GridRow& row) {

@@ -23,7 +23,7 @@ struct RecordWords {
     DrawnShape::Look look = DrawnShape::Look::Plain;
 
     bool repeatsState(std::span<const Line> shown) const;
-    std::string spoken(const std::string& wholeName) const; // For a screen reader.
+    std::string spoken(const std::string& fullName) const; // For a screen reader.
 };
 
 RecordWords recordWordsOf(const GridDraft& draft, const GridRow& row);

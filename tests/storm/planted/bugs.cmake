@@ -70,30 +70,24 @@ plant(api/serving/server_upkeep.cpp "out.now() < nextSystemRound_)" "(storm::pla
 plant(api/serving/server_upkeep.cpp "if (op.ofSystem) return" "if (op.ofSystem && storm::planted != 21) return")
 plant(api/serving/server_upkeep.cpp "(systemRounds_ <= quickRounds ?" "(storm::planted == 21 || systemRounds_ <= quickRounds ?")
 # 22: a container that starts gets no load.
-plant(machines/containers/sandboxes_applications.cpp "void Sandboxes::onLoadsDue() {" "void Sandboxes::onLoadsDue() { if (storm::planted == 22) return;")
+plant(cluster/world.cpp "step.sandboxes().onLoadsDue()" "if (storm::planted != 22) step.sandboxes().onLoadsDue()")
 # 23: the commands of a saved state begin at the present moment.
 plant(machines/containers/sandboxes_resume.cpp "std::min(*age," "std::min(storm::planted == 23 ? sim::Duration{} : *age,")
 
-# A function may be inlined anywhere in its unit, so the planted files have a unit of their own, which is built again.
-set(original maqueta_simulation_guarantees)
-get_property(sources GLOBAL PROPERTY sources_of_${original})
 foreach(file IN LISTS planted_files)
-    if(NOT ${CMAKE_SOURCE_DIR}/model/${file} IN_LIST sources)
-        message(FATAL_ERROR "tests/storm/planted: add model/${file} to the row guarantees of packaging/units.cmake")
-    endif()
     configure_file(${planted_folder}/${file}.draft ${planted_folder}/${file} COPYONLY)
-    list(REMOVE_ITEM sources ${CMAKE_SOURCE_DIR}/model/${file})
-    list(APPEND sources ${planted_folder}/${file})
 endforeach()
+list(TRANSFORM planted_files PREPEND ${planted_folder}/)
 
-add_library(planted_guarantees OBJECT ${sources})
+# The linker takes these functions instead of the libraries'. A bug in one that a library has inlined would not be found,
+# and the test would fail.
+add_executable(storm_planted storm/planted/main.cpp ${planted_files})
+target_link_options(storm_planted PRIVATE LINKER:--allow-multiple-definition)
+target_link_libraries(storm_planted PRIVATE maqueta_storm)
+maqueta_optimize(storm_planted light)
+maqueta_memory(storm_planted)
 # The checkers are to find a bug, not the assertions.
-target_compile_definitions(planted_guarantees PRIVATE NDEBUG)
-target_compile_options(planted_guarantees PRIVATE "SHELL:-include ${CMAKE_CURRENT_LIST_DIR}/no_checks.h")
-target_link_libraries(planted_guarantees PRIVATE maqueta_simulation_usage)
-maqueta_level(planted_guarantees cold)
-
-get_target_property(units maqueta_simulation MAQUETA_UNITS)
-list(REMOVE_ITEM units ${original} ${original}_hot)
-target_link_libraries(storm_planted PRIVATE planted_guarantees)
-maqueta_link_units(storm_planted PRIVATE ${units})
+target_compile_definitions(storm_planted PRIVATE NDEBUG)
+target_compile_options(storm_planted PRIVATE "SHELL:-include ${CMAKE_CURRENT_LIST_DIR}/no_checks.h")
+add_test(NAME storm/planted COMMAND storm_planted)
+set_tests_properties(storm/planted PROPERTIES LABELS storm TIMEOUT 900)

@@ -13,7 +13,7 @@ namespace {
 constexpr double pageWidth = ReportPages::width;
 constexpr double writingLine = 38; // 8 mm
 constexpr double tickBox = 17;
-constexpr double boxPadding = 18;
+constexpr double insideBox = 18;
 constexpr QSize questionPicture(1000, 440);
 constexpr double pictureScale = pageWidth / questionPicture.width();
 
@@ -195,7 +195,7 @@ void addQuestion(ReportPages& pages, int number, const WebStep& step, const WebS
 }
 
 void addTask(ReportPages& pages, const WebStep& task) {
-    SheetBlock block(boxPadding);
+    SheetBlock block(insideBox);
     block.addText(task.heading, sheetWords(17, semiBold));
     block.addText(task.rest, sheetWords(15));
     for (const WebStep::List& list : task.lists) {

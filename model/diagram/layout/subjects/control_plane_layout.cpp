@@ -10,8 +10,6 @@
 namespace maqueta::diagram {
 namespace {
 
-using cluster::Role;
-
 // Sizes in scene units.
 constexpr double topRow = 6;
 constexpr double wideCard = 340;
@@ -58,14 +56,14 @@ private:
             if (!frame_.picture.machines[i].exists) continue;
             members_ += hostsMember(i);
             switch (frame_.picture.machines[i].spec.role) {
-            case Role::ControlPlane: controlPlanes_.push_back(i); break;
-            case Role::Etcd: stores_.push_back(i); break;
-            case Role::Worker: break;
-            case Role::LoadBalancer:
+            case cluster::Role::ControlPlane: controlPlanes_.push_back(i); break;
+            case cluster::Role::Etcd: stores_.push_back(i); break;
+            case cluster::Role::Worker: break;
+            case cluster::Role::LoadBalancer:
                 if (out_.loadBalancerMachine < 0)
                     out_.loadBalancerMachine = static_cast<std::int32_t>(i);
                 break;
-            case Role::Client:
+            case cluster::Role::Client:
                 if (out_.clientMachine < 0) out_.clientMachine = static_cast<std::int32_t>(i);
                 break;
             }

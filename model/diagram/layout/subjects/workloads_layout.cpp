@@ -12,7 +12,7 @@ namespace {
 
 // In small words.
 constexpr double gridMargin = 0.9, usualGridWidth = 76, usualGridHeight = 39, gridLegend = 3.6;
-constexpr double narrowRecords = 21, networkRow = 3;
+constexpr double narrowRecords = 21, networkHeight = 3;
 constexpr double leastGridHeight = 16; // The heads, a namespace, one record and the folded row.
 
 // Text is as large as whole names allow, down to what a class can read. Below that it shrinks only
@@ -159,7 +159,7 @@ Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& option
                     std::move(columns),
                     std::move(needs)};
     Box room{gridMargin * words, 0, (width - 2 * gridMargin) * words, 0};
-    const double network = grid.showsNetwork ? networkRow : 0;
+    const double network = grid.showsNetwork ? networkHeight : 0;
     const double height = options.room.h / pixels - buttons - legend - network;
 
     // A low grid has narrower columns, and so may need more rows of badges.
