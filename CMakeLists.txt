@@ -29,8 +29,6 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
 else()
     # With the time inside a precompiled header, ccache would never find it again.
     add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
-    # The allocator reuses a block by its size, which clang passes to `delete` by default only from version 19 on.
-    add_compile_options(-fsized-deallocation)
     if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
         # clang turns conditional moves into branches. Those of heaps and searches cannot be predicted.
         add_compile_options("SHELL:-mllvm -x86-cmov-converter=false")
@@ -96,20 +94,14 @@ endif()
 if(MAQUETA_MIMALLOC)
     find_package(mimalloc REQUIRED)
 endif()
-if(MAQUETA_MIMALLOC AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
-    add_library(maqueta_allocator OBJECT app/platform/allocator/allocator.cpp)
-    target_link_libraries(maqueta_allocator PRIVATE maqueta_options mimalloc)
-endif()
 function(maqueta_memory target)
     if(MAQUETA_MIMALLOC)
-        target_link_libraries(${target} PRIVATE mimalloc)
-    endif()
-    if(TARGET maqueta_allocator)
-        target_link_libraries(${target} PRIVATE maqueta_allocator)
+        # mimalloc's own operator new aborts when memory runs out. That of libstdc++ throws, and calls mimalloc's malloc.
+        target_link_libraries(${target} PRIVATE $<$<PLATFORM_ID:Linux>:stdc++> mimalloc)
     endif()
 endfunction()
 
-# maqueta_embed(TARGET NAMESPACE FUNCTION FILE...) compiles text files into a target that has no Qt resources. It defines
+# maqueta_embed(TARGET NAMESPACE FUNCTION FILE...) compiles text files into a target, also one without Qt. It defines
 #     const std::map<std::string_view, std::string_view>& FUNCTION()
 # which returns their contents by their names.
 function(maqueta_embed target namespace function)
@@ -143,7 +135,7 @@ set(standard_headers packaging/precompiled.h model/acts/intervention.h model/api
 list(TRANSFORM standard_headers PREPEND ${CMAKE_SOURCE_DIR}/)
 add_subdirectory(model)
 
-find_package(Qt6 REQUIRED COMPONENTS Core)
+find_package(Qt6 REQUIRED COMPONENTS Core LinguistTools)
 add_library(maqueta_qt INTERFACE)
 target_link_libraries(maqueta_qt INTERFACE Qt6::Core)
 # The model has members called emit and slots: those words are left to it.
@@ -151,7 +143,7 @@ target_compile_definitions(maqueta_qt INTERFACE QT_NO_KEYWORDS)
 # On Windows Qt declares a stream operator for an incomplete type, and fails when it asks whether JSON converts to that.
 target_compile_definitions(maqueta_qt INTERFACE $<$<PLATFORM_ID:Windows>:QT_NO_DEBUG_STREAM>)
 if(MAQUETA_GUI)
-    find_package(Qt6 REQUIRED COMPONENTS Widgets Svg Charts LinguistTools)
+    find_package(Qt6 REQUIRED COMPONENTS Widgets Svg Charts)
     set(window_headers <QtWidgets> ${standard_headers} ${CMAKE_SOURCE_DIR}/model/picture/picture.h)
     add_subdirectory(views)
 endif()

@@ -18,7 +18,7 @@ set(precompiled <QString> ${standard_headers})
 
 # The macros of the system's headers, which Boost.Asio includes too, must not reach other files.
 set(sockets server/transport/listener.cpp server/transport/loopback_call.cpp)
-maqueta_library(platform none platform EXCEPT "^platform/(${other_systems}|allocator|launcher)/" ${without}
+maqueta_library(platform none platform EXCEPT "^platform/(${other_systems}|launcher)/" ${without}
     USES maqueta_base maqueta_qt ${system_libraries})
 maqueta_library(server light server EXCEPT ${sockets} USES maqueta_model maqueta_platform OpenSSL::SSL)
 maqueta_library(sockets none ${sockets} USES maqueta_server)
@@ -38,14 +38,25 @@ maqueta_embed(maqueta_commands maqueta::app lessonFiles ${lessons})
 maqueta_embed(maqueta_commands maqueta::app desktopFiles ../resources/icons/org.maqueta.Maqueta.svg
     ../packaging/org.maqueta.Maqueta.desktop ../packaging/org.maqueta.Maqueta.mime.xml)
 
+# The Spanish texts, compiled into :/i18n. `cmake --build FOLDER --target texts` brings the .ts up to date with
+# the sources; the test `translations` fails while one of its texts is missing or not finished.
+set(spanish ${CMAKE_SOURCE_DIR}/resources/translations/maqueta_es.ts)
+set_source_files_properties(${spanish} PROPERTIES OUTPUT_LOCATION ${CMAKE_CURRENT_BINARY_DIR})
+add_library(maqueta_spanish OBJECT)
+target_link_libraries(maqueta_spanish PRIVATE Qt6::Core)
+qt_add_lrelease(maqueta_spanish TS_FILES ${spanish} QM_FILES_OUTPUT_VARIABLE compiled)
+qt_add_resources(maqueta_spanish i18n PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${compiled})
+include(${CMAKE_SOURCE_DIR}/resources/translations/lupdate.cmake)
+add_custom_target(texts COMMAND ${lupdate} -ts ${spanish} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR} VERBATIM)
+
 add_executable(maqueta main.cpp)
 maqueta_memory(maqueta)
-target_link_libraries(maqueta PRIVATE maqueta_bench)
+target_link_libraries(maqueta PRIVATE maqueta_bench maqueta_spanish)
 
 if(MAQUETA_GUI)
     set(precompiled ${window_headers})
-    maqueta_library(playback light playback USES maqueta_views maqueta_server)
-    maqueta_library(session none picture session USES maqueta_playback maqueta_commands)
+    maqueta_library(playback light playback USES maqueta_views maqueta_commands)
+    maqueta_library(session none picture session USES maqueta_playback)
     maqueta_library(window none window window_bench EXCEPT ${without} USES maqueta_session maqueta_bench)
     set_target_properties(maqueta_playback maqueta_session maqueta_window PROPERTIES AUTOMOC ON)
     target_compile_definitions(maqueta PRIVATE MAQUETA_GUI)
@@ -62,13 +73,4 @@ if(MAQUETA_GUI)
         endforeach()
         qt_add_resources(maqueta built_in PREFIX /built-in FILES ${built_in})
     endif()
-
-    # The Spanish texts, compiled into :/i18n. `cmake --build FOLDER --target texts` brings the .ts up to date with
-    # the sources; the test `translations` fails while one of its texts is missing or not finished.
-    set(spanish ${CMAKE_SOURCE_DIR}/resources/translations/maqueta_es.ts)
-    set_source_files_properties(${spanish} PROPERTIES OUTPUT_LOCATION ${CMAKE_CURRENT_BINARY_DIR})
-    qt_add_lrelease(maqueta TS_FILES ${spanish} QM_FILES_OUTPUT_VARIABLE compiled)
-    qt_add_resources(maqueta i18n PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${compiled})
-    include(${CMAKE_SOURCE_DIR}/resources/translations/lupdate.cmake)
-    add_custom_target(texts COMMAND ${lupdate} -ts ${spanish} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR} VERBATIM)
 endif()

@@ -1,4 +1,5 @@
 // The one binary: a subcommand of the table, or the window.
+#include "app/bench/own_run.h"
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
 #include "app/console/kubectl_helper.h"
@@ -153,5 +154,6 @@ int main(int argc, char** argv) {
     maqueta::base::recover([&] {
         status = perform(maqueta::platform::expandPatterns({argv + 1, argv + argc}));
     });
+    tellUsageIfAsked();
     return finishOutput(status);
 }

@@ -21,7 +21,6 @@ maqueta_embed(maqueta_api maqueta::api::schema fieldFiles api/schema/fields.txt 
 maqueta_embed(maqueta_api maqueta::api addOnFiles api/add_ons.json)
 maqueta_embed(maqueta_api maqueta::api timeZoneFiles api/time_zones/zones.txt)
 maqueta_embed(maqueta_api maqueta::api bootstrapPolicyFiles api/authorization/bootstrap_policy.txt)
-maqueta_embed(maqueta_story maqueta::story translationFiles ../resources/translations/maqueta_es.ts)
 
 # libarchive includes <windows.h>, whose macros must not reach other files. A test has its own number of the model,
 # which takes the place of this one only while nothing else is compiled with it.

@@ -49,12 +49,14 @@ cmake --fresh --preset tidy -DCMAKE_CXX_COMPILER="$clang" -DCMAKE_CXX_FLAGS=-Wno
 findings=build/tidy/findings.log
 
 # The sources for Windows are in no build here. They are read as one unit, which may see no header of Linux.
+# Qt's headers serve every system.
 say "the sources for Windows: MinGW's syntax check, and $tidy"
 windows=build/tidy/windows
 mkdir -p $windows
 ln -sf /usr/include/nlohmann $windows
 printf '#include "%s"\n' app/platform/*.cpp app/platform/windows/*.cpp app/platform/launcher/*.cpp >$windows/unit.cpp
-set -- -std=c++20 -I. -Imodel -isystem $windows -DNOMINMAX -DWIN32_LEAN_AND_MEAN
+qt=$(pkg-config --variable=includedir Qt6Core)
+set -- -std=c++20 -I. -Imodel -isystem $windows -isystem "$qt" -isystem "$qt/QtCore" -DNOMINMAX -DWIN32_LEAN_AND_MEAN
 x86_64-w64-mingw32-g++-posix "$@" -fsyntax-only -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror $windows/unit.cpp ||
     found=1
 cxx=$(dirname "$(x86_64-w64-mingw32-g++-posix -print-libgcc-file-name)")/include/c++

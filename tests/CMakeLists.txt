@@ -147,10 +147,8 @@ if(MAQUETA_GUI)
     if(NOT WIN32)
         file(CREATE_LINK ../maqueta ${CMAKE_BINARY_DIR}/tests/maqueta SYMBOLIC)
     endif()
-    # The program's Spanish, which its own target compiles.
     foreach(program session_tests window_tests course_tests)
-        qt_add_resources(${program} ${program}_i18n PREFIX /i18n BASE ${CMAKE_BINARY_DIR}/app
-            FILES ${CMAKE_BINARY_DIR}/app/maqueta_es.qm)
+        target_link_libraries(${program} PRIVATE maqueta_spanish)
         add_dependencies(${program} maqueta)
     endforeach()
     add_test(NAME window/labels_200 COMMAND window_tests labels)

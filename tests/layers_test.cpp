@@ -1,7 +1,7 @@
 // The house rules that a compiler cannot see: model/LAYERS is the only table of arrows between the
 // layers, every #include under model/, views/ and app/ follows one, and model/ knows neither Qt,
 // nor a clock, nor chance of its own, nor an order that depends on a hash. Only app/platform/
-// knows the operating system, and it knows no Qt. Each rule is itself tested on a planted bad line.
+// knows the operating system. Each rule is itself tested on a planted bad line.
 #include "source_tree.h"
 #include "test_program.h"
 
@@ -219,9 +219,9 @@ private:
         const QString name = match.captured(1);
         const bool inModel = file.path.starts_with("model/");
         if (qt.match(name).hasMatch()) {
-            const std::string place = inModel ? "Qt in model/: " : "Qt in app/platform/: ";
-            if (inModel || layer == platformLayer)
-                findings_.push_back({file.path, line.number, place + name.toStdString()});
+            if (inModel)
+                findings_.push_back(
+                    {file.path, line.number, "Qt in model/: " + name.toStdString()});
             return;
         }
         const std::string target = resolve(file.path, name);
@@ -391,7 +391,6 @@ private Q_SLOTS:
         row("model/api/bad.cpp", "#include <sys/stat.h>", ofSystem);
         row("views/bad.cpp", "#include <windows.h>", ofSystem);
         row("app/cli/bad.cpp", "start(\"/proc/self/exe\");", "/proc outside app/platform/");
-        row("app/platform/bad.cpp", "#include <QFile>", "Qt in app/platform/: QFile");
 
         row("model/api/bad.h", "#include <QString>", "Qt in model/: QString");
         row("model/api/bad.h", "#include <QtCore/QString>", "Qt in model/: QtCore/QString");

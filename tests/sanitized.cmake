@@ -38,7 +38,7 @@ foreach(folder IN LISTS sanitized_folders)
     set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests
         LINK_LIBRARY_OVERRIDE_${folder}_tests_cases WHOLE_ARCHIVE)
     target_link_libraries(${program} PRIVATE ${sanitized} ${folder}_tests_cases
-        maqueta_window maqueta_resources ${sanitizers})
+        maqueta_window maqueta_resources maqueta_spanish ${sanitizers})
     target_link_options(${program} PRIVATE LINKER:--allow-multiple-definition)
     foreach(test IN LISTS tests)
         if(test MATCHES "^(${too_long})$" OR NOT test MATCHES "^${folder}/(.*)")

@@ -1,6 +1,6 @@
 // Benchmarks of the layout and the export of an application diagram.
 #include "app/bench/bench.h"
-#include "app/platform/child.h"
+#include "app/bench/own_run.h"
 #include "app/platform/folders.h"
 #include "app/platform/process.h"
 #include "application/graph_maker.h"
@@ -77,12 +77,10 @@ std::optional<Figure> exportOf(const std::vector<base::Json>& objects, const cha
         for (const base::Json& object : objects) file << "---\n" << object.dump() << '\n';
     }
     const auto seconds = medianOfFive([&]() -> std::optional<double> {
-        const auto run = platform::runChild({platform::ownProgram().string(), "export", "--apply",
-                                             manifests, "--subject", "application", "--page", page,
-                                             "--to", folder.filePath("application.svg")},
-                                            std::chrono::minutes(1));
-        if (run && run->status != 0) std::fputs(run->errors.c_str(), stderr);
-        return run && run->status == 0 ? std::optional(run->seconds) : std::nullopt;
+        const auto run =
+            runOwnProgram({"export", "--apply", manifests, "--subject", "application", "--page",
+                           page, "--to", folder.filePath("application.svg")});
+        return run ? std::optional(run->seconds) : std::nullopt;
     });
     if (!seconds) return {};
     lab.error.clear();

@@ -2,6 +2,7 @@
 #include "app/bench/bench.h"
 #include "app/course/lesson_file.h"
 #include "app/platform/process.h"
+#include "app/storage/spanish.h"
 #include "lessons/exercise/grade.h"
 #include "lessons/exercise/start.h"
 
@@ -23,7 +24,7 @@ std::optional<double> secondsToGrade(const lessons::Lesson& lesson, int students
         for (lessons::ScriptAct& act : acts.acts)
             act.at.after = act.at.after + sim::seconds(i * 10L);
         acts.length = sim::minutes(10);
-        const auto attempt = lessons::attempt(lesson, *start, acts, "Seat");
+        const auto attempt = lessons::attempt(lesson, *start, acts, "Seat", spanishPattern);
         if (!attempt) return {};
         const std::string file = document::fileText(attempt->handIn);
         const double began = platform::processSeconds();

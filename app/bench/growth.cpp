@@ -1,7 +1,7 @@
 // How much longer `maqueta run` takes for ten times the work. Each run is a process of its own, so
 // that it has its own processor time and memory, as it has for somebody who types the command.
 #include "app/bench/bench.h"
-#include "app/platform/child.h"
+#include "app/bench/own_run.h"
 #include "app/platform/folders.h"
 #include "app/platform/process.h"
 #include "app/storage/document_file.h"
@@ -168,9 +168,8 @@ struct Cost {
 // The run with the median time; nullopt when one fails, or does not do the work.
 std::optional<Cost> costOf(const Work& work, const platform::TemporaryFolder& folder,
                            std::size_t runs = growthRuns) {
-    std::vector<std::string> words{
-        platform::ownProgram().string(),   "run", "--format", "json", "--for",
-        std::to_string(work.seconds) + "s"};
+    std::vector<std::string> words{"run", "--format", "json", "--for",
+                                   std::to_string(work.seconds) + "s"};
     const auto give = [&](const char* option, const std::string& path, const char* between,
                           const std::vector<Json>& values) {
         if (values.empty()) return;
@@ -184,14 +183,11 @@ std::optional<Cost> costOf(const Work& work, const platform::TemporaryFolder& fo
     words.insert(words.end(), work.words.begin(), work.words.end());
     std::vector<Cost> costs(runs);
     for (Cost& cost : costs) {
-        const auto run = platform::runChild(words, std::chrono::hours(1));
+        const auto run = runOwnProgram(words);
         if (!run) return {};
         const Json summary = Json::parse(run->out, nullptr, false);
         const Json::json_pointer shown(work.shownAt);
-        if (run->status != 0 || !summary.contains(shown) || summary[shown] < work.least) {
-            std::fputs(run->errors.c_str(), stderr);
-            return {};
-        }
+        if (!summary.contains(shown) || summary[shown] < work.least) return {};
         cost = {run->seconds, run->peakMiB};
     }
     std::ranges::sort(costs, {}, &Cost::seconds);

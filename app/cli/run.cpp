@@ -6,6 +6,7 @@
 #include "app/console/commands.h"
 #include "app/console/output.h"
 #include "app/platform/wall_clock.h"
+#include "app/storage/spanish.h"
 #include "document/preview.h"
 
 #include <cstdio>
@@ -117,7 +118,9 @@ int runCommand(const std::vector<std::string>& words) {
     if (base::Status answers = checkAnswers(history, *plan, from); !answers)
         status = complain(answers.error(), workFailed);
     if (out) {
-        if (base::Status saved = saveAndWarn(document::kept(plan->document, history), *out); !saved)
+        if (base::Status saved =
+                saveAndWarn(document::kept(plan->document, history, spanishPattern), *out);
+            !saved)
             status = complain(saved.error(), workFailed);
     }
     return status;

@@ -44,7 +44,7 @@ cannot be written, the simulation is saved elsewhere and a message says where.
 With --out, a recovery copy is written to the settings folder every 5 s. After a crash, the window
 offers the copy when it next starts, and the next serve with the same --out prints its path. Pass
 that path as FILE to continue. The folder is ~/.config/maqueta/ (or $XDG_CONFIG_HOME/maqueta/) on
-Linux, %LOCALAPPDATA%\Maqueta on Windows, and ~/Library/Application Support/Maqueta on macOS.
+Linux, %LOCALAPPDATA%\Maqueta on Windows, and ~/Library/Preferences/maqueta on macOS.
 
 Exit status: 0 success, 1 failure, 2 wrong usage.
 )";

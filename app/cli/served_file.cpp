@@ -5,6 +5,7 @@
 #include "app/platform/files.h"
 #include "app/platform/folders.h"
 #include "app/platform/paths.h"
+#include "app/storage/spanish.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -54,7 +55,7 @@ void ServedFile::keepCopy(const history::History& history) {
 }
 
 int ServedFile::save(history::History& history) {
-    const document::Document document = document::kept(document_, history);
+    const document::Document document = document::kept(document_, history, spanishPattern);
     const base::Status saved = saveAndWarn(document, path_);
     if (!saved) {
         complain(saved.error(), workFailed);

@@ -6,6 +6,7 @@
 #include "app/console/output.h"
 #include "app/storage/document_file.h"
 #include "app/storage/snapshot_file.h"
+#include "app/storage/spanish.h"
 #include "base/utf8.h"
 #include "document/picture_file.h"
 #include "machines/etcd/snapshot_bytes.h"
@@ -197,7 +198,9 @@ int restoreIntoDocument(const std::vector<std::string>& words) {
                          .file = files[0]},
                         workFailed);
     tellOtherCourse(history);
-    if (base::Status status = saveAndWarn(document::kept(plan->document, history), out); !status)
+    if (base::Status status =
+            saveAndWarn(document::kept(plan->document, history, spanishPattern), out);
+        !status)
         return complain(status.error(), workFailed);
     for (const cluster::Beat& b : history.beats()) {
         if (b.kind != cluster::BeatKind::RestoreDone ||

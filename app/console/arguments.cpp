@@ -4,6 +4,8 @@
 #include "app/console/own_inputs.h"
 #include "base/strings.h"
 
+#include <QCommandLineParser>
+
 #include <algorithm>
 #include <cerrno>
 #include <charconv>
@@ -11,45 +13,51 @@
 #include <cstring>
 
 namespace maqueta::app {
+namespace {
+
+QString nameWithoutDashes(const Option& option) {
+    return QString::fromLatin1(option.name.substr(option.name.find_first_not_of('-')));
+}
+
+base::Error errorOf(const QCommandLineParser& parser, const std::vector<Option>& options) {
+    if (parser.unknownOptionNames().isEmpty())
+        return {.message = parser.errorText().toLatin1().toStdString()};
+
+    const std::string word = parser.unknownOptionNames().first().toLatin1().toStdString();
+    const std::string name = (word.size() == 1 ? "-" : "--") + word;
+    std::vector<std::string_view> known{"--help"};
+    for (const Option& option : options) known.push_back(option.name);
+    const std::string meant = nearestName(name, known);
+    return {.message =
+                "unknown option " + name + (meant.empty() ? "" : ": did you mean " + meant + "?")};
+}
+
+} // namespace
 
 base::Result<Arguments> Arguments::parse(const std::vector<std::string>& words,
                                          std::initializer_list<Option> own,
                                          std::span<const Option> shared) {
     std::vector<Option> options(own);
     for (const Option& option : shared) options.push_back(option);
+
+    QCommandLineParser parser;
+    parser.setSingleDashWordOptionMode(QCommandLineParser::ParseAsLongOptions);
+    for (const Option& option : options)
+        parser.addOption({nameWithoutDashes(option), {}, option.takesValue ? "VALUE" : ""});
+    // Latin-1 keeps every byte, also of a path that is not UTF-8.
+    QStringList line{"maqueta"};
+    for (const std::string& word : words) line << QString::fromLatin1(word);
+    if (!parser.parse(line)) return errorOf(parser, options);
+
     Arguments out;
-    bool onlyNames = false;
-    for (std::size_t i = 0; i < words.size(); ++i) {
-        const std::string& word = words[i];
-        if (onlyNames || word.empty() || word[0] != '-' || word == "-") {
-            out.positional_.push_back(word);
-            continue;
-        }
-        if (word == "--") {
-            onlyNames = true;
-            continue;
-        }
-        const std::size_t equals = word.find('=');
-        const std::string name = word.substr(0, equals);
-        const Option* option = base::findBy(options, &Option::name, name);
-        if (!option) {
-            std::vector<std::string_view> known{"--help"};
-            for (const Option& o : options) known.push_back(o.name);
-            const std::string meant = nearestName(name, known);
-            return base::Error{.message = "unknown option " + name +
-                                          (meant.empty() ? "" : ": did you mean " + meant + "?")};
-        }
-        if (!option->takesValue) {
-            if (equals != std::string::npos)
-                return base::Error{.message = name + " takes no value"};
-            out.given_.emplace_back(name, "");
-        } else if (equals != std::string::npos) {
-            out.given_.emplace_back(name, word.substr(equals + 1));
-        } else if (i + 1 < words.size()) {
-            out.given_.emplace_back(name, words[++i]);
-        } else {
-            return base::Error{.message = name + " needs a value"};
-        }
+    for (const QString& word : parser.positionalArguments())
+        out.positional_.push_back(word.toLatin1().toStdString());
+    for (const Option& option : options) {
+        const QString name = nameWithoutDashes(option);
+        if (!option.takesValue && parser.isSet(name)) out.given_.emplace_back(option.name, "");
+        if (!option.takesValue) continue;
+        for (const QString& value : parser.values(name))
+            out.given_.emplace_back(option.name, value.toLatin1().toStdString());
     }
     if (const base::Status kept = out.checkPaths(options); !kept) return kept.error();
     return out;

@@ -5,6 +5,8 @@
 #include "base/utf8.h"
 #include "lessons/exercise/start.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <future>
 #include <mutex>
@@ -13,6 +15,20 @@
 
 namespace maqueta::app {
 namespace {
+
+lessons::PlainWords plainWordsOf(const std::string& name) {
+    static const QRegularExpression accents("\\p{Mn}");
+    static const QRegularExpression between("[^\\p{L}\\p{M}\\p{N}]+");
+    const QString plain = QString::fromStdString(name)
+                              .normalized(QString::NormalizationForm_KD)
+                              .remove(accents)
+                              .toCaseFolded();
+
+    lessons::PlainWords words;
+    for (const QString& word : plain.split(between, Qt::SkipEmptyParts))
+        words.push_back(word.toStdString());
+    return words;
+}
 
 // Stops one grading at its limits, or when all are cancelled. The system measures only the whole
 // program, so the gradings that run share its processor time evenly.
@@ -154,6 +170,8 @@ private:
         grade.file = base::validUtf8(file.path);
         grade.isOther = file.isOther;
         grade.student = file.student;
+        grade.student.words = plainWordsOf(file.student.name);
+        grade.nameWords = plainWordsOf(grade.name);
         grade.content = file.content;
 
         const std::lock_guard lock(mutex_);

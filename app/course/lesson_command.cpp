@@ -9,6 +9,8 @@
 #include "app/course/grading.h"
 #include "app/course/lesson_file.h"
 #include "app/storage/document_file.h"
+#include "app/storage/spanish.h"
+#include "base/strings.h"
 #include "lessons/exercise/check.h"
 #include "lessons/exercise/start.h"
 #include "manifest/read_file.h"
@@ -168,8 +170,8 @@ int tryLesson(const Lesson& lesson, const Arguments& arguments) {
     acts->length = *length;
     const auto start = lessons::startOf(lesson);
     if (!start) return complain(start.error(), workFailed);
-    const auto attempt =
-        lessons::attempt(lesson, *start, *acts, arguments.value("--name").value_or(""));
+    const auto attempt = lessons::attempt(lesson, *start, *acts,
+                                          arguments.value("--name").value_or(""), spanishPattern);
     if (!attempt) return complain(attempt.error(), workFailed);
     for (const base::Error& refusal : attempt->refusals)
         print(stderr, "refused: %s\n", oneLine(refusal.message).c_str());
@@ -273,7 +275,7 @@ base::Result<GradebookImport> gradebookIn(const Arguments& arguments, const std:
     wish.language = arguments.value("--language") == "es" ? Language::Spanish : Language::English;
 
     if (const auto given = arguments.value("--maximum")) {
-        const Json number = Json::parse(*given, nullptr, false);
+        const Json number = Json::parse(base::replaced(*given, ",", "."), nullptr, false);
         if (!number.is_number() || number < 1 || number > lessons::largestMaximum)
             return base::Error{.message = "--maximum is a number from 1 to " +
                                           pointsText(lessons::largestMaximum) +

@@ -1,4 +1,4 @@
-// Files of the source tree that are compiled into the program, also where it is built without Qt.
+// Files of the source tree that are compiled into the program.
 // The build defines these functions: see maqueta_embed() in CMakeLists.txt.
 #pragma once
 

@@ -13,6 +13,7 @@
 #include "app/picture/picture_document.h"
 #include "app/platform/files.h"
 #include "app/playback/player.h"
+#include "app/storage/spanish.h"
 #include "application/graph_maker.h"
 #include "base/strings.h"
 #include "diagram/board/board.h"
@@ -282,7 +283,7 @@ views::ExportSource sourceOf(const document::Document& document, history::Histor
     source.hasOwnText = document::holdsOwnText(document);
     const views::Embedding embedding = wish.options.embedding;
     if (embedding != views::Embedding::Never && !source.withholds(embedding)) {
-        putDocument(source, document::kept(document, history));
+        putDocument(source, document::kept(document, history, spanishPattern));
         source.document = document::withView(source.document, wish.options.subject);
     }
     return source;

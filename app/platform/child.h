@@ -7,9 +7,7 @@
 #include "base/result.h"
 
 #include <chrono>
-#include <cstdint>
 #include <functional>
-#include <memory>
 #include <stop_token>
 #include <string>
 #include <vector>
@@ -22,11 +20,9 @@ struct ChildOutput {
     static constexpr std::size_t mostErrors = std::size_t{1} << 20;
 
     End end = End::Ended;
-    int status = 0;     // of a program that ended; 128 and more: a signal ended it
-    std::string out;    // standard output
-    std::string errors; // the beginning of standard error
-    double seconds = 0; // Processor time, user and system.
-    double peakMiB = 0;
+    int status = 0;          // of a program that ended; 128 and more: a signal ended it
+    std::string out = {};    // standard output
+    std::string errors = {}; // the beginning of standard error
 };
 
 // Gets each piece of ChildOutput::errors as it comes, on the calling thread.
@@ -39,14 +35,10 @@ struct ChildOptions {
 };
 
 // Runs a program that is found by PATH, with nothing on its standard input. It is ended, with the
-// programs that it started, when it takes longer than `most`, when `stop` asks for it, or when a
-// signal such as Ctrl+C ends this program. An error: the system could not start it.
+// programs that it started, when it takes longer than `most`, when `stop` asks for it, or when
+// this program ends. An error: the system could not start it.
 base::Result<ChildOutput> runChild(const std::vector<std::string>& words,
                                    std::chrono::milliseconds most, std::stop_token stop = {},
                                    const ChildOptions& options = {});
-
-// While the result lives, that process ends when this program does, even if this one is killed. Its
-// folder is then removed too, except on Windows. Returns null when the system cannot arrange it.
-std::shared_ptr<void> endWithThisProgram(std::int64_t process, const std::string& folder);
 
 } // namespace maqueta::platform

@@ -1,28 +1,19 @@
-// A lock on a file, which the system drops with its process. The file can hold one short text.
+// A lock on a file, which lasts as long as its process.
 #pragma once
 
-#include <cstdint>
+#include <QLockFile>
+
 #include <memory>
-#include <string>
 
 namespace maqueta::platform {
 
-class FileLock {
-public:
-    // Makes the file if it is missing. Returns null while somebody else holds it, or on a failure.
-    static std::unique_ptr<FileLock> take(const std::string& path);
-    ~FileLock(); // The file stays.
-    FileLock(const FileLock&) = delete;
-    FileLock& operator=(const FileLock&) = delete;
-
-    // The text may be as long as the longest path and a line break.
-    std::string text() const;
-    bool setText(const std::string& text) const;
-
-private:
-    explicit FileLock(std::intptr_t handle) : handle_(handle) {}
-
-    std::intptr_t handle_;
-};
+// Returns null while somebody else holds the lock, or on a failure. The file goes with the result.
+inline std::unique_ptr<QLockFile> lockFile(const QString& path) {
+    auto lock = std::make_unique<QLockFile>(path);
+    // Numbers of processes come again, in containers at once. So every lock is stale by its age,
+    // and Qt then takes it unless the system says that it is held.
+    lock->setStaleLockTime(1);
+    return lock->tryLock() ? std::move(lock) : nullptr;
+}
 
 } // namespace maqueta::platform

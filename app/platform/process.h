@@ -19,6 +19,7 @@ void leaveConsole();
 std::int64_t processId();
 // Returns 0 where the system does not tell.
 double residentMiB();
+double peakMiB();
 // Processor time, which other programs on the computer do not affect.
 double processSeconds();
 double threadSeconds();

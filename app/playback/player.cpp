@@ -1,4 +1,5 @@
 #include "app/playback/player.h"
+#include "app/storage/spanish.h"
 #include "base/check.h"
 #include "document/keeping.h"
 #include "picture/picture.h"
@@ -103,11 +104,11 @@ std::optional<Reply> Player::replayPast() {
 
 document::Document Player::documentToKeep() {
     if (!past_)
-        return document::keptWithRows(document(), history_,
+        return document::keptWithRows(document(), history_, spanishPattern,
                                       lookahead_.director().storiesAt(movie_));
 
     document::Document out = document();
-    out.journal = past_->preview().toKeep(history_);
+    out.journal = past_->preview().toKeep(history_, spanishPattern);
     return out;
 }
 

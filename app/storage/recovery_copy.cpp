@@ -14,34 +14,29 @@ namespace {
 
 constexpr std::string_view copyPrefix = "autosave-";
 constexpr std::string_view copyEnding = ".maqueta";
-constexpr std::string_view lockEnding = ".lock";
-
-std::string lockPathOf(const std::string& copy) {
-    return copy + std::string(lockEnding);
-}
+constexpr const char* lockEnding = ".lock";
+constexpr const char* documentEnding = ".path";
 
 } // namespace
 
 std::shared_ptr<CopyLock> CopyLock::take(const std::string& copy) {
-    auto file = platform::FileLock::take(lockPathOf(copy));
+    auto file = platform::lockFile(QString::fromStdString(copy + lockEnding));
     return std::shared_ptr<CopyLock>(file ? new CopyLock(copy, std::move(file)) : nullptr);
 }
 
 std::string CopyLock::document() const {
-    std::string path = file_->text();
-    if (path.ends_with('\n')) path.pop_back();
-    // Older versions wrote other things.
-    return platform::isWholePath(path) ? path : std::string();
+    const auto path = platform::readFile(copy_ + documentEnding);
+    return path ? *path : std::string();
 }
 
 // When this fails the copy is offered without the name of its document, which loses no work.
 void CopyLock::setDocument(const std::string& path) const {
-    file_->setText(path + '\n');
+    static_cast<void>(platform::replaceFile(copy_ + documentEnding, path, {.sync = false}));
 }
 
 void CopyLock::remove() const {
     std::error_code none;
-    std::filesystem::remove(lockPathOf(copy_), none);
+    std::filesystem::remove(copy_ + documentEnding, none);
 }
 
 std::string newCopyPath(const std::string& folder) {
@@ -57,8 +52,10 @@ std::vector<std::shared_ptr<CopyLock>> abandonedCopies(const std::string& folder
     std::set<std::string> copies;
     for (fs::directory_iterator it(folder, failed), end; !failed && it != end;
          it.increment(failed)) {
-        std::string path = it->path().string();
-        if (path.ends_with(lockEnding)) path.resize(path.size() - lockEnding.size());
+        const bool isBesideCopy =
+            it->path().extension() == lockEnding || it->path().extension() == documentEnding;
+        std::string path =
+            (isBesideCopy ? fs::path(it->path()).replace_extension() : it->path()).string();
         if (it->path().filename().string().starts_with(copyPrefix) && path.ends_with(copyEnding))
             copies.insert(std::move(path));
     }

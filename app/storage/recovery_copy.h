@@ -18,7 +18,7 @@ namespace maqueta::app {
 // So that a crash takes less than ten seconds of work.
 inline constexpr std::chrono::seconds recoveryCopyEvery{5};
 
-// Whoever holds it owns the copy. Its file says which document the copy belongs to.
+// Whoever holds it owns the copy. A file beside it says which document the copy belongs to.
 class CopyLock {
 public:
     // Null while another run holds it, or when it cannot be made.
@@ -28,15 +28,15 @@ public:
     // An absolute path; empty = the work has no file yet.
     std::string document() const;
     void setDocument(const std::string& path) const;
-    // Removes the file of the lock, and not the copy.
+    // Removes that file, and not the copy.
     void remove() const;
 
 private:
-    CopyLock(std::string copy, std::unique_ptr<platform::FileLock> file)
+    CopyLock(std::string copy, std::unique_ptr<QLockFile> file)
         : copy_(std::move(copy)), file_(std::move(file)) {}
 
     std::string copy_;
-    std::unique_ptr<platform::FileLock> file_;
+    std::unique_ptr<QLockFile> file_;
 };
 
 // A name that no copy has.

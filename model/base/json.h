@@ -99,11 +99,16 @@ std::uint64_t digestOf(const Json& tree);
 
 // No tree that the program reads is deeper, so that every walk over one may recurse.
 constexpr int maxJsonDepth = 200;
+// A saved file puts its own levels around what people gave, and patches can nest an object further.
+// Walks over a tree of this depth still fit on the stack.
+constexpr int maxSavedJsonDepth = 2000;
 
 // Reads exactly one JSON value. Stricter than many readers: keys that stand twice in one object are
 // refused, and so is what is not UTF-8. Whole numbers that fit 64 bits stay whole, others become
 // doubles. Errors carry `file`, line and column; `lines`, when given, is filled on success.
 Result<Json> parseJson(std::string_view text, const std::string& file, Places* lines = nullptr);
+// The same for what this program wrote itself, which may have maxSavedJsonDepth levels.
+Result<Json> parseSavedJson(std::string_view text, const std::string& file);
 
 // Why a text cannot be read in any format: nothing in it, a binary file, not UTF-8.
 Status checkText(std::string_view text, const std::string& file);
@@ -121,7 +126,7 @@ JsonSize sizeOf(const Json& tree);
 
 // For messages: at most 40 characters of a text, then an ellipsis.
 std::string excerpt(std::string_view text);
-// The refusal of what is deeper than maxJsonDepth.
-Sentence tooDeep();
+// The refusal of what is nested too deeply.
+Sentence tooDeep(int most = maxJsonDepth);
 
 } // namespace maqueta::base

@@ -4,7 +4,6 @@
 #include "base/json.h"
 #include "base/places.h"
 
-#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,12 +19,13 @@ Sentence duplicateKey(std::string_view key);
 
 struct JsonDocument {
     Json json;
-    Places lines; // keeps the text, and looks into it only when a deep place is asked for
+    Places lines;
 };
 
-// Reads a text in UTF-8 with one JSON value behind the other. Of a key that stands twice in an
-// object the last one counts, with a warning. All else is as in parseJson().
-Result<std::vector<JsonDocument>> parseJsonStream(std::shared_ptr<const std::string> text,
-                                                  const std::string& file, Warnings& warnings);
+// As parseJson(), but of a key that stands twice in an object the last one counts, with a warning.
+Result<Json> parseLenientJson(std::string_view text, const std::string& file, Warnings& warnings);
+// The same for a text with one value behind the other.
+Result<std::vector<JsonDocument>> parseJsonStream(std::string_view text, const std::string& file,
+                                                  Warnings& warnings);
 
 } // namespace maqueta::base

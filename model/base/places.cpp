@@ -2,7 +2,6 @@
 
 #include "base/strings.h"
 
-#include <mutex>
 #include <optional>
 #include <utility>
 
@@ -21,13 +20,6 @@ std::string unescapedToken(std::string_view token) {
 }
 
 } // namespace
-
-// The part that was looked into last: who asks for one place of an object asks for more of them.
-struct Places::Opened {
-    std::mutex mutex;
-    std::uint32_t node = whole;
-    Places table;
-};
 
 std::uint32_t Places::Builder::add(std::string_view key, TextPlace place, bool inList) {
     const auto index = static_cast<std::uint32_t>(data_.nodes.size());
@@ -57,13 +49,6 @@ Places Places::Builder::finish() && {
     return table;
 }
 
-Places Places::Builder::finish(std::shared_ptr<const std::string> text, PartReader readPart) && {
-    data_.text = std::move(text);
-    data_.readPart = readPart;
-    data_.opened = std::make_shared<Opened>();
-    return std::move(*this).finish();
-}
-
 Places::Found Places::locate(std::string_view pointer) const {
     const std::vector<Node>& nodes = data_->nodes;
     std::uint32_t at = root_;
@@ -71,7 +56,7 @@ Places::Found Places::locate(std::string_view pointer) const {
         const std::string_view raw = pointer.substr(1, pointer.find('/', 1) - 1);
         const std::string token = unescapedToken(raw);
         const Node& parent = nodes[at];
-        std::uint32_t found = whole;
+        std::optional<std::uint32_t> found;
         if (parent.itemCount > 0) {
             const auto number = wholeNumber<std::uint32_t>(token);
             if (number && *number < parent.itemCount)
@@ -82,32 +67,16 @@ Places::Found Places::locate(std::string_view pointer) const {
                         .substr(nodes[child].keyAt, nodes[child].keySize) == token)
                     found = child;
         }
-        if (found == whole) return {at, pointer};
-        at = found;
+        if (!found) return {at, pointer};
+        at = *found;
         pointer.remove_prefix(raw.size() + 1);
     }
     return {at, {}};
 }
 
-Places Places::open(std::uint32_t node) const {
-    const std::lock_guard lock(data_->opened->mutex);
-    if (data_->opened->node != node) {
-        data_->opened->table =
-            data_->readPart(*data_->text, data_->nodes[node].textAt, data_->nodes[node].place);
-        data_->opened->node = node;
-    }
-    return data_->opened->table;
-}
-
 TextPlace Places::find(std::string_view pointer) const {
     if (!data_) return {};
-    const Found found = locate(pointer);
-    const Node& node = data_->nodes[found.node];
-    if (found.rest.empty() || node.textAt == whole) return node.place;
-    const Places part = open(found.node);
-    const Found below = part.locate(found.rest);
-    // Nothing of it is there: the place of the part is that of its key, which `part` knows not.
-    return below.node == part.root_ ? node.place : part.data_->nodes[below.node].place;
+    return data_->nodes[locate(pointer).node].place;
 }
 
 Places Places::under(std::string_view pointer) const {
@@ -116,10 +85,6 @@ Places Places::under(std::string_view pointer) const {
     Places part = *this;
     part.root_ = found.node;
     if (found.rest.empty()) return part;
-    if (data_->nodes[found.node].textAt != whole) {
-        const Places opened = open(found.node);
-        if (opened.locate(found.rest).rest.empty()) return opened.under(found.rest);
-    }
     // Nothing below is known: one node that answers for all of it.
     Builder builder;
     builder.beginRoot(find(pointer));

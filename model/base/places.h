@@ -18,9 +18,6 @@ namespace maqueta::base {
 class Places {
 public:
     class Builder;
-    // Makes the table, with all its parts, of the list or map that begins at an offset of a text,
-    // or whose key does. The place is that of the offset.
-    using PartReader = Places (*)(const std::string& text, std::size_t offset, TextPlace place);
 
     // A table that knows nothing.
     Places() = default;
@@ -42,27 +39,20 @@ private:
         std::uint32_t end = 0;
         std::uint32_t keyAt = 0;
         std::uint32_t keySize = 0;
-        std::uint32_t itemsAt = 0;    // of a list: where its items stand in Data::items
-        std::uint32_t itemCount = 0;  // and how many there are
-        std::uint32_t textAt = whole; // of a part that was not looked into: the offset of place
+        std::uint32_t itemsAt = 0;   // of a list: where its items stand in Data::items
+        std::uint32_t itemCount = 0; // and how many there are
         bool inList = false;
     };
-    static constexpr std::uint32_t whole = UINT32_MAX;
-    struct Opened;
     struct Data {
         std::vector<Node> nodes;
         std::vector<std::uint32_t> items; // the nodes of each list, one list behind the other
         std::string keys;
-        std::shared_ptr<const std::string> text = {}; // of parts that were not looked into
-        PartReader readPart = nullptr;
-        std::shared_ptr<Opened> opened = {};
     };
     struct Found {
         std::uint32_t node;
         std::string_view rest; // of the pointer, from the first part that is not there
     };
     Found locate(std::string_view pointer) const;
-    Places open(std::uint32_t node) const;
 
     std::shared_ptr<const Data> data_;
     std::uint32_t root_ = 0;
@@ -77,13 +67,7 @@ public:
     }
     std::uint32_t beginItem(TextPlace place) { return add({}, place, true); }
     void end(std::uint32_t node);
-    // In the place of end(): the parts of the node are read from the text when somebody asks.
-    void leaveClosed(std::uint32_t node, std::size_t textAt) {
-        data_.nodes[node].textAt = static_cast<std::uint32_t>(textAt);
-    }
     Places finish() &&;
-    // Of a table with nodes that were left closed.
-    Places finish(std::shared_ptr<const std::string> text, PartReader readPart) &&;
 
 private:
     std::uint32_t add(std::string_view key, TextPlace place, bool inList);

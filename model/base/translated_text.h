@@ -14,6 +14,12 @@ inline constexpr std::array sentenceContexts{
     "Application", "Board",    "Findings", "Recording", "Expectations", "Import",    "WhatIf",
     "Choice",      "Traffic",  "Grid",     "Store",     "Interventions"};
 
+// Returns a pattern in one language. The model has no translations, so its callers pass one.
+using Translate = std::string (*)(const char* pattern);
+inline std::string untranslated(const char* pattern) {
+    return pattern;
+}
+
 // By the code of the language, such as "es".
 using TranslatedText = std::map<std::string, std::string>;
 

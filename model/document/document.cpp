@@ -3,7 +3,7 @@
 #include "api/validation/name_rules.h"
 #include "base/bytes/encoding.h"
 #include "base/fields.h"
-#include "base/saved_json.h"
+#include "base/json.h"
 #include "base/strings.h"
 #include "cluster/defaults.h"
 #include "cluster/model_number.h"
@@ -393,7 +393,8 @@ base::Result<Document> fromText(std::string_view text, const std::string& path) 
         return refusal({MAQUETA_TEXT("Refusals", "is too large: it has more than {most} bytes"),
                         {{"most", std::to_string(largestDocument)}}},
                        path);
-    auto json = base::parseSavedJson(text, path);
+    std::string converted;
+    auto json = base::parseSavedJson(base::asUtf8(text, converted), path);
     if (!json) return json.error();
     if (json->is_object() && json->contains("apiVersion") && json->contains("items"))
         return refusal({MAQUETA_TEXT("Refusals",

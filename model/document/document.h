@@ -12,6 +12,7 @@
 #include "base/fields.h"
 #include "base/json.h"
 #include "base/result.h"
+#include "base/translated_text.h"
 #include "diagram/layout/fleet/fleet_labels.h"
 #include "diagram/notes/note.h"
 #include "document/typed_text.h"
@@ -84,7 +85,7 @@ Document newCluster(cluster::Topology topology);
 
 // The document as it is saved for good: at the run's cursor, with a save point of each branch. A
 // branch that has none yet is run for it.
-Document kept(Document document, history::History& run);
+Document kept(Document document, history::History& run, base::Translate spanish);
 // What the person should know when kept() had to leave a save point out.
 std::optional<base::Error> warningOfSave(const Document& document, const std::string& path);
 

@@ -24,30 +24,26 @@ std::shared_ptr<const std::string> readableTextOf(const history::SavePoint& save
     return nullptr;
 }
 
-history::History::StoriesOf storiesWith(const story::Stories& settled) {
-    return [settled](story::Past past, std::span<const cluster::Beat> beats,
-                     const cluster::World& world) -> story::SavedStories {
+} // namespace
+
+history::History::StoriesOf storiesToSave(base::Translate spanish, const story::Stories& settled) {
+    return [spanish, settled](story::Past past, std::span<const cluster::Beat> beats,
+                              const cluster::World& world) -> story::SavedStories {
         story::Teller teller(std::move(past));
         for (const cluster::Beat& beat : beats) teller.see(beat);
         teller.adoptRows(settled);
 
         if (teller.stories().empty()) return {}; // A large cluster's picture takes time.
-        return story::savedStoriesOf(teller, cluster::pictureOf(world));
+        return story::savedStoriesOf(teller, cluster::pictureOf(world), spanish);
     };
 }
 
-} // namespace
-
-story::SavedStories storiesToSave(story::Past past, std::span<const cluster::Beat> beats,
-                                  const cluster::World& world) {
-    return storiesWith({})(std::move(past), beats, world);
+Document kept(Document document, history::History& run, base::Translate spanish) {
+    return keptWithRows(std::move(document), run, spanish, {});
 }
 
-Document kept(Document document, history::History& run) {
-    return keptWithRows(std::move(document), run, {});
-}
-
-Document keptWithRows(Document document, history::History& run, const story::Stories& shown) {
+Document keptWithRows(Document document, history::History& run, base::Translate spanish,
+                      const story::Stories& shown) {
     // A run that was interrupted may stand between two events of one moment. A replay never does.
     run.advance(run.now());
     const std::uint32_t current = run.journal().current();
@@ -60,16 +56,16 @@ Document keptWithRows(Document document, history::History& run, const story::Sto
         if (bytes > mostForOthers)
             run.keepSavePoint(i, nullptr);
         else if (!run.journal().branches()[i].left)
-            run.keepSavePoint(i, readableTextOf(run.savePoint(i, storiesToSave)));
+            run.keepSavePoint(i, readableTextOf(run.savePoint(i, storiesToSave(spanish))));
         if (const auto& text = run.journal().branches()[i].left) bytes += text->size();
     }
     const bool knowsEnd = run.journal().branches()[current].ended &&
                           run.journal().branches()[current].endedAt >= run.lastMoment();
     if (run.lastMoment() > run.now() && !knowsEnd)
-        run.keepEnd(run.lastMoment(), readableTextOf(run.endSavePoint(storiesToSave)));
+        run.keepEnd(run.lastMoment(), readableTextOf(run.endSavePoint(storiesToSave(spanish))));
     document.journal = run.journal();
-    document.journal.keepSavePoint(current,
-                                   readableTextOf(run.savePoint(current, storiesWith(shown))));
+    document.journal.keepSavePoint(
+        current, readableTextOf(run.savePoint(current, storiesToSave(spanish, shown))));
     document.cursor = run.now();
     return document;
 }

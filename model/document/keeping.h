@@ -7,11 +7,12 @@
 
 namespace maqueta::document {
 
-// A History::StoriesOf.
-story::SavedStories storiesToSave(story::Past past, std::span<const cluster::Beat> beats,
-                                  const cluster::World& world);
+// The rows of `settled` are saved as they are.
+history::History::StoriesOf storiesToSave(base::Translate spanish,
+                                          const story::Stories& settled = {});
 
 // Like kept(). `shown` are the stories at the cursor, whose settled rows are saved.
-Document keptWithRows(Document document, history::History& run, const story::Stories& shown);
+Document keptWithRows(Document document, history::History& run, base::Translate spanish,
+                      const story::Stories& shown);
 
 } // namespace maqueta::document

@@ -61,7 +61,7 @@ history::Journal Preview::withPast(const history::Journal& journal) const {
     return withBranches(journal, std::move(branches));
 }
 
-history::Journal Preview::toKeep(const history::History& run) const {
+history::Journal Preview::toKeep(const history::History& run, base::Translate spanish) const {
     std::vector<history::Branch> branches = withPast(run.journal()).branches();
     const auto isOfNewClient = [&](const history::Act* act) {
         return act->number >= saved_.nextNumber() &&
@@ -69,7 +69,8 @@ history::Journal Preview::toKeep(const history::History& run) const {
                 !cluster::sessionOf(act->what).empty());
     };
     if (std::ranges::any_of(run.journal().path(), isOfNewClient)) {
-        const auto end = std::make_shared<history::SavePoint>(run.endSavePoint(storiesToSave));
+        const auto end =
+            std::make_shared<history::SavePoint>(run.endSavePoint(storiesToSave(spanish)));
         end->reason = history::BeginReason::Preview;
         const std::uint32_t parent = run.journal().current();
         branches.push_back({.name = branches[parent].name + " (preview)",

@@ -2,6 +2,7 @@
 // have begun again, so it is not the document's run, and never replaces it (README.md).
 #pragma once
 
+#include "base/translated_text.h"
 #include "document/document.h"
 #include "history/history.h"
 
@@ -22,7 +23,7 @@ public:
     history::Journal withPast(const history::Journal& journal) const;
     // A client names versions of objects, and a shell works among processes, that the replay may
     // not have. If there was either, this also has the cluster that they left, as a branch.
-    history::Journal toKeep(const history::History& run) const;
+    history::Journal toKeep(const history::History& run, base::Translate spanish) const;
 
 private:
     Document document_;

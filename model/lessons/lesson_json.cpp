@@ -1,7 +1,8 @@
 // Reads and writes a lesson. What it lacks is an error, never an empty caption in front of a class.
 #include "lessons/lesson_json.h"
 
-#include "base/saved_json.h"
+#include "base/bytes/encoding.h"
+#include "base/json.h"
 #include "cluster/defaults.h"
 #include "document/migrations.h"
 
@@ -358,7 +359,8 @@ Json toJson(const Lesson& lesson) {
 }
 
 base::Result<Lesson> readLesson(std::string_view text, const std::string& file) {
-    auto json = base::parseSavedJson(text, file);
+    std::string converted;
+    auto json = base::parseSavedJson(base::asUtf8(text, converted), file);
     if (!json) return json.error();
     return lessonFromJson(*std::move(json), file);
 }

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <map>
+#include <re2/re2.h>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -126,25 +127,19 @@ Status addObject(ManifestObject object, Objects& out, std::string_view text) {
     return {};
 }
 
-bool beginsLikeJson(std::string_view text) {
-    const std::size_t first = text.find_first_not_of("\xef\xbb\xbf \t\r\n");
-    return first != text.npos && (text[first] == '{' || text[first] == '[');
+// kubectl also takes JSON from a pipe, or from a file of any name. YAML's own braces rarely begin
+// with a quoted key, and JSON has no "---".
+bool isJson(std::string_view text, const std::string& file) {
+    static const RE2 beginning(R"(^\s*(\[\s*)?\{\s*")");
+    if (base::contains(text, "\n---")) return false;
+    return endsIn(file, {".json"}) || RE2::PartialMatch(text, beginning);
 }
 
 using Documents = std::vector<base::JsonDocument>;
-using SharedText = std::shared_ptr<const std::string>;
 
-Result<Documents> parseText(const SharedText& text, const std::string& file, Warnings& warnings) {
-    if (!beginsLikeJson(*text)) return parseYaml(*text, file, YamlRoot::Map, &warnings);
-    Warnings found;
-    Result<Documents> documents = base::parseJsonStream(text, file, found);
-    if (documents) {
-        for (Error& warning : found) base::warn(warnings, std::move(warning));
-        return documents;
-    }
-    // YAML may begin with a brace, too; then it is YAML's reader that should know what is wrong.
-    if (endsIn(file, {".json"}) && text->find("\n---") == text->npos) return documents.error();
-    return parseYaml(*text, file, YamlRoot::Map, &warnings);
+Result<Documents> parseText(std::string_view text, const std::string& file, Warnings& warnings) {
+    return isJson(text, file) ? base::parseJsonStream(text, file, warnings)
+                              : parseYaml(text, file, YamlRoot::Map, &warnings);
 }
 
 // Kind, group, namespace and name: what makes two manifests the same object.
@@ -178,11 +173,11 @@ bool hasTooMany(std::string_view text) {
     return false;
 }
 
-Result<Objects> objectsIn(const SharedText& text, const std::string& file, Warnings& warnings) {
+Result<Objects> objectsIn(std::string_view text, const std::string& file, Warnings& warnings) {
     Result<Documents> documents = parseText(text, file, warnings);
     if (!documents) return documents.error();
     Objects out;
-    std::vector<std::string_view> texts = documentTexts(*text);
+    std::vector<std::string_view> texts = documentTexts(text);
     // JSON values may follow each other without a separator.
     if (texts.size() != documents->size()) texts.assign(documents->size(), {});
     for (std::size_t i = 0; i < texts.size(); ++i) {
@@ -201,14 +196,13 @@ Result<Objects> objectsIn(const SharedText& text, const std::string& file, Warni
 
 // All objects of a text, in their order.
 Result<Objects> readObjects(std::string bytes, const std::string& file, Warnings& warnings) {
-    const auto text = std::make_shared<const std::string>(base::toUtf8(std::move(bytes)));
-    if (hasTooMany(*text)) return tooMany(file);
+    const std::string text = base::toUtf8(std::move(bytes));
+    if (hasTooMany(text)) return tooMany(file);
     Result<Objects> objects = objectsIn(text, file, warnings);
     if (objects) return objects;
-    return causeInPastedText(*text, objects.error(), [&](std::string mended) -> Status {
+    return causeInPastedText(text, objects.error(), [&](const std::string& mended) -> Status {
         Warnings unheard;
-        const auto again =
-            objectsIn(std::make_shared<const std::string>(std::move(mended)), file, unheard);
+        const auto again = objectsIn(mended, file, unheard);
         return again ? Status() : again.error();
     });
 }

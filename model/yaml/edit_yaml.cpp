@@ -1,10 +1,10 @@
 #include "yaml/edit_yaml.h"
 
 #include "base/strings.h"
+#include "yaml/emitter.h"
 #include "yaml/write_yaml.h"
 #include "yaml/yaml.h"
 #include "yaml/yaml_spans.h"
-#include "yaml/yaml_text.h"
 
 #include <algorithm>
 
@@ -107,10 +107,17 @@ private:
         std::ranges::stable_sort(keys, {}, rankOfKey);
         return keys;
     }
-    static std::string styled(const std::string& text, YamlStyle style, std::size_t indent = 0) {
-        YamlSink sink;
-        sink.putString(text, style, static_cast<int>(indent), false);
-        return std::move(sink).take();
+    static std::string inQuotes(const std::string& text) {
+        return scalarText(text, YAML_DOUBLE_QUOTED_SCALAR_STYLE);
+    }
+    static std::string onOneLine(const std::string& text) {
+        return base::contains(text, '\n') ? inQuotes(text) : scalarText(text, styleOf(text, true));
+    }
+    static std::string indented(const std::string& lines, const std::string& indent) {
+        std::string out;
+        for (const std::string_view line : base::split(lines, '\n'))
+            out.append(out.empty() ? "" : line.empty() ? "\n" : '\n' + indent).append(line);
+        return out;
     }
     static bool takesLines(const Json& value) { return value.is_structured() && !value.empty(); }
     // One line, unless it is JSON and `like` begins a line.
@@ -121,7 +128,7 @@ private:
         if (value.is_string() && !isJson_) {
             const auto& text = value.get_ref<const std::string&>();
             const bool plain = text.find_first_of(",[]{}?:") == text.npos;
-            return styled(text, plain ? styleOf(text, true) : YamlStyle::DoubleQuoted);
+            return plain ? onOneLine(text) : inQuotes(text);
         }
         if (isJson_ || !takesLines(value)) return value.dump();
         const auto item = [&](const Json& one) { return flow(one, like); };
@@ -133,11 +140,11 @@ private:
     }
     std::string block(const Json& value, const std::string& indent) const {
         if (const auto* text = value.get_ptr<const std::string*>())
-            return styled(*text, styleOf(*text, false), indent.size() + 2);
+            return indented(scalarText(*text, styleOf(*text, false)), indent);
         if (!takesLines(value)) return value.dump();
         const auto item = [&](const Json& one) { return '-' + afterKey(one, indent, true); };
         const auto member = [&](const std::string& key) {
-            return styled(key, styleOf(key, true)) + afterKey(value[key], indent, false);
+            return onOneLine(key) + afterKey(value[key], indent, false);
         };
         return value.is_array() ? base::joined(value, '\n' + indent, item)
                                 : base::joined(keysOf(value), '\n' + indent, member);
@@ -152,8 +159,9 @@ private:
 
     bool setInSameStyle(const YamlSpan& at, const std::string& wanted) {
         const char first = at.keys.empty() && !isJson_ ? text_[at.begin] : ' ';
-        if (first == '"') return splice(at.begin, at.end, styled(wanted, YamlStyle::DoubleQuoted));
-        if (first == '\'') return splice(at.begin, at.end, styled(wanted, YamlStyle::SingleQuoted));
+        if (first == '"') return splice(at.begin, at.end, inQuotes(wanted));
+        if (first == '\'')
+            return splice(at.begin, at.end, scalarText(wanted, YAML_SINGLE_QUOTED_SCALAR_STYLE));
         if (first != '|' && first != '>') return false;
         const std::string indent = indentAt(nextWord(lineEnd(at.begin)));
         std::string lines;

@@ -1,7 +1,7 @@
 #include "yaml/write_yaml.h"
 
 #include "base/strings.h"
-#include "yaml/yaml_text.h"
+#include "yaml/emitter.h"
 
 #include <algorithm>
 #include <array>
@@ -15,10 +15,6 @@ namespace maqueta::manifest {
 using base::Json;
 
 namespace {
-
-constexpr int step = 2;
-// A longer key stands on lines of its own, after a question mark.
-constexpr std::size_t longestSimpleKey = 128;
 
 bool isAsciiDigit(char c) {
     return base::isDigit(c);
@@ -84,10 +80,6 @@ std::string numberText(double value) {
     return exponent < -4 || exponent >= 6 ? scientific : write(std::chars_format::fixed);
 }
 
-bool isBlock(const Json& json) {
-    return json.is_structured() && !json.empty();
-}
-
 } // namespace
 
 std::size_t rankOfKey(std::string_view key) {
@@ -114,97 +106,52 @@ bool hasOwnKeys(std::string_view key) {
            key == "stringData" || key == "nodeSelector";
 }
 
-class YamlWriter {
-public:
-    explicit YamlWriter(bool asPeopleDo = false) : asPeopleDo_(asPeopleDo) {}
+void emitTree(const Json& json, bool asPeopleDo, YamlEmitter& out);
 
-    // Writes a value from where the sink stands. Whatever follows on lines of its own is indented
-    // by `indent`.
-    void write(const Json& json, int indent) {
-        if (json.is_object() && !json.empty())
-            writeMap(json.get_ref<const Json::object_t&>(), indent);
-        else if (json.is_array() && !json.empty())
-            writeList(json, indent);
-        else
-            writeScalar(json, indent);
+void emitMap(const Json::object_t& map, bool asPeopleDo, YamlEmitter& out) {
+    std::vector<const Json::object_t::value_type*> members;
+    for (const auto& member : map) members.push_back(&member);
+    std::stable_sort(members.begin(), members.end(), [&](const auto* a, const auto* b) {
+        if (asPeopleDo && rankOfKey(a->first) != rankOfKey(b->first))
+            return rankOfKey(a->first) < rankOfKey(b->first);
+        return comesBefore(a->first, b->first);
+    });
+
+    out.beginMap();
+    for (const auto* member : members) {
+        out.scalar(member->first, styleOf(member->first, true));
+        emitTree(member->second, asPeopleDo && !hasOwnKeys(member->first), out);
     }
-    std::string take() && { return std::move(sink_).take(); }
+    out.endMap();
+}
 
-private:
-    void writeMap(const Json::object_t& map, int indent) {
-        std::vector<const Json::object_t::value_type*> members;
-        for (const auto& member : map) members.push_back(&member);
-        std::stable_sort(members.begin(), members.end(), [&](const auto* a, const auto* b) {
-            if (asPeopleDo_ && rankOfKey(a->first) != rankOfKey(b->first))
-                return rankOfKey(a->first) < rankOfKey(b->first);
-            return comesBefore(a->first, b->first);
-        });
-        bool first = true;
-        for (const auto* member : members) {
-            if (!std::exchange(first, false)) sink_.newLine(indent);
-            writeMember(member->first, member->second, indent);
-        }
-    }
+void emitTree(const Json& json, bool asPeopleDo, YamlEmitter& out) {
+    if (json.is_object()) return emitMap(json.get_ref<const Json::object_t&>(), asPeopleDo, out);
+    if (const auto* text = json.get_ptr<const std::string*>())
+        return out.scalar(*text, styleOf(*text, false));
+    if (!json.is_array())
+        return out.scalar(json.is_number_float() ? numberText(json.get<double>()) : json.dump(),
+                          YAML_PLAIN_SCALAR_STYLE);
 
-    void writeMember(const std::string& key, const Json& value, int indent) {
-        const bool isSimple = key.size() <= longestSimpleKey && !base::contains(key, '\n');
-        if (!isSimple) {
-            sink_.put("? ");
-            sink_.putString(key, styleOf(key, false), indent + step, true);
-            sink_.newLine(indent);
-            sink_.put(": ");
-            write(value, indent + step);
-            return;
-        }
-        sink_.putString(key, styleOf(key, true), indent, false);
-        sink_.put(":");
-        if (isBlock(value)) {
-            const int inner = value.is_array() ? indent : indent + step;
-            sink_.newLine(inner);
-            const bool outside = std::exchange(asPeopleDo_, asPeopleDo_ && !hasOwnKeys(key));
-            write(value, inner);
-            asPeopleDo_ = outside;
-        } else {
-            sink_.put(" ");
-            writeScalar(value, indent + step);
-        }
-    }
+    out.beginList();
+    for (const Json& item : json) emitTree(item, asPeopleDo, out);
+    out.endList();
+}
 
-    void writeList(const Json& list, int indent) {
-        bool first = true;
-        for (const Json& item : list) {
-            if (!std::exchange(first, false)) sink_.newLine(indent);
-            sink_.put("- ");
-            write(item, indent + step);
-        }
-    }
-
-    void writeScalar(const Json& json, int indent) {
-        if (json.is_string()) {
-            const auto& text = json.get_ref<const std::string&>();
-            sink_.putString(text, styleOf(text, false), indent, true);
-        } else {
-            sink_.put(json.is_number_float() ? numberText(json.get<double>()) : json.dump());
-        }
-    }
-
-    bool asPeopleDo_;
-    YamlSink sink_;
-};
+std::string documentText(const Json& json, bool asPeopleDo) {
+    YamlEmitter out(true);
+    emitTree(json, asPeopleDo, out);
+    return out.finish();
+}
 
 } // namespace
 
 std::string writeYaml(const Json& json) {
-    YamlWriter writer;
-    // A scalar that stands alone has its further lines indented all the same.
-    writer.write(json, isBlock(json) ? 0 : step);
-    return std::move(writer).take() + "\n";
+    return documentText(json, false);
 }
 
 std::string writeManifest(const Json& manifest) {
-    YamlWriter writer(true);
-    writer.write(manifest, 0);
-    return std::move(writer).take() + "\n";
+    return documentText(manifest, true);
 }
 
 std::string writeYaml(const std::vector<Json>& documents) {

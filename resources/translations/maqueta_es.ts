@@ -11518,92 +11518,8 @@
         <translation>{where}: {what}</translation>
     </message>
     <message>
-        <source>the end of the text</source>
-        <translation>el final del texto</translation>
-    </message>
-    <message>
-        <source>the end of the line</source>
-        <translation>el final de la línea</translation>
-    </message>
-    <message>
-        <source>the control character {byte}</source>
-        <translation>el carácter de control {byte}</translation>
-    </message>
-    <message>
-        <source>expected {wanted}, found {found}</source>
-        <translation>se esperaba {wanted} y hay {found}</translation>
-    </message>
-    <message>
-        <source>the object that begins at line {line}, column {column}</source>
-        <translation>el objeto que empieza en la línea {line}, columna {column}</translation>
-    </message>
-    <message>
-        <source>the array that begins at line {line}, column {column}</source>
-        <translation>la lista que empieza en la línea {line}, columna {column}</translation>
-    </message>
-    <message>
-        <source>the text ends inside {container}: &apos;{close}&apos; is missing</source>
-        <translation>el texto acaba en {container}: falta &apos;{close}&apos;</translation>
-    </message>
-    <message>
-        <source>a JSON value</source>
-        <translation>un valor JSON</translation>
-    </message>
-    <message>
-        <source>expected &apos;{word}&apos; here</source>
-        <translation>aquí se esperaba &apos;{word}&apos;</translation>
-    </message>
-    <message>
-        <source>expected &apos;,&apos; or &apos;{close}&apos; in {container}, found {found}</source>
-        <translation>se esperaba &apos;,&apos; o &apos;{close}&apos; en {container} y hay {found}</translation>
-    </message>
-    <message>
-        <source>a key in double quotes</source>
-        <translation>una clave entre comillas dobles</translation>
-    </message>
-    <message>
-        <source>expected &apos;:&apos; after the key &quot;{key}&quot;, found {found}</source>
-        <translation>se esperaba &apos;:&apos; tras la clave &quot;{key}&quot; y hay {found}</translation>
-    </message>
-    <message>
-        <source>duplicate key &quot;{key}&quot; in {container}</source>
-        <translation>clave repetida &quot;{key}&quot; en {container}</translation>
-    </message>
-    <message>
-        <source>the string that begins here is not closed: &apos;&quot;&apos; is missing</source>
-        <translation>la cadena que empieza aquí no se cierra: falta &apos;&quot;&apos;</translation>
-    </message>
-    <message>
-        <source>a string must not hold {found}</source>
-        <translation>una cadena no puede contener {found}</translation>
-    </message>
-    <message>
-        <source>unknown escape in a string; write \\ for a backslash</source>
-        <translation>secuencia de escape desconocida en una cadena; escribe \\ para una barra invertida</translation>
-    </message>
-    <message>
-        <source>half a surrogate pair in a string</source>
-        <translation>medio par sustituto en una cadena</translation>
-    </message>
-    <message>
-        <source>malformed number</source>
-        <translation>número mal escrito</translation>
-    </message>
-    <message>
-        <source>a number must not begin with 0</source>
-        <translation>un número no puede empezar por 0</translation>
-    </message>
-    <message>
-        <source>the number is out of range</source>
-        <translation>el número es demasiado grande</translation>
-    </message>
-    <message>
         <source>the file is empty</source>
         <translation>el archivo está vacío</translation>
-    </message>
-    <message>
-        <source>this is a binary file (it holds a zero byte), not text</source>
-        <translation>esto es un archivo binario (contiene un byte cero), no un texto</translation>
     </message>
     <message>
         <source>not UTF-8: byte {byte}; save the file as UTF-8</source>
@@ -12476,10 +12392,6 @@
     <message>
         <source>this picture is cut off</source>
         <translation>esta imagen está cortada</translation>
-    </message>
-    <message>
-        <source>cannot start it</source>
-        <translation>no se puede arrancar</translation>
     </message>
     <message>
         <source>this is a Helm chart, and helm is not installed: install it (helm.sh/docs/intro/install), or apply what &quot;helm template&quot; prints elsewhere</source>
@@ -13360,6 +13272,22 @@
     <message>
         <source>there is no Maqueta simulation in this picture. To make one that opens, tick Embed the simulation in the export dialog, or export it with --with-secrets</source>
         <translation>en esta imagen no hay ninguna simulación de Maqueta. Para crear una que se abra, marca Incluir la simulación al exportar, o expórtala con --with-secrets</translation>
+    </message>
+    <message>
+        <source>cannot start it: {why}</source>
+        <translation>no se puede iniciar: {why}</translation>
+    </message>
+    <message>
+        <source>it holds a zero byte, so it is a binary file, or UTF-16 that is damaged or has no byte-order mark; save it as UTF-8</source>
+        <translation>contiene un byte cero, así que es un archivo binario, o UTF-16 dañado o sin marca de orden de bytes; guárdalo como UTF-8</translation>
+    </message>
+    <message>
+        <source>duplicate key &quot;{key}&quot;</source>
+        <translation>clave repetida &quot;{key}&quot;</translation>
+    </message>
+    <message>
+        <source>not valid JSON: {why}</source>
+        <translation>no es JSON válido: {why}</translation>
     </message>
 </context>
 <context>
@@ -20523,6 +20451,14 @@
         <source>%1 (%2) has another attempt, which could not be graded.</source>
         <translation>%1 (%2) tiene otro intento, que no se pudo calificar.</translation>
     </message>
+    <message>
+        <source>%1 (%2) gets no grade: the file could not be graded.</source>
+        <translation>%1 (%2) no recibe nota: el archivo no se pudo calificar.</translation>
+    </message>
+    <message>
+        <source>The details list all %1.</source>
+        <translation>Los detalles muestran los %1.</translation>
+    </message>
 </context>
 <context>
     <name>SubjectText</name>
@@ -23928,8 +23864,8 @@
         <translation>Incluir la simulación</translation>
     </message>
     <message>
-        <source>Whoever gets the file can then read all your manifests, Secrets, notes, typed lines and files.</source>
-        <translation>Quien reciba el archivo podrá leer todos tus manifiestos, Secrets, notas, líneas escritas y archivos.</translation>
+        <source>If you tick this, whoever gets the file can read all your manifests, Secrets, notes, typed lines and files.</source>
+        <translation>Si marcas esto, quien reciba el archivo podrá leer todos tus manifiestos, Secrets, notas, líneas escritas y archivos.</translation>
     </message>
 </context>
 <context>

@@ -87,7 +87,7 @@ private Q_SLOTS:
         row("truncated YAML", "cut.yaml", deployment().left(140) + "\n  \"not closed",
             "cut\\.yaml:\\d+:\\d+: the text ends too early");
         row("truncated JSON", "cut.json", R"({"apiVersion": "v1", "kind": "Pod", "metadata": {)",
-            "cut\\.json:1:\\d+: the text ends inside the object");
+            "cut\\.json:1:\\d+: not valid JSON: unexpected end of input");
         row("a text for a number", "typed.yaml", deployment("web", "many"),
             "typed\\.yaml:6:13: spec\\.replicas: .*cannot unmarshal string");
         row("a text for a list", "list.yaml",
@@ -115,7 +115,7 @@ private Q_SLOTS:
         row("comments only", "comment.yaml", "# nothing\n---\n",
             "comment\\.yaml: no manifest found");
         row("binary", "binary.yaml", QByteArray("\x7f\x45LF\0\1\2\3", 8),
-            "binary\\.yaml:1:5: this is a binary file");
+            "binary\\.yaml:1:5: it holds a zero byte");
         row("not UTF-8", "latin.yaml",
             "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: caf\xe9}\n",
             "latin\\.yaml:3:21: not UTF-8: byte 0xe9");
@@ -163,8 +163,8 @@ private Q_SLOTS:
         row("of a newer format", R"({"format": "maqueta", "version": 999})",
             "x\\.maqueta: .*format 999.*newer Maqueta");
         row("cut", R"({"format": "maqueta", "version": 1, "topology": [)",
-            "x\\.maqueta:1:\\d+: the text ends inside the array");
-        row("not JSON", "hello", "x\\.maqueta:1:1: expected a JSON value");
+            "x\\.maqueta:1:\\d+: not valid JSON: unexpected end of input");
+        row("not JSON", "hello", "x\\.maqueta:1:1: not valid JSON");
         row("of something else", R"({"name": "web"})",
             "x\\.maqueta: .*not a Maqueta simulation file");
         row("without machines", R"({"format": "maqueta", "version": 1, "topology": []})",
@@ -186,7 +186,7 @@ private Q_SLOTS:
             "x\\.maqueta: topology, machine 1: there is no field called \"cpus\"");
         row("empty", "", "x\\.maqueta: the file is empty");
         row("binary", QByteArray("\x89PNG\0\0", 6), "x\\.maqueta:1:\\d+: .*(binary|not UTF-8)");
-        row("deep", repeated("[", 100'000), "x\\.maqueta:1:\\d+: nested more than 200 levels");
+        row("deep", repeated("[", 100'000), "x\\.maqueta:1:\\d+: nested more than 2000 levels");
     }
     void documents() {
         QFETCH(QByteArray, text);
@@ -212,8 +212,8 @@ private Q_SLOTS:
         };
         const QByteArray good = R"({"at": "1s", "act": "cordon", "node": "worker-1"})"
                                 "\n";
-        row("not JSON", good + "power off\n", "acts:2:1: expected a JSON value");
-        row("cut", good + R"({"at": "2s")", "acts:2:\\d+: the text ends inside the object");
+        row("not JSON", good + "power off\n", "acts:2:1: not valid JSON");
+        row("cut", good + R"({"at": "2s")", "acts:2:\\d+: not valid JSON: unexpected end of input");
         row("no time", R"({"act": "power-off", "machine": "worker-1"})",
             "acts:1: action 1: \"at\" is missing");
         row("no length of time", R"({"at": "soon", "act": "power-off", "machine": "worker-1"})",

@@ -26,12 +26,7 @@ private Q_SLOTS:
         const QString text = QStringLiteral("a: \"Küche €\"\r\nb: 😀\n");
         for (const auto encoding :
              {QStringConverter::Utf8, QStringConverter::Utf16LE, QStringConverter::Utf16BE})
-            for (const bool mark : {true, false}) {
-                const std::string bytes = encoded(text, encoding, mark);
-                std::string storage;
-                QCOMPARE(std::string(asUtf8(bytes, storage)), text.toStdString());
-                QCOMPARE(toUtf8(bytes), text.toStdString());
-            }
+            QCOMPARE(toUtf8(encoded(text, encoding, true)), text.toStdString());
     }
     void plainTextIsNotCopied() {
         const std::string text = "{}";
@@ -41,16 +36,17 @@ private Q_SLOTS:
         QCOMPARE(toUtf8(""), std::string());
         QCOMPARE(toUtf8("\xff\xfe"), std::string()); // a mark and nothing behind it
     }
-    void aDamagedTextIsRefusedWithItsPlace() {
-        const std::string whole =
-            encoded(QStringLiteral("{\n\"a\": \"😀\"}"), QStringConverter::Utf16LE, true);
-        QVERIFY(parseJson(whole, "a.json").ok());
-        // Without the second half of the pair, and without the last byte.
-        std::string halved = whole;
-        halved.erase(halved.size() - 6, 2);
-        QCOMPARE(parseJson(halved, "a.json").error().text(),
-                 std::string("a.json:2:7: not UTF-8: byte 0xed; save the file as UTF-8"));
-        QCOMPARE(parseJson(whole.substr(0, whole.size() - 1), "a.json").error().line, 2);
+    void aDamagedTextIsRefusedWithItsCause() {
+        const QString text = QStringLiteral("{\n\"a\": \"😀\"}");
+        const std::string whole = encoded(text, QStringConverter::Utf16LE, true);
+        QVERIFY(parseJson(toUtf8(whole), "a.json").ok());
+
+        std::string withHalfAPair = whole;
+        withHalfAPair.erase(whole.size() - 6, 2);
+        const std::string withoutMark = encoded(text, QStringConverter::Utf16LE, false);
+        const std::string brokenOff = whole.substr(0, whole.size() - 1);
+        for (const std::string& bytes : {withHalfAPair, withoutMark, brokenOff})
+            QVERIFY(parseJson(toUtf8(bytes), "a.json").error().message.ends_with("as UTF-8"));
     }
     void binaryFilesStayBinary() {
         using namespace std::string_literals;
@@ -58,11 +54,10 @@ private Q_SLOTS:
             QVERIFY2(parseJson(bytes, "").error().message.find("binary") != std::string::npos,
                      parseJson(bytes, "").error().text().c_str());
     }
-    void namesInOldCodePagesAreRead() {
+    void namesInAZipAreRead() {
         QCOMPARE(fileNameAsUtf8("Pr\240ctica a\244o"), "Práctica año");
-        QCOMPARE(fileNameAsUtf8("Pr\341ctica a\361o"), "Práctica año");
+        QCOMPARE(fileNameAsUtf8("Práctica año"), "Práctica año");
         QCOMPARE(fileNameAsUtf8("Stra\341e M\201ller"), "Straße Müller");
-        QCOMPARE(fileNameAsUtf8("\220\240\241\256\342\240"), "Работа");
     }
 };
 

@@ -88,7 +88,7 @@ private Q_SLOTS:
             for (const int count : replicas)
                 work.acts.push_back({{{}, sim::seconds(1 + 5 * std::ssize(work.acts))},
                                      {{"act", "scale"}, {"name", "web"}, {"replicas", count}}});
-            auto made = lessons::attempt(*lesson, *start, work, name);
+            auto made = lessons::attempt(*lesson, *start, work, name, base::untranslated);
             QVERIFY(made);
             // Eve has given her copy of the exercise a goal that is met from the start.
             if (name == "Eve")

@@ -60,7 +60,7 @@ class MigrationsTest : public QObject {
             apply.objects.push_back(object.json);
         MAQUETA_CHECK(run.act(apply).ok());
         run.advance(run.now() + sim::minutes(2));
-        return document::kept(fresh, run);
+        return document::kept(fresh, run, base::untranslated);
     }
 
     static document::Document reopened(const QString& way) {

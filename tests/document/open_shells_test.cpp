@@ -41,7 +41,8 @@ class OpenShellsTest : public tests::ProgramTest {
         document::Document saved;
         saved.topology = story_->history().startTopology();
         saved.seed = story_->world().seed();
-        base::Json json = document::toJson(document::kept(saved, story_->history()));
+        base::Json json =
+            document::toJson(document::kept(saved, story_->history(), base::untranslated));
         json["model"] = json["model"].get<int>() - 1;
         write("old.maqueta", QByteArray::fromStdString(json.dump()));
 

@@ -2,7 +2,7 @@
 // no depth, size or byte of a text keeps a document from opening.
 #include "app/platform/files.h"
 #include "app/storage/document_file.h"
-#include "base/saved_json.h"
+#include "base/json.h"
 #include "cluster/model_number.h"
 #include "document/shown.h"
 #include "picture/picture.h"
@@ -21,7 +21,7 @@ class ReplayTest : public QObject {
         document::Document document;
         document.topology = story.history().startTopology();
         document.seed = story.world().seed();
-        return document::kept(std::move(document), story.history());
+        return document::kept(std::move(document), story.history(), base::untranslated);
     }
     static document::Document readBack(const Json& json) {
         auto document = document::fromText(json.dump(), "a.maqueta");
@@ -90,7 +90,8 @@ private Q_SLOTS:
         QCOMPARE(history.journal().begin() != nullptr, replayed->diverged);
 
         history.advance(history.now() + sim::seconds(20));
-        document::Document again = readBack(document::toJson(document::kept(document, history)));
+        document::Document again =
+            readBack(document::toJson(document::kept(document, history, base::untranslated)));
         QVERIFY(!document::replay(again, {})->diverged);
         history.switchTo(0, story.world().now() + sim::minutes(1));
         QCOMPARE(cluster::pictureOf(history.world()).workloads.front().available, 5);

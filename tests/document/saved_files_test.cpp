@@ -52,7 +52,7 @@ spec:
         document::Document document;
         document.topology = story.history().startTopology();
         document.seed = story.world().seed();
-        return document::kept(std::move(document), story.history());
+        return document::kept(std::move(document), story.history(), base::untranslated);
     }
     // It goes through the file's text, as a later version would read it.
     static history::History reopened(const document::Document& document) {

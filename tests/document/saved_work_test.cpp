@@ -30,7 +30,7 @@ class SavedWorkTest : public QObject {
         document::Document document;
         document.topology = story.history().startTopology();
         document.seed = story.world().seed();
-        return document::kept(std::move(document), story.history());
+        return document::kept(std::move(document), story.history(), base::untranslated);
     }
     static std::set<std::string> podsOf(const cluster::Picture& picture) {
         std::set<std::string> names;
@@ -49,7 +49,8 @@ private Q_SLOTS:
         const document::Document document = loaded(file + ".maqueta");
         history::History history = tests::opened(document);
         // Saved now and opened by another model, it is the same again.
-        const auto later = tests::fromOtherModel(document::kept(document, history));
+        const auto later =
+            tests::fromOtherModel(document::kept(document, history, base::untranslated));
         QVERIFY2(later.ok(), later ? "" : later.error().text().c_str());
         QVERIFY(later->journal.begin());
         QVERIFY(later->layout == document.layout);
@@ -201,7 +202,8 @@ private Q_SLOTS:
     void everyBranchGoesOnFromItsEnd() {
         const document::Document document = loaded("class.maqueta");
         history::History history = tests::opened(document);
-        const auto later = tests::fromOtherModel(document::kept(document, history));
+        const auto later =
+            tests::fromOtherModel(document::kept(document, history, base::untranslated));
         QVERIFY(later.ok());
         history::History again = tests::opened(*later);
         again.switchTo(0, {});
@@ -234,7 +236,8 @@ private Q_SLOTS:
         QVERIFY(same.ok());
         QCOMPARE(same->journal.branches().size(), std::size_t{1});
         history::History again = tests::opened(*same);
-        QCOMPARE(document::toText(document::kept(*same, again)), document::toText(document));
+        QCOMPARE(document::toText(document::kept(*same, again, base::untranslated)),
+                 document::toText(document));
 
         const auto other = tests::fromOtherModel(document);
         QVERIFY2(other.ok(), other ? "" : other.error().text().c_str());
@@ -272,8 +275,9 @@ private Q_SLOTS:
         QVERIFY(history.refusedActs().empty());
         QCOMPARE(tests::shown(history).dump(1), tests::expectedOf("class").dump(1));
         // What was done now is what is saved: it runs again exactly.
-        const auto again =
-            document::fromJson(document::toJson(document::kept(*document, history)), "new.maqueta");
+        const auto again = document::fromJson(
+            document::toJson(document::kept(*document, history, base::untranslated)),
+            "new.maqueta");
         history::History same = tests::opened(*again);
         QCOMPARE(same.world().fingerprint().text(), history.world().fingerprint().text());
         QCOMPARE(same.replacedPods(), std::size_t{0});
@@ -283,7 +287,8 @@ private Q_SLOTS:
         const document::Document document = loaded("class.maqueta");
         history::History history = tests::opened(document);
         history.advance(history.now() + sim::minutes(20));
-        const std::string text = document::fileText(document::kept(document, history));
+        const std::string text =
+            document::fileText(document::kept(document, history, base::untranslated));
         QVERIFY2(text.size() < 200'000, std::to_string(text.size()).c_str());
     }
 

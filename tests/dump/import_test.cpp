@@ -154,8 +154,8 @@ private Q_SLOTS:
         history::History run = tests::opened(*document);
         const std::string changes = changesWithin(run, sim::minutes(2));
         QVERIFY2(changes == "[]", changes.c_str());
-        const auto again =
-            document::fromText(document::fileText(document::kept(*document, run)), "");
+        const auto again = document::fromText(
+            document::fileText(document::kept(*document, run, base::untranslated)), "");
         QVERIFY(again.ok() && !again->origin->assumed.empty());
         QCOMPARE(said(again->origin->assumed), said(document->origin->assumed));
 

@@ -370,7 +370,7 @@ void ReaderTest::aFlawSaysWhereItIs() {
     QVERIFY(reading->flaws.at(0).text().starts_with(other + ":1:1: nodes \"a\" already"));
     const base::Error cut = readingOf(both.substr(0, both.find("Pod"))).flaws.at(0);
     QCOMPARE(cut.line, 4);
-    QVERIFY2(cut.message.find("is not closed") != string::npos, cut.message.c_str());
+    QVERIFY2(cut.message.find("missing closing quote") != string::npos, cut.message.c_str());
     for (const auto& [text, told] :
          {std::pair{" \n", "the file is empty"},
           {"NAME   STATUS\na      Ready\n", "use kubectl get with -o json"},

@@ -32,7 +32,7 @@ void require(bool holds, const char* what) {
 
 bool fuzzJson(std::string_view bytes) {
     base::Warnings warnings;
-    static_cast<void>(base::parseJsonStream(std::make_shared<std::string>(bytes), "f", warnings));
+    static_cast<void>(base::parseJsonStream(bytes, "f", warnings));
     base::Places lines;
     const auto tree = base::parseJson(bytes, "f", &lines);
     if (!tree) return false;

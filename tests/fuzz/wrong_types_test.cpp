@@ -161,7 +161,7 @@ class WrongTypesTest : public QObject {
         saved.journal = run.journal();
         const QTemporaryDir folder;
         const std::string file = folder.filePath("odd.maqueta").toStdString();
-        QVERIFY(app::saveDocument(document::kept(saved, run), file).ok());
+        QVERIFY(app::saveDocument(document::kept(saved, run, base::untranslated), file).ok());
         const auto opened = app::loadDocument(file);
         QVERIFY2(opened.ok(), opened ? "" : opened.error().text().c_str());
         history::History again(opened->topology, *opened->settings.configuration(), opened->seed);

@@ -28,7 +28,8 @@ class ExerciseTest : public QObject {
     // It returns the hand-in as its file has it.
     Json handIn(std::vector<lessons::ScriptAct> acts, int seconds = 90) const {
         const lessons::Solution script{std::move(acts), sim::seconds(seconds), {}};
-        return document::toJson(lessons::attempt(lesson_, *start_, script, "Seat 3")->handIn);
+        return document::toJson(
+            lessons::attempt(lesson_, *start_, script, "Seat 3", base::untranslated)->handIn);
     }
     lessons::Grade graded(const Json& file) const {
         return lessons::grade(lesson_, *start_, *document::fromJson(file, {}));

@@ -156,7 +156,8 @@ private Q_SLOTS:
         bad("empty file", "a.yaml", "", "/a.yaml: the file is empty");
         bad("only comments", "a.yaml", "# nothing\n", "/a.yaml: no manifest found");
         bad("binary file", "a.yaml", QByteArray("\x1f\x8b\x08\x00zz", 6),
-            "/a.yaml:1:3: this is a binary file (it holds a zero byte), not text");
+            "/a.yaml:1:3: it holds a zero byte, so it is a binary file, or UTF-16 that is damaged "
+            "or has no byte-order mark; save it as UTF-8");
         bad("not UTF-8", "a.yaml", "kind: Pod\nname: caf\xe9\n",
             "/a.yaml:2:10: not UTF-8: byte 0xe9; save the file as UTF-8");
         bad("no kind", "a.yaml", "apiVersion: v1\nmetadata: {name: a}\n",
@@ -199,7 +200,7 @@ private Q_SLOTS:
             "/a.yaml:3:20: the text ends too early: found unexpected end of stream, while scanning "
             "a quoted scalar that begins at line 3, column 18");
         bad("truncated JSON", "a.json", "{\"apiVersion\": \"v1\",\n\"kind\": \"Po",
-            "/a.json:2:9: the string that begins here is not closed: '\"' is missing");
+            "/a.json:2:12: not valid JSON: invalid string: missing closing quote");
         bad("deep YAML", "a.yaml", "a:\n " + QByteArray("- ").repeated(100000),
             "/a.yaml:2:400: nested more than 200 levels deep");
         bad("deep JSON", "a.json", QByteArray("[").repeated(100000),
@@ -209,7 +210,7 @@ private Q_SLOTS:
         bad("10 MB on a line, YAML", "a.yaml", "a: " + QByteArray(10'000'000, 'x'),
             "/a.yaml:1:1: manifest without kind");
         bad("10 MB on a line, JSON", "a.json", "{\"a\": \"" + QByteArray(10'000'000, 'x'),
-            "/a.json:1:7: the string that begins here is not closed: '\"' is missing");
+            "/a.json:1:10000008: not valid JSON: invalid string: missing closing quote");
         bad("10 MB of one word", "a.yaml", QByteArray(10'000'000, 'x'),
             "/a.yaml:1:1: expected a map here, such as \"kind: Pod\"");
     }

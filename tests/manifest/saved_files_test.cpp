@@ -77,6 +77,10 @@ private Q_SLOTS:
             put(name, encoder.encode(text));
         };
         save("a.yaml", twoPods);
+        if (!mark && encoding != QStringConverter::Utf8) {
+            QVERIFY(read("a.yaml").endsWith("has no byte-order mark; save it as UTF-8"));
+            return;
+        }
         QCOMPARE(read("a.yaml"), QString("a b"));
         save("a.json", podJson("a") + "\n" + podJson("b") + "\n");
         QCOMPARE(read("a.json"), QString("a b"));
@@ -103,7 +107,10 @@ private Q_SLOTS:
         put("lines.json", podJson("a") + "\n---\n" + podJson("b"));
         QCOMPARE(read("lines.json"), QString("a b"));
         put("bad.json", podJson("a") + "\n,\n" + podJson("b"));
-        QCOMPARE(read("bad.json"), QString("bad.json:2:1: expected a JSON value, found ','"));
+        QCOMPARE(
+            read("bad.json"),
+            QString(
+                "bad.json:2:1: not valid JSON: unexpected ','; expected '[', '{', or a literal"));
     }
 
     void aKeyThatStandsTwiceIsAWarningAndTheLastOneCounts() {

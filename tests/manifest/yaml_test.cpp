@@ -141,7 +141,8 @@ private Q_SLOTS:
             QByteArray("\x7f"
                        "ELF\0\x01",
                        6),
-            ":1:5: this is a binary file (it holds a zero byte), not text");
+            ":1:5: it holds a zero byte, so it is a binary file, or UTF-16 that is damaged or has "
+            "no byte-order mark; save it as UTF-8");
         bad("not UTF-8", "a: 1\nb: \xff\n", ":2:4: not UTF-8: byte 0xff; save the file as UTF-8");
         bad("control character", "a: 1\nb: x\x01y\n", ":2:5: control characters are not allowed");
         bad("duplicate key", "a: 1\nb:\n  c: 1\n  d: 1\n  c: 2\n",

@@ -66,7 +66,8 @@ private Q_SLOTS:
         const base::Json expected = tests::expectedOf(name.toStdString());
         history::History history = tests::opened(*document);
         // It is saved again and opened again before it goes on.
-        auto again = document::fromText(document::toText(document::kept(*document, history)), "");
+        auto again = document::fromText(
+            document::toText(document::kept(*document, history, base::untranslated)), "");
         QVERIFY(again.ok());
         auto replayed = document::replay(*again, tests::configurationOf(*again));
         QVERIFY(!replayed->diverged);
@@ -97,7 +98,8 @@ private Q_SLOTS:
             const store::Root root = history.world().storeRoot();
             QVERIFY(root.table.find(api::keyOf(api::Kind::ServiceAccount, "school", "default")));
             QCOMPARE(manifest::objectsToApply(root).size(), 4U);
-            document = document::fromText(document::toText(document::kept(*document, history)), "");
+            document = document::fromText(
+                document::toText(document::kept(*document, history, base::untranslated)), "");
         }
     }
 
@@ -155,7 +157,8 @@ private Q_SLOTS:
         const std::string yaml = manifest::yamlToApply(history.world().storeRoot()).text;
         QVERIFY(yaml.find("name: applied") != std::string::npos);
         QVERIFY(yaml.find(std::string(2 * 451, ' ') + "a: end") != std::string::npos);
-        QVERIFY(!document::warningOfSave(document::kept(*document, history), {}));
+        QVERIFY(
+            !document::warningOfSave(document::kept(*document, history, base::untranslated), {}));
     }
 };
 

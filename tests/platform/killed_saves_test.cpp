@@ -1,6 +1,6 @@
 // A program that saves again and again and is killed at any moment, on a disk that is full now and
 // then: what it said was saved is there, whole, and nothing older.
-#include "app/platform/child.h"
+#include "app/platform/child_watcher.h"
 #include "app/storage/document_file.h"
 #include "platform/small_disk.h"
 #include "test_program.h"
@@ -129,8 +129,7 @@ private Q_SLOTS:
 
         const pid_t program = ::fork();
         if (program == 0) {
-            const auto watched = maqueta::platform::endWithThisProgram(child.processId(),
-                                                                       folder.path().toStdString());
+            const maqueta::platform::ChildWatcher watcher(child.processId(), folder.path());
             ::raise(SIGKILL);
         }
 

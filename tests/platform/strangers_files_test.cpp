@@ -56,7 +56,7 @@ private Q_SLOTS:
     void initTestCase() {
         lesson_ = *app::loadLesson("empty-a-worker");
         work_ = lessons::attempt(lesson_, *lessons::startOf(lesson_), *lesson_.exercise->solution,
-                                 "Ana")
+                                 "Ana", base::untranslated)
                     ->handIn;
     }
 

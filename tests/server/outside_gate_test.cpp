@@ -78,7 +78,7 @@ class OutsideGateTest : public QObject {
         history::History run = stage_->history();
         document::Document document;
         document.topology = run.startTopology();
-        return document::kept(document, run);
+        return document::kept(document, run, base::untranslated);
     }
 
     // With its save points unpacked.
@@ -172,6 +172,10 @@ private Q_SLOTS:
             "PUT / HTTP/1.1\r\nContent-Length: 9\r\n\r\nCookie: a");
         row("pipelined", "GET /a HTTP/1.1\r\n\r\nGET /b HTTP/1.1\r\nCookie: a\r\n\r\n",
             "GET /a HTTP/1.1\r\n\r\n");
+        row("a trailer",
+            "PUT / HTTP/1.1\r\nTransfer-Encoding: "
+            "chunked\r\n\r\nb\r\n0\r\nCookie:a\r\n0\r\nCookie: a\r\n\r\n",
+            "PUT / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\nb\r\n0\r\nCookie:a\r\n0\r\n\r\n");
         row("cut off", "GET http://h/ HTTP/1.1\r\nCookie: a", "GET http://h/ HTTP/1.1\r\n");
         row("no HTTP", "SET a\r\nCookie: a\r\n", "SET a\r\nCookie: a\r\n");
         row("nothing", "", "");

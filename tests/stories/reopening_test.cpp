@@ -302,7 +302,7 @@ private Q_SLOTS:
         story_->run(sim::milliseconds(200));
 
         history::History& run = story_->history();
-        run.adopt(*document::fromSavedStates(document::kept({}, run).journal,
+        run.adopt(*document::fromSavedStates(document::kept({}, run, base::untranslated).journal,
                                              history::BeginReason::OtherModel));
         if (what == "drain")
             story_->act(cluster::DeleteObject{"PodDisruptionBudget", "default", "web", {}});

@@ -134,9 +134,9 @@ private Q_SLOTS:
         stage_.close();
         write(folder + "/autosave-one.maqueta", 101);
         write(folder + "/autosave-7.maqueta", 107); // as older versions named them
-        QFile lock(folder + "/autosave-one.maqueta.lock");
+        QFile lock(folder + "/autosave-one.maqueta.path");
         QVERIFY(lock.open(QIODevice::WriteOnly));
-        lock.write("/home/somebody/R&D <b>shop.maqueta\n");
+        lock.write("/home/somebody/R&D <b>shop.maqueta");
         lock.close();
         stage_.open();
         QVERIFY(bar()->isVisible());

@@ -10,10 +10,6 @@ bool openPipe(std::array<int, 2>& ends) {
     return ::pipe2(ends.data(), O_CLOEXEC) == 0;
 }
 
-int spawnFlags() {
-    return 0;
-}
-
 double peakUnitsPerMiB() {
     return 1 << 10;
 }
@@ -42,10 +38,6 @@ bool dropAccessList(int) {
 
 bool syncToDisk(int file) {
     return ::fsync(file) == 0;
-}
-
-const char* settingsInHome() {
-    return "/.config/maqueta";
 }
 
 std::string runtimeParent() {

@@ -7,7 +7,6 @@
 
 #include <copyfile.h>
 #include <fcntl.h>
-#include <spawn.h>
 #include <sys/acl.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -30,11 +29,6 @@ bool openPipe(std::array<int, 2>& ends) {
     if (::pipe(ends.data()) != 0) return false;
     for (const int end : ends) ::fcntl(end, F_SETFD, FD_CLOEXEC);
     return true;
-}
-
-// Another thread may be between the two steps of openPipe().
-int spawnFlags() {
-    return POSIX_SPAWN_CLOEXEC_DEFAULT;
 }
 
 double peakUnitsPerMiB() {
@@ -72,10 +66,6 @@ bool dropAccessList(int file) {
 // fsync() leaves the bytes in the drive's cache, but some file systems offer nothing else.
 bool syncToDisk(int file) {
     return ::fcntl(file, F_FULLFSYNC) != -1 || ::fsync(file) == 0;
-}
-
-const char* settingsInHome() {
-    return "/Library/Application Support/Maqueta";
 }
 
 std::string runtimeParent() {

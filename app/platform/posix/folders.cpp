@@ -5,22 +5,10 @@
 #include <cerrno>
 #include <cstdlib>
 
-#include <pwd.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 namespace maqueta::platform {
-
-std::string settingsFolder() {
-    const char* config = std::getenv("XDG_CONFIG_HOME");
-    if (config && *config == '/') return std::string(config) + "/maqueta";
-    const char* home = std::getenv("HOME");
-    if (!home || !*home) {
-        const passwd* user = ::getpwuid(::geteuid());
-        home = user ? user->pw_dir : "";
-    }
-    return std::string(home) + native::settingsInHome();
-}
 
 base::Result<std::string> runtimeFolder() {
     const char* runtime = std::getenv("XDG_RUNTIME_DIR");
@@ -40,17 +28,6 @@ base::Result<std::string> runtimeFolder() {
 std::vector<std::string> spareFolders() {
     std::error_code none;
     return {std::filesystem::temp_directory_path(none).string(), "/var/tmp", "/dev/shm"};
-}
-
-TemporaryFolder::TemporaryFolder() {
-    std::error_code failed;
-    std::string name = std::filesystem::temp_directory_path(failed) / "maqueta-XXXXXX";
-    if (!failed && ::mkdtemp(name.data())) path_ = name;
-}
-
-TemporaryFolder::~TemporaryFolder() {
-    std::error_code none;
-    if (isValid()) std::filesystem::remove_all(path_, none);
 }
 
 } // namespace maqueta::platform

@@ -9,8 +9,6 @@ namespace maqueta::platform::native {
 
 // No program that this one starts inherits the ends.
 bool openPipe(std::array<int, 2>& ends);
-// Returns the flags of its own that the system's posix_spawn() needs.
-int spawnFlags();
 // Returns how many units of ru_maxrss make one MiB.
 double peakUnitsPerMiB();
 
@@ -24,8 +22,6 @@ bool dropAccessList(int file);
 // Returns when the file would outlive a power cut.
 bool syncToDisk(int file);
 
-// Returns where the settings lie in the home folder, such as "/.config/maqueta".
-const char* settingsInHome();
 // Returns the folder that holds the runtime folder when no variable names one.
 std::string runtimeParent();
 // On macOS, raises the limit of open files, and after a start from the Finder sets the folder, the

@@ -7,6 +7,7 @@
 #include <ctime>
 #include <string>
 
+#include <sys/resource.h>
 #include <unistd.h>
 
 namespace maqueta::platform {
@@ -26,6 +27,12 @@ std::int64_t processId() {
 
 double processSeconds() {
     return static_cast<double>(std::clock()) / CLOCKS_PER_SEC;
+}
+
+double peakMiB() {
+    rusage used{};
+    ::getrusage(RUSAGE_SELF, &used);
+    return static_cast<double>(used.ru_maxrss) / native::peakUnitsPerMiB();
 }
 
 double threadSeconds() {

@@ -15,11 +15,6 @@ bool makePrivateFolder(const std::filesystem::path& path) {
 
 } // namespace
 
-// Recovery copies are large, so they stay out of the part of a profile that roams.
-std::string settingsFolder() {
-    return (knownFolder(FOLDERID_LocalAppData) / "Maqueta").string();
-}
-
 base::Result<std::string> runtimeFolder() {
     const std::filesystem::path path = std::filesystem::path(settingsFolder()) / "run";
     std::error_code toldBelow;
@@ -34,24 +29,6 @@ std::vector<std::string> spareFolders() {
     std::error_code none;
     return {std::filesystem::temp_directory_path(none).string(),
             knownFolder(FOLDERID_Documents).string()};
-}
-
-TemporaryFolder::TemporaryFolder() {
-    std::error_code failed;
-    const std::filesystem::path all = std::filesystem::temp_directory_path(failed);
-    const std::string name = "maqueta-" + std::to_string(::GetCurrentProcessId()) + '-';
-    for (int i = 0; !failed && !isValid(); ++i) {
-        const std::filesystem::path path = all / (name + std::to_string(i));
-        if (makePrivateFolder(path))
-            path_ = path;
-        else if (::GetLastError() != ERROR_ALREADY_EXISTS)
-            return;
-    }
-}
-
-TemporaryFolder::~TemporaryFolder() {
-    std::error_code none;
-    if (isValid()) std::filesystem::remove_all(path_, none);
 }
 
 } // namespace maqueta::platform

@@ -1,9 +1,11 @@
 #include "app/platform/process.h"
 
-#include "app/platform/windows/usage.h"
 #include "app/platform/windows/win32.h"
 
+#include <QStandardPaths>
+
 #include <cxxabi.h>
+#include <psapi.h>
 
 namespace maqueta::platform {
 namespace {
@@ -15,6 +17,22 @@ namespace {
     abi::__cxa_thread_atexit([](void*) {}, nullptr, nullptr);
 }
 
+// `ask` is GetProcessTimes or GetThreadTimes.
+double secondsOf(decltype(::GetProcessTimes)* ask, HANDLE whose) {
+    FILETIME made{}, ended{}, kernel{}, user{};
+    ask(whose, &made, &ended, &kernel, &user);
+    std::uint64_t ticks = 0;
+    for (const FILETIME& part : {kernel, user})
+        ticks += std::uint64_t{part.dwHighDateTime} << 32 | part.dwLowDateTime;
+    return static_cast<double>(ticks) / 1e7;
+}
+
+double memoryMiB(SIZE_T PROCESS_MEMORY_COUNTERS::*counter) {
+    PROCESS_MEMORY_COUNTERS memory{};
+    ::GetProcessMemoryInfo(::GetCurrentProcess(), &memory, sizeof memory);
+    return static_cast<double>(memory.*counter) / (1 << 20);
+}
+
 } // namespace
 
 std::int64_t processId() {
@@ -22,7 +40,11 @@ std::int64_t processId() {
 }
 
 double residentMiB() {
-    return static_cast<double>(memoryOf(::GetCurrentProcess()).WorkingSetSize) / (1 << 20);
+    return memoryMiB(&PROCESS_MEMORY_COUNTERS::WorkingSetSize);
+}
+
+double peakMiB() {
+    return memoryMiB(&PROCESS_MEMORY_COUNTERS::PeakWorkingSetSize);
 }
 
 double processSeconds() {
@@ -42,7 +64,7 @@ void addOwnFolderToPath() {
     const std::filesystem::path folder = ownProgram().parent_path();
     std::error_code unknown;
     if (!std::filesystem::exists(folder / "kubectl.exe", unknown) ||
-        !findProgram(L"kubectl").empty())
+        !QStandardPaths::findExecutable("kubectl").isEmpty())
         return;
     ::_wputenv_s(L"PATH", (variable(L"PATH") + L';' + folder.native()).c_str());
 }

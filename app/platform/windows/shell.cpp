@@ -2,6 +2,9 @@
 
 #include "app/platform/windows/win32.h"
 
+#include <QDir>
+#include <QStandardPaths>
+
 #include <filesystem>
 #include <set>
 
@@ -44,7 +47,8 @@ std::set<std::string> filesLike(const std::string& pattern) {
 } // namespace
 
 std::string userShell() {
-    if (const std::wstring newer = findProgram(L"pwsh"); !newer.empty()) return narrow(newer);
+    if (const QString newer = QStandardPaths::findExecutable("pwsh"); !newer.isEmpty())
+        return QDir::toNativeSeparators(newer).toStdString();
     const std::wstring system = textFrom(::GetSystemDirectoryW);
     const std::wstring builtIn = system + LR"(\WindowsPowerShell\v1.0\powershell.exe)";
     std::error_code unknown;

@@ -51,29 +51,6 @@ std::wstring quotedWord(std::wstring_view word) {
     return out.append(backslashes, L'\\') + L'"';
 }
 
-std::wstring findProgram(const std::wstring& name) {
-    std::filesystem::path file(name);
-    if (!file.has_extension()) file += L".exe";
-    std::error_code none;
-    if (file.is_absolute()) return std::filesystem::exists(file, none) ? file.native() : L"";
-    std::wstring folder;
-    bool inQuotes = false;
-    for (const wchar_t c : variable(L"PATH") + L';') {
-        if (c == L'"') {
-            inQuotes = !inQuotes;
-        } else if (c != L';' || inQuotes) {
-            folder += c;
-        } else {
-            const std::filesystem::path program = folder / file;
-            if (program.is_absolute() &&
-                ::GetFileAttributesW(program.c_str()) != INVALID_FILE_ATTRIBUTES)
-                return program.native();
-            folder.clear();
-        }
-    }
-    return {};
-}
-
 base::Error systemRefusal(const char* doing, DWORD code, const std::string& path) {
     if (code == ERROR_SHARING_VIOLATION || code == ERROR_LOCK_VIOLATION)
         return base::refusal({MAQUETA_TEXT("Refusals", "another program has it open")}, path);

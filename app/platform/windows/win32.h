@@ -32,9 +32,6 @@ std::wstring variable(const wchar_t* name);
 std::filesystem::path knownFolder(const GUID& id);
 // Returns a word of a command line in the form that the C runtime reads back as that word.
 std::wstring quotedWord(std::wstring_view word);
-// Looks for NAME.exe on the PATH, and returns an empty text when it is not there. The system's own
-// search would begin in the current folder, where a stranger's files may lie.
-std::wstring findProgram(const std::wstring& name);
 
 struct HandleCloser {
     void operator()(HANDLE handle) const { ::CloseHandle(handle); }

@@ -1,5 +1,6 @@
 #include "app/playback/past/past_replay.h"
 
+#include "app/storage/spanish.h"
 #include "document/saved_states.h"
 
 #include <QDeadlineTimer>
@@ -35,7 +36,7 @@ bool PastReplay::catchUp(const history::History& shown) {
     if (!replayer_.finished()) return false;
     if (replayer_.diverged()) {
         // As document::replay() does. The preview has read these save points.
-        adopt(document::fromSavedStates(preview_.toKeep(shown),
+        adopt(document::fromSavedStates(preview_.toKeep(shown, spanishPattern),
                                         history::BeginReason::OtherFingerprint)
                   .value());
         deadline = QDeadlineTimer::Forever;
@@ -50,7 +51,7 @@ bool PastReplay::catchUp(const history::History& shown) {
         return history().now();
     });
     if (history().now() < end) return false;
-    if (!replayer_.diverged()) adopt(preview_.toKeep(shown));
+    if (!replayer_.diverged()) adopt(preview_.toKeep(shown, spanishPattern));
     return true;
 }
 

@@ -1,6 +1,6 @@
 #include "app/session/terminal/child_process.h"
 
-#include "app/platform/child.h"
+#include "app/platform/child_watcher.h"
 
 #include <QDeadlineTimer>
 #include <QProcess>
@@ -54,9 +54,9 @@ void ChildProcess::run(const Start& start, const std::function<void()>& wake) {
     process.start(start.program, start.args);
 
     Output gathered;
-    std::shared_ptr<void> watched;
+    std::optional<platform::ChildWatcher> watcher;
     if (process.waitForStarted())
-        watched = platform::endWithThisProgram(process.processId(), start.ownFolder.toStdString());
+        watcher.emplace(process.processId(), start.ownFolder);
     else
         gathered = {{}, process.errorString().toStdString() + '\n', cannotStart};
 

@@ -13,8 +13,8 @@ QString kubectlFolderTemplate() {
            "XXXXXX";
 }
 
-std::unique_ptr<platform::FileLock> lockKubectlFolder(const QString& path) {
-    return platform::FileLock::take((path + "/lock").toStdString());
+std::unique_ptr<QLockFile> lockKubectlFolder(const QString& path) {
+    return platform::lockFile(path + "/lock");
 }
 
 } // namespace

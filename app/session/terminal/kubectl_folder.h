@@ -15,7 +15,7 @@ public:
     static void removeAbandoned();
 
 private:
-    std::unique_ptr<platform::FileLock> lock_;
+    std::unique_ptr<QLockFile> lock_;
 };
 
 } // namespace maqueta::app

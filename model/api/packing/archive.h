@@ -4,7 +4,7 @@
 
 #include "api/fields.h"
 #include "base/hash.h"
-#include "base/saved_json.h"
+#include "base/json.h"
 
 #include <bit>
 #include <cstdint>

@@ -2,104 +2,52 @@
 
 #include "base/utf8.h"
 
-#include <cstdint>
-#include <optional>
+#include <boost/endian/conversion.hpp>
+#include <boost/locale/encoding_utf.hpp>
+
+#include <cstring>
 
 namespace maqueta::base {
 
-namespace {
-
-enum class ByteOrder { LittleEndian, BigEndian };
-
-// The byte order of a text in UTF-16; nothing for every other text.
-std::optional<ByteOrder> utf16Order(std::string_view bytes) {
-    if (bytes.starts_with("\xff\xfe")) return ByteOrder::LittleEndian;
-    if (bytes.starts_with("\xfe\xff")) return ByteOrder::BigEndian;
-    // Without a mark: a text begins with a character of ASCII, whose other byte is zero. A second
-    // one is asked for, because binary files may begin like that by chance.
-    const auto isAscii = [](char c) {
-        return (c >= ' ' && c <= '~') || c == '\n' || c == '\r' || c == '\t';
-    };
-    if (bytes.size() < 4) return {};
-    if (isAscii(bytes[0]) && bytes[1] == '\0' && isAscii(bytes[2]) && bytes[3] == '\0')
-        return ByteOrder::LittleEndian;
-    if (bytes[0] == '\0' && isAscii(bytes[1]) && bytes[2] == '\0' && isAscii(bytes[3]))
-        return ByteOrder::BigEndian;
-    return {};
-}
-
-std::string fromUtf16(std::string_view bytes, ByteOrder order) {
-    const std::size_t high = order == ByteOrder::BigEndian ? 0 : 1;
-    const auto unit = [&](std::size_t at) {
-        const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(bytes[i]); };
-        return std::uint32_t{byte(at + high)} << 8 | byte(at + 1 - high);
-    };
-    std::string out;
-    out.reserve(bytes.size() / 2 + bytes.size() / 16);
-    std::size_t at = 0;
-    for (; at + 1 < bytes.size(); at += 2) {
-        std::uint32_t code = unit(at);
-        const bool isPair = code >= 0xd800 && code < 0xdc00 && at + 3 < bytes.size() &&
-                            unit(at + 2) >= 0xdc00 && unit(at + 2) < 0xe000;
-        if (isPair) {
-            code = 0x10000 + ((code - 0xd800) << 10) + (unit(at + 2) - 0xdc00);
-            at += 2;
-        }
-        // Half a pair becomes three bytes that UTF-8 does not allow.
-        if (code != 0xfeff || at != 0) appendUtf8(out, code);
-    }
-    if (at < bytes.size()) out += '\xff'; // half a character: the file was cut off
-    return out;
-}
-
-constexpr std::string_view utf8Mark = "\xef\xbb\xbf";
-
-} // namespace
-
 std::string_view asUtf8(std::string_view bytes, std::string& storage) {
-    if (bytes.starts_with(utf8Mark)) return bytes.substr(utf8Mark.size());
-    const std::optional<ByteOrder> order = utf16Order(bytes);
-    if (!order) return bytes;
-    storage = fromUtf16(bytes, *order);
+    using boost::endian::order;
+    if (bytes.starts_with("\xef\xbb\xbf")) return bytes.substr(3);
+    if (!bytes.starts_with("\xff\xfe") && !bytes.starts_with("\xfe\xff")) return bytes;
+
+    std::u16string units(bytes.size() / 2 - 1, 0);
+    std::memcpy(units.data(), bytes.data() + 2, units.size() * 2);
+    const order saved = bytes[0] == '\xff' ? order::little : order::big;
+    for (char16_t& unit : units)
+        unit = boost::endian::conditional_reverse(unit, saved, order::native);
+
+    try {
+        storage = boost::locale::conv::utf_to_utf<char>(units, boost::locale::conv::stop);
+    } catch (const boost::locale::conv::conversion_error&) {
+        return bytes;
+    }
+    if (bytes.size() % 2 != 0) storage += '\xff'; // The file breaks off inside a character.
     return storage;
 }
 
 std::string toUtf8(std::string bytes) {
-    if (bytes.starts_with(utf8Mark)) return bytes.erase(0, utf8Mark.size());
-    const std::optional<ByteOrder> order = utf16Order(bytes);
-    return order ? fromUtf16(bytes, *order) : std::move(bytes);
+    std::string storage;
+    const std::string_view text = asUtf8(bytes, storage);
+    return text.data() == bytes.data() ? std::move(bytes) : std::string(text);
 }
 
 std::string fileNameAsUtf8(std::string_view name) {
     if (invalidUtf8At(name) == std::string_view::npos) return std::string(name);
-    // The letters of each page from 0x80 on. A full stop stands for what is no letter.
-    constexpr std::u16string_view pages[] = {
-        u"ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø.Ø..áíóúñÑªº.............ÁÂÀ........"
-        u"......ãÃ........ðÐÊËÈ.ÍÎÏ.....Ì.ÓßÔÒõÕ.þÞÚÛÙýÝ..................",
-        u"..........Š.Œ.Ž...........š.œ.žŸ..........ª...............º....."
-        u"ÀÁÂÃÄÅÆÇÈÉÊËÌÍÎÏÐÑÒÓÔÕÖ.ØÙÚÛÜÝÞßàáâãäåæçèéêëìíîïðñòóôõö.øùúûüýþÿ",
-        u"АБВГДЕЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯабвгдежзийклмноп................"
-        u"................................рстуфхцчшщъыьэюяЁёЄєЇїЎў........"};
-    for (const std::u16string_view page : pages) {
-        std::string out;
-        bool reads = true;
-        char before = ' ';
-        int latinInRow = 0;
-        for (const char c : name) {
-            const bool isAscii = std::uint8_t(c) < 0x80;
-            const char16_t letter = isAscii ? char16_t(c) : page[std::uint8_t(c) - 0x80U];
-            const bool followsSmall = before >= 'a' && before <= 'z';
-            latinInRow = !isAscii && letter < u'Ѐ' ? latinInRow + 1 : 0;
-            reads = reads && latinInRow < 4 && (isAscii || letter != '.') &&
-                    !(followsSmall && letter >= u'À' && letter <= u'Þ') &&
-                    !(letter == u'ß' && std::string_view("aeiou").find(before) == name.npos &&
-                      std::uint8_t(before) < 0x80);
-            appendUtf8(out, letter);
-            before = c;
-        }
-        if (reads) return out;
+
+    constexpr std::u16string_view upperHalf =
+        u"ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐"
+        u"└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0";
+    static_assert(upperHalf.size() == 0x80);
+    std::string out;
+    for (const char c : name) {
+        const auto byte = static_cast<unsigned char>(c);
+        appendUtf8(out, byte < 0x80 ? byte : upperHalf[byte - 0x80U]);
     }
-    return validUtf8(name);
+    return out;
 }
 
 } // namespace maqueta::base

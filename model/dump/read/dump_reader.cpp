@@ -91,13 +91,11 @@ base::Result<Json> parseValue(std::string_view text, bool isYaml, const std::str
                               base::Warnings& warnings) {
     if (text.size() > mostValueBytes)
         return base::refusal({MAQUETA_TEXT("Import", "one value is larger than 64 MiB")}, file);
-    if (!isYaml)
-        if (auto json = base::parseJson(text, file)) return json;
-    // These readers are slower, and take keys that stand twice. An editor may have saved a letter
-    // in another encoding.
-    const auto mended = std::make_shared<const std::string>(base::validUtf8(text));
-    auto values = isYaml ? manifest::parseYaml(*mended, file, manifest::YamlRoot::Any, &warnings)
-                         : base::parseJsonStream(mended, file, warnings);
+    // An editor may have saved a letter in another encoding.
+    const std::string mended = base::validUtf8(text);
+    if (!isYaml) return base::parseLenientJson(mended, file, warnings);
+
+    auto values = manifest::parseYaml(mended, file, manifest::YamlRoot::Any, &warnings);
     if (!values) return values.error();
     if (values->size() == 1) return std::move(values->front().json);
     Json all = Json::array();

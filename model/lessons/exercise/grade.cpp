@@ -145,7 +145,7 @@ Grade grade(const Lesson& lesson, const Start& start, const document::Document& 
 }
 
 base::Result<Attempt> attempt(const Lesson& lesson, const Start& start, const Solution& acts,
-                              std::string name) {
+                              std::string name, base::Translate spanish) {
     if (!lesson.exercise) return noExercise(lesson);
     Attempt out;
     StudentRun run(lesson, *lesson.exercise, start, nullptr);
@@ -159,7 +159,7 @@ base::Result<Attempt> attempt(const Lesson& lesson, const Start& start, const So
                                       .pods = run.referee().pods().known()});
     if (const auto readBack = handInOf(out.handIn); !readBack) return readBack.error();
     if (auto replayed = document::replay(out.handIn, start.world.configuration()))
-        out.handIn = document::kept(std::move(out.handIn), replayed->history);
+        out.handIn = document::kept(std::move(out.handIn), replayed->history, spanish);
     return out;
 }
 

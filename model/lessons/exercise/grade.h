@@ -38,6 +38,7 @@ struct Grade {
 
     std::string file;
     std::string name; // As it was typed.
+    PlainWords nameWords;
     Student student;
     std::uint64_t content = 0;           // A hash of the file; 0 if it was not read.
     std::vector<std::string> superseded; // The student's other submissions.
@@ -73,6 +74,6 @@ struct Attempt {
     std::vector<base::Error> refusals;
 };
 base::Result<Attempt> attempt(const Lesson& lesson, const Start& start, const Solution& acts,
-                              std::string name);
+                              std::string name, base::Translate spanish);
 
 } // namespace maqueta::lessons

@@ -43,7 +43,7 @@ std::vector<Trouble> troublesOfOne(const Grade& grade) {
 bool supersedes(const Grade& one, const Grade& other) {
     const auto rank = [](const Grade& grade) {
         return std::tuple(!grade.isOther, !grade.error, grade.percent, grade.solved,
-                          grade.student.isConfirmedBy(grade.name), grade.student.upload,
+                          grade.student.isConfirmedBy(grade.nameWords), grade.student.upload,
                           grade.file);
     };
     return rank(one) >= rank(other) || one.file == other.file;
@@ -54,8 +54,8 @@ bool supersedes(const Grade& one, const Grade& other) {
 bool areOfOneStudent(const Grade& one, const Grade& other) {
     if (!one.student.is(other.student)) return false;
     if (one.student.platform == Student::Platform::Moodle || one.error || other.error) return true;
-    return one.name == other.name || one.student.isConfirmedBy(one.name) ||
-           one.student.isConfirmedBy(other.name);
+    return one.name == other.name || one.student.isConfirmedBy(one.nameWords) ||
+           one.student.isConfirmedBy(other.nameWords);
 }
 
 // Groups the indices of the grades by the times of their steps.
@@ -113,7 +113,7 @@ std::size_t attemptsOf(const Grade& row) {
 }
 
 bool isUncertain(const Grade& row) {
-    return !row.error && !row.student.id.empty() && !row.student.isConfirmedBy(row.name);
+    return !row.error && !row.student.id.empty() && !row.student.isConfirmedBy(row.nameWords);
 }
 
 bool mayBeTooLow(const Grade& row) {
@@ -139,7 +139,7 @@ std::vector<base::Sentence> remarksOn(const Grade& grade, const std::string& typ
                            ? MAQUETA_TEXT("Findings", "same file as {name}")
                            : MAQUETA_TEXT("Findings", "same actions at the same moments as {name}"),
                        {{"name", twinName}}});
-    if (isUncertain(grade) || (grade.student && !grade.student.answersTo(grade.name)))
+    if (isUncertain(grade) || (grade.student && !grade.student.answersTo(grade.nameWords)))
         out.push_back({MAQUETA_TEXT("Findings", "typed the name {name}"), {{"name", typed}}});
     if (grade.isOfEarlierVersion)
         out.push_back({MAQUETA_TEXT("Findings", "graded by the goals of an earlier version")});

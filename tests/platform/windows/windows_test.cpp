@@ -14,6 +14,8 @@
 #include <filesystem>
 #include <thread>
 
+#include <QDateTime>
+#include <QFileInfo>
 #include <aclapi.h>
 #include <sddl.h>
 #include <shellapi.h>
@@ -127,17 +129,17 @@ private Q_SLOTS:
         QCOMPARE(accountsWithRights(secret), 1);
     }
 
-    void aLockHasOneHolderAndKeepsItsText() {
-        const std::string name = path("copy.lock");
-        auto lock = platform::FileLock::take(name);
-        QVERIFY(lock && lock->setText("a longer text") && lock->setText("C:\\año\n"));
-        QVERIFY(!platform::FileLock::take(name));
-        lock.reset();
-        lock = platform::FileLock::take(name);
+    void aLockHasOneHolder() {
+        const QString name = QString::fromStdString(path("año.lock"));
+        auto lock = platform::lockFile(name);
         QVERIFY(lock);
-        QCOMPARE(lock->text(), std::string("C:\\año\n"));
-        QVERIFY(std::filesystem::remove(name));
+        const QDateTime made = QFileInfo(name).lastModified();
+        QTRY_VERIFY_WITH_TIMEOUT(made.msecsTo(QDateTime::currentDateTime()) > 2,
+                                 tests::waitMs); // It is stale by its age.
+        QVERIFY(!platform::lockFile(name));
+
         lock.reset();
+        QVERIFY(platform::lockFile(name));
         QCOMPARE(names(), QStringList());
     }
 

@@ -252,8 +252,8 @@ spec:
         QCOMPARE(story.saved(), saved.toStdString());
         document::Document document;
         document.topology = story.history().startTopology();
-        auto again =
-            document::fromText(document::fileText(document::kept(document, story.history())), "a");
+        auto again = document::fromText(
+            document::fileText(document::kept(document, story.history(), base::untranslated)), "a");
         QCOMPARE(document::manifestsOf(document::replay(*again, {})->history).text,
                  saved.toStdString());
     }

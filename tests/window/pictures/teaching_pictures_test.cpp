@@ -113,7 +113,8 @@ private Q_SLOTS:
             if (seat > 2) work.acts.resize(std::size_t(4 - seat));
             const QString own = folder + QString("/Seat %1_%1_assignsubmission_file").arg(seat);
             const auto made = lessons::attempt(*lesson, *start, work,
-                                               "Seat " + std::to_string(seat == 2 ? 1 : seat));
+                                               "Seat " + std::to_string(seat == 2 ? 1 : seat),
+                                               base::untranslated);
             QVERIFY(QDir().mkpath(own) &&
                     app::saveDocument(made->handIn, own.toStdString() + "/a.maqueta"));
         }

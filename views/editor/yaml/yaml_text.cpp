@@ -2,13 +2,12 @@
 
 #include "views/editor/yaml/yaml_tokens.h"
 #include "views/style/texts.h"
+#include "yaml/edit_yaml.h"
 #include "yaml/write_yaml.h"
 
 #include <QHash>
-#include <QSet>
 
 #include <algorithm>
-#include <vector>
 
 namespace maqueta::views {
 namespace {
@@ -55,33 +54,10 @@ QString quotedOverLines(const QString& value, qsizetype indent) {
     return out + '"';
 }
 
-// Returns the lines of `now` that are no part of a longest common subsequence.
-QVector<int> linesNotIn(const QList<QStringView>& old, const QList<QStringView>& now) {
-    constexpr qsizetype mostPairs = 250'000;
-    QVector<int> added;
-    if (old.size() * now.size() > mostPairs) {
-        const QSet<QStringView> known(old.begin(), old.end());
-        for (int n = 0; n < now.size(); ++n)
-            if (!known.contains(now[n])) added << n;
-        return added;
-    }
-    std::vector<int> table(std::size_t((old.size() + 1) * (now.size() + 1)));
-    const auto common = [&](qsizetype o, qsizetype n) -> int& {
-        return table[std::size_t(o * (now.size() + 1) + n)];
-    };
-    for (qsizetype o = old.size() - 1; o >= 0; --o)
-        for (qsizetype n = now.size() - 1; n >= 0; --n)
-            common(o, n) = old[o] == now[n] ? common(o + 1, n + 1) + 1
-                                            : std::max(common(o + 1, n), common(o, n + 1));
-    for (int o = 0, n = 0; n < now.size();) {
-        const bool same = o < old.size() && old[o] == now[n];
-        if (same) ++n;
-        if (same || (o < old.size() && common(o + 1, n) >= common(o, n + 1)))
-            ++o;
-        else
-            added << n++;
-    }
-    return added;
+base::Json linesAsJson(const QList<QStringView>& lines) {
+    base::Json json = base::Json::array();
+    for (const QStringView line : lines) json.push_back(line.toString().toStdString());
+    return json;
 }
 
 } // namespace
@@ -128,8 +104,13 @@ QVector<int> addedLines(const QString& before, const QString& after) {
         old.removeLast();
         now.removeLast();
     }
-    QVector<int> added = linesNotIn(old, now);
-    for (int& line : added) line += alike;
+
+    const auto pairs = manifest::pairedItems(linesAsJson(old), linesAsJson(now));
+    QVector<int> added;
+    for (int line = 0; line < now.size(); ++line) {
+        const auto pair = pairs.find(std::size_t(line));
+        if (pair == pairs.end() || old[qsizetype(pair->second)] != now[line]) added << alike + line;
+    }
     return added;
 }
 

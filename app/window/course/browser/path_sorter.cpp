@@ -4,7 +4,7 @@
 #include "app/course/hand_in_files.h"
 #include "app/platform/files.h"
 #include "base/bytes/encoding.h"
-#include "base/saved_json.h"
+#include "base/json.h"
 
 #include <QApplication>
 #include <QDir>
