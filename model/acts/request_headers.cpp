@@ -3,6 +3,7 @@
 #include "base/strings.h"
 
 #include <algorithm>
+#include <charconv>
 
 namespace maqueta::cluster {
 namespace {
@@ -21,6 +22,22 @@ bool isBlankLine(std::string_view line) {
 // Servers ignore empty lines before a request.
 std::string_view fromFirstLine(std::string_view bytes) {
     return bytes.substr(std::min(bytes.find_first_not_of("\r\n"), bytes.size()));
+}
+
+// Returns the chunks of a body without the headers and the requests that may follow them.
+std::string chunksOf(std::string_view rest) {
+    std::string out;
+    while (!rest.empty()) {
+        const std::string_view line = takeRequestLine(rest);
+        std::size_t size = 0;
+        std::from_chars(line.data(), line.data() + line.size(), size, 16);
+        if (size == 0) return out + "0\r\n\r\n";
+
+        const std::string_view chunk = rest.substr(0, size);
+        rest.remove_prefix(chunk.size());
+        out.append(line).append(chunk).append(takeRequestLine(rest));
+    }
+    return out;
 }
 
 } // namespace
@@ -42,6 +59,7 @@ FilteredRequest withoutHeaders(std::string_view request,
     std::string_view rest = fromFirstLine(request);
     FilteredRequest out{std::string(takeRequestLine(rest))};
     std::size_t bodySize = 0;
+    bool isChunked = false;
     bool isDropped = false;
     std::string_view line = takeRequestLine(rest);
     for (; !isBlankLine(line); line = takeRequestLine(rest)) {
@@ -52,12 +70,13 @@ FilteredRequest withoutHeaders(std::string_view request,
         if (!continuesHeader && isDropped) out.dropped.emplace_back(base::trimmed(spelt));
         if (!isDropped) out.bytes += line;
 
-        if (name == "transfer-encoding") bodySize = std::string_view::npos;
+        if (name == "transfer-encoding") isChunked = true;
         if (name == "content-length")
             bodySize = base::wholeNumber<std::size_t>(base::trimmed(value)).value_or(0);
     }
 
-    out.bytes.append(line).append(rest.substr(0, bodySize));
+    out.bytes += line;
+    out.bytes += isChunked ? chunksOf(rest) : std::string(rest.substr(0, bodySize));
     return out;
 }
 

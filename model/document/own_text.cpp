@@ -69,7 +69,8 @@ bool holdsOwnText(const Document& document) {
     };
     const bool labelsAreNames =
         isName(document.groupBy) && isName(document.fleet.columns) && isName(document.fleet.rows) &&
-        std::ranges::all_of(document.topology.machines, isName, &cluster::MachineSpec::zone);
+        std::ranges::all_of(document.topology.machines, isName, &cluster::MachineSpec::zone) &&
+        std::ranges::all_of(document.settings.assumedImages, isName);
 
     return document.origin || !labelsAreNames || holdsOwnText(document.figure) ||
            std::ranges::any_of(document.notes, hasText) ||

@@ -11,11 +11,10 @@ namespace maqueta::app {
 EmbedChoice::EmbedChoice(QWidget* parent)
     : QWidget(parent)
     , tick_(new QCheckBox(tr("Embed the simulation"), this))
-    , contents_(views::wrappingLabel(
-          "soft",
-          tr("Whoever gets the file can then read all your manifests, Secrets, notes, typed lines "
-             "and files."),
-          this)) {
+    , contents_(views::wrappingLabel("soft",
+                                     tr("If you tick this, whoever gets the file can read all your "
+                                        "manifests, Secrets, notes, typed lines and files."),
+                                     this)) {
     auto* column = views::newColumn(this, {}, 2);
     column->addWidget(tick_);
     column->addWidget(contents_);

@@ -17,6 +17,9 @@ class StudentDoubts {
 QString doubtAbout(const lessons::Grade& row, const std::vector<lessons::Grade>& rows) {
     const QString name = QString::fromStdString(row.student.name);
     const QString id = QString::fromStdString(row.student.id);
+    if (row.error && !id.isEmpty())
+        return StudentDoubts::tr("%1 (%2) gets no grade: the file could not be graded.")
+            .arg(name, id);
     if (sharesItsId(row, rows))
         return StudentDoubts::tr("%1 (%2) gets no grade: somebody else has that ID, too.")
             .arg(name, id);
@@ -47,6 +50,8 @@ std::optional<GradebookImport> confirmStudents(const std::vector<lessons::Grade>
             "Do not import this for a group assignment: Moodle would give a group's grade to the "
             "participant with the group's number.");
     if (!doubts.isEmpty()) paragraphs << doubts.mid(0, mostShown).join('\n');
+    if (doubts.size() > mostShown)
+        paragraphs << StudentDoubts::tr("The details list all %1.").arg(doubts.size());
 
     QMessageBox box(QMessageBox::Warning, "Maqueta", {}, QMessageBox::Save | QMessageBox::Cancel,
                     parent);
