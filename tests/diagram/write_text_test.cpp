@@ -128,7 +128,8 @@ std::shared_ptr<const application::Graph> writtenApplication(const std::string& 
         workload("db", "", "", "StatefulSet") + service("db", "{port: 5432}") +
         policy("fence", "db", "ingress: [{from: [{podSelector: {}}]}]") +
         object("networking.k8s.io/v1", "Ingress", "entry",
-               "spec: {defaultBackend: {service: {name: web, port: {number: 80}}}}") +
+               "spec: {rules: [{http: {paths: [{path: /shop, pathType: Prefix, backend: {service: "
+               "{name: web, port: {number: 80}}}}]}}]}") +
         object("batch/v1", "CronJob", "backup", "spec: {schedule: '0 3 * * *'}") +
         object("v1", "Namespace", "default") + object("v1", "ServiceAccount", "robot"));
     manifests[0]["spec"]["template"]["spec"]["containers"][0]["envFrom"][0]["configMapRef"]
@@ -392,6 +393,7 @@ private Q_SLOTS:
         QCOMPARE(cells["ConfigMap/default/pages"].parent, QString("Deployment/default/web"));
         for (const char* words : {":80→8080", "ConfigMap pages", "NetworkPolicy fence", "gone"})
             QVERIFY2(dot.contains(words) && mermaid.contains(words), words);
+        QCOMPARE(mermaid.count("/shop"), 1); // On its arrow, and not also in a box.
         QVERIFY(graphvizReads(dot.toStdString()));
     }
 

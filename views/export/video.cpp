@@ -83,8 +83,9 @@ public:
         const QImage rgb = image.convertToFormat(QImage::Format_RGB32);
         open_ = av_frame_make_writable(frame_) >= 0;
         if (!open_) return false;
-        const std::uint8_t* const from[] = {rgb.constBits()};
-        const int lengths[] = {int(rgb.bytesPerLine())};
+        // libswscale reads four planes, whatever the format has.
+        const std::uint8_t* const from[4] = {rgb.constBits()};
+        const int lengths[4] = {int(rgb.bytesPerLine())};
         sws_scale(scaler_, from, lengths, 0, size_.height(), frame_->data, frame_->linesize);
         frame_->pts = next_++;
         return open_ = encode(frame_);

@@ -100,6 +100,12 @@ private:
         return std::nullopt;
     }
 
+    bool isSaidByArrow(const Element& remark) const {
+        return std::ranges::any_of(board_.connectors, [&](const Connector& arrow) {
+            return base::contains(arrow.says, remark.name);
+        });
+    }
+
     Shape shapeOf(const Element& element, ShapeKind kind) {
         Shape shape{.id = idOf(element),
                     .kind = kind,
@@ -111,7 +117,7 @@ private:
         shape.dark = element.mark == Element::Mark::Dark;
         shape.pale = element.mark == Element::Mark::Pale && element.form == Form::Pod;
 
-        if (element.form == Form::Remark && board_.isFigure) {
+        if (element.form == Form::Remark && (board_.isFigure || isSaidByArrow(element))) {
             shape.kind = ShapeKind::Words;
             shape.shown = Shown::WherePlaced;
         }
