@@ -22,6 +22,37 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
+  lint:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container: debian:12
+    steps:
+      # The history tells packaging/lint.sh which files have changed.
+      - run: apt-get update && apt-get install --yes git && git config --global safe.directory '*'
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - run: sh packaging/lint.sh
+
+  sanitizers:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 330
+    container:
+      image: debian:12
+      # Tests wait for orphaned processes to go, which takes an init. Chromium needs the shared memory.
+      options: --init --shm-size 1g
+    strategy:
+      fail-fast: false
+      matrix:
+        preset: [asan, tsan]
+    steps:
+      - run: apt-get update && apt-get install --yes git
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: sh packaging/sanitize.sh ${{ matrix.preset }}
+
   linux:
     runs-on: ubuntu-24.04
     timeout-minutes: 150
@@ -31,23 +62,20 @@ jobs:
       # Tests wait for orphaned processes to go, which takes an init. Chromium needs the shared memory.
       options: --init --shm-size 1g
     env:
-      # With other flags than .ci/run has, packing would compile everything again.
       MAQUETA_WERROR: "ON"
       CCACHE_DIR: /var/cache/maqueta
     steps:
       # A cache is found only with the compression that saved it, so zstd comes first.
-      # The history tells packaging/lint.sh which files have changed.
       - run: apt-get update && apt-get install --yes git zstd && git config --global safe.directory '*'
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0
           persist-credentials: false
       - uses: actions/cache/restore@v5
         with:
           path: ${{ env.CCACHE_DIR }}
           key: ccache-linux-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: ccache-linux-
-      - run: .ci/run
+      - run: sh packaging/test.sh --package
       - run: sh packaging/bundle.sh
       - run: sh packaging/deb.sh
       - if: ${{ !cancelled() }}
@@ -222,16 +250,17 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: sh packaging/clang.sh
 
   release:
-    needs: [linux, windows, macos]
+    needs: [lint, sanitizers, linux, windows, macos]
     # Nobody has built for macOS yet, so a failure there does not hold the others back.
     if: >-
       !cancelled() && github.event_name == 'push' && github.ref_type == 'tag' &&
+      needs.lint.result == 'success' && needs.sanitizers.result == 'success' &&
       needs.linux.result == 'success' && needs.windows.result == 'success'
     runs-on: ubuntu-24.04
     timeout-minutes: 15
