@@ -8,11 +8,13 @@ include(GNUInstallDirs)
 
 if(TARGET maqueta)
     install(TARGETS maqueta RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+    install(CODE "execute_process(COMMAND_ERROR_IS_FATAL ANY COMMAND sh \"${CMAKE_CURRENT_SOURCE_DIR}/man_page.sh\"
+        \"$<TARGET_FILE:maqueta>\" \"${CMAKE_CURRENT_BINARY_DIR}/maqueta.1\")")
+    install(FILES ${CMAKE_CURRENT_BINARY_DIR}/maqueta.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 endif()
 # The terminal's kubectl, if deb.sh has brought it. /usr/bin/kubectl belongs to another package.
 install(PROGRAMS ../build/kubectl/kubectl DESTINATION lib/maqueta OPTIONAL)
 install(DIRECTORY ../build/kubectl/licenses/ DESTINATION ${CMAKE_INSTALL_DOCDIR}/licenses/kubectl OPTIONAL)
-install(FILES maqueta.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 install(FILES org.maqueta.Maqueta.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)
 install(FILES org.maqueta.Maqueta.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
 install(FILES org.maqueta.Maqueta.mime.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/mime/packages

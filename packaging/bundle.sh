@@ -45,7 +45,8 @@ take() {
 say "collecting the program and what it needs"
 strip -o "$top/bin/maqueta" "$program"
 install $kubectl/kubectl "$top/bin"
-install -D -m 644 -t "$top/share/man/man1" packaging/maqueta.1
+mkdir -p "$top/share/man/man1"
+sh packaging/man_page.sh "$program" "$top/share/man/man1/maqueta.1"
 cp README.md CHANGELOG.md LICENSE "$doc"
 cp -R resources/examples resources/manual "$doc/resources"
 ln -s share/doc/maqueta/README.md "$top/README.md"

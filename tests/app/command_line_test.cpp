@@ -11,11 +11,6 @@ using maqueta::tests::Ending;
 class CommandLineTest : public maqueta::tests::ProgramTest {
     Q_OBJECT
 
-    static QByteArray sourceFile(const char* name) {
-        QFile file(maqueta::tests::sourcePath(name));
-        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-    }
-
 private Q_SLOTS:
     void aWordThatIsNothingOpensNoWindow_data() {
         QTest::addColumn<QStringList>("words");
@@ -107,25 +102,16 @@ private Q_SLOTS:
             QVERIFY2(acts.contains(act), act);
     }
 
-    // UPDATE_GOLDEN=1 writes the list into the manual page.
-    void theManualPageListsTheSameActs() {
-        QByteArray list = start({"run", "--help-acts"}).out.toUtf8();
-        list.replace("\\", "\\e")
-            .replace("-", "\\-")
-            .replace("\n.", "\n\\&.")
-            .replace("\n'", "\n\\&'");
-        const QByteArray page = sourceFile("packaging/maqueta.1");
-        const QByteArray first = ".\\\" maqueta run --help-acts prints the same:\n.EX\n";
-        const qsizetype begin = page.indexOf(first) + first.size();
-        const qsizetype end = page.indexOf(".EE\n", begin);
-        QVERIFY(begin > first.size() && end >= begin);
-        const bool same = page.mid(begin, end - begin) == list;
-        if (!same && qEnvironmentVariableIsSet("UPDATE_GOLDEN")) {
-            QFile file(maqueta::tests::sourcePath("packaging/maqueta.1"));
-            QVERIFY(file.open(QIODevice::WriteOnly));
-            file.write(page.left(begin) + list + page.mid(end));
-        }
-        QVERIFY2(same, "the manual page lists other acts: run this with UPDATE_GOLDEN=1");
+    void theManPageHasEveryCommandAndAction() {
+        QProcess script;
+        script.start("sh", {maqueta::tests::sourcePath("packaging/man_page.sh"),
+                            maqueta::tests::binaryPath("maqueta"), folder_.filePath("maqueta.1")});
+        QVERIFY(script.waitForFinished(maqueta::tests::waitMs));
+        QCOMPARE(script.exitCode(), 0);
+
+        for (const char* part : {".SH MAQUETA RUN\n", ".SH MAQUETA DESKTOP\n",
+                                 R"(\-\-with\-secrets)", R"(power\-off)", ".SH EXIT STATUS\n"})
+            QVERIFY2(read("maqueta.1").contains(part), part);
     }
 
     void whereARunCameToOpensAtThatMoment() {
