@@ -19,12 +19,15 @@ QString nameWithoutDashes(const Option& option) {
     return QString::fromLatin1(option.name.substr(option.name.find_first_not_of('-')));
 }
 
-base::Error errorOf(const QCommandLineParser& parser, const std::vector<Option>& options) {
+base::Error errorOf(const QCommandLineParser& parser, const QStringList& line,
+                    const std::vector<Option>& options) {
     if (parser.unknownOptionNames().isEmpty())
         return {.message = parser.errorText().toLatin1().toStdString()};
 
-    const std::string word = parser.unknownOptionNames().first().toLatin1().toStdString();
-    const std::string name = (word.size() == 1 ? "-" : "--") + word;
+    const QString word = parser.unknownOptionNames().first();
+    const bool hasTwoDashes = std::ranges::any_of(
+        line, [&](const QString& typed) { return typed.section('=', 0, 0) == "--" + word; });
+    const std::string name = (hasTwoDashes ? "--" : "-") + word.toLatin1().toStdString();
     std::vector<std::string_view> known{"--help"};
     for (const Option& option : options) known.push_back(option.name);
     const std::string meant = nearestName(name, known);
@@ -47,7 +50,7 @@ base::Result<Arguments> Arguments::parse(const std::vector<std::string>& words,
     // Latin-1 keeps every byte, also of a path that is not UTF-8.
     QStringList line{"maqueta"};
     for (const std::string& word : words) line << QString::fromLatin1(word);
-    if (!parser.parse(line)) return errorOf(parser, options);
+    if (!parser.parse(line)) return errorOf(parser, line, options);
 
     Arguments out;
     for (const QString& word : parser.positionalArguments())

@@ -19,10 +19,13 @@ namespace {
 lessons::PlainWords plainWordsOf(const std::string& name) {
     static const QRegularExpression accents("\\p{Mn}");
     static const QRegularExpression between("[^\\p{L}\\p{M}\\p{N}]+");
-    const QString plain = QString::fromStdString(name)
-                              .normalized(QString::NormalizationForm_KD)
-                              .remove(accents)
-                              .toCaseFolded();
+    QString plain = QString::fromStdString(name)
+                        .normalized(QString::NormalizationForm_KD)
+                        .remove(accents)
+                        .toCaseFolded();
+    // Unicode does not take these letters apart.
+    for (const QString& pair : QStringLiteral("øo ðd đd łl ıi ßss æae œoe þth").split(' '))
+        plain.replace(pair.front(), pair.mid(1));
 
     lessons::PlainWords words;
     for (const QString& word : plain.split(between, Qt::SkipEmptyParts))

@@ -2,11 +2,13 @@
 // a message for a key that stands twice.
 #include "base/json_stream.h"
 #include "base/strings.h"
+#include <utility>
 
 namespace maqueta::base {
 namespace {
 
-// nlohmann does not tell how far it has read, so it reads through this.
+// nlohmann does not tell how far it has read, so it reads through this. It is spared the
+// indentation, which is half of a dump. No string has any, because none holds a line break.
 struct ReadPosition {
     using iterator_category = std::input_iterator_tag;
     using value_type = char;
@@ -15,10 +17,20 @@ struct ReadPosition {
     using reference = const char&;
 
     const char** at;
+    const char* last = nullptr; // The text's last character.
+    std::size_t* spared = nullptr;
+    bool beginsLine = false;
 
-    reference operator*() const { return **at; }
+    reference operator*() const {
+        const char* next = *at;
+        if (!beginsLine) return *next;
+
+        while (next < last && *next == ' ') ++next;
+        *spared += static_cast<std::size_t>(next - std::exchange(*at, next));
+        return *next;
+    }
     ReadPosition& operator++() {
-        ++*at;
+        beginsLine = *(*at)++ == '\n';
         return *this;
     }
     bool operator==(const ReadPosition& other) const { return *at == *other.at; }
@@ -37,8 +49,8 @@ public:
         if (lines) places_.emplace();
 
         const char* end = text_.data() + text_.size();
-        parseBegan_ = offsetOf(at_);
-        if (!Json::sax_parse(ReadPosition{&at_}, ReadPosition{&end}, this,
+        unseen_ = offsetOf(at_);
+        if (!Json::sax_parse(ReadPosition{&at_, end - 1, &unseen_}, ReadPosition{&end}, this,
                              Json::input_format_t::json, isLast))
             return error_;
 
@@ -87,8 +99,11 @@ public:
         std::string why = replaced(error.what(), "; last read: '" + token + "'", "");
         why.erase(0, why.find(error.id == numberOverflow ? "] " : "- ") + 2);
         why = replaced(why, "'" + token + "'", "'" + excerpt(token) + "'");
+        // nlohmann names only the bracket, although most often a comma is missing.
+        why = replaced(replaced(why, "expected '}'", "expected ',' or '}'"), "expected ']'",
+                       "expected ',' or ']'");
         return fail({MAQUETA_TEXT("Refusals", "not valid JSON: {why}"), {{"why", why}}},
-                    placeAt(text_, std::min(parseBegan_ + read - 1, text_.size())));
+                    placeAt(text_, std::min(unseen_ + read - 1, text_.size())));
     }
     // NOLINTEND(readability-identifier-naming)
 
@@ -152,8 +167,8 @@ private:
 
     const char* at_ = text_.data();
     const char* tokensEnd_ = at_; // The end of the tokens before the present one.
-    std::size_t parseBegan_ = 0;
-    std::size_t counted_ = 0; // The offset of place_.
+    std::size_t unseen_ = 0;      // The bytes before at_ that nlohmann has not counted.
+    std::size_t counted_ = 0;     // The offset of place_.
     TextPlace place_{1, 1};
     TextPlace keyPlace_;
 

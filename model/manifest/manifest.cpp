@@ -127,12 +127,13 @@ Status addObject(ManifestObject object, Objects& out, std::string_view text) {
     return {};
 }
 
-// kubectl also takes JSON from a pipe, or from a file of any name. YAML's own braces rarely begin
-// with a quoted key, and JSON has no "---".
+// kubectl also takes JSON from a pipe. YAML's own braces rarely begin with a quoted key, and JSON
+// has no "---".
 bool isJson(std::string_view text, const std::string& file) {
-    static const RE2 beginning(R"(^\s*(\[\s*)?\{\s*")");
-    if (base::contains(text, "\n---")) return false;
-    return endsIn(file, {".json"}) || RE2::PartialMatch(text, beginning);
+    static const RE2 quotedKey(R"(^\s*(\[\s*)?\{\s*")");
+    static const RE2 bracket(R"(^\s*[\[{])");
+    if (endsIn(file, {".yaml", ".yml"}) || base::contains(text, "\n---")) return false;
+    return RE2::PartialMatch(text, endsIn(file, {".json"}) ? bracket : quotedKey);
 }
 
 using Documents = std::vector<base::JsonDocument>;
@@ -222,8 +223,10 @@ bool holdsNoManifest(const fs::path& path) {
     if (!text) return false;
     Warnings unheard;
     const auto documents = parseYaml(*text, {}, YamlRoot::Map, &unheard);
-    return documents ? std::ranges::none_of(*documents, isMeantAsManifest)
-                     : !base::contains(*text, "apiVersion");
+    if (documents) return std::ranges::none_of(*documents, isMeantAsManifest);
+
+    // UTF-16 without a mark has a zero byte beside each letter.
+    return !base::contains(base::replaced(*text, {"\0", 1}, ""), "apiVersion");
 }
 
 Status readOneFile(const fs::path& path, Objects& out, Warnings& warnings) {

@@ -78,6 +78,14 @@ private Q_SLOTS:
         QVERIFY2(csv.contains(row), qPrintable(csv));
     }
 
+    void aNameMatchesWithoutItsAccentsAndStrokes() {
+        submit("strokes/Sêat Ødd Łine Straße_11_assignsubmission_file/a.maqueta",
+               "seat odd line STRASSE", true);
+        const QJsonArray rows = listed({"lesson", "grade", exercise_, "strokes"});
+        QCOMPARE(rows.size(), 1);
+        QCOMPARE(rows[0]["remarks"].toString(), "");
+    }
+
     void eachStudentOfMoodleHasOneRow() {
         const auto folder = [](const char* who) {
             return QString("m/%1_assignsubmission_file/").arg(who);

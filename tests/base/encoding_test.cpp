@@ -43,6 +43,8 @@ private Q_SLOTS:
 
         std::string withHalfAPair = whole;
         withHalfAPair.erase(whole.size() - 6, 2);
+        QCOMPARE(parseJson(toUtf8(withHalfAPair), "a.json").error().line, 2);
+
         const std::string withoutMark = encoded(text, QStringConverter::Utf16LE, false);
         const std::string brokenOff = whole.substr(0, whole.size() - 1);
         for (const std::string& bytes : {withHalfAPair, withoutMark, brokenOff})

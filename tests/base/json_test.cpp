@@ -52,7 +52,7 @@ private Q_SLOTS:
         bad("empty", "", "a.json: the file is empty");
         bad("blank", " \n ", "a.json:2:2: not valid JSON: unexpected end of input");
         bad("truncated object", "{\n  \"a\": 1",
-            "a.json:2:9: not valid JSON: unexpected end of input; expected '}'");
+            "a.json:2:9: not valid JSON: unexpected end of input; expected ',' or '}'");
         bad("truncated string", "{\"a\": \"bc",
             "a.json:1:10: not valid JSON: invalid string: missing closing quote");
         bad("line break in a string", "{\"a\": \"b\nc\"}",
@@ -64,11 +64,11 @@ private Q_SLOTS:
         bad("key without quotes", "{a: 1}",
             "a.json:1:2: not valid JSON: invalid literal; expected string literal");
         bad("comma at the end", "{\"a\": 1,}",
-            "a.json:1:9: not valid JSON: unexpected '}'; expected string literal");
+            "a.json:1:9: not valid JSON: unexpected ',' or '}'; expected string literal");
         bad("no colon", "{\"é\" 1}",
             "a.json:1:6: not valid JSON: unexpected number literal; expected ':'");
         bad("no comma", "[1 2]",
-            "a.json:1:4: not valid JSON: unexpected number literal; expected ']'");
+            "a.json:1:4: not valid JSON: unexpected number literal; expected ',' or ']'");
         bad("out of range", "[1e999]", "a.json:1:6: not valid JSON: number overflow");
         bad("escape", "[\"\\q\"]",
             "a.json:1:4: not valid JSON: invalid string: forbidden character after backslash");
@@ -90,7 +90,7 @@ private Q_SLOTS:
         bad("deep objects", QByteArray("{\"a\":").repeated(100000),
             "a.json:1:1001: nested more than 200 levels deep");
         bad("a long line", QByteArray("[\"") + QByteArray(10'000'000, 'x') + "\" 1]",
-            "a.json:1:10000005: not valid JSON: unexpected number literal; expected ']'");
+            "a.json:1:10000005: not valid JSON: unexpected number literal; expected ',' or ']'");
     }
     void saysWhatIsWrongAndWhere() {
         QFETCH(QByteArray, text);
@@ -152,7 +152,7 @@ private Q_SLOTS:
         QCOMPARE(at((*read)[2].lines, "/0"), QString("3:31"));
 
         const Error second = parseJsonStream("{}\n{\"a\": }", "x.json", warnings).error();
-        QVERIFY2(second.text().starts_with("x.json:2:7: not valid JSON: unexpected '}'"),
+        QVERIFY2(second.text().starts_with("x.json:2:7: not valid JSON: unexpected ',' or '}'"),
                  second.text().c_str());
     }
     void aKeyThatStandsTwiceIsAWarningThereAndTheLastOneCounts() {

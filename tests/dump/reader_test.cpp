@@ -376,6 +376,7 @@ void ReaderTest::aFlawSaysWhereItIs() {
           {"NAME   STATUS\na      Ready\n", "use kubectl get with -o json"},
           {"# Notes\n\n**Read** this.\n", "this is not what kubectl"}})
         QVERIFY2(readingOf(text).flaws.at(0).message.find(told) != string::npos, told);
+    QVERIFY(readingOf(string("{\0}\0", 4)).flaws.at(0).message.ends_with("save it as UTF-8"));
 }
 
 void ReaderTest::whatIsAboveTheLimitsOrCancelledIsRefused() {

@@ -101,6 +101,20 @@ private Q_SLOTS:
         QCOMPARE(read("all"), QString("a b c"));
     }
 
+    void whatLooksLikeJsonMayBeYaml() {
+        put("a.yaml", podJson("a") + "\n# The end.\n");
+        QCOMPARE(read("a.yaml"), QString("a"));
+        put("b.json", "---\n" + podJson("b"));
+        QCOMPARE(read("b.json"), QString("b"));
+    }
+
+    void aFolderSkipsNoManifestForItsEncoding() {
+        put("marks/a.json", podJson("a"));
+        put("marks/b.json",
+            QStringEncoder(QStringConverter::Utf16LE).encode(QString(podJson("b"))));
+        QVERIFY2(read("marks").endsWith("save it as UTF-8"), qPrintable(read("marks")));
+    }
+
     void severalObjectsStandBehindOneAnother() {
         put("close.json", podJson("a") + podJson("b") + "\n\n" + podJson("c"));
         QCOMPARE(read("close.json"), QString("a b c"));

@@ -3,7 +3,7 @@
 #include "base/utf8.h"
 
 #include <boost/endian/conversion.hpp>
-#include <boost/locale/encoding_utf.hpp>
+#include <boost/locale/utf.hpp>
 
 #include <cstring>
 
@@ -11,6 +11,7 @@ namespace maqueta::base {
 
 std::string_view asUtf8(std::string_view bytes, std::string& storage) {
     using boost::endian::order;
+    namespace utf = boost::locale::utf;
     if (bytes.starts_with("\xef\xbb\xbf")) return bytes.substr(3);
     if (!bytes.starts_with("\xff\xfe") && !bytes.starts_with("\xfe\xff")) return bytes;
 
@@ -20,12 +21,16 @@ std::string_view asUtf8(std::string_view bytes, std::string& storage) {
     for (char16_t& unit : units)
         unit = boost::endian::conditional_reverse(unit, saved, order::native);
 
-    try {
-        storage = boost::locale::conv::utf_to_utf<char>(units, boost::locale::conv::stop);
-    } catch (const boost::locale::conv::conversion_error&) {
-        return bytes;
+    // Half a character becomes a byte that is no UTF-8, so that only its own place is refused.
+    storage.clear();
+    for (auto at = units.begin(); at != units.end();) {
+        const auto point = utf::utf_traits<char16_t>::decode(at, units.end());
+        if (utf::is_valid_codepoint(point))
+            appendUtf8(storage, point);
+        else
+            storage += '\xff';
     }
-    if (bytes.size() % 2 != 0) storage += '\xff'; // The file breaks off inside a character.
+    if (bytes.size() % 2 != 0) storage += '\xff';
     return storage;
 }
 

@@ -66,6 +66,9 @@ base::Sentence whyNoDump(std::string_view text) {
     const std::size_t first = text.find_first_not_of(" \t\r\n");
     if (first == text.npos) return {MAQUETA_TEXT("Import", "the file is empty")};
     const std::string beginning = "\n" + std::string(text.substr(first, 8192));
+    if (beginning.find('\0') != beginning.npos)
+        return base::checkText(beginning, {}).error().sentence;
+
     const auto hasLine = [&](std::initializer_list<const char*> starts) {
         return std::ranges::any_of(starts, [&](const char* start) {
             return base::contains(beginning, std::string("\n") + start);
