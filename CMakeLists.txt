@@ -98,6 +98,7 @@ function(maqueta_memory target)
     if(MAQUETA_MIMALLOC)
         # mimalloc's own operator new aborts when memory runs out. That of libstdc++ throws, and calls mimalloc's malloc.
         target_link_libraries(${target} PRIVATE $<$<PLATFORM_ID:Linux>:stdc++> mimalloc)
+        target_sources(${target} PRIVATE ${CMAKE_SOURCE_DIR}/app/platform/allocator/huge_pages.cpp)
     endif()
 endfunction()
 

@@ -18,7 +18,7 @@ set(precompiled <QString> ${standard_headers})
 
 # The macros of the system's headers, which Boost.Asio includes too, must not reach other files.
 set(sockets server/transport/listener.cpp server/transport/loopback_call.cpp)
-maqueta_library(platform none platform EXCEPT "^platform/(${other_systems}|launcher)/" ${without}
+maqueta_library(platform none platform EXCEPT "^platform/(${other_systems}|launcher|allocator)/" ${without}
     USES maqueta_base maqueta_qt ${system_libraries})
 maqueta_library(server light server EXCEPT ${sockets} USES maqueta_model maqueta_platform OpenSSL::SSL)
 maqueta_library(sockets none ${sockets} USES maqueta_server)
