@@ -7,6 +7,7 @@
 #include "app/storage/document_file.h"
 #include "app/storage/snapshot_file.h"
 #include "app/storage/spanish.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "document/picture_file.h"
 #include "machines/etcd/snapshot_bytes.h"
@@ -198,6 +199,12 @@ int restoreIntoDocument(const std::vector<std::string>& words) {
                          .file = files[0]},
                         workFailed);
     tellOtherCourse(history);
+    if (const auto& images = history.world().shelf()[number - 1].assumedImages; !images.empty())
+        print(
+            stderr,
+            "The snapshot's cluster ran no commands, so these images are now assumed to work: %s\n",
+            oneLine(base::joined(images, ", ")).c_str());
+
     if (base::Status status =
             saveAndWarn(document::kept(plan->document, history, spanishPattern), out);
         !status)

@@ -100,8 +100,8 @@ public:
         why.erase(0, why.find(error.id == numberOverflow ? "] " : "- ") + 2);
         why = replaced(why, "'" + token + "'", "'" + excerpt(token) + "'");
         // nlohmann names only the bracket, although most often a comma is missing.
-        why = replaced(replaced(why, "expected '}'", "expected ',' or '}'"), "expected ']'",
-                       "expected ',' or ']'");
+        why = replaced(replaced(why, "; expected '}'", "; expected ',' or '}'"), "; expected ']'",
+                       "; expected ',' or ']'");
         return fail({MAQUETA_TEXT("Refusals", "not valid JSON: {why}"), {{"why", why}}},
                     placeAt(text_, std::min(unseen_ + read - 1, text_.size())));
     }

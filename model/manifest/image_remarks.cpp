@@ -17,7 +17,7 @@ using api::codec::textAt;
 using base::Json;
 
 constexpr char imageIsUnknown[] = MAQUETA_TEXT(
-    "Treatment", "the model does not know the image, and assumes that its program works");
+    "Treatment", "the model does not run the image, and assumes that its program works");
 constexpr char imageIsNotPublished[] = MAQUETA_TEXT(
     "Treatment",
     "{image} cannot be pulled: the model's catalogue of images has no such name or tag");

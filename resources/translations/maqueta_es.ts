@@ -20915,8 +20915,8 @@
         <translation>no se copia nada y el PersistentVolumeClaim no espera a su origen</translation>
     </message>
     <message>
-        <source>the model does not know the image, and assumes that its program works</source>
-        <translation>el modelo no conoce la imagen y supone que su programa funciona</translation>
+        <source>the model does not run the image, and assumes that its program works</source>
+        <translation>el modelo no ejecuta la imagen y supone que su programa funciona</translation>
     </message>
     <message>
         <source>{image} cannot be pulled: the model&apos;s catalogue of images has no such name or tag</source>

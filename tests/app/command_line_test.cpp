@@ -138,6 +138,16 @@ private Q_SLOTS:
         QCOMPARE(nowhere.out, QString());
     }
 
+    void anOldSnapshotNamesTheImagesThatAreAssumedToWork() {
+        start({"run", "--for", "1m", "--out", "new.maqueta"});
+        const Ending restored = start(
+            {"snapshot", "restore", "new.maqueta",
+             maqueta::tests::sourcePath("tests/data/documents/library.snapshot"), "--any-cluster"});
+        QCOMPARE(restored.status, 0);
+        QVERIFY2(restored.errors.contains("assumed to work: example/catalog:2"),
+                 qPrintable(restored.errors));
+    }
+
     void exportAndSnapshotsTakeTheSameScript() {
         write("off", R"({"at": "20s", "act": "power-off", "machine": "worker-3"}
 {"at": "25s", "expect": "ready", "node": "worker-9"}

@@ -64,7 +64,7 @@ private Q_SLOTS:
         bad("key without quotes", "{a: 1}",
             "a.json:1:2: not valid JSON: invalid literal; expected string literal");
         bad("comma at the end", "{\"a\": 1,}",
-            "a.json:1:9: not valid JSON: unexpected ',' or '}'; expected string literal");
+            "a.json:1:9: not valid JSON: unexpected '}'; expected string literal");
         bad("no colon", "{\"é\" 1}",
             "a.json:1:6: not valid JSON: unexpected number literal; expected ':'");
         bad("no comma", "[1 2]",
@@ -152,7 +152,7 @@ private Q_SLOTS:
         QCOMPARE(at((*read)[2].lines, "/0"), QString("3:31"));
 
         const Error second = parseJsonStream("{}\n{\"a\": }", "x.json", warnings).error();
-        QVERIFY2(second.text().starts_with("x.json:2:7: not valid JSON: unexpected ',' or '}'"),
+        QVERIFY2(second.text().starts_with("x.json:2:7: not valid JSON: unexpected '}'"),
                  second.text().c_str());
     }
     void aKeyThatStandsTwiceIsAWarningThereAndTheLastOneCounts() {

@@ -174,7 +174,7 @@ private Q_SLOTS:
             {"image: 'nginx:1.91'", "nginx:1.91 cannot be pulled"},
             {"image: mysql, args: [--port=80]", "without MYSQL_ROOT_PASSWORD"},
             {"image: mysql, envFrom: [{secretRef: {name: s, optional: true}}]", ""},
-            {"image: shop}, {name: d, image: till", "pod/a and 1 more: the model does not know"}};
+            {"image: shop}, {name: d, image: till", "pod/a and 1 more: the model does not run"}};
         for (const auto& [container, expected] : rows) {
             const std::string text =
                 "{apiVersion: v1, kind: Pod, metadata: {name: a, labels: {app: a}}, spec: "
@@ -186,7 +186,7 @@ private Q_SLOTS:
             QVERIFY2(review.accepted.size() == 2 && review.remarks().empty(), container.c_str());
             manifest::addImageRemarks(review, world);
             QCOMPARE(review.remarks().size(), std::size_t{expected.empty() ? 0U : 1U});
-            QCOMPARE(review.isPlain(), expected.empty() || expected.ends_with("does not know"));
+            QCOMPARE(review.isPlain(), expected.empty() || expected.ends_with("does not run"));
             for (const manifest::ToldRemark& remark : review.remarks())
                 QVERIFY2(remark.text().find(expected) != std::string::npos, remark.text().c_str());
         }
