@@ -129,6 +129,9 @@ base::Result<std::set<std::string>> remoteAddressesOf(const std::filesystem::pat
 
 std::vector<std::string> pathsBehind(const std::filesystem::path& input) {
     namespace fs = std::filesystem;
+    // A link that leaves a chart is never read.
+    if (manifest::folderKind(input) == manifest::FolderKind::HelmChart) return {};
+
     std::vector<std::string> paths;
     const auto addKustomization = [&](const fs::path& file) {
         if (manifest::kindBeginningWith(file) != manifest::FolderKind::Kustomization) return;
