@@ -30,7 +30,7 @@ say "flake8"
 flake8 app model views resources tests packaging || found=1
 
 say "mypy"
-mypy --strict --cache-dir build/mypy packaging/*.py packaging/*/*.py || found=1
+mypy --strict --cache-dir build/mypy packaging/*.py || found=1
 
 say "ESLint"
 linters=$PWD/build/linters

@@ -139,15 +139,13 @@ int complainUsage(std::string_view command, std::string_view message) {
 }
 
 int finishOutput(int status) {
-    errno = 0;
-    const bool lost = std::ferror(stdout) != 0;
-    const bool written = std::fflush(stdout) == 0;
-    if (written && !lost) return status;
-    if (written) { // the reason went with an earlier failure: one more byte brings it back
-        std::fputc('\n', stdout);
-        std::fflush(stdout);
-    }
-    const std::string why = errno != 0 ? std::strerror(errno) : "not all of it was written";
+    const bool wasLost = std::ferror(stdout) != 0;
+    // The reason went with an earlier failure, and one more byte brings it back.
+    if (wasLost) std::fputc('\n', stdout);
+    const bool fails = std::fflush(stdout) != 0;
+    if (!fails && !wasLost) return status;
+
+    const std::string why = fails ? std::strerror(errno) : "not all of it was written";
     complain({.message = "standard output: " + why}, workFailed);
     return status == success ? workFailed : status;
 }

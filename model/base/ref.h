@@ -74,6 +74,7 @@ public:
 
 private:
     void drop() noexcept {
+        // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDelete): it does not count the owners.
         if (object_ && object_->release()) delete object_;
     }
     T* object_ = nullptr;

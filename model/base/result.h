@@ -13,6 +13,7 @@ namespace maqueta::base {
 
 // What went wrong, where (file, line and column when the cause is in a text; 0 = unknown) and what
 // to do.
+// NOLINTNEXTLINE(clang-analyzer-core.uninitialized.Assign): it loses what a std::variant holds.
 struct Error {
     std::string message;
     std::string file = {};
