@@ -23,6 +23,7 @@ maqueta run 'mi clúster.maqueta' --for 1m --format json >later.json
 ! maqueta run 'no está.maqueta' 2>refusal.txt || die "a failure has the exit status 0"
 grep -q 'no está' refusal.txt || die "the message lacks the name of the file"
 for ending in png svg pdf; do maqueta export 'mi clúster.maqueta' --to "el año.$ending"; done
+maqueta export 'mi clúster.maqueta' --with-secrets --to 'el año.png'
 maqueta export 'mi clúster.maqueta' --chart run --to chart.png
 maqueta export 'el año.png' --film 1s --to 'el año.gif'
 identify 'el año.png' 'el año.gif[0]'
