@@ -4,7 +4,7 @@
 #include "app/picture/offscreen_application.h"
 #include "app/platform/files.h"
 #include "cluster/world.h"
-#include "diagram/layout/fleet/what_if_marks.h"
+#include "diagram/fleet/what_if_marks.h"
 #include "picture/picture.h"
 #include "views/export/report/report.h"
 

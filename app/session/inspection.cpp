@@ -15,7 +15,7 @@
 #include "app/session/member_facts.h"
 #include "app/session/pod_facts.h"
 #include "application/graph.h"
-#include "diagram/layout/workers/card_content.h"
+#include "diagram/machine/card_content.h"
 #include "document/manifests.h"
 #include "history/history.h"
 #include "manifest/as_manifest.h"

@@ -13,7 +13,7 @@
 #include "base/json.h"
 #include "base/result.h"
 #include "base/translated_text.h"
-#include "diagram/layout/fleet/fleet_labels.h"
+#include "diagram/fleet/fleet_labels.h"
 #include "diagram/notes/note.h"
 #include "document/typed_text.h"
 #include "history/journal.h"

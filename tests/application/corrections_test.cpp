@@ -5,7 +5,7 @@
 #include "application/figure/tiers.h"
 #include "application/graph_maker.h"
 #include "base/strings.h"
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "diagram/layout/layout.h"
 #include "document/side_file_text.h"
 #include "test_program.h"

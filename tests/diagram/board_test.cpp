@@ -1,7 +1,7 @@
 // A board has a place for every object of an application, and keeps it.
 #include "application/graph_maker.h"
-#include "diagram/board/arrangement.h"
-#include "diagram/board/text_layout.h"
+#include "diagram/application/arrangement.h"
+#include "diagram/application/text_layout.h"
 #include "diagram/layout/layout.h"
 #include "manifest/manifest.h"
 #include "test_program.h"

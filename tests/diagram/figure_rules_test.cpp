@@ -2,8 +2,8 @@
 // targets, and its lines can be followed. Graphviz's dot judges the crossings.
 #include "application/figure/figure_graph.h"
 #include "application/graph_maker.h"
-#include "diagram/board/board.h"
-#include "diagram/board/text_layout.h"
+#include "diagram/application/board.h"
+#include "diagram/application/text_layout.h"
 #include "diagram/layout/layout.h"
 #include "sim/rng.h"
 #include "test_program.h"

@@ -1,8 +1,8 @@
 // These stories are about the cards of workers: whoever reads the picture can say what runs where,
 // and what is wrong.
-#include "diagram/layout/workers/card_words.h"
-#include "diagram/layout/workers/tray.h"
-#include "diagram/layout/workers/worker_grid.h"
+#include "diagram/machine/card_words.h"
+#include "diagram/machine/tray.h"
+#include "diagram/machine/worker_grid.h"
 #include "test_program.h"
 
 #include <QRandomGenerator>

@@ -1,6 +1,6 @@
 // The component that decides gives the reason, and caption and record tell the same one. No menu
 // leads to these cases.
-#include "diagram/grid/owners.h"
+#include "diagram/workloads/owners.h"
 #include "picture/words/workload_trouble.h"
 #include "stories/demonstration.h"
 #include "test_program.h"

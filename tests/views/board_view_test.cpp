@@ -1,7 +1,7 @@
 // The board of a running application is readable in any window, and all of it can be pointed at.
 #include "application/graph_maker.h"
-#include "diagram/board/board.h"
-#include "diagram/grid/owners.h"
+#include "diagram/application/board.h"
+#include "diagram/workloads/owners.h"
 #include "manifest/manifest.h"
 #include "test_program.h"
 #include "tests/stories/story.h"

@@ -1,15 +1,15 @@
 #include "views/canvas/canvas_scene.h"
 
-#include "diagram/board/board.h"
-#include "diagram/layout/workers/card_words.h"
+#include "diagram/application/board.h"
+#include "diagram/machine/card_words.h"
 #include "diagram/text/picture_names.h"
-#include "views/canvas/grid_focus.h"
 #include "views/canvas/hues.h"
 #include "views/canvas/items/motion.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/sync/scene_sync.h"
-#include "views/canvas/traffic_focus.h"
+#include "views/canvas/traffic/traffic_focus.h"
 #include "views/canvas/words.h"
+#include "views/canvas/workloads/grid_focus.h"
 #include "views/style/trace_words.h"
 
 #include <QPainter>

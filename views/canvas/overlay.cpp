@@ -1,7 +1,7 @@
 #include "views/canvas/overlay.h"
 
 #include "views/canvas/items/fault_item.h"
-#include "views/canvas/items/workloads/pod_item.h"
+#include "views/canvas/pods/pod_item.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"

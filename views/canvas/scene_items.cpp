@@ -1,8 +1,8 @@
 #include "views/canvas/scene_items.h"
 
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
+#include "views/canvas/application/board_items.h"
 #include "views/canvas/fleet/fleet_item.h"
-#include "views/canvas/items/application/board_items.h"
 #include "views/canvas/notes/note_item.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/sync/scene_sync.h"

@@ -1,6 +1,6 @@
 #include "views/canvas/words.h"
 
-#include "diagram/layout/machine_name.h"
+#include "diagram/machine/machine_name.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
 #include "views/style/speaking.h"

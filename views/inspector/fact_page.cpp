@@ -1,6 +1,6 @@
 #include "views/inspector/fact_page.h"
 
-#include "views/canvas/items/workloads/pod_inside.h"
+#include "views/canvas/pods/pod_inside.h"
 #include "views/canvas/words.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"

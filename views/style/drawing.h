@@ -8,8 +8,8 @@
 // (diagram::Lettering).
 #pragma once
 
-#include "diagram/layout/machine_name.h"
-#include "diagram/layout/workers/card_words.h"
+#include "diagram/machine/card_words.h"
+#include "diagram/machine/machine_name.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 #include "views/style/stock.h"

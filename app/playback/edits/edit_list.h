@@ -4,7 +4,7 @@
 
 #include "app/playback/moment.h"
 #include "application/figure/side_file.h"
-#include "diagram/layout/fleet/fleet_labels.h"
+#include "diagram/fleet/fleet_labels.h"
 #include "diagram/notes/note.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 #include "app/session/whatif/whatif_engine.h"
 
 #include "app/playback/player.h"
-#include "diagram/layout/fleet/what_if_marks.h"
+#include "diagram/fleet/what_if_marks.h"
 #include "document/origin.h"
 #include "views/style/trace_words.h"
 #include "whatif/words.h"

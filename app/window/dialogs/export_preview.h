@@ -5,7 +5,7 @@
 #pragma once
 
 #include "app/session/jobs.h"
-#include "diagram/board/board_cache.h"
+#include "diagram/application/board_cache.h"
 #include "views/canvas/figure/figure_canvas.h"
 #include "views/export/picture_export.h"
 

@@ -5,7 +5,7 @@
 #include "base/utf8.h"
 #include "diagram/export/outline_draft.h"
 #include "diagram/layout/named_parts.h"
-#include "diagram/layout/workers/pod_grid.h"
+#include "diagram/machine/pod_grid.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
 

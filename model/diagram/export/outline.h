@@ -4,7 +4,7 @@
 // At most 300 workloads, claims and problems are added to a view that shows machines.
 #pragma once
 
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "diagram/layout/layout.h"
 
 #include <cstddef>

@@ -1,6 +1,6 @@
 // The outline of a board has a shape for each element, in its unit and its frame.
 #include "base/strings.h"
-#include "diagram/board/text_layout.h"
+#include "diagram/application/text_layout.h"
 #include "diagram/export/outline_draft.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // The open store has only shapes with texts. What a shape lies in tells what it belongs to.
 #include "base/strings.h"
 #include "diagram/export/outline_draft.h"
-#include "diagram/layout/machine_name.h"
+#include "diagram/machine/machine_name.h"
 
 namespace maqueta::diagram {
 namespace {

@@ -2,7 +2,7 @@
 // say only what is unusual. To fit one page, it first drops details and then folds groups.
 #pragma once
 
-#include "diagram/board/survey.h"
+#include "diagram/application/survey.h"
 
 namespace maqueta::diagram {
 

@@ -4,7 +4,7 @@
 // the other members. An arrow is drawn only where its messages can get through.
 #pragma once
 
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "diagram/layout/layout.h"
 
 namespace maqueta::diagram {

@@ -1,7 +1,7 @@
 #include "diagram/figure/arranged_parts.h"
 
 #include "base/strings.h"
-#include "diagram/board/text_layout.h"
+#include "diagram/application/text_layout.h"
 #include "diagram/figure/figure_foot.h"
 #include "diagram/figure/part_blocks.h"
 #include "picture/indices.h"

@@ -1,7 +1,7 @@
 #include "diagram/figure/figure_drawer.h"
 
 #include "base/strings.h"
-#include "diagram/board/text_layout.h"
+#include "diagram/application/text_layout.h"
 #include "diagram/figure/line_words.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "diagram/figure/grid_panel.h"
 
 #include "base/strings.h"
-#include "diagram/grid/record_words.h"
+#include "diagram/workloads/record_words.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
 #include "picture/words/workload_trouble.h"

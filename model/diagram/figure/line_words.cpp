@@ -1,6 +1,6 @@
 #include "diagram/figure/line_words.h"
 
-#include "diagram/board/text_layout.h"
+#include "diagram/application/text_layout.h"
 #include "diagram/figure/sketch.h"
 
 namespace maqueta::diagram {

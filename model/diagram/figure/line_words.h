@@ -2,7 +2,7 @@
 // finds no free place is left out.
 #pragma once
 
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 
 namespace maqueta::diagram {
 

@@ -2,7 +2,7 @@
 
 #include "base/check.h"
 #include "base/strings.h"
-#include "diagram/board/text_layout.h"
+#include "diagram/application/text_layout.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
 #include "story/words.h"

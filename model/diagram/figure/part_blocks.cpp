@@ -1,6 +1,6 @@
 #include "diagram/figure/part_blocks.h"
 
-#include "diagram/board/text_layout.h"
+#include "diagram/application/text_layout.h"
 
 namespace maqueta::diagram {
 namespace {

@@ -3,7 +3,7 @@
 // normally get no part.
 #pragma once
 
-#include "diagram/board/survey.h"
+#include "diagram/application/survey.h"
 
 namespace maqueta::diagram {
 

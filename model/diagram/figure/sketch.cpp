@@ -1,7 +1,7 @@
 #include "diagram/figure/sketch.h"
 
 #include "base/strings.h"
-#include "diagram/board/text_layout.h"
+#include "diagram/application/text_layout.h"
 
 namespace maqueta::diagram {
 

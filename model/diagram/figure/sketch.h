@@ -2,7 +2,7 @@
 // positions are in board coordinates, and elements are indices into Board::elements.
 #pragma once
 
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "diagram/layout/layout.h"
 
 namespace maqueta::diagram {

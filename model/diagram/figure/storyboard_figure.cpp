@@ -1,7 +1,7 @@
 #include "diagram/figure/storyboard_figure.h"
 
 #include "base/strings.h"
-#include "diagram/board/text_layout.h"
+#include "diagram/application/text_layout.h"
 #include "diagram/figure/grid_panel.h"
 #include "diagram/figure/machine_cards.h"
 #include "diagram/figure/panel_places.h"

@@ -2,7 +2,7 @@
 // them, and only what has changed since the panel before is bold and in full colour.
 #pragma once
 
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "diagram/layout/layout.h"
 #include "story/storyboard.h"
 

@@ -1,12 +1,12 @@
 #include "diagram/layout/frame_builder.h"
 
 #include "base/strings.h"
+#include "diagram/fleet/what_if_marks.h"
 #include "diagram/layout/areas.h"
-#include "diagram/layout/fleet/what_if_marks.h"
 #include "diagram/layout/gaps.h"
 #include "diagram/layout/named_parts.h"
-#include "diagram/layout/workers/card_plan.h"
-#include "diagram/layout/workers/card_words.h"
+#include "diagram/machine/card_plan.h"
+#include "diagram/machine/card_words.h"
 #include "diagram/text/picture_names.h"
 #include "diagram/traffic/service_band.h"
 

@@ -5,7 +5,7 @@
 
 #include "diagram/layout/card_grid.h"
 #include "diagram/layout/layout.h"
-#include "diagram/layout/workers/worker_grid.h"
+#include "diagram/machine/worker_grid.h"
 #include "diagram/traffic/records.h"
 
 #include <any>

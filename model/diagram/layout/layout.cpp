@@ -1,7 +1,7 @@
 #include "diagram/layout/layout.h"
 
 #include "base/strings.h"
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "diagram/layout/frame_builder.h"
 #include "diagram/layout/named_parts.h"
 #include "diagram/notes/placed_note.h"

@@ -7,15 +7,15 @@
 #pragma once
 
 #include "application/detail.h"
-#include "diagram/layout/fleet/fleet.h"
+#include "diagram/application/application_layout.h"
+#include "diagram/control_plane/control_plane_layout.h"
+#include "diagram/fleet/fleet.h"
 #include "diagram/layout/room.h"
 #include "diagram/layout/scrolled_list.h"
-#include "diagram/layout/subjects/application_layout.h"
-#include "diagram/layout/subjects/control_plane_layout.h"
-#include "diagram/layout/subjects/store_layout.h"
-#include "diagram/layout/subjects/traffic_layout.h"
-#include "diagram/layout/subjects/workloads_layout.h"
 #include "diagram/notes/note.h"
+#include "diagram/store/store_layout.h"
+#include "diagram/traffic/traffic_layout.h"
+#include "diagram/workloads/workloads_layout.h"
 #include "picture/picture.h"
 #include "picture/subject.h"
 

@@ -1,5 +1,5 @@
 // A new picture seldom moves anything. This file says when the last layout still holds.
-#include "diagram/layout/fleet/census.h"
+#include "diagram/fleet/census.h"
 #include "diagram/layout/layout.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "diagram/notes/things.h"
 
 #include "base/strings.h"
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "diagram/layout/layout.h"
 #include "diagram/notes/stand_ins.h"
 

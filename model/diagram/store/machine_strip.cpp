@@ -1,7 +1,7 @@
 // The machines that run pods or have no member of etcd, folded to one row. Those that are in
 // trouble get a card first.
 #include "base/strings.h"
-#include "diagram/layout/machine_name.h"
+#include "diagram/machine/machine_name.h"
 #include "diagram/store/store_draft.h"
 #include "picture/machine_marks.h"
 #include "picture/machine_state.h"

@@ -1,6 +1,6 @@
 #include "diagram/store/store_draft.h"
 
-#include "diagram/layout/machine_name.h"
+#include "diagram/machine/machine_name.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // functions below, and each may read what those before it have placed.
 #pragma once
 
-#include "diagram/layout/workers/card_content.h"
+#include "diagram/machine/card_content.h"
 #include "diagram/shapes/shape_sketch.h"
 #include "diagram/traffic/records.h"
 #include "diagram/visits/visit_rates.h"

@@ -1,6 +1,6 @@
 #include "diagram/visits/visit_ways.h"
 
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "diagram/layout/route.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // A card has little room for a taint or a trouble. These stories say which words give way first.
 #include "test_program.h"
-#include "views/canvas/items/workers/taint_signs.h"
-#include "views/canvas/items/workers/why_words.h"
+#include "views/canvas/machine/taint_signs.h"
+#include "views/canvas/machine/why_words.h"
 
 #include <QTest>
 

@@ -1,5 +1,5 @@
 // Many workers stand as tiles in zones and pools, keep their places, and turn into cards up close.
-#include "diagram/layout/fleet/what_if_marks.h"
+#include "diagram/fleet/what_if_marks.h"
 #include "picture/picture_maker.h"
 #include "test_program.h"
 #include "tests/views/canvas_stage.h"

@@ -1,7 +1,7 @@
 // The rows of the grid tell the versions of a rollout, and what is wrong with a workload, at every
 // size.
-#include "diagram/grid/owners.h"
-#include "diagram/grid/schedule_words.h"
+#include "diagram/workloads/owners.h"
+#include "diagram/workloads/schedule_words.h"
 #include "picture/words/workload_trouble.h"
 #include "test_program.h"
 #include "tests/views/canvas_stage.h"

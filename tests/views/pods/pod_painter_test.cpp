@@ -1,6 +1,6 @@
 // A hexagon tells its workload, its version and its inside, and the stock never mixes two up.
 #include "test_program.h"
-#include "views/canvas/items/workloads/pod_painter.h"
+#include "views/canvas/pods/pod_painter.h"
 
 using namespace maqueta;
 

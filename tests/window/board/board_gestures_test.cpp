@@ -1,7 +1,7 @@
 // A person works on the board with the pointer and with keys: draws arrows, drops kinds, moves and
 // renames units, and mends problems. Nothing else moves meanwhile.
-#include "diagram/board/arrangement.h"
-#include "diagram/board/board.h"
+#include "diagram/application/arrangement.h"
+#include "diagram/application/board.h"
 #include "test_program.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/object_ids.h"

@@ -6,7 +6,7 @@
 #include "application/editing/new_object.h"
 #include "application/editing/rename.h"
 #include "application/wiring/wire.h"
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "manifest/original_text.h"
 #include "test_program.h"
 #include "views/canvas/canvas_scene.h"

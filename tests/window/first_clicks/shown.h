@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/strings.h"
-#include "diagram/grid/owners.h"
 #include "diagram/layout/layout.h"
+#include "diagram/workloads/owners.h"
 #include "picture/store/store_picture_maker.h"
 #include "picture/words/workload_trouble.h"
 #include "story/conclusion.h"

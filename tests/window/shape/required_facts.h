@@ -2,14 +2,14 @@
 // The layout that is judged only says where to look for them.
 #pragma once
 
-#include "diagram/board/arrangement.h"
-#include "diagram/board/board.h"
+#include "diagram/application/arrangement.h"
+#include "diagram/application/board.h"
 #include "picture/machine_marks.h"
 #include "picture/machine_state.h"
 #include "picture/words/brief_choice.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
-#include "views/canvas/items/workers/choice_signs.h"
+#include "views/canvas/machine/choice_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/trace_words.h"
 

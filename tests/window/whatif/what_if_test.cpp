@@ -5,7 +5,7 @@
 #include "app/session/whatif/whatif_service.h"
 #include "app/storage/document_file.h"
 #include "app/window/dialogs/find_action.h"
-#include "diagram/layout/fleet/what_if_marks.h"
+#include "diagram/fleet/what_if_marks.h"
 #include "dump/import.h"
 #include "test_program.h"
 #include "views/style/trace_words.h"

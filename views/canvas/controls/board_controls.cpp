@@ -1,7 +1,7 @@
 #include "views/canvas/controls/board_controls.h"
 
 #include "application/graph.h"
-#include "views/canvas/items/application/worker_line.h"
+#include "views/canvas/application/worker_line.h"
 #include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"

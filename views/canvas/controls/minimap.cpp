@@ -1,6 +1,6 @@
 #include "views/canvas/controls/minimap.h"
 
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/chrome/chrome.h"
 #include "views/style/drawing.h"

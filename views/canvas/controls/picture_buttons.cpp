@@ -2,8 +2,8 @@
 
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/control_plane/shelf_item.h"
 #include "views/canvas/controls/invisible_button.h"
-#include "views/canvas/items/shelf_item.h"
 #include "views/canvas/legend/signs_seen.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"

@@ -6,7 +6,7 @@
 // tool, so no export has buttons.
 #pragma once
 
-#include "diagram/layout/subjects/control_plane_layout.h"
+#include "diagram/control_plane/control_plane_layout.h"
 #include "views/canvas/wiring/canvas_tool.h"
 
 #include <QRectF>

@@ -1,9 +1,9 @@
 #include "views/canvas/controls/subject_tabs.h"
 
 #include "application/graph.h"
-#include "diagram/grid/owners.h"
-#include "diagram/layout/subjects/workloads_layout.h"
-#include "views/canvas/items/shapes/small_signs.h"
+#include "diagram/workloads/owners.h"
+#include "diagram/workloads/workloads_layout.h"
+#include "views/canvas/items/small_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"

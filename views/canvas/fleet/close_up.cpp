@@ -1,7 +1,7 @@
 #include "views/canvas/fleet/close_up.h"
 
-#include "diagram/layout/workers/card_words.h"
-#include "diagram/layout/workers/worker_grid.h"
+#include "diagram/machine/card_words.h"
+#include "diagram/machine/worker_grid.h"
 #include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/items/fault_item.h"
 #include "views/canvas/sync/scene_sync.h"

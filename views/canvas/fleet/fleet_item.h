@@ -3,7 +3,7 @@
 // nothing, but lets the pointer, the keyboard and screen readers find its node.
 #pragma once
 
-#include "diagram/layout/fleet/census.h"
+#include "diagram/fleet/census.h"
 #include "views/canvas/fleet/close_up.h"
 #include "views/canvas/fleet/tile_sheet.h"
 #include "views/canvas/items/machines.h"

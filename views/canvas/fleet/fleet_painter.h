@@ -1,7 +1,7 @@
 // The painter draws all of the fleet but its tiles: zones, pools, bars and the legend.
 #pragma once
 
-#include "diagram/layout/fleet/census.h"
+#include "diagram/fleet/census.h"
 #include "diagram/layout/layout.h"
 #include "views/style/drawing.h"
 

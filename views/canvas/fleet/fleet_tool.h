@@ -2,7 +2,7 @@
 // that chooses the labels of columns and rows. It only emits requests.
 #pragma once
 
-#include "diagram/layout/fleet/census.h"
+#include "diagram/fleet/census.h"
 #include "views/canvas/wiring/canvas_tool.h"
 
 class QToolButton;

@@ -1,7 +1,7 @@
 // The names of zones and pools, and the texts of their counts.
 #pragma once
 
-#include "diagram/layout/fleet/census.h"
+#include "diagram/fleet/census.h"
 
 #include <QStringList>
 

@@ -2,7 +2,7 @@
 
 #include "picture/machine_state.h"
 #include "views/canvas/fleet/fleet_words.h"
-#include "views/canvas/items/workers/taint_signs.h"
+#include "views/canvas/machine/taint_signs.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"

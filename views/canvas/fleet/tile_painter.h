@@ -1,7 +1,7 @@
 // Draws a node as a tile, in units in which small text is 12 high.
 #pragma once
 
-#include "diagram/layout/fleet/census.h"
+#include "diagram/fleet/census.h"
 #include "views/canvas/legend/sign_table.h"
 
 #include <QList>

@@ -2,7 +2,7 @@
 // only those that have changed are drawn again.
 #pragma once
 
-#include "diagram/layout/fleet/census.h"
+#include "diagram/fleet/census.h"
 #include "views/style/drawing.h"
 
 #include <QPixmap>

@@ -2,9 +2,9 @@
 
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/ground.h"
-#include "views/canvas/items/workers/choice_signs.h"
-#include "views/canvas/items/workloads/pod_item.h"
 #include "views/canvas/legend/message_signs.h"
+#include "views/canvas/machine/choice_signs.h"
+#include "views/canvas/pods/pod_item.h"
 #include "views/canvas/words.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"

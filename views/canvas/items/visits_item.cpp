@@ -1,6 +1,6 @@
 #include "views/canvas/items/visits_item.h"
 
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "diagram/visits/visit_dots.h"
 #include "diagram/visits/visit_ways.h"
 #include "views/canvas/canvas_scene.h"

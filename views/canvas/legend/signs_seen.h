@@ -1,7 +1,7 @@
 // Finds which symbols of the table (sign_table.h) are in a diagram.
 #pragma once
 
-#include "diagram/layout/fleet/census.h"
+#include "diagram/fleet/census.h"
 #include "views/canvas/legend/sign_table.h"
 
 namespace maqueta::views {

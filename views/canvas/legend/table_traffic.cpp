@@ -1,9 +1,9 @@
-#include "views/canvas/items/application/board_painter.h"
-#include "views/canvas/items/shapes/shape_painter.h"
-#include "views/canvas/items/shapes/small_signs.h"
+#include "views/canvas/application/board_painter.h"
+#include "views/canvas/items/shape_painter.h"
+#include "views/canvas/items/small_signs.h"
 #include "views/canvas/items/visits_item.h"
-#include "views/canvas/items/workloads/pod_signs.h"
 #include "views/canvas/legend/sign_table.h"
+#include "views/canvas/pods/pod_signs.h"
 #include "views/style/texts.h"
 
 #include <algorithm>

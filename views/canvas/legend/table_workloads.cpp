@@ -1,8 +1,8 @@
-#include "views/canvas/items/shapes/small_signs.h"
-#include "views/canvas/items/workloads/pod_inside.h"
-#include "views/canvas/items/workloads/pod_painter.h"
-#include "views/canvas/items/workloads/pod_signs.h"
+#include "views/canvas/items/small_signs.h"
 #include "views/canvas/legend/sign_table.h"
+#include "views/canvas/pods/pod_inside.h"
+#include "views/canvas/pods/pod_painter.h"
+#include "views/canvas/pods/pod_signs.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // and value panel. It only emits requests; their results arrive with the next picture.
 #pragma once
 
-#include "diagram/layout/subjects/store_layout.h"
+#include "diagram/store/store_layout.h"
 #include "picture/store/store_query.h"
 #include "views/canvas/wiring/canvas_tool.h"
 

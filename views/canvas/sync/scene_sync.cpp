@@ -1,6 +1,6 @@
 #include "views/canvas/sync/scene_sync.h"
 
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "diagram/layout/named_parts.h"
 #include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/items/ground.h"
@@ -8,8 +8,8 @@
 #include "views/canvas/items/motion.h"
 #include "views/canvas/items/shapes/store_machine_item.h"
 #include "views/canvas/items/story/label_item.h"
-#include "views/canvas/items/workloads/pod_item.h"
 #include "views/canvas/notes/note_item.h"
+#include "views/canvas/pods/pod_item.h"
 
 namespace maqueta::views {
 namespace {

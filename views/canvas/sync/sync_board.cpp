@@ -1,5 +1,5 @@
-#include "views/canvas/items/application/board_items.h"
-#include "views/canvas/items/story/record_items.h"
+#include "views/canvas/application/board_items.h"
+#include "views/canvas/control_plane/record_items.h"
 #include "views/canvas/sync/scene_sync.h"
 
 namespace maqueta::views {

@@ -1,8 +1,8 @@
+#include "views/canvas/control_plane/record_items.h"
+#include "views/canvas/control_plane/shelf_item.h"
 #include "views/canvas/items/ground.h"
 #include "views/canvas/items/machines.h"
-#include "views/canvas/items/shelf_item.h"
 #include "views/canvas/items/story/arrow_item.h"
-#include "views/canvas/items/story/record_items.h"
 #include "views/canvas/sync/scene_sync.h"
 
 namespace maqueta::views {

@@ -1,4 +1,4 @@
-#include "views/canvas/items/shapes/shape_items.h"
+#include "views/canvas/items/shape_items.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/sync/scene_sync.h"
 

@@ -1,4 +1,4 @@
-#include "views/canvas/items/tray_item.h"
+#include "views/canvas/control_plane/tray_item.h"
 #include "views/canvas/items/worker_item.h"
 #include "views/canvas/sync/scene_sync.h"
 

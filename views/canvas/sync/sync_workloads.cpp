@@ -1,7 +1,7 @@
 #include "views/canvas/items/motion.h"
 #include "views/canvas/items/workloads/column_item.h"
-#include "views/canvas/items/workloads/grid_items.h"
 #include "views/canvas/sync/scene_sync.h"
+#include "views/canvas/workloads/grid_items.h"
 
 namespace maqueta::views {
 namespace {

@@ -1,6 +1,6 @@
 #include "views/canvas/tools/zoom_tool.h"
 
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/tools/list_scroller.h"

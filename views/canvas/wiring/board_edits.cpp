@@ -1,7 +1,7 @@
 #include "views/canvas/wiring/board_edits.h"
 
 #include "application/editing/rename.h"
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/object_ids.h"

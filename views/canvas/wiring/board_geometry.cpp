@@ -1,6 +1,6 @@
 #include "views/canvas/wiring/board_geometry.h"
 
-#include "diagram/board/arrangement.h"
+#include "diagram/application/arrangement.h"
 #include "views/canvas/arrange.h"
 #include "views/canvas/object_ids.h"
 #include "views/style/drawing.h"

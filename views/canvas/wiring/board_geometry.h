@@ -1,7 +1,7 @@
 // Hit tests on a board, and where a unit may stand. All measures are in scene units.
 #pragma once
 
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "views/canvas/part.h"
 
 #include <QRectF>

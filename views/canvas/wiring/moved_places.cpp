@@ -1,6 +1,6 @@
 #include "views/canvas/wiring/moved_places.h"
 
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "views/canvas/wiring/remedy_tool.h"
 
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/object_ids.h"

@@ -1,8 +1,8 @@
 #include "views/canvas/wiring/unit_mover.h"
 
+#include "views/canvas/application/board_items.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
-#include "views/canvas/items/application/board_items.h"
 #include "views/canvas/wiring/board_editor.h"
 #include "views/canvas/wiring/moved_places.h"
 #include "views/canvas/wiring/wire_label.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "application/graph.h"
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "views/canvas/frame.h"
 #include "views/export/picture_options.h"
 

@@ -1,6 +1,6 @@
 #include "views/export/figure/figure_legend.h"
 
-#include "views/canvas/items/application/board_painter.h"
+#include "views/canvas/application/board_painter.h"
 #include "views/export/figure/paragraph.h"
 
 namespace maqueta::views {

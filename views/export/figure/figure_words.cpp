@@ -1,8 +1,8 @@
 #include "views/export/figure/figure_words.h"
 
 #include "base/strings.h"
-#include "diagram/board/board.h"
-#include "diagram/grid/owners.h"
+#include "diagram/application/board.h"
+#include "diagram/workloads/owners.h"
 #include "picture/words/pod_refusal.h"
 #include "picture/words/workload_trouble.h"
 #include "story/storyboard.h"

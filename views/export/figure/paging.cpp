@@ -1,10 +1,10 @@
 #include "views/export/figure/paging.h"
 
 #include "base/strings.h"
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "diagram/figure/sketch.h"
+#include "views/canvas/application/board_painter.h"
 #include "views/canvas/canvas_scene.h"
-#include "views/canvas/items/application/board_painter.h"
 #include "views/canvas/legend/signs_seen.h"
 #include "views/canvas/notes/note_item.h"
 #include "views/canvas/words.h"

@@ -1,7 +1,7 @@
 #include "views/export/report/report.h"
 
 #include "diagram/export/outline.h"
-#include "diagram/layout/fleet/what_if_marks.h"
+#include "diagram/fleet/what_if_marks.h"
 #include "document/origin.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/export/report/report_pages.h"

@@ -1,6 +1,6 @@
 #include "diagram/figure/corrected/saved_layout.h"
 
-#include "diagram/board/text_layout.h"
+#include "diagram/application/text_layout.h"
 #include "diagram/figure/corrected/saved_places.h"
 #include "diagram/figure/part_blocks.h"
 #include "diagram/layered/line_router.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "application/figure/side_file.h"
-#include "diagram/board/board.h"
+#include "diagram/application/board.h"
 #include "diagram/figure/arranged_parts.h"
 
 namespace maqueta::diagram {

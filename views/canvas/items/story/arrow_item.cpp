@@ -1,7 +1,7 @@
 #include "views/canvas/items/story/arrow_item.h"
 
 #include "views/canvas/canvas_scene.h"
-#include "views/canvas/items/shapes/small_signs.h"
+#include "views/canvas/items/small_signs.h"
 #include "views/style/glyphs.h"
 #include "views/style/trace_words.h"
 

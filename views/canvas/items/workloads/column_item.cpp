@@ -1,13 +1,13 @@
 #include "views/canvas/items/workloads/column_item.h"
 
-#include "diagram/grid/column_name.h"
+#include "diagram/workloads/column_name.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/fleet/fleet_words.h"
 #include "views/canvas/items/motion.h"
-#include "views/canvas/items/workers/choice_signs.h"
-#include "views/canvas/items/workers/taint_signs.h"
 #include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/legend/message_signs.h"
+#include "views/canvas/machine/choice_signs.h"
+#include "views/canvas/machine/taint_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"
 

@@ -1,7 +1,7 @@
 // The column of a worker in the grid: its name, switch, state and taints, and a bar at its foot.
 #pragma once
 
-#include "diagram/layout/fleet/census.h"
+#include "diagram/fleet/census.h"
 #include "views/canvas/items/machines.h"
 
 namespace maqueta::views {

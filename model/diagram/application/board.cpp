@@ -1,0 +1,244 @@
+#include "diagram/application/board.h"
+
+#include "diagram/application/arrangement.h"
+#include "diagram/application/board_cache.h"
+#include "diagram/application/survey.h"
+#include "diagram/application/text_layout.h"
+#include "diagram/figure/application_figure.h"
+#include "diagram/figure/line_words.h"
+
+namespace maqueta::diagram {
+namespace {
+
+// Puts the arranged pieces and lines on a board.
+class BoardFiller {
+public:
+    BoardFiller(const Survey& survey, Arranged arranged, Board& board)
+        : survey_(survey)
+        , arranged_(std::move(arranged))
+        , shown_(arranged_.arrangement->shown)
+        , board_(board) {}
+
+    void run() {
+        board_.arrangement = arranged_.arrangement;
+        board_.bounds = shown_.placement.bounds;
+        rememberPlaces();
+        frames();
+        for (std::size_t i = 0; i < arranged_.pieces.size(); ++i) unit(i);
+        for (std::size_t i = 0; i < arranged_.ties.size(); ++i) line(i);
+        for (Connector& each : board_.connectors) {
+            const bool hint = each.problem && survey_.isHint(*each.problem);
+            if (hint) each.problem.reset();
+            each.dashed = hint || (each.edge && board_.graph->edges[*each.edge].guessed);
+        }
+        if (board_.onPaper) sayPaths();
+        if (board_.elements.empty()) {
+            remark({0, 0}, 18, MAQUETA_TEXT("Board", "There is no application yet."));
+            if (!board_.onPaper)
+                remark({0, 30}, 14,
+                       MAQUETA_TEXT("Board", "Drag a Deployment from the palette to here, or open "
+                                             "manifests with Ctrl+O."));
+            board_.whole = board_.bounds;
+        } else if (arranged_.hiddenCalls > 0) {
+            remark({board_.bounds.x, board_.bounds.y - 26}, 13,
+                   MAQUETA_TEXT(
+                       "Board",
+                       "There are too many calls to draw. Select a workload to see its calls."));
+        }
+        enlarge();
+    }
+
+private:
+    void rememberPlaces() {
+        const Arrangement::Solved& whole = arranged_.arrangement->whole;
+        board_.whole = whole.placement.bounds;
+        std::map<std::string, Point> emptyFrames;
+        for (const layered::Frame& frame : whole.placement.frames)
+            emptyFrames[frame.group] = frame.box.corner();
+        for (std::size_t i = 0; i < whole.input.blocks.size(); ++i) {
+            board_.places[whole.input.blocks[i].key] = whole.placement.boxes[i].corner();
+            emptyFrames.erase(whole.input.blocks[i].group);
+        }
+        board_.places.merge(emptyFrames);
+    }
+
+    void frames() {
+        for (layered::Frame frame : shown_.placement.frames) {
+            frame.box = frameAroundLines(frame, shown_.input, arranged_.arrangement->routes);
+            board_.bounds = united(board_.bounds, frame.box);
+            Piece& head = arranged_.frames.at(frame.group);
+            head.elements.front().box = {0, 0, frame.box.w, frame.box.h};
+            for (Label& label : head.elements.front().labels) label.at.x += frame.titleX;
+            for (Icon& icon : head.elements.front().icons) icon.at.x += frame.titleX;
+            for (std::size_t i = 1; i < head.elements.size(); ++i)
+                head.elements[i].box.x += frame.titleX;
+            // An empty frame is moved as a unit is.
+            std::optional<std::size_t> index;
+            if (board_.places.contains(frame.group)) {
+                index = board_.units.size();
+                board_.units.push_back({frame.group, frame.group, frame.box});
+            }
+            put(head, frame.box.corner(), index);
+        }
+    }
+
+    void unit(std::size_t i) {
+        const layered::Block& block = shown_.input.blocks[i];
+        const Box& box = shown_.placement.boxes[i];
+        std::optional<std::size_t> index;
+        if (!arranged_.overview || board_.onPaper) {
+            index = board_.units.size();
+            board_.units.push_back({block.key, block.group, box});
+        }
+        firstOf_.push_back(put(arranged_.pieces[i], box.corner(), index));
+    }
+
+    // Returns the index that the first element of the piece has on the board.
+    std::size_t put(Piece& piece, Point corner, std::optional<std::size_t> unitIndex) {
+        for (const auto& [id, host] : piece.folded)
+            board_.elements.push_back({.form = Element::Form::Line,
+                                       .id = id,
+                                       .box = piece.elements[host].box.movedBy(corner),
+                                       .name = id.name,
+                                       .unit = unitIndex,
+                                       .folded = true});
+        const std::size_t first = board_.elements.size();
+        for (Element& element : piece.elements) {
+            element.box = element.box.movedBy(corner);
+            element.unit = unitIndex;
+            board_.elements.push_back(std::move(element));
+        }
+        for (Connector& inner : piece.connectors) {
+            inner.from += first;
+            inner.to += first;
+            for (Point& point : inner.road.points) point = point + corner;
+            board_.connectors.push_back(std::move(inner));
+        }
+        return first;
+    }
+
+    void line(std::size_t i) {
+        const Arranged::Tie& tie = arranged_.ties[i];
+        const layered::Route& route = arranged_.arrangement->routes[i];
+        Connector made{.from = firstOf_[tie.from] + tie.exit.element,
+                       .to = firstOf_[tie.to] + tie.entry.element,
+                       .edge = tie.exit.edge,
+                       .problem = tie.exit.problem,
+                       .road = route.road,
+                       .gaps = route.gaps,
+                       .says = tie.exit.says};
+        const std::vector<Point>& points = made.road.points;
+        if (points.size() < 2) return;
+        const application::Edge* edge = made.edge ? &board_.graph->edges[*made.edge] : nullptr;
+        if (edge && edge->type == application::EdgeType::Calls) {
+            if (!board_.onPaper) sayAsks(made);
+        } else if (edge && edge->type == application::EdgeType::Selects && edge->port > 0) {
+            made.says = std::to_string(edge->port);
+        }
+        for (const Point point : points)
+            board_.bounds =
+                united(board_.bounds, board_.onPaper ? Box{point.x, point.y - 1, 0.01, 2}
+                                                     : squareAround(point, 1));
+        board_.connectors.push_back(std::move(made));
+    }
+
+    // On a page a line leaves the foot of its card, and not the row of its rule.
+    void sayPaths() {
+        LineWords words(board_, survey_.options().pageWidth);
+        for (std::size_t i = 0; i < board_.connectors.size(); ++i)
+            if (const Connector& line = board_.connectors[i];
+                board_.elements[line.from].unit != board_.elements[line.to].unit &&
+                board_.elements[line.from].form != Element::Form::Sign)
+                words.atTail(i, {line.says}, true);
+    }
+
+    // The word stands once for each caller: at the root of its trunk, or else before an arrowhead.
+    void sayAsks(Connector& call) {
+        if (arranged_.arrangement->fold > UnitFold::Nothing || call.problem ||
+            call.from == lastAsker_)
+            return;
+        const Label::Style style{.soft = true};
+        const std::string word = survey_.say({MAQUETA_TEXT("Board", "asks")});
+        const double width = labelWidth(word, style);
+        const Point root = call.road.points.front();
+        for (const Point at :
+             {root + Point{4, -6}, call.road.points.back() - Point{width + 6, 7}}) {
+            if (!isFree({at.x - 2, at.y - 12, width + 4, 15})) continue;
+            call.label = Label{at - root, word, style};
+            lastAsker_ = call.from;
+            return;
+        }
+    }
+
+    bool isFree(const Box& place) const {
+        for (const layered::Route& route : arranged_.arrangement->routes)
+            if (route.road.crosses(place)) return false;
+        for (const layered::Frame& frame : shown_.placement.frames)
+            for (const double x : {frame.box.x, frame.box.right()})
+                if (place.intersects({x, frame.box.y, 0, frame.box.h})) return false;
+        return std::ranges::none_of(shown_.placement.boxes,
+                                    [&](const Box& box) { return box.intersects(place); });
+    }
+
+    void remark(Point corner, double px, const char* pattern) {
+        const Label words{{0, px + 2},
+                          survey_.say({pattern}),
+                          {.px = px, .weight = px > 14 ? 600 : 400, .soft = px <= 14}};
+        const Box box{corner.x, corner.y, labelWidth(words.text, words.style), px + 8};
+        board_.elements.push_back(
+            {.form = Element::Form::Remark, .box = box, .name = words.text, .labels = {words}});
+        board_.bounds = united(board_.bounds, box);
+    }
+
+    void enlarge() {
+        const LayoutOptions& options = survey_.options();
+        double k = arranged_.arrangement->larger;
+        // The cards of groups stand in the middle of the room that the whole board takes.
+        if (arranged_.overview && !board_.onPaper)
+            k = std::min({options.larger, board_.whole.w * options.wider / board_.bounds.w,
+                          board_.whole.h / board_.bounds.h});
+        board_.larger = k;
+        const Point shift =
+            arranged_.overview && !board_.onPaper
+                ? Point{board_.whole.centre().x * options.wider, board_.whole.centre().y} -
+                      board_.bounds.centre() * k
+                : Point();
+        const auto grow = [&](Box& box) {
+            box = {box.x * k + shift.x, box.y * k + shift.y, box.w * k, box.h * k};
+        };
+        grow(board_.bounds);
+        for (Unit& each : board_.units) grow(each.box);
+        for (Element& element : board_.elements) grow(element.box);
+        for (Connector& connector : board_.connectors) {
+            for (Point& point : connector.road.points) point = point * k + shift;
+            for (Point& point : connector.gaps) point = point * k + shift;
+        }
+    }
+
+    const Survey& survey_;
+    Arranged arranged_;
+    const Arrangement::Solved& shown_;
+    Board& board_;
+    std::vector<std::size_t> firstOf_; // Each piece begins at this element.
+    std::optional<std::size_t> lastAsker_;
+};
+
+} // namespace
+
+Board boardOf(const cluster::Picture* picture, const LayoutOptions& options,
+              std::shared_ptr<const application::Graph> graph, const Board* before) {
+    if (options.boards && picture && graph)
+        return options.boards->boardOf(*picture, options, graph);
+
+    Board board;
+    board.graph = graph ? std::move(graph) : std::make_shared<const application::Graph>();
+    board.onPaper = options.pageWidth > 0;
+    const Survey survey(*board.graph, picture, options);
+    if (board.onPaper && options.detail != application::Detail::Full) drawFigure(survey, board);
+    if (!board.isFigure)
+        BoardFiller(survey, arrange(survey, before ? before->arrangement.get() : nullptr), board)
+            .run();
+    return board;
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,142 @@
+#include "diagram/application/text_layout.h"
+
+#include <array>
+
+namespace maqueta::diagram {
+namespace {
+
+constexpr double betweenLabels = 5;
+
+// Returns the length of the text up to the first place where a line may end. A number keeps its
+// unit, and a long name may also break at a dot or a colon.
+std::size_t firstBreak(std::string_view text, const Label::Style& style) {
+    constexpr std::size_t longName = 22;
+    std::size_t at = text.find_first_of(style.mono ? " -./," : " -", 1);
+    if (std::min(at, text.size()) > longName) at = text.find_first_of(" -.:/", 1);
+    if (at == std::string_view::npos) return text.size();
+    const std::string_view rest = text.substr(at + 1);
+    const bool unit = rest.starts_with('%') || (rest.size() > 2 && rest.substr(1, 2) == "iB");
+    return at + 1 + (unit ? firstBreak(rest, style) : 0);
+}
+
+std::string_view withoutLastSpace(std::string_view text) {
+    return text.ends_with(' ') ? text.substr(0, text.size() - 1) : text;
+}
+
+} // namespace
+
+double labelWidth(std::string_view text, const Label::Style& style) {
+    const Typeface face = style.weight > 400 ? Typeface::Bold : Typeface::Regular;
+    return labelWidth(text, style.px, style.mono ? Typeface::Mono : face);
+}
+
+std::string capacityText(std::int64_t bytes) {
+    constexpr std::array units{" B", " KiB", " MiB", " GiB", " TiB", " PiB", " EiB"};
+    if (bytes <= 0) return {};
+    // "512M" was written in powers of ten.
+    if (constexpr std::int64_t mega = 1'000'000, giga = 1000 * mega;
+        bytes % mega == 0 && bytes % (1 << 20) != 0)
+        return bytes % giga == 0 ? std::to_string(bytes / giga) + " GB"
+                                 : std::to_string(bytes / mega) + " MB";
+    std::size_t unit = 0;
+    std::int64_t size = 1;
+    for (; bytes / size >= 1024; ++unit) size *= 1024;
+    const std::int64_t tenths = bytes % size / std::max<std::int64_t>(1, size / 10) % 10;
+    return std::to_string(bytes / size) + (tenths > 0 ? '.' + std::to_string(tenths) : "") +
+           units[unit];
+}
+
+TextLayout::TextLayout(Element& element, Shortfall& shortfall, Point start, double right,
+                       double lineHeight)
+    : element_(element)
+    , shortfall_(shortfall)
+    , at_(start)
+    , left_(start.x)
+    , right_(right)
+    , first_(start.y)
+    , lineHeight_(lineHeight) {}
+
+void TextLayout::write(std::string_view text, const Label::Style& style) {
+    const double width = labelWidth(text, style);
+    shortfall_.needed = std::max(shortfall_.needed, width - room());
+    element_.labels.push_back({at_, std::string(text), style});
+    at_.x += width + betweenLabels;
+}
+
+void TextLayout::flow(std::string_view text, const Label::Style& style) {
+    while (!text.empty()) {
+        const auto fits = [&](std::size_t length) {
+            return labelWidth(withoutLastSpace(text.substr(0, length)), style) <= room();
+        };
+        std::size_t length = firstBreak(text, style);
+        if (!fits(length) && at_.x > left_) newLine();
+        while (length < text.size()) {
+            const std::size_t longer = length + firstBreak(text.substr(length), style);
+            if (!fits(longer)) break;
+            length = longer;
+        }
+        write(withoutLastSpace(text.substr(0, length)), style);
+        text.remove_prefix(length);
+        if (!text.empty()) newLine();
+    }
+}
+
+TextLayout& TextLayout::put(std::string_view text, const Label::Style& style) {
+    if (text.empty()) return *this;
+    const double width = labelWidth(text, style);
+    shortfall_.wanted = std::max(shortfall_.wanted, width - room());
+    if (width > room() && at_.x > left_) newLine();
+    flow(text, style);
+    return *this;
+}
+
+TextLayout& TextLayout::sentence(std::string_view text, const Label::Style& style) {
+    for (std::size_t equals = text.find('='); equals != std::string_view::npos;
+         equals = text.find('=')) {
+        const std::size_t space = text.rfind(' ', equals);
+        const std::size_t begin = space == std::string_view::npos ? 0 : space + 1;
+        const std::size_t end = std::min(text.find(' ', equals), text.size());
+        flow(text.substr(0, begin), style);
+        const std::string_view pair = text.substr(begin, end - begin);
+        const Label::Style code{.px = style.px, .weight = 600, .mono = true};
+        if (labelWidth(pair, code) > room() && at_.x > left_) newLine();
+        flow(pair, code);
+        text.remove_prefix(std::min(end + 1, text.size()));
+    }
+    flow(text, style);
+    return *this;
+}
+
+TextLayout& TextLayout::putRight(std::string_view text, const Label::Style& style, double reserve) {
+    const double width = std::max(reserve, labelWidth(text, style));
+    if (width == 0) return *this;
+    if (reserve == 0 && width > right_ - left_) return put(text, style);
+    shortfall_.wanted = std::max(shortfall_.wanted, width + betweenLabels - room());
+    if (width > room() && at_.x > left_) newLine();
+    shortfall_.needed = std::max(shortfall_.needed, width - room());
+    if (!text.empty())
+        element_.labels.push_back({{right_, at_.y}, std::string(text), style, Label::Align::Right});
+    at_.x = right_;
+    return *this;
+}
+
+bool TextLayout::tryRight(std::string_view text, const Label::Style& style) {
+    if (labelWidth(text, style) + betweenLabels > room()) return false;
+    putRight(text, style);
+    return true;
+}
+
+TextLayout& TextLayout::icon(std::string sign, double size) {
+    constexpr double aboveBaseline = 4.5;
+    element_.icons.push_back({std::move(sign), {at_.x + size / 2, at_.y - aboveBaseline}, size});
+    at_.x += size + betweenLabels;
+    left_ = at_.x;
+    return *this;
+}
+
+TextLayout& TextLayout::newLine() {
+    at_ = {left_, at_.y + lineHeight_};
+    return *this;
+}
+
+} // namespace maqueta::diagram

@@ -1,0 +1,141 @@
+#include "views/canvas/control_plane/shelf_item.h"
+
+#include "diagram/text/short_names.h"
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/words.h"
+#include "views/style/drawing.h"
+#include "views/style/glyphs.h"
+#include "views/style/texts.h"
+
+namespace maqueta::views {
+namespace {
+
+const cluster::SnapshotPicture* snapshotOf(const cluster::Picture& picture, quint32 number) {
+    for (const auto& s : picture.snapshots)
+        if (s.number == number) return &s;
+    return nullptr;
+}
+
+// Lists the workloads between `head` and `bottom`. The last row counts those that do not fit.
+void drawSnapshotWorkloads(Drawing& d, const CanvasScene& scene,
+                           const cluster::SnapshotPicture& snapshot, const QRectF& head,
+                           double bottom) {
+    const double px = d.look().px(12);
+    const double pitch = 1.2 * px + 1.5;
+    const auto rows = static_cast<std::size_t>(std::max(0.0, (bottom - head.bottom()) / pitch));
+    const std::size_t all = snapshot.workloads ? snapshot.workloads->size() : 0;
+
+    // Sorting by hue gives the same order as the workloads have elsewhere in the diagram.
+    constexpr std::size_t mostSorted = 64;
+    std::vector<std::pair<int, const cluster::WorkloadPicture*>> shown;
+    for (std::size_t i = 0; i < std::min(mostSorted, all); ++i) {
+        const cluster::WorkloadPicture& workload = (*snapshot.workloads)[i];
+        shown.emplace_back(scene.hueOf(workload.ns, workload.name), &workload);
+    }
+    std::ranges::sort(shown);
+    std::vector<std::string> names;
+    for (const auto& [hue, workload] : shown) names.push_back(workload->name);
+    shown.resize(std::min(rows, shown.size()));
+
+    for (std::size_t i = 0; i < shown.size(); ++i) {
+        const auto [hue, workload] = shown[i];
+        const QRectF card(head.x() + 6, head.bottom() + 1 + pitch * double(i), head.width() - 12,
+                          pitch - 1);
+        const QPointF at(card.x() + 0.8 * px, card.center().y());
+        d.box(card, 2, d(Tone::Panel), d(Tone::RecordLine), 0.8);
+
+        const Words words{.px = 12, .ink = d(Tone::Ink), .widest = card.width() - 1.8 * px};
+        const auto fits = [&](const std::string& text) {
+            return d.fits(toQString(text), words, words.widest);
+        };
+        if (i + 1 == rows && all > rows) {
+            const QString more = QStringLiteral("+%1").arg(all - i);
+            const QString count =
+                CanvasText::tr("%1 workloads").arg(i == 0 ? QString::number(all) : more);
+            d.label(card.center(), d.firstThatFits({count, more}, words, card.width() - 2),
+                    {.px = 12, .ink = words.ink, .align = Qt::AlignHCenter});
+            return;
+        }
+
+        d.stroke(hexagon(at, 0.42 * px), workloadHue(hue, d.look().theme), 1.5);
+        const std::string wanted = workload->lasts() ? " ×" + std::to_string(workload->wanted) : "";
+        d.label(at + QPointF(0.8 * px, 0),
+                toQString(
+                    diagram::withShorterName(workload->name + wanted, workload->name, names, fits)),
+                words);
+    }
+}
+
+} // namespace
+
+QString ShelfItem::spoken() const {
+    return CanvasText::tr("Snapshots: %1").arg(canvas().picture().snapshots.size());
+}
+
+void drawCamera(Drawing& d, const QRectF& box, const QString& text, const QColor& border) {
+    Words words{.px = 13, .weight = semiBold, .ink = d(Tone::Ink)};
+    const QStringList ways{text, CanvasText::tr("Snapshot")};
+    d.box(box, 10, d(Tone::Panel), border);
+    const double stroke = d.look().stroke(1.8);
+    if (box.height() > 3.5 * d.look().px(12)) {
+        d.strokeAt({box.center().x(), box.y() + 0.33 * box.height()}, cameraGlyph(), d(Tone::Ink),
+                   stroke);
+        words.align = Qt::AlignHCenter;
+        d.label({box.center().x(), box.y() + 0.72 * box.height()},
+                d.firstThatFits(ways, words, box.width() - 8), words);
+        return;
+    }
+    d.strokeAt({box.x() + 17, box.center().y()}, cameraGlyph(), d(Tone::Ink), stroke, 0.8);
+    d.label({box.x() + 32, box.center().y()}, d.firstThatFits(ways, words, box.width() - 35),
+            words);
+}
+
+void ShelfItem::draw(Drawing& d) {
+    const auto& plane = std::get<diagram::ControlPlaneLayout>(canvas().layout().subject);
+    const bool covered = canvas().hasButtons() && canvas().frame().machines;
+    if (!covered && !plane.camera.empty() && d.look().controls)
+        drawCamera(d, toQt(plane.camera), partName(part()), border(d.look(), Tone::Border));
+    if (const std::size_t all = canvas().picture().snapshots.size(); all > 1)
+        d.label(box().center(), CanvasText::tr("%1 more…").arg(all - 1),
+                boldWords(d, Qt::AlignHCenter));
+}
+
+QString SnapshotItem::spoken() const {
+    const auto* s = snapshotOf(canvas().picture(), part().snapshot);
+    if (!s) return {};
+    return CanvasText::tr(
+               "Snapshot %1, %2, taken at %3; drag it onto the control plane to restore it")
+        .arg(s->number)
+        .arg(revisionText(s->revision), clockLabel(s->taken));
+}
+
+bool SnapshotItem::isPointedAt() const {
+    const QVector<Part>& focus = canvas().frame().focus;
+    return focus.contains(part()) || focus.contains({.kind = Part::Kind::Shelf});
+}
+
+void SnapshotItem::draw(Drawing& d) {
+    const QRectF b = box();
+    const auto* s = snapshotOf(canvas().picture(), part().snapshot);
+    if (!s) return;
+
+    const bool lit = isPointedAt();
+    d.box(b, corner(), d(Tone::Record), border(d.look(), lit ? Tone::Ink : Tone::RecordLine),
+          lit ? 2.6 : 1.4);
+
+    const QRectF head(b.x(), b.y(), b.width(), d.look().px(12) + 11);
+    if (acts()) d.box(head, corner(), d(Tone::Ink));
+    const Words title{.px = 14,
+                      .weight = semiBold,
+                      .ink = d(acts() ? Tone::Panel : Tone::Ink),
+                      .align = Qt::AlignHCenter};
+    d.label(head.center(),
+            d.firstThatFits({partName(part()), QString::number(s->number)}, title, b.width() - 8),
+            title);
+
+    const auto& plane = std::get<diagram::ControlPlaneLayout>(canvas().layout().subject);
+    const double bottom = plane.restore.empty() ? b.bottom() - 4 : plane.restore.y - 1;
+    drawSnapshotWorkloads(d, canvas(), *s, head, bottom);
+}
+
+} // namespace maqueta::views

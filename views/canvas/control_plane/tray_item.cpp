@@ -1,0 +1,105 @@
+#include "views/canvas/control_plane/tray_item.h"
+
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/control_plane/record_items.h"
+#include "views/canvas/machine/why_words.h"
+#include "views/canvas/words.h"
+#include "views/style/drawing.h"
+#include "views/style/texts.h"
+#include "views/style/trace_words.h"
+
+namespace maqueta::views {
+namespace {
+
+bool hasCardOfItsOwn(const story::Step& step, const diagram::RecordBand& band) {
+    if (step.ways.empty()) return false;
+    const api::ObjectId& written = step.ways.front().back().object;
+    return !written.empty() && band.cardOf({.object = written});
+}
+
+} // namespace
+
+QString TrayItem::spoken() const {
+    const diagram::Tray& tray = *canvas().layout().tray();
+    std::size_t pods = tray.unseen;
+    for (const diagram::PodSlot& slot : tray.waiting) pods += slot.standsFor;
+    QStringList said{CanvasText::tr("Waiting for a node: %1 pods").arg(pods)};
+    const cluster::Picture& picture = canvas().picture();
+    for (const diagram::TroubleNote& note : tray.notes)
+        said << toQString(note.who) + ": " +
+                    sentenceText(picture.troubleOf(picture.pods[note.pod]).plain);
+    return said.join("; ");
+}
+
+bool TrayItem::hasAttention() const {
+    const Marks& marks = canvas().marks();
+    return !isNothing(marks.dragged) || hovered() || marks.focused == part() ||
+           canvas().frame().focus.contains(part());
+}
+
+void TrayItem::draw(Drawing& d) {
+    if (box().isEmpty()) return;
+
+    // In the Control plane view, the tray also shows the record that a story's step writes.
+    const auto* plane = canvas().layout().as<diagram::ControlPlaneLayout>();
+    const story::Step* step = plane ? canvas().frame().step.get() : nullptr;
+    const bool stepReports = step && step->reports();
+    const bool isElsewhere = stepReports || (step && hasCardOfItsOwn(*step, plane->records));
+    const QString record = step && !isElsewhere ? sentenceText(step->record) : QString();
+
+    const diagram::Tray& tray = *canvas().layout().tray();
+    const bool empty = tray.waiting.empty() && tray.unseen == 0 && record.isEmpty();
+    if (empty && (isElsewhere || !hasAttention())) return;
+
+    if (record.isEmpty()) {
+        const bool stuck = !tray.notes.empty();
+        d.box(box(), corner(), d(stuck ? Tone::Panel : Tone::Canvas),
+              d(stuck ? Tone::Pending : Tone::Border), d.look().stroke(1.4), Qt::CustomDashLine);
+    } else {
+        drawAsRecord(d, record);
+    }
+    drawLabels(d, record.isEmpty());
+}
+
+void TrayItem::drawAsRecord(Drawing& d, const QString& record) const {
+    const QRectF b = box();
+    const diagram::Tray& tray = *canvas().layout().tray();
+    drawRecord(d, b, d(Tone::Ink), 2.6);
+
+    // The text gets the room that the pods leave, or else the place of the title.
+    const double taken = tray.waiting.empty() ? b.x() : tray.placeOf(tray.waiting.size()).x;
+    const double room = b.right() - 14 - std::max(taken, b.x() + 6);
+    Words words{.px = 17, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignRight};
+    if (!d.fits(record, words, room)) words.px = 12;
+
+    const bool isTitleWider = tray.notes.empty() && tray.unseen == 0 && tray.title.w > room;
+    const bool takesTitle = isTitleWider && !d.fits(record, words, room);
+    if (takesTitle) words.align = Qt::AlignLeft;
+    words.widest = std::max(1.0, takesTitle ? tray.title.w : room);
+
+    const double x = takesTitle ? b.x() + 8 : b.right() - 14;
+    d.label({x, b.center().y()}, d.shortened(record, words, words.widest), words);
+}
+
+void TrayItem::drawLabels(Drawing& d, bool withTitle) const {
+    const Look& look = d.look();
+    const QRectF b = box();
+    if (look.px(12) > b.height()) return;
+
+    const diagram::Tray& tray = *canvas().layout().tray();
+    const Words name{.px = 12, .weight = medium, .ink = look(Tone::InkSoft)};
+    if (withTitle)
+        d.label({tray.title.x, tray.title.centre().y},
+                d.firstThatFits({CanvasText::tr("Waiting for a node"), CanvasText::tr("Waiting")},
+                                name, tray.title.w),
+                name);
+
+    const cluster::Picture& picture = canvas().picture();
+    for (const diagram::TroubleNote& note : tray.notes)
+        drawWhy(d, toQt(note.box), toQString(note.who), picture.troubleOf(picture.pods[note.pod]));
+    if (tray.unseen > 0 && look.podNamesFit())
+        d.label({b.right() - 12, tray.placeOf(tray.waiting.size()).y},
+                QStringLiteral("+%1").arg(tray.unseen), boldWords(d, Qt::AlignRight));
+}
+
+} // namespace maqueta::views
