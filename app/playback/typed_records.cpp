@@ -10,12 +10,6 @@
 namespace maqueta::app {
 namespace {
 
-// Only the requests of a client have a session.
-bool isTyped(const story::Story& story) {
-    return story.action->get(cluster::field::isRequest) &&
-           !story.action->get(cluster::field::session).empty();
-}
-
 // A node has its machine. A pod that a workload owns has its hexagon, and that workload's record.
 bool needsRecord(const story::Written& written, const story::Story& story, bool isTold) {
     if (written.id.kind == "Node") return isTold && written.isDeleted;
@@ -64,8 +58,13 @@ void TypedRecords::addTo(cluster::Picture& picture, const cluster::World& world,
     const std::shared_ptr<const story::Story> told = director.storyAt(movie);
     std::vector<cluster::RecordPicture>& records = picture.records;
 
+    for (const api::ObjectId& id : director.typedEarlierAt(movie))
+        if (id.kind != "Node")
+            records.push_back(cluster::recordPictureOf(id, false, view, picture));
+    if (!records.empty()) picture.contextNamespace = contextNamespaceIn(world);
+
     for (const auto& story : director.storiesAt(movie)) {
-        if (!isTyped(*story)) continue;
+        if (!story->isTyped()) continue;
         if (picture.contextNamespace.empty()) picture.contextNamespace = contextNamespaceIn(world);
 
         const bool isTold = told && told->action == story->action;

@@ -227,6 +227,10 @@ struct Story {
     std::shared_ptr<const Row> row = {}; // As Teller::settle() has last judged it.
 
     const cluster::Beat& cause() const { return effect ? *effect : *action; }
+    bool isTyped() const {
+        return action->get(cluster::field::isRequest) &&
+               !action->get(cluster::field::session).empty();
+    }
 };
 using Stories = std::vector<std::shared_ptr<const Story>>; // The oldest comes first.
 

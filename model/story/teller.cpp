@@ -289,6 +289,14 @@ void Teller::dropCommands() {
 }
 
 // Returns false when the action goes on with the story of its command.
+void Teller::rememberTyped() {
+    constexpr std::size_t mostTyped = 200;
+    for (const auto& story : stories_)
+        for (const Written& written : story->written)
+            if (story->isTyped() && !written.hasOwner && !base::isAmong(written.id, *typed_))
+                keepLast(typed_.write(), written.id, mostTyped);
+}
+
 bool Teller::begin(const Beat& beat) {
     const std::string_view session = beat.get(field::session);
     for (auto& story : stories_) {
@@ -303,6 +311,7 @@ bool Teller::begin(const Beat& beat) {
         return false;
     }
 
+    rememberTyped();
     if (isOfRequest(beat) && !stories_.empty() && hasOnlySent(*stories_.back(), beat))
         stories_.pop_back();
     if (beat.kind == BeatKind::RestoreStarted) dropCommands();

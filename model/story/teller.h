@@ -5,6 +5,7 @@
 // go back to an earlier copy.
 #pragma once
 
+#include "sim/cow.h"
 #include "story/story.h"
 
 namespace maqueta::cluster {
@@ -42,6 +43,8 @@ public:
     std::shared_ptr<const Story> story() const;
     // The stories of up to 24 recent actions. Superseded stories are dropped first.
     const Stories& stories() const { return stories_; }
+    // What the commands before the last action wrote, the oldest first. It outlasts their stories.
+    std::span<const api::ObjectId> typedEarlier() const { return *typed_; }
 
 private:
     News hear(const cluster::Beat& beat);
@@ -52,6 +55,7 @@ private:
 
     bool noteElection(const cluster::Beat& beat);
     bool noteMeanwhile(const cluster::Beat& beat);
+    void rememberTyped();
     void dropCommands();
     bool begin(const cluster::Beat& beat);
     Stories::iterator ownerOf(const cluster::Beat& beat);
@@ -62,6 +66,7 @@ private:
     bool tell(Story& story, const cluster::Beat& beat);
 
     Stories stories_;
+    sim::Cow<std::vector<api::ObjectId>> typed_;
     std::shared_ptr<const Past> past_; // Null once its last beat has been seen.
     cluster::RecordSeq seenOfPast_ = 0;
     std::optional<sim::Time> booted_; // When the last node became Ready, before any action.

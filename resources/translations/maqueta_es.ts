@@ -1429,6 +1429,38 @@
         <source>{n} not Ready</source>
         <translation>{n} sin Ready</translation>
     </message>
+    <message>
+        <source>no machine</source>
+        <translation>sin máquina</translation>
+    </message>
+    <message>
+        <source>no API</source>
+        <translation>sin API</translation>
+    </message>
+    <message>
+        <source>silent</source>
+        <translation>sin señal</translation>
+    </message>
+    <message>
+        <source>no API for {n} s</source>
+        <translation>{n} s sin API</translation>
+    </message>
+    <message>
+        <source>silent for {n} s</source>
+        <translation>{n} s sin señal</translation>
+    </message>
+    <message>
+        <source>zone {zone}</source>
+        <translation>zona {zone}</translation>
+    </message>
+    <message>
+        <source>reserved for the control plane</source>
+        <translation>reservado para el control plane</translation>
+    </message>
+    <message>
+        <source>reserved</source>
+        <translation>reservado</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>
@@ -1647,10 +1679,6 @@
     <message>
         <source>a Node object without a machine</source>
         <translation>un objeto Node sin máquina</translation>
-    </message>
-    <message>
-        <source>no machine</source>
-        <translation>sin máquina</translation>
     </message>
     <message>
         <source>only %1 of %2 · %3 needed</source>
@@ -2172,32 +2200,8 @@
         <translation>%1; Supr lo repara</translation>
     </message>
     <message>
-        <source>Workers %1 of %2 Ready</source>
-        <translation>Workers %1 de %2 Ready</translation>
-    </message>
-    <message>
-        <source>1 pod running</source>
-        <translation>1 pod en marcha</translation>
-    </message>
-    <message>
-        <source>%1 pods running</source>
-        <translation>%1 pods en marcha</translation>
-    </message>
-    <message>
         <source>silent</source>
         <translation>sin señal</translation>
-    </message>
-    <message>
-        <source>silent for %1 s</source>
-        <translation>%1 s sin señal</translation>
-    </message>
-    <message>
-        <source>reserved for the control plane</source>
-        <translation>reservado para el control plane</translation>
-    </message>
-    <message>
-        <source>reserved</source>
-        <translation>reservado</translation>
     </message>
     <message>
         <source>repairs it</source>
@@ -2226,10 +2230,6 @@
     <message>
         <source>no API</source>
         <translation>sin API</translation>
-    </message>
-    <message>
-        <source>no API for %1 s</source>
-        <translation>%1 s sin API</translation>
     </message>
     <message>
         <source>One box is one node.</source>

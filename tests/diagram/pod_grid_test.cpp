@@ -69,7 +69,7 @@ struct Yard {
         layout.workers.clear();
         for (const std::uint32_t worker : workers)
             layout.workers.push_back(
-                diagram::workerCardAt(picture, worker, {0, 0, grid.cellW, grid.cellH}, rows, band));
+                diagram::workerCardAt(worker, {0, 0, grid.cellW, grid.cellH}, rows));
         diagram::placeCardsFor(picture, words, layout, order);
     }
     Names namesOn(std::size_t card) const {
@@ -82,7 +82,9 @@ struct Yard {
 
 // Returns whether all parts of a card lie inside it, and none on another.
 bool isTidy(const WorkerCard& card) {
-    std::vector<Box> parts{card.head, card.load, card.why, card.more, card.taintBox};
+    std::vector<Box> parts{card.head, card.load, card.why, card.more};
+    for (const diagram::FactLine& line : card.lines)
+        if (line.kind == diagram::FactLine::Kind::Taints) parts.push_back(line.box);
     for (const auto& note : card.notes) parts.push_back(note.box);
     for (const PodSlot& slot : card.pods) {
         const double r = slot.radius;
@@ -174,8 +176,10 @@ private Q_SLOTS:
             dark.taints = {"node.kubernetes.io/unreachable:NoExecute", "gpu=true:NoSchedule"};
             yard.place(2300, fold == Fold::Least ? 300 : 1, 24, fold);
             const WorkerCard& card = yard.layout.workers[0];
-            QVERIFY(!card.why.empty() && !card.taintBox.empty() && isTidy(card));
-            QCOMPARE(card.taints, std::vector<std::string>{"gpu=true:NoSchedule"});
+            QVERIFY(!card.why.empty() && isTidy(card));
+            QCOMPARE(std::ranges::count(card.lines, diagram::FactLine::Kind::Taints,
+                                        &diagram::FactLine::kind),
+                     1);
             QCOMPARE(yard.namesOn(0), Names({"web", "api"}));
         }
     }

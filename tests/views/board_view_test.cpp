@@ -177,11 +177,12 @@ private Q_SLOTS:
             scene.leaveNoRoomForControls();
             scene.editMarks().selected = selected;
             scene.followSelection();
-            scene.setSeen({0, 0, 320, 400}); // Two of the four workers fit.
+            scene.setSeen({0, 0, 340, 400}); // Two of the four workers fit.
 
-            const views::WorkerLine line = views::workerLineOf(scene, 1);
             QList<std::uint32_t> workers;
-            for (const auto& pill : line.pills) workers << pill.machine;
+            for (const views::Item& item : scene.allItems())
+                if (item.part.kind == views::Part::Kind::Machine)
+                    workers << std::uint32_t(item.index);
             return workers;
         };
 

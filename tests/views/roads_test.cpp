@@ -5,7 +5,7 @@
 #include "tests/views/stage.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
-#include "views/canvas/items/ground.h"
+#include "views/canvas/items/network_items.h"
 #include "views/canvas/words.h"
 #include "views/style/drawing.h"
 

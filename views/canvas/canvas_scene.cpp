@@ -3,35 +3,56 @@
 #include "diagram/application/board.h"
 #include "diagram/machine/card_words.h"
 #include "diagram/text/picture_names.h"
+#include "trace/beat_object.h"
 #include "views/canvas/hues.h"
 #include "views/canvas/items/motion.h"
 #include "views/canvas/object_ids.h"
-#include "views/canvas/sync/scene_sync.h"
 #include "views/canvas/traffic/traffic_focus.h"
-#include "views/canvas/words.h"
 #include "views/canvas/workloads/grid_focus.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QPainter>
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 namespace maqueta::views {
 
+namespace {
+
+constexpr QSizeF slideAboveCaption(1280, 618);
+
+// The machine that the story's action names, and those of its step.
+std::vector<std::string> toldMachinesOf(const Frame& frame) {
+    std::vector<std::string> names;
+    const auto add = [&](std::string_view name) {
+        if (frame.picture->machine(name) && !base::isAmong(name, names)) names.emplace_back(name);
+    };
+    if (frame.story) add(cluster::objectName(frame.story->cause()));
+    if (!frame.step) return names;
+
+    add(frame.step->actor.machine);
+    if (const auto* pod = frame.picture->pod(frame.step->pod.ns, frame.step->pod.name);
+        pod && pod->machine >= 0)
+        add(frame.picture->machineAt(pod->machine)->spec.name);
+    return names;
+}
+
+} // namespace
+
 CanvasScene::CanvasScene(QObject* parent) : QGraphicsScene(parent) {
-    setItemIndexMethod(QGraphicsScene::NoIndex);
+
     look_.names = &names_;
 }
 
 CanvasChoices CanvasScene::choices() const {
-    return {marks_.selected, frame_.options().opened, gridFocus_, firstInList_};
+    return {marks_.selected, frame_.options().opened, view_.grid, firstInList_};
 }
 
 void CanvasScene::takeChoices(const CanvasChoices& choices) {
     taken_ = choices;
-    gridFocus_ = choices.grid;
+    view_.grid = choices.grid;
     firstInList_ = choices.firstInList;
 }
 
@@ -43,7 +64,7 @@ void CanvasScene::setFrame(const Frame& frame) {
     if (ofPlane && frame.compared) told = frame.comparedParts;
     told.reports = ofPlane && frame.step && frame.step->reports();
     const bool arranged =
-        std::exchange(told_, told) != told || frame.layout != frame_.layout ||
+        std::exchange(view_.told, told) != told || frame.layout != frame_.layout ||
         frame.whatIf != frame_.whatIf || frame.machines != frame_.machines ||
         frame.teaches != frame_.teaches || frame.opened != frame_.opened ||
         frame.closed != frame_.closed ||
@@ -57,7 +78,10 @@ void CanvasScene::setFrame(const Frame& frame) {
         spotlight_ = spotlightOf(frame.focus, std::move(spotlight_), frame.asks);
     if (!spotlight_.lit.isEmpty()) frame_.focus = spotlight_.lit;
 
-    if (takeFocus() || arranged)
+    // Only views that fold machines need a new layout for those of the story.
+    const std::vector<std::string> machines = toldMachinesOf(frame);
+    const bool tellsOfOthers = std::exchange(view_.toldMachines, machines) != machines;
+    if (takeFocus() || arranged || (tellsOfOthers && !ofPlane))
         follow(nullptr);
     else if (frame_.picture != before)
         follow(before.get());
@@ -69,23 +93,23 @@ void CanvasScene::setFrame(const Frame& frame) {
 bool CanvasScene::takeFocus() {
     const QVector<Part>& selected = taken_ ? taken_->selected : marks_.selected;
     if (frame_.options().subject == cluster::Subject::Store)
-        return std::exchange(storeFocus_, frame_.storeFocus()) != frame_.storeFocus();
+        return std::exchange(view_.store, frame_.storeFocus()) != frame_.storeFocus();
 
     if (frame_.options().subject == cluster::Subject::Workloads) {
-        const diagram::GridFocus focus = gridFocusOf(frame_, selected, gridFocus_);
-        return std::exchange(gridFocus_, focus) != focus && !layout_.fleetAlone();
+        const diagram::GridFocus focus = gridFocusOf(frame_, selected, view_.grid);
+        return std::exchange(view_.grid, focus) != focus && !layout_.fleetAlone();
     }
 
     if (frame_.options().subject != cluster::Subject::Traffic) return false;
     const diagram::TrafficFocus focus = trafficFocusOf(frame_, selected);
-    return std::exchange(trafficFocus_, focus) != focus;
+    return std::exchange(view_.traffic, focus) != focus;
 }
 
 void CanvasScene::lightFocus() {
     const auto* traffic = layout_.as<diagram::TrafficLayout>();
     if (!traffic && !layout_.grid()) return;
 
-    spotlight_ = traffic ? spotlightOf(*traffic, picture()) : spotlightOf(gridFocus_, frame_);
+    spotlight_ = traffic ? spotlightOf(*traffic, picture()) : spotlightOf(view_.grid, frame_);
     if (!spotlight_.lit.isEmpty())
         frame_.focus = frame_.teaches ? frame_.focus + spotlight_.lit : spotlight_.lit;
 }
@@ -133,18 +157,16 @@ diagram::Room CanvasScene::room() const {
 
 diagram::LayoutOptions CanvasScene::layoutOptions() const {
     diagram::LayoutOptions options = frame_.options();
+    static_cast<diagram::ViewState&>(options) = view_;
     options.compared = frame_.compared;
     options.whatIf = frame_.whatIf;
-    options.told = told_;
     options.controls = look_.controls;
     if (taken_) options.opened = taken_->opened;
     for (const Part& part : frame_.opened)
         options.opened.try_emplace(idOf(part.object).text(), true);
     for (const Part& part : frame_.closed)
         options.opened.try_emplace(idOf(part.object).text(), false);
-    options.traffic = trafficFocus_;
-    options.grid = gridFocus_;
-    options.store = storeFocus_;
+
     if (firstInList_.contains(options.subject))
         options.firstInList = firstInList_.at(options.subject);
     options.wider *= wider();
@@ -195,8 +217,8 @@ void CanvasScene::relayout() {
     if (!ofApplication && look_.px(diagram::smallWords) != layout_.fit.words) placePods();
     zones_.clear();
     for (const cluster::MachinePicture& m : picture().machines)
-        if (const QString zone = toQString(m.spec.zone); !zone.isEmpty() && !zones_.contains(zone))
-            zones_ << zone;
+        if (!m.spec.zone.empty() && !base::isAmong(m.spec.zone, zones_))
+            zones_.push_back(m.spec.zone);
     setSceneRect(toQt(layout_.bounds).adjusted(-400, -300, 400, 300));
     lightFocus();
     bringIntoLine();
@@ -210,7 +232,7 @@ void CanvasScene::placePods() {
 }
 
 void CanvasScene::bringIntoLine() {
-    syncItems();
+    remakeItems();
     const auto gone = [&](const Part& part) {
         // A pod may have given way to a number, or to a tile.
         if ((layout_.fleet || !layout_.as<diagram::ControlPlaneLayout>()) &&
@@ -284,17 +306,28 @@ void CanvasScene::setLook(const Look& look) {
     } else if (larger && !empty()) { // Cards and badges make room for their words.
         placePods();
         takePose(); // Pods on their way have other places to go to.
-        syncItems();
+        remakeItems();
     }
     update();
 }
 
-void CanvasScene::syncItems() {
-    workerLine_ = {};
-    if (board() && !board()->onPaper && !seen_.isEmpty())
-        workerLine_ = workerLineOf(*this, boardZoom_.leastWords() / look_.scale);
-    SceneSync sync(*this, items_.byKey);
-    syncScene(sync, layoutOptions());
+QRectF CanvasScene::boxOf(const Part& part) const {
+    const Item* item = items_.itemOf(part);
+    return item ? item->target() : QRectF();
+}
+
+QString CanvasScene::spoken(const Part& part) const {
+    const Item* item = items_.itemOf(part);
+    return item && item->spoken ? item->spoken(*item) : QString();
+}
+
+QRectF CanvasScene::upperEdgeOf(std::uint32_t machine) const {
+    QRectF edge = toQt(layout_.boxOf(machine));
+    for (const QRectF& badge : badgesOf(*this))
+        if (badge.top() < edge.top() && badge.bottom() > edge.top() &&
+            badge.left() >= edge.left() && badge.left() < edge.right())
+            edge.setLeft(std::min(edge.right(), badge.right() + 6));
+    return edge;
 }
 
 const diagram::Board* CanvasScene::board() const {
@@ -309,19 +342,10 @@ void CanvasScene::setSeen(const QRectF& seen) {
     const auto asCards = [&](const auto& pool) { return pool.showsCardsAt(look_.scale); };
     if (layout_.fleet &&
         (before.size() != seen.size() || std::ranges::any_of(layout_.fleet->pools, asCards)))
-        return syncItems();
+        return remakeItems();
     if (!board()) return;
-    if (before.size() != seen.size()) return syncItems();
-    // A view that pans only takes the line of workers along.
-    const diagram::Point by{seen.x() - before.x(), seen.y() - before.y()};
-    const auto move = [&](const QString& key, diagram::Box& box) {
-        box = box.movedBy(by);
-        if (PartItem* item = items_.byKey.value(key)) item->place(box);
-    };
-    move(QStringLiteral("workers' road"), workerLine_.road);
-    for (WorkerLine::Pill& pill : workerLine_.pills)
-        move(QStringLiteral("pill:") + toQString(picture().machines[pill.machine].spec.name),
-             pill.box);
+    if (before.size() != seen.size()) return remakeItems();
+    items_.followView(seen.topLeft() - before.topLeft());
 }
 
 const application::Remedy* CanvasScene::remedyAt(QPointF at) const {
@@ -359,7 +383,7 @@ void CanvasScene::followSelection() {
     // A selected tile shows its faults.
     if (layout_.fleet && std::exchange(followedSelection_, marks_.selected) != marks_.selected &&
         !picture().faults.empty())
-        syncItems();
+        remakeItems();
 }
 
 bool CanvasScene::lights(const cluster::PodPicture& pod, bool ofWorkloads) const {
@@ -371,15 +395,11 @@ bool CanvasScene::lights(const cluster::PodPicture& pod, bool ofWorkloads) const
            marks_.selected.contains(objectPart("Pod", pod.ns, pod.name));
 }
 
-bool CanvasScene::lightsWorkloadOf(const cluster::PodPicture& pod) const {
-    return !marks_.selected.isEmpty() && lit_.contains({pod.workloadKind, pod.ns, pod.workload});
-}
-
 QRectF CanvasScene::extent() const {
     QRectF all = toQt(layout_.bounds);
     if (!frame_.options().notes.empty())
-        for (const PartItem* item : items_.byKey)
-            if (item->part().kind == Part::Kind::Note && item->shown()) all |= item->boundingRect();
+        for (const Item& item : items_.all())
+            if (item.part.kind == Part::Kind::Note && item.isShown(item)) all |= item.beyond;
     return all;
 }
 
@@ -393,9 +413,25 @@ bool CanvasScene::keepsItsShapeIn(QSizeF room) const {
            then.legend == layout_.fit.legend && then.scale >= layout_.fit.scale;
 }
 
+void CanvasScene::setPresenting(bool presenting, double slide) {
+    Look look = look_;
+    look.presenting = presenting;
+    look.slide = wholeSlide_ = slide;
+    setLook(look);
+}
+
+void CanvasScene::fitSlideInto(QSizeF room) {
+    if (!look_.presenting || !hasButtons_) return;
+
+    // The sides of a comparison share the width, so each has its own layout.
+    const double fitting = std::min(room.width() / slideAboveCaption.width(),
+                                    room.height() / slideAboveCaption.height());
+    look_.slide = frame_.compared ? wholeSlide_ : std::min(wholeSlide_, fitting);
+}
+
 // A slide is laid out for one size, and then only scaled.
 diagram::Room CanvasScene::roomIn(QSizeF pixels, double largest) const {
-    constexpr QSizeF slideAboveCaption(1280, 618);
+
     QSizeF size = pixels / look_.slide;
     if (look_.presenting && hasButtons_) size = QSizeF(size.toSize()).boundedTo(slideAboveCaption);
 
@@ -437,12 +473,19 @@ CanvasScene::Fit CanvasScene::fitInto(QSizeF room, double largest) {
     return {look.scale, QRectF({left, all.y() - spare * 0.35}, shown)};
 }
 
-void CanvasScene::beginPainting() {
-    if (!empty()) placer_.begin(shapesToKeepFree(*this) << cornerButtons_);
+std::optional<DrawnParts> CanvasScene::drawing(const QRectF& area, const Progress& progress) const {
+    if (empty()) return DrawnParts();
+
+    placer_.begin(shapesToKeepFree(*this) << cornerButtons_);
+    return items_.draw(area, progress);
+}
+
+void CanvasScene::drawForeground(QPainter* painter, const QRectF& rect) {
+    if (look_.stock) look_.stock->pixelRatio = painter->device()->devicePixelRatioF();
+    paintInto(*painter, rect, false, {});
 }
 
 void CanvasScene::drawBackground(QPainter* painter, const QRectF& rect) {
-    beginPainting();
     background_.drawCached(*painter, rect, look_);
 }
 
@@ -467,17 +510,18 @@ bool CanvasScene::shows(const Part& part) const {
     });
 }
 
-bool CanvasScene::paintInto(QPainter& painter, const QRectF& source, bool ground,
-                            const Progress& progress) {
-    beginPainting();
-    if (ground) SceneBackground::draw(painter, source, look_);
-    QList<QGraphicsItem*> all = items();
-    std::stable_sort(all.begin(), all.end(), [](const QGraphicsItem* a, const QGraphicsItem* b) {
-        return a->zValue() < b->zValue(); // which a scene without an index does not do
-    });
-    for (qsizetype i = 0; i < all.size(); ++i) {
-        if (progress && !progress(double(i) / double(all.size()))) return false;
-        if (all[i]->boundingRect().intersects(source)) all[i]->paint(&painter, nullptr, nullptr);
+bool CanvasScene::paintInto(QPainter& painter, const QRectF& area, bool ground,
+                            const Progress& progress) const {
+    const auto half = [&](double from) -> Progress {
+        return [&progress, from](double done) { return !progress || progress(from + done / 2); };
+    };
+    const std::optional<DrawnParts> parts = drawing(area, half(0));
+    if (!parts) return false;
+
+    if (ground) SceneBackground::draw(painter, area, look_);
+    for (std::size_t i = 0; i < parts->size(); ++i) {
+        if (!half(0.5)(double(i) / double(parts->size()))) return false;
+        paint(painter, (*parts)[i].primitives, look_);
     }
     return true;
 }

@@ -1,12 +1,11 @@
-// The scene: lays the frame's picture out, keeps one item for each of its parts, and poses what
-// moves. Owned by a view, or by an export for the length of one drawing.
+// The scene: lays the frame's picture out, makes an item for each of its parts, and draws them
+// as a list. Owned by a view, or by an export for the length of one drawing.
 #pragma once
 
 #include "application/object_id.h"
 #include "diagram/layout/layout.h"
 #include "diagram/motion/pose.h"
 #include "views/canvas/application/board_zoom.h"
-#include "views/canvas/application/worker_line.h"
 #include "views/canvas/arrange.h"
 #include "views/canvas/canvas_choices.h"
 #include "views/canvas/drag/drop.h"
@@ -66,23 +65,28 @@ public:
     void leaveRoomForButtons() { hasButtons_ = true; }
     void setCornerButtons(const QRectF& box) { cornerButtons_ = box; }
     bool hasButtons() const { return hasButtons_; }
-    const WorkerLine& workerLine() const { return workerLine_; }
+    // The size of a pixel of the line of workers, in units of the scene.
+    double unitOfWorkerLine() const { return boardZoom_.leastWords() / look_.scale; }
     // Call it after the selection has changed: the board shows its calls, and lights its pods.
     void followSelection();
     // Returns whether a selected Service, policy or budget selects the pod. With `ofWorkloads` it
     // also counts when it or its workload is selected.
     bool lights(const cluster::PodPicture& pod, bool ofWorkloads) const;
-    // Returns whether the pod's workload is selected, or something that selects its pods.
-    bool lightsWorkloadOf(const cluster::PodPicture& pod) const;
+
     // Returns null unless the button of a problem is there.
     const application::Remedy* remedyAt(QPointF at) const;
     // Returns all that is drawn: the bounds of the layout, and the notes.
     QRectF extent() const;
-    static constexpr double largestFitted = 1.6; // The scale of a window that has room to spare.
+    // The scales of a window and of a slide that have room to spare. A larger window shows more.
+    static constexpr double largestFitted = 4.0 / 3, largestPresented = 1.6;
     struct Fit {
         double scale = 1;
         QRectF seen;
     };
+    // `slide` is as in Look. A slide keeps its layout when a question or a panel takes some of the
+    // window, and becomes smaller instead.
+    void setPresenting(bool presenting, double slide);
+    void fitSlideInto(QSizeF room);
     // Lays the picture out for so much room, and says how to see it, at `largest` at most.
     Fit fitInto(QSizeF room, double largest);
     diagram::Room room() const;
@@ -93,7 +97,7 @@ public:
     void fitWords();
     // Lets Layout::list begin at that entry. Without one, the view chooses what it shows.
     void scrollList(std::optional<std::size_t> first);
-    const diagram::GridFocus& gridFocus() const { return gridFocus_; }
+    const diagram::GridFocus& gridFocus() const { return view_.grid; }
     const diagram::Pose& pose() const { return pose_; }
     // It is empty unless a step is told outside Application. Frame::focus has its parts.
     const Spotlight& spotlight() const { return spotlight_; }
@@ -106,10 +110,12 @@ public:
     void showOnly(const QVector<Part>& parts) { only_ = parts; }
     bool showsAll() const { return only_.isEmpty(); }
     bool shows(const Part& part) const;
-    // Draws the ground, if `ground`, and every item that touches `source` with a painter that
-    // stands in units of the scene; no cache takes part. `progress` is asked before each item;
-    // false when it ended the drawing.
-    bool paintInto(QPainter& painter, const QRectF& source, bool ground, const Progress& progress);
+    // Returns what touches `area`, with all labels placed. Nothing if `progress` has ended it.
+    std::optional<DrawnParts> drawing(const QRectF& area, const Progress& progress = {}) const;
+    // Paints that, and the ground if asked, with a painter that stands in units of the scene.
+    // Returns false if `progress` has ended it.
+    bool paintInto(QPainter& painter, const QRectF& area, bool ground,
+                   const Progress& progress) const;
 
     Marks& editMarks() { return marks_; }
     const Marks& marks() const { return marks_; }
@@ -120,42 +126,37 @@ public:
     // Where the machine that is dragged will stand; null = it is no machine.
     const QRectF& newcomer() const { return newcomer_; }
 
-    // The topmost part at a point of the scene; none on empty ground.
+    // These are described in SceneItems.
     Part partAt(QPointF at) const { return items_.partAt(at); }
-    // The same for what is dropped: a part is at least `least` units wide and high.
     Part dropPartAt(QPointF at, double least) const { return items_.dropPartAt(at, least); }
-    // The machine whose power switch is there; empty when there is none. Switches are at least 32
-    // units wide and high.
     QString powerSwitchAt(QPointF at) const { return items_.powerSwitchAt(at); }
+    QVector<Part> partsIn(const QRectF& box) const { return items_.partsIn(box); }
+    bool hasPartsBeyond(const QRectF& box) const { return items_.hasPartsBeyond(box); }
+    QVector<Part> walk() const { return items_.walk(); }
+    std::span<const Item> allItems() const { return items_.all(); }
+    std::span<const diagram::PlacedNote> placedNotes() const { return items_.notes; }
     // The machines of the zone whose area is there, where zones are areas.
     QVector<Part> zoneAt(QPointF at) const;
-    // Parts that touch a rectangle; machines and pods only.
-    QVector<Part> partsIn(const QRectF& box) const { return items_.partsIn(box); }
-    // Returns whether any part reaches outside the rectangle.
-    bool hasPartsBeyond(const QRectF& box) const { return items_.hasPartsBeyond(box); }
-    // In the order of Tab: as one reads.
-    QVector<Part> walk() const { return items_.walk(); }
-    QRectF boxOf(const Part& part) const { return items_.boxOf(part); }
-    QString spoken(const Part& part) const { return items_.spoken(part); }
+    QRectF boxOf(const Part& part) const; // It is null for a part that is not there.
+    QString spoken(const Part& part) const;
 
     // Of all machines, each once.
-    const QStringList& zones() const { return zones_; }
+    const std::vector<std::string>& zones() const { return zones_; }
     // The hue of a workload; from the ninth on with a pattern.
     int hueOf(const std::string& ns, const std::string& workload) const;
     // A card, or of one with badges of faults what is right of them.
-    QRectF upperEdgeOf(std::uint32_t machine) const { return items_.upperEdgeOf(machine); }
-    // It knows what this painting has so far, in units of the scene.
+    QRectF upperEdgeOf(std::uint32_t machine) const;
+    // It knows what the last drawing has so far, in units of the scene.
     Placer& placer() const { return placer_; }
-    void beginPainting();
 
 protected:
     void drawBackground(QPainter* painter, const QRectF& rect) override;
+    void drawForeground(QPainter* painter, const QRectF& rect) override;
 
 private:
     friend class BoardZoom;
-    friend class CloseUp; // It fills a second scene with the cards of a fleet.
 
-    void syncItems();
+    void remakeItems() { items_.remake(layoutOptions()); }
     // What a new picture means for the places that things have; `before` may be none.
     void follow(const cluster::Picture* before);
     void relayout();
@@ -163,6 +164,7 @@ private:
     void placePods(); // and the bars of cards, for words as large as they are drawn
     void bringIntoLine();
     void takePose();
+
     bool takeFocus(); // Returns whether it has changed.
     void lightFocus();
     // Of the machine that this item would be; none when it is no machine of this cluster.
@@ -175,24 +177,23 @@ private:
     Frame frame_;
     diagram::Layout layout_;
     diagram::Pose pose_;
-    diagram::StoryParts told_;
+    diagram::ViewState view_;
     Spotlight spotlight_;
-    diagram::GridFocus gridFocus_;
-    diagram::TrafficFocus trafficFocus_;
-    diagram::StoreFocus storeFocus_;
+
     std::map<cluster::Subject, std::optional<std::size_t>> firstInList_;
     Look look_;
+    double wholeSlide_ = 1; // Look::slide, if the slide has the window to itself.
     Marks marks_;
     QRectF newcomer_;
     QVector<Part> only_;
     std::optional<CanvasChoices> taken_;
-    QStringList zones_;
+    std::vector<std::string> zones_;
     SceneItems items_{*this};
     diagram::Room room_;
     QRectF seen_;
     bool hasControls_ = true;
     bool hasButtons_ = false;
-    WorkerLine workerLine_;
+
     QVector<Part> followedSelection_;
     // These are the selected objects, and with true the workloads that they select.
     std::map<application::ObjectId, bool> lit_;

@@ -1,5 +1,6 @@
 #include "views/canvas/canvas_view.h"
 
+#include "diagram/figure/panel_places.h"
 #include "diagram/layout/areas.h"
 #include "views/canvas/canvas_access.h"
 #include "views/canvas/canvas_scene.h"
@@ -8,7 +9,6 @@
 #include "views/canvas/differences.h"
 #include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/fleet/fleet_painter.h"
-#include "views/canvas/object_ids.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/part_places.h"
 #include "views/canvas/tools/card_mover.h"
@@ -163,10 +163,7 @@ Theme CanvasView::theme() const {
 }
 
 void CanvasView::setPresenting(bool presenting, double slide) {
-    Look look = scene_->look();
-    look.presenting = presenting;
-    look.slide = slide;
-    scene_->setLook(look);
+    scene_->setPresenting(presenting, slide);
 }
 
 void CanvasView::setSubject(cluster::Subject subject) {
@@ -572,8 +569,9 @@ void CanvasView::setDifferences(const QVector<Part>& parts) {
     viewport()->update();
 }
 
-void CanvasView::drawForeground(QPainter* painter, const QRectF&) {
+void CanvasView::drawForeground(QPainter* painter, const QRectF& rect) {
     if (scene_->empty()) return;
+    QGraphicsView::drawForeground(painter, rect);
     painter->save();
     {
         Drawing d(*painter, scene_->look());

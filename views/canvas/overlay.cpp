@@ -1,8 +1,7 @@
 #include "views/canvas/overlay.h"
 
-#include "views/canvas/items/fault_item.h"
-#include "views/canvas/pods/pod_item.h"
-#include "views/canvas/words.h"
+#include "diagram/shapes/shape_sketch.h"
+#include "views/canvas/items/fault_items.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -65,10 +64,10 @@ void drawBadgeToCome(Drawing& d, const CanvasScene& scene, std::uint32_t machine
     constexpr double usual = 90;
     const QRectF edge = scene.upperEdgeOf(machine);
     const QRectF card = toQt(scene.layout().boxOf(machine));
-    const double x = edge.x() > card.x() ? edge.x() : FaultItem::firstX(card);
-    const double width = std::min(usual, edge.right() - FaultItem::inset(card) - x);
-    const double height = FaultItem::height(d.look());
-    if (width > height) dashed(d, {x, FaultItem::top(card, d.look()), width, height}, height / 2);
+    const double x = edge.x() > card.x() ? edge.x() : FaultBadge::firstX(card);
+    const double width = std::min(usual, edge.right() - FaultBadge::inset(card) - x);
+    const double height = FaultBadge::height(d.look());
+    if (width > height) dashed(d, {x, FaultBadge::top(card, d.look()), width, height}, height / 2);
 }
 
 void drawHands(Drawing& d, const CanvasScene& scene) {

@@ -1,9 +1,8 @@
 #include "views/canvas/words.h"
 
-#include "diagram/machine/machine_name.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
-#include "views/style/speaking.h"
+#include "views/canvas/progress.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 

@@ -71,8 +71,9 @@ public:
         }
         page_ = QRectF(0, 0, size_.width(), std::max(1.0, size_.height() - strip));
         if (isWhole()) {
-            const CanvasScene::Fit fit = scene_.fitInto(
-                page_.size(), options.presented ? CanvasScene::largestFitted : largestPaperScale);
+            const CanvasScene::Fit fit =
+                scene_.fitInto(page_.size(), options.presented ? CanvasScene::largestPresented
+                                                               : largestPaperScale);
             scale_ = fit.scale;
             source_ = fit.seen;
             return;

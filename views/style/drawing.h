@@ -9,7 +9,6 @@
 #pragma once
 
 #include "diagram/machine/card_words.h"
-#include "diagram/machine/machine_name.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 #include "views/style/stock.h"
@@ -33,15 +32,6 @@ struct Written {
     QRectF ink;    // its tight box, in pixels of the device
     double px = 0; // its size as drawn
     bool above = false;
-};
-
-// A shape that was drawn, for tests that look for what it covers or crosses.
-struct PaintedShape {
-    enum class Kind : quint8 { OpaqueBox, Pod, Ring, Arrow };
-
-    Kind kind = Kind::OpaqueBox;
-    QPainterPath outline;       // In pixels of the device. Of a ring or an arrow, its line.
-    std::size_t textsBelow = 0; // So many texts were written before it.
 };
 
 // A name that is shortened still differs from these.
@@ -84,8 +74,7 @@ struct Look {
     // Rounded, so that a slide has the same sizes at every scale.
     double px(double wanted) const { return std::round(lettering().px(wanted, scale) * 1e6) / 1e6; }
     double stroke(double width) const { return presenting ? width * 1.5 : width; }
-    // Whether worker cards have room for their small words, which they make for larger ones.
-    bool smallWordsFit() const { return px(diagram::smallWords) <= diagram::largestCardWords; }
+
     bool podNamesFit() const { return px(diagram::smallWords) <= diagram::largestPodWords; }
     Detail detail() const {
         const double readable = scale * 12 / smallestText() / lettersThatFit();
@@ -135,25 +124,34 @@ double textWidth(const Look& look, const QString& text, const Words& words);
 // Of what a story's step is not about.
 inline constexpr double paleStrength = 0.36;
 
+// Decides how texts and shapes look, and makes Primitives of them. It adds them to a list, or
+// paints each at once.
 class Drawing {
 public:
     // `strength` below 1 dims shapes that nobody has to look at now. Words stay easy to read:
     // beside pale shapes they get the faintest ink.
+    Drawing(Primitives& list, const Look& look, double strength = 1)
+        : list_(&list), look_(look), strength_(strength) {}
     Drawing(QPainter& painter, const Look& look, double strength = 1)
-        : p_(painter), look_(look), strength_(strength) {}
+        : painter_(&painter), look_(look), strength_(strength) {}
+
+    // Both draw into the same list. The first has its origin at `origin`, and units of `scale`.
+    Drawing within(QPointF origin, double scale, const Look& look) const;
+    Drawing dimmedTo(double strength) const;
+    void setOpacity(double opacity) { opacity_ = opacity; }
+    double opacity() const { return opacity_; }
 
     // From now on the places of words are added here, roughly and in scene units, so that others
     // can keep clear of them.
     void tellWords(QVector<QRectF>* into) { told_ = into; }
-    QVector<QRectF>* toldWords() const { return told_; }
 
-    QPainter& painter() { return p_; }
+    QPainter& painter() const; // Only of a drawing that paints at once.
     const Look& look() const { return look_; }
     QColor operator()(Tone tone) const { return look_(tone); }
     QColor operator()(Tone tone, double alpha) const { return look_(tone, alpha); }
 
     // At a baseline. Returns the width of what was drawn.
-    double text(QPointF baseline, const QString& text, const Words& given);
+    double text(QPointF baseline, const QString& text, const Words& words);
     // The middle of its capitals is at the height of `middle`.
     double label(QPointF middle, const QString& text, const Words& words) {
         return this->text(middle + QPointF(0, 0.36 * look_.px(words.px)), text, words);
@@ -181,29 +179,36 @@ public:
                 const QVector<double>& dashes = {});
     // A filled triangle. Its width lies along `direction`, which is a unit vector.
     void arrowhead(QPointF tip, QPointF direction, QSizeF size, const QColor& ink);
-    // Adds to Look::shapes. Opaque boxes and rings are added when they are drawn.
+    // Adds to Look::shapes. Opaque boxes and rings add themselves.
     void record(PaintedShape::Kind kind, const QPainterPath& outline);
     // A glyph at a place.
-    void fillAt(QPointF at, const QPainterPath& glyph, const QColor& fill, double scale = 1);
+    void fillAt(QPointF at, const QPainterPath& glyph, const QColor& fill, double scale = 1) {
+        strokeAt(at, glyph, fill, 0, scale);
+    }
     void strokeAt(QPointF at, const QPainterPath& glyph, const QColor& ink, double width,
                   double scale = 1);
     void dot(QPointF at, double radius, const QColor& fill, const QColor& border = {},
              double width = 1);
-    // A shape around a place that is drawn in many frames: it is taken from the window's stock when
-    // everything that it depends on is in the key. `draw` draws it around the origin.
-    void shape(const Stock::ShapeKey& key, QPointF at, const QRectF& extent,
-               const std::function<void(Drawing&)>& draw);
+    void image(const QRectF& box, const QPixmap& pixels) {
+        add(Primitive::Image{pixels, box.size()}, box.topLeft());
+    }
+    // Shapes that are drawn together in many frames. `draw` draws them around the origin, unless
+    // the stock has them. So all that they depend on must be in the key.
+    void symbol(Stock::Key key, QPointF at, const QRectF& extent,
+                const std::function<void(Drawing&)>& draw);
 
 private:
-    bool takesFromStock() const;
-    void boxAnew(const QRectF& box, double radius, const QColor& fill, const QColor& border,
-                 double width, Qt::PenStyle style);
+    void add(Primitive::What what, QPointF at = {}, double scale = 1) const;
     // Towards the ground, not see-through: what lies below stays covered.
     QColor dimmed(const QColor& colour) const;
 
-    QPainter& p_;
-    const Look& look_;
+    Primitives* list_ = nullptr;
+    QPainter* painter_ = nullptr;
+    Look look_;
     double strength_;
+    double opacity_ = 1;
+    QPointF origin_;
+    double scale_ = 1;
     QVector<QRectF>* told_ = nullptr;
 };
 

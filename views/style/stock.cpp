@@ -15,16 +15,22 @@ const Lettering* Stock::lettering(const TextKey& key) const {
 
 const Lettering& Stock::add(const TextKey& key, Lettering lettering) {
     if (texts_.size() >= mostTexts) texts_.clear();
-    lettering.number = ++lastText_;
+    lettering.number = ++lastNumber_;
     return *texts_.insert(key, lettering);
 }
 
-const QPixmap* Stock::shape(const ShapeKey& key) const {
+std::shared_ptr<const Symbol> Stock::add(const Key& key, Symbol symbol) {
+    if (symbols_.size() >= mostTexts) symbols_.clear();
+    symbol.number = ++lastNumber_;
+    return *symbols_.insert(key, std::make_shared<const Symbol>(std::move(symbol)));
+}
+
+const QPixmap* Stock::pixels(const Key& key) const {
     const auto at = shapes_.constFind(key);
     return at == shapes_.cend() ? nullptr : &*at;
 }
 
-const QPixmap& Stock::add(const ShapeKey& key, const QPixmap& shape) {
+const QPixmap& Stock::add(const Key& key, const QPixmap& shape) {
     bytes_ += 4LL * shape.width() * shape.height();
     if (bytes_ > mostBytes) {
         shapes_.clear();

@@ -9,22 +9,14 @@
 // not help, because most of them change all the time.
 #pragma once
 
+#include "views/style/primitives.h"
+
 #include <QFont>
 #include <QHash>
 #include <QList>
 #include <QPixmap>
 
 namespace maqueta::views {
-
-// A text as it is drawn: cut where it is too long, and measured.
-struct Lettering {
-    QString shown;
-    double width = 0;
-    QFont font;
-    QRectF ink = {};    // It lies around the beginning of the baseline.
-    bool isCut = false; // Shorter names were not enough.
-    qint64 number = 0;  // The stock gives no two texts the same.
-};
 
 class Stock {
 public:
@@ -43,18 +35,23 @@ public:
         }
     };
     // Everything on which the look of a shape depends, as numbers.
-    using ShapeKey = QList<qint64>;
+    using Key = QList<qint64>;
 
     // Null when it is not there yet. Valid until something is added.
     const Lettering* lettering(const TextKey& key) const;
     const Lettering& add(const TextKey& key, Lettering lettering);
-    const QPixmap* shape(const ShapeKey& key) const;
-    const QPixmap& add(const ShapeKey& key, const QPixmap& shape);
+    std::shared_ptr<const Symbol> symbol(const Key& key) const { return symbols_.value(key); }
+    std::shared_ptr<const Symbol> add(const Key& key, Symbol symbol);
+    const QPixmap* pixels(const Key& key) const;
+    const QPixmap& add(const Key& key, const QPixmap& shape);
+
+    double pixelRatio = 1; // Of the window.
 
 private:
     QHash<TextKey, Lettering> texts_;
-    QHash<ShapeKey, QPixmap> shapes_;
-    qint64 lastText_ = 0;
+    QHash<Key, std::shared_ptr<const Symbol>> symbols_;
+    QHash<Key, QPixmap> shapes_;
+    qint64 lastNumber_ = 0;
     qint64 bytes_ = 0; // of the shapes
 };
 

@@ -2,7 +2,6 @@
 
 #include "base/strings.h"
 #include "diagram/layout/frame_builder.h"
-#include "diagram/machine/machine_name.h"
 #include "diagram/machine/tray.h"
 
 #include <algorithm>
@@ -13,10 +12,10 @@ namespace {
 // Sizes in scene units.
 constexpr double topRow = 6;
 constexpr double wideCard = 340;
-constexpr double narrowCard = 320; // Leaves room for the chips' shortest names.
-constexpr double cardPad = 9;      // from a card's edge to its chips
-constexpr double widestCard = 450; // above five or six workers: its name has more room
-constexpr double chipsAt = 38;     // from a slim card's top edge to its chips
+constexpr double narrowCard = 320;  // Leaves room for the chips' shortest names.
+constexpr double cardPad = 9;       // from a card's edge to its chips
+constexpr double widestPlane = 450; // above five or six workers: its name has more room
+constexpr double chipsAt = 38;      // from a slim card's top edge to its chips
 constexpr double betweenChips = 6;
 constexpr double slimPlane = 300; // Fits the name beside the API's status.
 constexpr double slimStore = 260;
@@ -28,6 +27,7 @@ constexpr double badgeGap = 48;        // between rows: for waits below a card a
 constexpr double besideGap = 26;       // from the middle of a cut to what stands on the network
 // The rail grows by this much for each member beyond three.
 constexpr double lampRoom = 18;
+constexpr double usualRecordCards = 6; // The band is made for so many, if the room allows.
 
 class ControlPlaneBuilder {
 public:
@@ -94,7 +94,7 @@ private:
 
     void chooseGrids() {
         const std::size_t n = controlPlanes_.size(), s = stores_.size();
-        const double widest = std::max(widestCard, 26 * frame_.words);
+        const double widest = std::max(widestPlane, 26 * frame_.words);
         const bool free = frame_.options.room.empty();
         const CardGrid wide{.cellW =
                                 free ? wideCard : std::max(narrowCard, 17 * frame_.words + 60)};
@@ -141,12 +141,11 @@ private:
                lampRoom * static_cast<double>(std::clamp<std::size_t>(members_, 3, 7) - 3);
     }
 
-    // The tray and the rail keep their place at the right, whatever the workloads are. Returns the
+    // The tray and the rail stand at the right, whatever the workloads are. Returns the
     // y at which the machines begin.
     double records() {
         const double words = frame_.words;
-        const double right = std::clamp(width() - 9.5 * words * mostRecordCards, railWidth(),
-                                        railWidth() + 17 * words);
+        const double right = railWidth();
         const double head = std::max(30.0, 1.2 * words + 12), inset = folded() ? 3 : 4;
         RecordBand& band = out_.records;
         band.box = {FrameBuilder::left, topRow + head + 2, frame_.width(),
@@ -160,15 +159,17 @@ private:
         });
         placeRecordCards(cards, frame_.picture, row, words, band);
         frame_.layout.list = listOf(band, frame_.options.firstInList);
-        if (row.w < 7 * words * static_cast<double>(cards.size()))
+        if (row.w < 9 * words * std::min(usualRecordCards, double(cards.size())))
             frame_.giveUp(Fitting::CutsNames);
-        // The reasons of pods that are stuck may have the room that the records leave.
+        // The tray also gets the room that the records leave.
         const auto& waiting =
             frame_.counted.once<WaitingPods>([&] { return waitingPodsOf(frame_.picture); });
         const double taken = band.cards.empty() ? row.x : band.cards.back().box.right() + cardGap;
-        const double more = waiting.stuck.empty() ? 0 : std::clamp(row.right() - taken, 0.0, right);
+        const double more =
+            std::clamp(row.right() - taken, 0.0, (waiting.stuck.empty() ? 1 : 2) * right);
         out_.tray.box = {row.right() - more, row.y, right - inset + more, row.h};
-        if (frame_.options.told.reports) openReportedState(right, taken, waiting.all > 0);
+        if (frame_.options.told.reports)
+            openReportedState(right + std::min(more, right), taken, waiting.all > 0);
         out_.rail = {row.right(), topRow, right, head};
         if (frame_.options.onPaper && !folded()) addUpperRecords(cards, row, head);
 
@@ -254,6 +255,7 @@ private:
             card.slim = slim_;
             card.low = folded() && !card.slim;
             card.slim ? placeInColumn(card) : placeInRows(card);
+            placeLines(card);
             cards.push_back(card);
             if (frame_.hasCardInside(card.machine))
                 frame_.addCardInside(card.machine, roomForPodsIn(card));
@@ -270,6 +272,7 @@ private:
             const double nameEnd = b.x + storeNameShare * b.w;
             card.power = {nameEnd - 52, b.y + 7, 52, 32};
             chipOf(card, Chip::Etcd) = {nameEnd, b.y + 10, b.right() - cardPad - nameEnd, 26};
+            placeLines(card);
             out_.cards.push_back(card);
         }
         return stores_.empty() ? y : y + storeGrid_.height(stores_.size()) + 0.8 * badgeGap;
@@ -277,6 +280,24 @@ private:
 
     static Box& chipOf(ControlPlaneCard& card, Chip which) {
         return card.chips.at(static_cast<std::size_t>(which));
+    }
+
+    // The switch stands beside the name, or below it. The other facts follow the first of the two.
+    void placeLines(ControlPlaneCard& card) const {
+        const Box &b = card.plane, &store = card.chip(Chip::Etcd);
+        const Point power = card.power.centre();
+        const double x = b.x + 12, high = std::max(24.0, frame_.words + 8);
+        const auto line = [&](FactLine::Kind kind, double from, double to, double middle) {
+            card.lines.push_back({kind, {from, middle - high / 2, to - from, high}});
+        };
+
+        if (card.slim || card.low) {
+            line(FactLine::Kind::Right, x, power.x - 23, power.y);
+        } else {
+            const double end = (store.empty() ? b.right() - 10 : store.x) - 4;
+            line(FactLine::Kind::Name, x, end, (b.y + power.y - 4) / 2);
+            line(FactLine::Kind::Right, power.x + 23, end, power.y);
+        }
     }
 
     // etcd faces the records, and the API server the network.

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "diagram/control_plane/record_cards.h"
+#include "diagram/machine/fact_lines.h"
 #include "diagram/machine/pod_slot.h"
 #include "picture/picture.h"
 
@@ -32,6 +33,7 @@ struct ControlPlaneCard {
     bool store = false; // A machine of external etcd, with a single chip.
     std::array<Box, chipCount> chips; // empty where the machine has no such process
     Box power;                        // the switch and its power light
+    std::vector<FactLine> lines;      // For placeFacts().
     double innerRoad = 0; // The x of the line from etcd through the API server to the network.
     Road ramp;            // From the inner road's lower end to the network.
     Road riser;           // From the inner road's upper end to the records. Empty without etcd.

@@ -13,33 +13,26 @@ namespace maqueta::diagram {
 
 namespace {
 
-struct RecordForm {
-    RecordLines lines;
-    bool hasButtons;
-    double width; // In small words.
-};
-
-// The best comes first. Each has the name, the kind and the count.
-std::vector<RecordForm> recordFormsOf(const RecordCard& card, bool twoLines, double button) {
-    using enum RecordLines;
+// In small words. A workload has its name and count above its kind, which stands between − and +.
+// Another record has its name above its kind, and its summary where there is room.
+double widthOfRecord(const RecordCard& card, bool twoLines) {
     constexpr double margins = 0.7, space = 0.4, count = 1.9, noRecord = 6.2;
-    const double name = labelWidth(card.shownName, 1, Typeface::Bold);
+    const bool scales =
+        !card.record && !card.kind.empty() && api::info(card.kind).workload.scales();
+    const double name =
+        labelWidth(card.shownName, 1, Typeface::Bold) + (card.record ? 0 : space + count);
     const double kind = card.kind.empty() ? noRecord : labelWidth(card.kind, 1);
-    if (card.record && !twoLines) return {{One, false, name + space + kind + margins}};
-    if (card.record) {
-        const double summary = labelWidth(card.record->summary.text(), 1);
-        return {{CountBelow, false, std::max(name + space + kind, summary) + 2 * margins},
-                {KindBelow, false, std::max(name, kind) + margins}};
-    }
+    const double beside = scales ? 2 * recordButton : margins;
+    return twoLines ? std::max(name + margins, kind + beside) : name + space + kind + beside;
+}
 
-    const double oneLine = name + kind + count + 2 * space;
-    if (!twoLines && card.kind.empty()) return {{One, false, name + margins}};
-    if (!twoLines) return {{One, true, oneLine + 2 * button}, {One, false, oneLine + margins}};
+double widthWithSummary(const RecordCard& card) {
+    constexpr double margins = 1.4, space = 0.4;
+    if (!card.record) return 0;
 
-    return {{CountBelow, true, std::max(name + space + kind + 2 * margins, count + 2 * button)},
-            {KindAndCountBelow, true, std::max(name + margins, kind + space + count + 2 * button)},
-            {KindBelow, false, std::max(name + space + count, kind) + margins},
-            {KindAndCountBelow, false, std::max(name, kind + space + count) + margins}};
+    const double title =
+        labelWidth(card.shownName, 1, Typeface::Bold) + space + labelWidth(card.kind, 1);
+    return std::max(title, labelWidth(card.record->summary.text(), 1)) + margins;
 }
 
 void placeScaleButtons(RecordCard& card, bool twoLines, double wide) {
@@ -108,9 +101,9 @@ std::vector<RecordCard> preferredCards(const cluster::Picture& picture, const St
         else if (withoutRecord)
             cards.push_back({name});
     };
-    const auto addFromList = [&](bool onlyUnwell) {
+    const auto addFromList = [&](const auto& isWanted) {
         for (std::size_t i = 0; i < list.size() && cards.size() < mostRecordCards; ++i)
-            if (!onlyUnwell || lacksReadyPods(picture.workloads[list[i]]))
+            if (isWanted(picture.workloads[list[i]]))
                 add(story::idOf(picture.workloads[list[i]]), false);
     };
 
@@ -118,13 +111,16 @@ std::vector<RecordCard> preferredCards(const cluster::Picture& picture, const St
 
     for (const story::WorkloadId& name : told.workloads) add(name, false);
     addRecordCards(cards, records, true);
-    for (const story::WorkloadId& name : told.deleted) add(name, true);
+    for (const story::WorkloadId& name : told.workloads)
+        add(name, base::isAmong(name, told.deleted));
     for (std::size_t i = picture.pods.size(); i > 0 && picture.pods[i - 1].onlyRunning; --i)
         add(story::workloadOf(picture.pods[i - 1]), true);
-    addFromList(true);
+    addFromList(lacksReadyPods);
     for (const story::WorkloadId& name : told.earlier) add(name, false);
-    addFromList(false);
+    addFromList([](const auto& workload) { return !workload.lasts() || workload.wanted > 0; });
     addRecordCards(cards, records, false);
+    addFromList([](const auto&) { return true; });
+    for (const story::WorkloadId& name : told.deleted) add(name, true);
     return cards;
 }
 
@@ -198,15 +194,12 @@ void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& pic
                       const Box& row, double words, RecordBand& band) {
     constexpr double apart = 5;
     const bool twoLines = row.h > 2.4 * words + 6;
-    const double button = twoLines ? 0.6 * row.h : 1.3 * words, count = 1.2 * words + 8;
-    const auto formsOf = [&](const RecordCard& card) {
-        return recordFormsOf(card, twoLines, button / words);
-    };
+    const double count = 1.2 * words + 8;
+    band.hasTwoLines = twoLines;
 
     // The cards are equally wide, but for those that need more. No name is cut for another card.
     const auto pitchOf = [&](const RecordCard& card, double usual) {
-        const double least = std::ranges::min(formsOf(card), {}, &RecordForm::width).width;
-        return std::min(row.w, std::max(usual, least * words + apart));
+        return std::min(row.w, std::max(usual, widthOfRecord(card, twoLines) * words + apart));
     };
     const auto fit = [&](double usual) {
         return std::accumulate(cards.begin(), cards.end(), 0.0, [&](double sum, const auto& card) {
@@ -216,7 +209,7 @@ void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& pic
     while (cards.size() > 1 && !fit(0))
         cards.erase(std::ranges::max_element(cards, {}, &RecordCard::rank));
 
-    double usual = (twoLines ? 13 : 15) * words;
+    double usual = (twoLines ? 10.5 : 15) * words;
     while (usual > 0 && !fit(usual)) usual -= words / 4;
 
     band.others = picture.workloads.size() + cardsOfRecords(picture).size();
@@ -224,23 +217,19 @@ void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& pic
     for (const RecordCard& card : cards) spare -= pitchOf(card, usual);
     for (RecordCard& card : cards) {
         // What is left of the row lets a record show its summary.
-        const double lacking = formsOf(card).front().width * words + apart - pitchOf(card, usual);
-        const double more = card.record && lacking > 0 && lacking <= spare ? lacking : 0;
+        const double lacking = widthWithSummary(card) * words + apart - pitchOf(card, usual);
+        const double more = twoLines && lacking > 0 && lacking <= spare ? lacking : 0;
         spare -= more;
 
         card.box = {x, row.y, pitchOf(card, usual) + more - apart, row.h};
         card.count = {x, band.box.y - count - 3, card.box.w, count};
         x = card.box.right() + apart;
 
-        std::vector<RecordForm> forms = formsOf(card);
-        while (forms.size() > 1 && forms.front().width * words > card.box.w + 0.01)
-            forms.erase(forms.begin());
-        card.lines = forms.front().lines;
         if (card.kind.empty()) continue;
 
         --band.others;
-        if (forms.front().hasButtons && api::info(card.kind).workload.scales())
-            placeScaleButtons(card, twoLines, button);
+        if (!card.record && api::info(card.kind).workload.scales())
+            placeScaleButtons(card, twoLines, (recordButton + 0.2) * words);
     }
     band.cards = std::move(cards);
 }

@@ -10,7 +10,8 @@
 
 namespace maqueta::diagram {
 
-inline constexpr std::size_t mostRecordCards = 6;
+inline constexpr std::size_t mostRecordCards = 24; // No screen has room for more.
+inline constexpr double recordButton = 1.55;       // The room for − or +, in small words.
 
 // The parts that the diagram must include for the current story.
 struct StoryParts {
@@ -29,18 +30,15 @@ StoryParts partsOf(const story::Story* story);
 story::WorkloadId soleWorkloadOf(const story::Story& story);
 std::vector<story::WorkloadId> latestWorkloadsOf(const story::Stories& stories);
 
-// Where a card in the band has its name, its kind and its count.
-enum class RecordLines : std::uint8_t { One, CountBelow, KindAndCountBelow, KindBelow };
-
 struct RecordCard {
     story::WorkloadId workload;
     std::string kind = {}; // Empty if etcd has no such workload.
     std::size_t rank = 0;  // When space is short, the highest ranks are left out first.
     Box box = {};
     Box count = {};
-    Box fewer = {}, more = {};  // The − and + buttons. Empty if not scalable, or without room.
+    Box fewer = {}, more = {};  // The − and + buttons. Empty if it does not scale.
     std::string shownName = {}; // In the band. "…" stands for a prefix that long names share.
-    RecordLines lines = RecordLines::One;
+
     std::optional<std::size_t> inList = {}; // Its place among all workloads, and then records.
     std::optional<cluster::RecordPicture> record = {}; // Unless it is a workload's.
 };
@@ -50,6 +48,7 @@ struct RecordBand {
     Box title;
     Box reported; // The right end of `box`. It is empty unless a step writes there.
     std::vector<RecordCard> cards;
+    bool hasTwoLines = true;
     std::size_t others = 0; // Workloads and records without a card.
     double lane = 0;        // The y at which arrows run below the band.
 
@@ -59,9 +58,9 @@ struct RecordBand {
 bool lacksReadyPods(const cluster::WorkloadPicture& workload);
 // Chooses up to mostRecordCards cards: first the story's, then those that etcd lacks but whose
 // containers still run, then those that lack Ready pods, then those of earlier
-// stories, then the first in workloadOrder(), and last the newest other records. The result has
-// the context's namespace first, and in it the workloads in that order. With `first`, it
-// takes only the workloads from that place on.
+// stories, then the first in workloadOrder() that want pods, then the newest other records, and
+// last the empty ones. The result has the context's namespace first, and in it the workloads in
+// that order. With `first`, it takes only the workloads from that place on.
 std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
                                       const RunOrder& order, std::string_view namePrefix = {},
                                       std::optional<std::size_t> first = {});

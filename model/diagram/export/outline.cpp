@@ -5,7 +5,7 @@
 #include "base/utf8.h"
 #include "diagram/export/outline_draft.h"
 #include "diagram/layout/named_parts.h"
-#include "diagram/machine/pod_grid.h"
+#include "diagram/machine/card_content.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
 
@@ -185,7 +185,7 @@ private:
             WorkerCard& tile = tiles.emplace_back();
             tile.machine = machine;
             tile.box = traffic.foldedBox;
-            tile.look = WorkerLook::Tiles;
+            tile.form = MachineForm::Tile;
         }
         workersWithoutPlace(tiles);
     }
@@ -317,11 +317,11 @@ private:
             shape.id += second;
             at = add(std::move(shape));
         }
-        if (at && card.look == WorkerLook::Cards && !layout_.grid())
+        if (at && !card.isTile() && !layout_.grid())
             process(
                 *at, card.machine, ProcessKind::Kubelet, "kubelet",
                 {card.box.right() - kubeletWidth - 8, card.box.y + 3, kubeletWidth, kubeletHeight});
-        if (card.look == WorkerLook::Cards || !at) {
+        if (!card.isTile() || !at) {
             for (const PodSlot& slot : card.pods) pod(picture_.pods[slot.pod], slot, at);
             if (at) unseen(card.podsUnseen, "machine/" + m.spec.name, *at, card.podArea);
         } else {

@@ -1,7 +1,6 @@
 // The open store has only shapes with texts. What a shape lies in tells what it belongs to.
 #include "base/strings.h"
 #include "diagram/export/outline_draft.h"
-#include "diagram/machine/machine_name.h"
 
 namespace maqueta::diagram {
 namespace {
@@ -49,6 +48,7 @@ void outlineStoreMachine(OutlineDraft& draft, const cluster::Picture& picture,
                         .kind = ShapeKind::Machine,
                         .state = machine.on ? ShapeState::Good : ShapeState::Off,
                         .name = machine.spec.name,
+                        .detail = stateTextOf(factsOf(machine, {picture})),
                         .box = card.box});
 
     for (const PodSlot& slot : card.pods) {

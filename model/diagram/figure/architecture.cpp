@@ -2,6 +2,7 @@
 
 #include "base/strings.h"
 #include "diagram/figure/machine_cards.h"
+#include "diagram/machine/folding.h"
 
 namespace maqueta::diagram {
 namespace {
@@ -318,7 +319,12 @@ private:
         const auto places =
             std::min<std::size_t>(5, std::size_t((width_ + gap) / (narrowestWorker + gap)));
         std::vector<std::uint32_t> workers = roles_[cluster::Role::Worker];
-        const std::size_t rest = keepWorkers(now_, workers, places);
+        std::ranges::copy_if(roles_[cluster::Role::ControlPlane], std::back_inserter(workers),
+                             [&](std::uint32_t i) { return hasUsersPod(now_, i); });
+        const auto importance = [&](std::uint32_t i) {
+            return int(importanceOf(now_.machines[i], {}));
+        };
+        const std::size_t rest = foldMachines(workers, {double(places), 1, importance}).size();
         if (workers.empty()) return;
 
         const std::size_t count = workers.size() + (rest > 0 ? 1 : 0);

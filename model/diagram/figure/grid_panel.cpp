@@ -1,8 +1,9 @@
 #include "diagram/figure/grid_panel.h"
 
 #include "base/strings.h"
+#include "diagram/figure/machine_cards.h"
+#include "diagram/machine/folding.h"
 #include "diagram/workloads/record_words.h"
-#include "picture/machine_state.h"
 #include "picture/pod_table.h"
 #include "picture/words/workload_trouble.h"
 #include "story/goals.h"
@@ -16,7 +17,7 @@ namespace maqueta::diagram {
 namespace {
 
 constexpr std::size_t mostPanelRows = 5, mostPanelWorkers = 5;
-constexpr double panelRecordWidth = 200, panelHead = 36, panelGutter = 4;
+constexpr double panelRecordWidth = 200, panelHead = 40, panelGutter = 4;
 
 // Those that stay on the node come first, because they are what a reader asks about.
 std::vector<story::WorkloadId> workloadsOfDrain(const story::Storyboard& board) {
@@ -88,7 +89,7 @@ void addPanelWorkers(PanelGrid& grid, const story::Storyboard& board) {
 
     const cluster::Picture& last = *board.panels.back().picture;
     for (const cluster::MachinePicture& machine : last.machines)
-        if (takesWorkloads(machine) || weights.contains(machine.spec.name))
+        if (isMeantForPods(machine) || weights.contains(machine.spec.name))
             grid.workers.push_back(machine.spec.name);
     grid.hasOtherWorkers = grid.workers.size() > mostPanelWorkers;
     if (!grid.hasOtherWorkers) return;
@@ -153,20 +154,18 @@ private:
                      : sketch_.say({column == 0 ? MAQUETA_TEXT("Grid", "No node")
                                                 : MAQUETA_TEXT("Grid", "other nodes")});
         const cluster::MachinePicture* machine = isWorker ? now_.machine(name) : nullptr;
-        const std::string state =
-            machine ? sketch_.say(shortWordsFor(cluster::stateOf(*machine))) : "";
+        MachineFacts facts{{MachineFact::Kind::Name, {name}}};
+        if (machine) facts = factsOf(*machine, {now_, sketch_.local()});
 
-        const std::size_t card =
+        const std::size_t made =
             sketch_.box(Element::Form::Card, box, name,
-                        state.empty() ? Element::Mark::None : Element::Mark::Off);
-        sketch_[card].hollow = column == 0;
-        columnCards_.push_back(card);
-        sketch_.write(card, {box.centre().x, box.y + 11}, shortened(name, figureBold, box.w - 4),
-                      isWorker ? figureBold : figureSoft, Label::Align::Middle);
-        if (!state.empty())
-            sketch_.write(card, {box.centre().x, box.y + 26},
-                          shortened(state, figurePlain, box.w - 4), figurePlain,
-                          Label::Align::Middle);
+                        stateTextOf(facts).empty() ? Element::Mark::None : Element::Mark::Off);
+        sketch_[made].hollow = column == 0;
+        columnCards_.push_back(made);
+
+        WorkerCard card = cardInFigure(box);
+        layOutColumn(card, {.hasSwitch = false});
+        sketchFacts(sketch_, made, facts, card, isWorker ? figureBold : figureSoft);
     }
 
     // The rule that the controller keeps to, or what has no row.

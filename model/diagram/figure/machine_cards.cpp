@@ -1,95 +1,31 @@
 #include "diagram/figure/machine_cards.h"
 
 #include "base/check.h"
-#include "base/strings.h"
-#include "diagram/application/text_layout.h"
+#include "diagram/layered/layered.h"
+#include "diagram/machine/pod_grid.h"
+#include "diagram/text/picture_names.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
 #include "story/words.h"
 
 #include <algorithm>
 #include <limits>
-#include <set>
 
 namespace maqueta::diagram {
 namespace {
 
-using PodList = std::vector<const cluster::PodPicture*>;
+constexpr double figureWords = figureBold.px, namedPodRadius = 9;
 
-constexpr double barePodPitch = 18, namedPodPitch = 38;
-
-// Leaves out the words with which the names of all workloads begin.
-class PodNames {
-public:
-    explicit PodNames(const cluster::Picture& now) {
-        std::set<std::string_view> names;
-        for (const cluster::PodPicture& pod : now.pods) names.insert(pod.workload);
-        if (names.size() < 2) return;
-        const std::string_view first = *names.begin();
-        const auto shared = std::ranges::mismatch(first, *names.rbegin()).in1 - first.begin();
-        prefix_ = first.substr(0, std::size_t(shared)).rfind('-') + 1;
-    }
-
-    std::string of(const cluster::PodPicture& pod) const { return pod.workload.substr(prefix_); }
-    double widthOf(const cluster::PodPicture& pod) const {
-        return std::max(barePodPitch, labelWidth(of(pod), figurePlain) + 3);
-    }
-
-    // Each line has its width. There is none if a name is wider than the room.
-    std::vector<std::pair<PodList, double>> linesOf(const PodList& pods, double width) const {
-        std::vector<std::pair<PodList, double>> lines;
-        for (const cluster::PodPicture* pod : pods) {
-            if (widthOf(*pod) > width - 2) return {};
-            if (lines.empty() || lines.back().second + widthOf(*pod) > width - 2)
-                lines.emplace_back();
-            lines.back().first.push_back(pod);
-            lines.back().second += widthOf(*pod);
-        }
-        return lines;
-    }
-
-private:
-    std::size_t prefix_ = 0; // Its length.
-};
-
-PodList podsAt(const cluster::Picture& now, std::uint32_t machine) {
-    PodList pods;
+std::vector<std::uint32_t> podsAt(const cluster::Picture& now, std::uint32_t machine) {
+    std::vector<std::uint32_t> pods;
     const auto table = cluster::podTableOf(now);
-    for (const std::uint32_t pod : table->on(machine))
-        if (now.pods[pod].phase != "Succeeded") pods.push_back(&now.pods[pod]);
+    std::ranges::copy_if(table->on(machine), std::back_inserter(pods),
+                         [&](std::uint32_t pod) { return now.pods[pod].phase != "Succeeded"; });
     return pods;
 }
 
-void sketchNamedPods(Sketch& sketch, const PodList& pods, const PodNames& names, const Box& room) {
-    const auto lines = names.linesOf(pods, room.w);
-    double y = room.centre().y - namedPodPitch * double(lines.size()) / 2 + 11;
-    for (const auto& [line, width] : lines) {
-        double x = room.x;
-        for (const cluster::PodPicture* pod : line) {
-            const double cell = names.widthOf(*pod) + (room.w - width) / double(line.size());
-            sketch.pod({x + cell / 2, y}, 9, pod->ns, pod->workload, !pod->running);
-            sketch.remark({x + cell / 2, y + 18}, names.of(*pod), figurePlain,
-                          Label::Align::Middle);
-            x += cell;
-        }
-        y += namedPodPitch;
-    }
-}
-
-void sketchBarePods(Sketch& sketch, const PodList& pods, const Box& room) {
-    const auto columns = std::size_t((room.w - 6) / barePodPitch);
-    const std::size_t places = columns * std::size_t((room.h - 4) / barePodPitch);
-    const std::size_t shown = pods.size() <= places ? pods.size() : places - 2;
-    const auto at = [&](std::size_t i) {
-        const std::size_t row = i / columns;
-        return room.corner() +
-               Point{12 + barePodPitch * double(i % columns), 11 + barePodPitch * double(row)};
-    };
-    for (std::size_t i = 0; i < shown; ++i)
-        sketch.pod(at(i), 8, pods[i]->ns, pods[i]->workload, !pods[i]->running);
-    if (shown < pods.size())
-        sketch.remark({room.right() - 4, at(shown).y}, '+' + std::to_string(pods.size() - shown),
-                      figurePlain, Label::Align::Right);
+PodSet namedPodsAt(const cluster::Picture& now, std::uint32_t machine) {
+    return contentsOf(now, std::array{machine}, {}, namePrefixOf(now)).cards.front().all;
 }
 
 } // namespace
@@ -112,24 +48,50 @@ Box FigureGrid::operator[](std::size_t index) const {
         {(first.w + gap.x) * double(index % columns), (first.h + gap.y) * double(row)});
 }
 
+WorkerCard cardInFigure(const Box& box) {
+    WorkerCard card;
+    card.box = box;
+    card.words = figureWords;
+    return card;
+}
+
+void sketchFacts(Sketch& sketch, std::size_t element, const MachineFacts& facts,
+                 const WorkerCard& card, const Label::Style& nameStyle) {
+    const bool hasFailed = sketch[element].mark == Element::Mark::Failed;
+    for (const PlacedFact& placed : placeFacts(facts, card.lines, {{figureWords}, 1, smallWords})) {
+        Label::Style style = placed.is(MachineFact::Kind::Name) ? nameStyle : figureSoft;
+        if (placed.fact && placed.fact->isNews())
+            style = tinted(figureBold, hasFailed ? Tint::Failed : Tint::None);
+
+        const Point middle = placed.box.centre();
+        if (placed.line == FactLine::Kind::Edge) {
+            const std::size_t badge =
+                sketch.box(Element::Form::Card, {placed.box.x, card.box.y - 10, placed.box.w, 17},
+                           placed.text, hasFailed ? Element::Mark::Failed : Element::Mark::None);
+            sketch[badge].isBadge = true;
+            sketch.name(badge, style);
+        } else if (placed.fact && !placed.is(MachineFact::Kind::Taint)) {
+            sketch.write(element, {placed.box.x, middle.y},
+                         shortened(placed.text, style, placed.box.w + 0.01), style);
+        }
+    }
+}
+
 void sketchMachine(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine,
                    const Box& box, double roomForName) {
-    using Mark = Element::Mark;
-    const std::string& name = now.machines[machine].spec.name;
-    const base::Sentence state = shortWordsFor(cluster::stateOf(now.machines[machine]));
-    const bool failed = hasFailed(now.machines[machine]);
-    const std::size_t card =
-        sketch.box(Element::Form::Frame, box, name, failed ? Mark::Failed : Mark::Row);
-    sketch[card].thing = "Machine/" + name;
-    sketch.write(card, box.corner() + Point{8, 17}, shortened(name, figureBold, roomForName),
-                 figureBold);
-    if (state.empty()) return;
-    const std::string words = sketch.say(state);
-    const std::size_t badge = sketch.box(
-        Element::Form::Card, {box.x + 6, box.y - 10, labelWidth(words, figureBold) + 14, 17}, words,
-        failed ? Mark::Failed : Mark::None);
-    sketch[badge].isBadge = true;
-    sketch.name(badge, tinted(figureBold, failed ? Tint::Failed : Tint::None));
+    const cluster::MachinePicture& shown = now.machines[machine];
+    const std::size_t frame =
+        sketch.box(Element::Form::Frame, box, shown.spec.name,
+                   hasFailed(shown) ? Element::Mark::Failed : Element::Mark::Row);
+    sketch[frame].thing = "Machine/" + shown.spec.name;
+
+    // Arrows pass beside the name, so news stands on the edge.
+    WorkerCard card = cardInFigure(box);
+    const FactLine head{FactLine::Kind::Left, {box.x + 8, box.y + 7, roomForName, 20}};
+    card.lines = {{FactLine::Kind::Name, head.box}, lineAbove(box, figureWords)};
+    const MachineFacts facts = factsOf(shown, {now, sketch.local()});
+    if (stateTextOf(facts).empty()) card.lines.front() = head;
+    sketchFacts(sketch, frame, facts, card, figureBold);
 }
 
 ProcessStanding standingOfProcess(const cluster::ProcessPicture& process) {
@@ -167,29 +129,54 @@ void explainPod(Sketch& sketch, const cluster::PodPicture& pod) {
 
 double heightOfNamedPods(const cluster::Picture& now, const std::vector<std::uint32_t>& machines,
                          double width) {
-    const PodNames names(now);
-    std::size_t most = 1;
+    double most = 0;
     for (const std::uint32_t machine : machines) {
-        const PodList pods = podsAt(now, machine);
-        const std::size_t lines = names.linesOf(pods, width).size();
-        if (lines == 0 && !pods.empty()) return std::numeric_limits<double>::infinity();
-        most = std::max(most, lines);
+        const PodSet set = namedPodsAt(now, machine);
+        const auto isCut = [&](const NamedPod& pod) { return pod.broken * figureWords > width; };
+        if (std::ranges::any_of(set.pods, isCut)) return std::numeric_limits<double>::infinity();
+
+        most = std::max(most, LargePods{{figureWords}, namedPodRadius}.height(set, width, 1));
     }
-    return namedPodPitch * double(most) + 4;
+    return most + 5;
+}
+
+void sketchPodsOf(Sketch& sketch, const cluster::Picture& now, const WorkerCard& card,
+                  const std::function<bool(const cluster::PodPicture&)>& isPale) {
+    for (const PodSlot& slot : card.pods) {
+        const cluster::PodPicture& pod = now.pods[slot.pod];
+        const std::size_t made =
+            sketch.pod(slot.at, slot.radius, pod.ns, pod.workload, !pod.running);
+        if (isPale && isPale(pod)) sketch[made].mark = Element::Mark::Pale;
+        explainPod(sketch, pod);
+
+        Point at{slot.at.x, slot.nameBox.y + linePitch * figureWords / 2};
+        for (const std::string& line : nameLinesOf(pod, slot, figureWords, true)) {
+            sketch.remark(at, line, figurePlain, Label::Align::Middle);
+            at.y += linePitch * figureWords;
+        }
+    }
+    if (!card.more.empty())
+        sketch.remark({card.more.x + 2, card.more.centre().y},
+                      '+' + std::to_string(card.podsUnseen), figureSoft);
 }
 
 void sketchPods(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine, const Box& room,
                 bool named) {
-    const PodList pods = podsAt(now, machine);
-    named ? sketchNamedPods(sketch, pods, PodNames(now), room) : sketchBarePods(sketch, pods, room);
-    for (const cluster::PodPicture* pod : pods) explainPod(sketch, *pod);
+    constexpr double pitch = 18;
+    WorkerCard card = cardInFigure(room);
+    if (named)
+        LargePods{{figureWords}, namedPodRadius}.place(namedPodsAt(now, machine),
+                                                       room.movedBy({0, 3}), card.pods);
+    else
+        placePodsIn(grown(room, -2), podsAt(now, machine), {pitch, pitch}, card);
+    sketchPodsOf(sketch, now, card);
 }
 
 std::vector<std::string> podsInWordsAt(const cluster::Picture& now, std::uint32_t machine) {
     constexpr std::size_t mostNamed = 8;
     std::map<std::string, int> counts;
-    for (const cluster::PodPicture* pod : podsAt(now, machine))
-        counts[pod->workload] += pod->running;
+    for (const std::uint32_t pod : podsAt(now, machine))
+        counts[now.pods[pod].workload] += now.pods[pod].running;
 
     std::vector<std::string> lines;
     for (const auto& [workload, count] : counts)
@@ -199,13 +186,6 @@ std::vector<std::string> podsInWordsAt(const cluster::Picture& now, std::uint32_
         lines.back() = "…";
     }
     return lines;
-}
-
-std::size_t keepWorkers(const cluster::Picture& now, std::vector<std::uint32_t>& workers,
-                        std::size_t places) {
-    return keepMachines(workers, places, [&](std::uint32_t machine) {
-        return stateOf(now.machines[machine]) != cluster::MachineState::Well;
-    });
 }
 
 std::string otherWorkersText(const Sketch& sketch, std::size_t count) {

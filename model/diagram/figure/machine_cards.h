@@ -4,6 +4,7 @@
 
 #include "base/strings.h"
 #include "diagram/figure/sketch.h"
+#include "diagram/machine/machine_forms.h"
 #include "picture/picture.h"
 
 #include <algorithm>
@@ -22,6 +23,15 @@ struct FigureGrid {
     FigureGrid narrowedTo(double widest) const;
     Box operator[](std::size_t index) const;
 };
+
+// Returns a card for the functions of machine/machine_forms.h.
+WorkerCard cardInFigure(const Box& box);
+// Writes the facts into the card's lines. A figure leaves taints out, because it has no key to
+// them.
+void sketchFacts(Sketch& sketch, std::size_t element, const MachineFacts& facts,
+                 const WorkerCard& card, const Label::Style& nameStyle);
+void sketchPodsOf(Sketch& sketch, const cluster::Picture& now, const WorkerCard& card,
+                  const std::function<bool(const cluster::PodPicture&)>& isPale = {});
 
 // Draws the machine's frame and name. An unusual state is written on its upper edge.
 void sketchMachine(Sketch& sketch, const cluster::Picture& now, std::uint32_t machine,
@@ -55,9 +65,6 @@ std::size_t keepMachines(std::vector<Machine>& machines, std::size_t places, con
     kept.resize(places - 1);
     return std::erase_if(machines, [&](const Machine& one) { return !base::isAmong(one, kept); });
 }
-// keepMachines(), where the workers in trouble matter.
-std::size_t keepWorkers(const cluster::Picture& now, std::vector<std::uint32_t>& workers,
-                        std::size_t places);
 std::string otherWorkersText(const Sketch& sketch, std::size_t count);
 void sketchOtherWorkers(Sketch& sketch, std::size_t count, const Box& box);
 

@@ -27,6 +27,7 @@ public:
     Sketch(Board& board, const LayoutOptions& options);
 
     Element& operator[](std::size_t element) { return board_.elements[element]; }
+    const LocalPattern& local() const { return options_.local; }
     std::string say(const base::Sentence& sentence) const {
         return localText(sentence, options_.local);
     }

@@ -66,11 +66,19 @@ private:
         const cluster::PodPicture* pod = now_.pod(told().ns, told().name);
         return pod && machine && now_.machineAt(pod->machine) == machine;
     }
-    // A machine that is off is marked NotReady some time later, and a step may tell that.
-    std::string stateOf(const cluster::MachinePicture& machine) const {
-        const bool marked = panel_.step && panel_.step->milestone == story::Milestone::NodeLost &&
-                            cluster::objectName(*panel_.step->beat) == machine.spec.name;
-        return marked ? "NotReady" : sketch_.say(shortWordsFor(cluster::stateOf(machine)));
+    // A machine that is off is marked NotReady some time later. Only the step that tells it says
+    // so.
+    MachineFacts factsIn(const cluster::Picture& picture,
+                         const cluster::MachinePicture& machine) const {
+        const bool isMarked = &picture == &now_ && panel_.step &&
+                              panel_.step->milestone == story::Milestone::NodeLost &&
+                              cluster::objectName(*panel_.step->beat) == machine.spec.name;
+        MachineFacts facts = factsOf(machine, {picture, sketch_.local(), !isMarked});
+        if (!isMarked && isOutOfReach(machine))
+            std::erase_if(facts, [](const MachineFact& fact) {
+                return fact.kind == MachineFact::Kind::Mark;
+            });
+        return facts;
     }
     // Its step copies the records into a snapshot, or back.
     bool copies() const {
@@ -96,33 +104,39 @@ private:
 
         const cluster::MachinePicture* earlier =
             before_ ? before_->machine(machine->spec.name) : nullptr;
-        const bool stateIsNew =
-            !earlier || sketch_.say(shortWordsFor(cluster::stateOf(*earlier))) != stateOf(*machine);
+        const bool stateIsNew = !earlier || stateTextOf(factsIn(*before_, *earlier)) !=
+                                                stateTextOf(factsIn(now_, *machine));
         if (hasFailed(*machine)) return stateIsNew ? Mark::Failed : Mark::Off;
         if (!before_) return Mark::None;
         return stateIsNew || partChanged ? Mark::Lead : Mark::Pale;
     }
 
-    // Draws the background and the name of a machine, and writes its state at the right.
-    std::size_t addMachine(const std::string& name, const Box& box, bool changed) {
+    // Draws a machine as a strip at the top of `box`, and returns its element.
+    std::size_t addMachine(const std::string& name, const Box& box, bool changed,
+                           WorkerCard& card) {
         const cluster::MachinePicture* machine = now_.machine(name);
-        const std::string state = machine ? stateOf(*machine) : "";
         const Mark mark = markOf(machine, changed);
-        const std::size_t made = sketch_.box(
-            Form::Card, box, name, box.h > panelRow && mark == Mark::Lead ? Mark::None : mark);
+        const bool isRow = box.h <= panelRow;
+        const std::size_t made =
+            sketch_.box(Form::Card, box, name, !isRow && mark == Mark::Lead ? Mark::None : mark);
         sketch_[made].hollow = !machine;
 
-        const Label::Style style =
-            mark == Mark::Pale || mark == Mark::Off ? figureSoft : figureBold;
-        const double y = box.y + panelRow / 2,
-                     taken = state.empty() ? 0 : labelWidth(state, figureBold) + 4;
-        sketch_.write(
-            made, {box.x + 8, y},
-            shortened(name, style, (box.h > panelRow ? box.w - 14 : box.w * 0.85) - taken), style);
-        if (!state.empty())
-            sketch_.write(made, {box.right() - 7, y}, state,
-                          tinted(figureBold, mark == Mark::Failed ? Tint::Failed : Tint::None),
-                          Label::Align::Right);
+        // The pods that stand out come first, so that they are never among those that are counted.
+        std::vector<std::uint32_t> pods;
+        if (const auto table = cluster::podTableOf(now_); machine && isRow)
+            std::ranges::copy(table->on(std::size_t(now_.machineIndex(name))),
+                              std::back_inserter(pods));
+        std::stable_partition(pods.begin(), pods.end(),
+                              [&](std::uint32_t pod) { return standsOut(now_.pods[pod]); });
+
+        const MachineFacts facts =
+            machine ? factsIn(now_, *machine) : MachineFacts{{MachineFact::Kind::Name, {name}}};
+        const bool isMember = isRow && now_.processOn(machine, Kind::Etcd);
+        layOutStrip(card, {box.x, box.y, box.w, panelRow}, facts, pods,
+                    {.countdown = isMember ? 20.0 : 0, .pods = {9, 16}});
+        sketchFacts(sketch_, made, facts, card,
+                    mark == Mark::Pale || mark == Mark::Off ? figureSoft : figureBold);
+        sketchPodsOf(sketch_, now_, card, [&](const auto& pod) { return !standsOut(pod); });
         return made;
     }
 
@@ -176,8 +190,10 @@ private:
         constexpr double pitch = 22;
         constexpr std::array kinds{Kind::ApiServer, Kind::Scheduler, Kind::ControllerManager,
                                    Kind::Etcd};
+        WorkerCard card = cardInFigure(box);
         addMachine(name, box,
-                   std::ranges::any_of(kinds, [&](Kind kind) { return hasChanged(name, kind); }));
+                   std::ranges::any_of(kinds, [&](Kind kind) { return hasChanged(name, kind); }),
+                   card);
         Box row{box.x + 3, box.y + 25, box.w - 6, pitch - 2};
         for (const Kind kind : kinds) {
             const cluster::ProcessPicture* process = now_.processOn(now_.machine(name), kind);
@@ -195,16 +211,9 @@ private:
             member ? hasChanged(name, Kind::Etcd)
                    : acts(name, Kind::Kubelet) || hasToldPod(machine) ||
                          (before_ && machineLookOf(*before_, name) != machineLookOf(now_, name));
-        const std::size_t made = addMachine(name, box, changed);
-        if (!machine) return;
-        const std::vector<Label> labels = sketch_[made].labels;
-        double x = box.x + 20 + labelWidth(labels.front().text, figureBold);
-        const double right =
-                         box.right() - 8 -
-                         (labels.size() > 1 ? labelWidth(labels.back().text, figureBold) + 8 : 0),
-                     y = box.centre().y;
-        if (member) return addState(made, *member, {x + 4, y}, changed || !before_);
-        addPods(made, *machine, {x, y}, right);
+        WorkerCard card = cardInFigure(box);
+        const std::size_t made = addMachine(name, box, changed, card);
+        if (member) addState(made, *member, card.load.centre(), changed || !before_);
     }
 
     // The pod that the step is about stands out. Without one, every pod that has changed does.
@@ -214,36 +223,6 @@ private:
 
         const cluster::PodPicture* earlier = before_->pod(pod.ns, pod.name);
         return !earlier || earlier->machine < 0 || earlier->running != pod.running;
-    }
-
-    // The pods that stand out come last, so that they are never among those that are only counted.
-    void addPods(std::size_t row, const cluster::MachinePicture& machine, Point first,
-                 double right) {
-        auto [x, y] = first;
-        std::vector<std::pair<bool, const cluster::PodPicture*>> pods;
-        for (const std::uint32_t index :
-             cluster::podTableOf(now_)->on(std::size_t(&machine - now_.machines.data())))
-            pods.emplace_back(standsOut(now_.pods[index]), &now_.pods[index]);
-        std::ranges::stable_sort(pods, {}, [](const auto& pod) { return pod.first; });
-
-        // Pods get a little smaller before any is only counted.
-        const double fitting = (right - x) / std::max(1.0, double(pods.size()) - 1),
-                     pitch = fitting < 9 ? 15 : std::min(15.0, fitting - 0.05);
-        const auto room = std::size_t(std::max(0.0, (right - x) / pitch + 1));
-        if (pods.size() > room && room > 0) {
-            const std::size_t hidden = pods.size() - (room > 2 ? room - 2 : 0);
-            sketch_.write(row, {x - 6, y}, '+' + std::to_string(hidden), figureSoft);
-            pods.erase(pods.begin(), pods.begin() + std::ptrdiff_t(hidden));
-            x += 2 * pitch;
-        }
-        for (std::size_t i = 0; i < std::min(room, pods.size()); ++i)
-            addPod(*pods[i].second, {x + pitch * double(i), y}, pods[i].first, pitch / 2 - 0.1);
-    }
-
-    void addPod(const cluster::PodPicture& pod, Point at, bool strong, double radius = 7.4) {
-        sketch_[sketch_.pod(at, radius, pod.ns, pod.workload, !pod.running)].mark =
-            strong ? Mark::None : Mark::Pale;
-        explainPod(sketch_, pod);
     }
 
     // Between members of etcd on the cards. Returns false for other ways.
@@ -330,7 +309,8 @@ private:
             if (pod.machine >= 0 || shown == mostShown) continue;
             if (shown++ == 0)
                 at.x = addNote({at.x + 4, at.y}, sketch_.say({MAQUETA_TEXT("Board", "no node:")}));
-            addPod(pod, {at.x + 15 * shown - 4, at.y}, true);
+            sketch_.pod({at.x + 15 * shown - 4, at.y}, 7.4, pod.ns, pod.workload, !pod.running);
+            explainPod(sketch_, pod);
         }
     }
 

@@ -290,11 +290,11 @@ std::vector<WorkerCard> tilesOf(const cluster::Picture& picture, const FleetGrou
         const Box body = fleet.bodyOf(zone, fleet.poolOf[i]);
         WorkerCard& tile = tiles[i];
         tile.machine = groups.workers[i];
-        tile.look = WorkerLook::Tiles;
+        tile.form = MachineForm::Tile;
         tile.box = {body.x + static_cast<double>(nth % pool.across) * (pool.tileW + pool.gap),
                     body.y + static_cast<double>(row) * (pool.tileH + pool.gap), pool.tileW,
                     pool.tileH};
-        tile.entry = tile.ear = {body.centre().x, fleet.box.y};
+        tile.entry = {body.centre().x, fleet.box.y};
         if (picture.machines[tile.machine].exists)
             tile.ramp.points = {tile.entry, {tile.entry.x, highway}};
     }

@@ -1,12 +1,13 @@
 #include "diagram/layout/frame_builder.h"
 
 #include "base/strings.h"
-#include "diagram/fleet/what_if_marks.h"
+#include "diagram/figure/part_blocks.h"
 #include "diagram/layout/areas.h"
 #include "diagram/layout/gaps.h"
 #include "diagram/layout/named_parts.h"
 #include "diagram/machine/card_plan.h"
 #include "diagram/machine/card_words.h"
+#include "diagram/machine/folding.h"
 #include "diagram/text/picture_names.h"
 #include "diagram/traffic/service_band.h"
 
@@ -59,8 +60,11 @@ double addButtonColumn(std::size_t cards, const Band& band) {
 }
 
 // A Node object without a machine gets a card, too. That card has no switch and no ramp.
-bool hasWorkerCard(const cluster::MachinePicture& node, WorkerRows rows) {
-    if (!node.exists || node.spec.role == cluster::Role::Worker) return true;
+bool hasWorkerCard(const cluster::Picture& picture, std::uint32_t machine, WorkerRows rows) {
+    const cluster::MachinePicture& node = picture.machines[machine];
+    if (!node.exists || node.spec.role == cluster::Role::Worker || hasUsersPod(picture, machine))
+        return true;
+
     // A control plane needs room for pods only where its taints let any pod in. Those that
     // Kubernetes sets for a while do not count.
     const auto letsIn = [](std::string_view taint) {
@@ -72,7 +76,7 @@ bool hasWorkerCard(const cluster::MachinePicture& node, WorkerRows rows) {
 std::vector<std::uint32_t> machinesWithCards(const cluster::Picture& picture, WorkerRows rows) {
     std::vector<std::uint32_t> all;
     for (std::uint32_t i = 0; i < picture.machines.size(); ++i)
-        if (hasWorkerCard(picture.machines[i], rows)) all.push_back(i);
+        if (hasWorkerCard(picture, i, rows)) all.push_back(i);
     return all;
 }
 
@@ -175,21 +179,19 @@ double FrameBuilder::heightOfCardsInside(double width) const {
     const auto& contents = counted.once<InsideContents>([&] {
         return InsideContents{contentsOf(picture, inside_, options.order, layout.namePrefix)};
     });
-    WorkerCard like = workerCardAt(picture, inside_.front(), {0, 0, width, 0}, rows_, bandAt(0));
+    WorkerCard like = workerCardAt(inside_.front(), {0, 0, width, 0}, rows_);
     like.isInside = true;
     like.words = words;
     return CardPlan(contents, like, layout.fit.workers).leastHeight();
 }
 
 void FrameBuilder::addCardInside(std::uint32_t machine, const Box& box) {
-    WorkerCard& card =
-        cardsInside_.emplace_back(workerCardAt(picture, machine, box, rows_, bandAt(box.y)));
+    WorkerCard& card = cardsInside_.emplace_back(workerCardAt(machine, box, rows_));
     card.isInside = true;
 }
 
 void FrameBuilder::placeHighway(const Box& box) {
     layout.highway = box;
-    layout.machineLane = layout.podLane = box.centre().y;
 }
 
 std::vector<Box> FrameBuilder::block(const CardGrid& grid, std::size_t n, double y) const {
@@ -264,7 +266,7 @@ double FrameBuilder::placeCards(const Band& band) {
     for (std::size_t i = 0; i < workers_.size(); ++i) {
         // Among many workers a control plane has a second card, and is moved by its upper one.
         const Box box = layout.controlPlane(workers_[i]) ? boxes[i] : placed(boxes[i], workers_[i]);
-        layout.workers.push_back(workerCardAt(picture, workers_[i], box, rows_, band));
+        layout.workers.push_back(workerCardAt(workers_[i], box, rows_));
     }
     placeRamps();
     return bottom;

@@ -14,6 +14,7 @@
 #include "diagram/layout/scrolled_list.h"
 #include "diagram/notes/note.h"
 #include "diagram/store/store_layout.h"
+#include "diagram/text/local_text.h"
 #include "diagram/traffic/traffic_layout.h"
 #include "diagram/workloads/workloads_layout.h"
 #include "picture/picture.h"
@@ -44,57 +45,61 @@ class BoardCache;
 
 struct WhatIfMarks;
 
-// Returns the pattern of a sentence in the reader's language.
-using LocalPattern = std::function<std::string(const char*)>;
-
-inline std::string localText(const base::Sentence& sentence, const LocalPattern& local) {
-    return local && !sentence.empty() ? sentence.text(local) : sentence.text();
-}
-
-struct LayoutOptions {
-    // Top left corners that the user chose, by a machine's name or a unit's key.
+// What a person has chosen.
+struct LayoutChoices {
+    cluster::Subject subject = cluster::Subject::ControlPlane;
+    // Top left corners, by a machine's name or a unit's key.
     std::map<std::string, Point> positions;
     std::vector<Note> notes;
     std::string groupBy; // The label that groups the application. Empty: namespaces.
     FleetLabels fleet;
-    std::shared_ptr<const WhatIfMarks> whatIf; // A scene takes it from its frame.
-    // What the person has opened (true) or closed in the grid, by the keys of its handles.
-    std::map<std::string, bool> opened;
-    std::optional<std::size_t> firstInList; // Set once the person has scrolled Layout::list.
-    StoryParts told;                        // A scene takes it from its frame.
-    TrafficFocus traffic;                   // A scene takes it from its frame and its selection.
-    GridFocus grid;                         // The same.
-    StoreFocus store;                       // A scene takes it from its frame.
-    std::shared_ptr<const cluster::Picture> compared; // The other side of a comparison, or null.
+    std::map<std::string, bool> opened; // Or closed, by the keys of the grid's handles.
+    // The boxes of the window's units by key, if some were moved. A figure begins with them.
+    std::map<std::string, Box> arrangement;
+    std::shared_ptr<const application::SideFile> sideFile; // Of a figure. It may be null.
+};
+
+// The window or the page that a diagram is made for.
+struct PageOptions {
+    Room room;
+    LocalPattern local;
     // Machines by name, and pods as NAMESPACE/NAME, of a picture that shows nothing else. They get
     // a place of their own, where the view would only count them.
     std::vector<std::string> only;
-    Room room;
     bool legend = true;
-    cluster::Subject subject = cluster::Subject::ControlPlane;
     bool onPaper = false; // The picture cannot scroll, so all of it is fitted in, notes included.
     bool controls = true; // An export keeps the places of the buttons, and draws none.
-    // The rest concerns the application and the figures of the cluster.
+    double wider = 1;     // Factor for the width of an application's units, and for their x.
+
+    // The rest concerns figures.
     double pageWidth = 0;   // 0 means a window. On a page, cards fill the width in rows.
     double pageHeight = 0;  // What the page leaves for the diagram. 0 means any height.
     bool fillsPage = false; // The diagram will be enlarged to the page, so it takes its shape.
-    double wider = 1;       // Factor for the width of units and the x of `positions`.
-    double larger = 1;      // Factor for the text of a diagram that is zoomed out.
-    std::string selected;   // The id whose calls are drawn when there are too many to draw all.
-    LocalPattern local;     // Empty: English.
-    application::Detail detail = application::Detail::Normal; // Of a page.
+    application::Detail detail = application::Detail::Normal;
     bool troubles = true; // Cards say why their pods do not run.
     std::function<int(const std::string& ns, const std::string& workload)> hueOf;
-    RunOrder order; // A scene takes it from its frame.
-    // The boxes of the window's units by key, if the user has moved some. A figure begins with
-    // them.
-    std::map<std::string, Box> arrangement;
-    std::shared_ptr<const application::SideFile> sideFile; // Of a figure. It may be null.
-    std::shared_ptr<BoardCache> boards;                    // If set, boardOf() asks it.
+    std::shared_ptr<BoardCache> boards;      // If set, boardOf() asks it.
     const std::atomic<bool>* stop = nullptr; // Once set, a figure is finished without any search.
 
     bool drawsLegend() const { return legend && !room.buttons; } // A window has a button for it.
 };
+
+// What a view looks at. A scene takes it from its frame and its selection.
+struct ViewState {
+    std::vector<std::string> toldMachines; // Those of the story, which are folded last.
+    StoryParts told;
+    TrafficFocus traffic;
+    GridFocus grid;
+    StoreFocus store;
+    std::shared_ptr<const WhatIfMarks> whatIf;
+    std::shared_ptr<const cluster::Picture> compared; // The other side of a comparison, or null.
+    std::optional<std::size_t> firstInList;           // Set once Layout::list was scrolled.
+    double larger = 1;    // Factor for the text of an application that is zoomed out.
+    std::string selected; // The id whose calls are drawn when there are too many to draw all.
+    RunOrder order;
+};
+
+struct LayoutOptions : LayoutChoices, PageOptions, ViewState {};
 
 // Where a cut of the network is seen: a gap in the network between the two sides, or where they do
 // not lie apart, in the ramps of the smaller one.
@@ -127,8 +132,6 @@ struct Layout {
     std::shared_ptr<const application::Graph> graph;
     Box boundsWithoutNotes; // Empty unless notes have widened them.
     Box highway;
-    double machineLane = 0; // The y of the lane of node addresses.
-    double podLane = 0;     // The y of the overlay's lane.
     std::vector<Gap> gaps;
     std::vector<WorkerCard> workers;
     std::vector<PodSlot> podsApart; // Those of LayoutOptions::only that have no other slot.

@@ -50,6 +50,7 @@ struct Room {
     bool addWorker = false; // The row of workers ends with a button.
 
     bool empty() const { return w <= 0 || h <= 0; }
+    double largestWords() const { return largestScale * smallWords; } // In pixels.
     friend bool operator==(const Room&, const Room&) = default;
 };
 

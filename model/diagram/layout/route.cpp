@@ -97,15 +97,11 @@ Road Router::wayOut(const ProcessPicture& process) const {
     Road road;
     if (const WorkerCard* card = layout_.worker(process.machine);
         card && !layout_.controlPlane(process.machine)) {
-        road.to(card->ear);
-        const double beside = card->box.right() - alongEdge; // to an entry below: past the words
-        if (card->entry.y > card->ear.y) {
-            road.to({beside, card->ear.y});
-            road.to({beside, card->entry.y - alongEdge});
-            road.to({card->entry.x, card->entry.y - alongEdge});
-        } else {
-            road.to({card->entry.x, card->ear.y});
-        }
+        // A message begins just inside the edge, above all that is written there.
+        const double inward = card->isTile()                ? 0
+                              : card->entry.y > card->box.y ? -alongEdge
+                                                            : alongEdge;
+        road.to(card->entry + Point{0, inward});
         road.to(card->entry);
     } else if (const ControlPlaneCard* plane = layout_.controlPlane(process.machine)) {
         road = door(*plane, process);
@@ -139,7 +135,7 @@ Route Router::route(network::ProcessId fromId, network::ProcessId toId) const {
     Road end = wayOut(*to);
     end.to(layout_.rampOf(to->machine));
     if (start.points.empty() || end.points.empty()) return out;
-    const double lane = layout_.machineLane +
+    const double lane = layout_.highway.centre().y +
                         (end.points.back().x >= start.points.back().x ? besideLane : -besideLane);
     out.road = start;
     out.road.to({start.points.back().x, lane});
@@ -181,7 +177,7 @@ double Router::reach(const Route& route, network::ProcessId fromId, network::Pro
     for (const Gap& gap : layout_.gaps)
         if (gap.x && (on.x < *gap.x) != (off.x < *gap.x) && route.arrives > route.leaves) {
             // From the highway's edge to its lane, and along it up to the gap's jagged end.
-            const double along = std::abs(layout_.machineLane - on.y) +
+            const double along = std::abs(layout_.highway.centre().y - on.y) +
                                  std::max(0.0, std::abs(*gap.x - on.x) - beforeGap);
             return std::clamp((route.leaves + along) / length, 0.05, 0.95);
         }
@@ -194,7 +190,7 @@ Road Router::toSlot(Point from, std::uint32_t machine, Point slot) const {
     const WorkerCard* card = layout_.worker(machine);
     const Road rampRoad = card ? card->ramp : Road{};
     if (!rampRoad.points.empty()) {
-        const double lane = layout_.machineLane;
+        const double lane = layout_.highway.centre().y;
         road.to({from.x, lane});
         road.to({rampRoad.points.back().x, lane});
         road.to(rampRoad.reversed());

@@ -1,10 +1,10 @@
 #include "diagram/machine/card_content.h"
 
-#include "base/strings.h"
-#include "diagram/machine/machine_name.h"
+#include "diagram/machine/machine_facts.h"
 #include "diagram/machine/pod_cells.h"
 #include "diagram/text/label_width.h"
 #include "diagram/text/picture_names.h"
+#include "diagram/text/wrap.h"
 #include "picture/pod_table.h"
 
 #include <algorithm>
@@ -28,13 +28,9 @@ struct Tenant {
     WorkloadOrder order = {};
 };
 
-// A name breaks behind the separator that is nearest to its middle.
 double brokenWidth(std::string_view name) {
-    std::size_t best = 0;
-    const auto off = [&](std::size_t at) { return std::max(at, name.size() - at); };
-    for (std::size_t at = 1; at < name.size(); ++at)
-        if (base::contains("-./", name[at - 1]) && off(at) < off(best)) best = at;
-    return std::max(smallWidth(name.substr(0, best)), smallWidth(name.substr(best)));
+    const auto [above, below] = brokenName(name);
+    return std::max(smallWidth(above), smallWidth(below));
 }
 
 void addRow(const Picture& picture, std::vector<PodSlot> pods, bool troubled,
@@ -177,6 +173,23 @@ std::string labelOf(const PodPicture& pod, const PodSlot& slot) {
     return label;
 }
 
+std::vector<std::string> nameLinesOf(const PodPicture& pod, const PodSlot& slot, double words,
+                                     bool onPaper) {
+    if (slot.name == PodName::None || words > slot.nameBox.h) return {};
+
+    const std::string name = labelOf(pod, slot);
+    const auto fits = [&](std::string_view text) {
+        return labelWidth(text, words) <= slot.nameBox.w;
+    };
+    if (fits(name) || slot.nameBox.h < 2 * linePitch * words - 0.5) return {name};
+
+    const auto [above, below] = brokenName(name);
+    if (fits(above) && fits(below)) return {std::string(above), std::string(below)};
+
+    const auto halves = wrapText(name, {.width = slot.nameBox.w, .px = words, .splitsWords = true});
+    return onPaper && halves.size() == 2 ? halves : std::vector{name};
+}
+
 double smallWidth(std::string_view text) {
     constexpr double margin = 0.2;
     return text.empty() ? 0 : labelWidth(text, 1) + margin;
@@ -187,18 +200,6 @@ double noteWidth(std::string_view who, const cluster::Trouble& trouble) {
     return std::min(labelWidth(who, 1, Typeface::Bold), longestWho) + signs +
            labelWidth(trouble.word, 1, Typeface::Bold) +
            otherLanguage * smallWidth(trouble.plain.text());
-}
-
-bool followsFromStatus(std::string_view taint) {
-    return taint == "node.kubernetes.io/unschedulable:NoSchedule" ||
-           taint.starts_with("node.kubernetes.io/not-ready:") ||
-           taint.starts_with("node.kubernetes.io/unreachable:");
-}
-
-std::vector<std::string> ownTaintsOf(const cluster::MachinePicture& node) {
-    std::vector<std::string> taints = node.taints;
-    std::erase_if(taints, followsFromStatus);
-    return taints;
 }
 
 CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> workers,

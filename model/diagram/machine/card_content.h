@@ -18,6 +18,11 @@ namespace maqueta::diagram {
 // a StatefulSet, where it uses the pod's name.
 std::string labelOf(const cluster::PodPicture& pod, const PodSlot& slot);
 
+// Returns the label in the lines of its box, at the small font size `words`. A line may still be
+// too wide. On paper, where no tooltip has the whole name, it rather breaks inside a word.
+std::vector<std::string> nameLinesOf(const cluster::PodPicture& pod, const PodSlot& slot,
+                                     double words, bool onPaper);
+
 // Estimates a text's width as a multiple of the font size. Errs on the wide side.
 double smallWidth(std::string_view text);
 // Returns the width of "who · word: plain" in the same way, with room for a longer language.
@@ -73,9 +78,5 @@ struct CardContents {
 // sorted by workloadOrder().
 CardContents contentsOf(const cluster::Picture& picture, std::span<const std::uint32_t> workers,
                         const RunOrder& order = {}, std::string_view namePrefix = {});
-
-bool followsFromStatus(std::string_view taint);
-// Returns the taints of a node without those that Kubernetes derives from what its status says.
-std::vector<std::string> ownTaintsOf(const cluster::MachinePicture& node);
 
 } // namespace maqueta::diagram

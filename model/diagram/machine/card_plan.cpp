@@ -1,6 +1,7 @@
 #include "diagram/machine/card_plan.h"
 
 #include "base/check.h"
+#include "diagram/export/graph_rows.h"
 
 #include <algorithm>
 #include <cmath>
@@ -124,14 +125,17 @@ void CardPlan::placeFoot(const CardContent& content, WorkerCard& card) const {
         return Box{area.x, area.bottom(), area.w, height};
     };
     constexpr double aroundTaint = 2.6;
-    card.taints = content.taints;
-    if (!card.taints.empty()) {
+    if (!content.taints.empty()) {
         double width = 0;
-        for (const std::string& taint : card.taints)
+        for (const std::string& taint : content.taints)
             width += std::min(room, smallWidth(taint) + aroundTaint);
         const double lines = std::min({linesOfNote(width, room, 3), fold_ < Fold::Line ? 3.0 : 1.0,
-                                       static_cast<double>(card.taints.size())});
-        card.taintBox = take(lines, line + 6);
+                                       static_cast<double>(content.taints.size())});
+        const Box all = take(lines, line + 6);
+        for (int i = 0; (i + 1) * (line + 6) <= all.h; ++i)
+            card.lines.push_back(
+                {FactLine::Kind::Taints,
+                 {all.x, all.y + aroundNote / 2 + i * (line + 6), all.w, line + 6}});
     }
     if (content.why > 0 && !card.bars)
         card.why = take(linesOfNote(content.why, room, mostLines), line);
@@ -150,17 +154,21 @@ void CardPlan::divide(const CardContent& content, WorkerCard& card) const {
     const bool roomy = fold_ < Fold::Line;
     const bool kubelet = card.rows.kubelet;
     const bool highHead = roomy && !kubelet;
-    card.head = {b.x, b.y, b.w, std::max(highHead ? 42.0 : 30.0, words + (highHead ? 18 : 12))};
-    if (kubelet && roomy) card.head.h += 3;
+    const double head = std::max(highHead ? 42.0 : 30.0, words + (highHead ? 18 : 12));
+    layOutHead(card, {b.x, b.y, b.w, head + (kubelet && roomy ? 3 : 0)}, !card.isInside);
     card.kubelet = kubelet
                        ? Box{x, card.head.bottom() - 5, 4.2 * words + 22, roomy ? line : words + 1}
                        : Box{};
-    card.power = {b.right() - 50, card.head.centre().y - 16, 44, 32};
     if (card.isInside) {
         card.kubelet = {x, b.y + 8, 4.2 * words + 22, line};
         card.head.h = line + 16;
-        card.power = {};
+        card.lines.clear();
     }
+    // News may take the place of the word "kubelet".
+    if (const Box& own = card.kubelet; kubelet)
+        card.lines.push_back({FactLine::Kind::Right,
+                              {own.x + kubeletSign, own.y, inside_ - kubeletSign, own.h},
+                              own.w - kubeletSign});
 
     card.floor = {b.x, b.bottom() - floor_, b.w, floor_};
     const double ring = roomy ? 3 : 1; // The ring of a story's pod stays below the kubelet.
@@ -168,7 +176,7 @@ void CardPlan::divide(const CardContent& content, WorkerCard& card) const {
         kubelet && !card.isInside ? card.kubelet.bottom() + ring : card.head.bottom();
     double bottom = card.floor.y - (roomy ? 6 : 4);
     card.bars = fold_ == Fold::None;
-    card.load = card.why = card.taintBox = card.more = {};
+    card.load = card.why = card.more = {};
     if (roomy) {
         const double height = card.bars ? 2 * std::max(17.0, line) : line, apart = 5;
         card.load = {x + 4, bottom - height, inside_ - 6, height};
@@ -178,6 +186,7 @@ void CardPlan::divide(const CardContent& content, WorkerCard& card) const {
     card.podArea = {x, top, inside_, bottom - top};
     card.notes.clear();
     placeFoot(content, card);
+    if (!card.isInside) card.lines.push_back(lineAbove(b, words));
 }
 
 Box CardPlan::areaOf(const CardContent& content, double height) const {

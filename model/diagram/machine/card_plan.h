@@ -5,15 +5,11 @@
 // numbers. Then the numbers and the strip for DaemonSets (the floor) are left out.
 #pragma once
 
+#include "diagram/machine/machine_forms.h"
 #include "diagram/machine/pod_grid.h"
 #include "diagram/machine/worker_card.h"
 
 namespace maqueta::diagram {
-
-// In scene units on a card.
-inline constexpr double nameAt = 14;     // From the left edge to the name.
-inline constexpr double switchRoom = 42; // The power switch at the end of the head; not on a page.
-inline constexpr double earInside = 79;  // From WorkerCard::ear to the right edge; fits "kubelet".
 
 class CardPlan {
 public:

@@ -1,8 +1,6 @@
 #include "diagram/machine/worker_grid.h"
 
 #include "diagram/layout/band.h"
-#include "diagram/machine/machine_name.h"
-#include "diagram/text/label_width.h"
 
 #include <algorithm>
 #include <cmath>
@@ -52,11 +50,11 @@ bool dropsZones(const CardContents& contents, double width, double words) {
 
 // Nothing limits such a picture, so its cards are as wide as their names.
 CardGrid gridWithoutRoom(const CardContents& contents, WorkerRows rows, const Band& band) {
-    constexpr double usual = 260, widest = 520, widestGrid = 1900, edges = 28;
+    constexpr double usual = 260, widest = 520, widestGrid = 1900, edges = 28, forNews = 91;
     const std::size_t n = contents.cards.size();
     double width = std::max(usual, longestRowOf(contents) * band.words + edges);
     for (const CardContent& card : contents.cards)
-        width = std::max(width, nameAt + switchRoom + card.name * band.words + 12 + earInside);
+        width = std::max(width, nameAt + switchRoom + card.name * band.words + forNews);
     CardGrid grid{.columns = n > 16 ? 6U : 4U, .cellW = std::min(width, widest)};
     if (n == 5 || n == 6) grid.columns = grid.width(n) <= widestGrid ? n : 3;
     const CardPlan plan = planFor(contents, rows, grid.cellW, band);
@@ -129,20 +127,12 @@ CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band
     return withHeightOfBand(*best, contents, extra, band);
 }
 
-WorkerCard workerCardAt(const cluster::Picture& picture, std::uint32_t machine, const Box& box,
-                        WorkerRows rows, const Band& band) {
-    constexpr double cardEdge = 6; // Tokens pass there, above what is written on a card.
+WorkerCard workerCardAt(std::uint32_t machine, const Box& box, WorkerRows rows) {
     WorkerCard card;
     card.machine = machine;
     card.box = box;
     card.rows = rows;
     card.entry = {box.centre().x, box.y};
-    // The ear does without its word where that would take the room of the name.
-    const double word = std::max(earInside, 4.2 * band.words + 27);
-    const double name = machineNameWidth(hostOf(picture.machines[machine].spec.name),
-                                         std::max(smallWords * projectorWords, band.words));
-    const bool named = nameAt + switchRoom + name + band.words + word <= box.w;
-    card.ear = {box.right() - switchRoom - (named ? word : 22), box.y + cardEdge};
     return card;
 }
 

@@ -208,6 +208,11 @@ std::shared_ptr<const story::Story> Director::storyAt(double movie) const {
     return teller ? teller->story() : nullptr;
 }
 
+std::span<const api::ObjectId> Director::typedEarlierAt(double movie) const {
+    const story::Teller* teller = tellerAt(movie);
+    return teller ? teller->typedEarlier() : std::span<const api::ObjectId>();
+}
+
 story::Stories Director::storiesAt(double movie) const {
     const story::Teller* teller = tellerAt(movie);
     return teller ? teller->stories() : story::Stories();

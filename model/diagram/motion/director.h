@@ -76,6 +76,7 @@ public:
     // As far as it has come by then. Null before the first action, and while a script speaks.
     std::shared_ptr<const story::Story> storyAt(double movie) const;
     story::Stories storiesAt(double movie) const;
+    std::span<const api::ObjectId> typedEarlierAt(double movie) const;
     const std::deque<Told>& told() const { return told_; }
 
 private:

@@ -4,13 +4,11 @@
 #include "diagram/motion/tokens.h"
 #include "diagram/visits/visit_rates.h"
 #include "story/workload_pods.h"
-#include "trace/beat_object.h"
 
 #include <algorithm>
 #include <cmath>
 #include <map>
 #include <numbers>
-#include <optional>
 
 namespace maqueta::diagram {
 
@@ -140,7 +138,7 @@ private:
         // Where the board has no tray, a pod comes by the road.
         const Tray* tray = m_.layout.tray();
         const Point from = tray ? tray->placeOf(tray->waiting.size())
-                                : Point{card->entry.x, m_.layout.machineLane};
+                                : Point{card->entry.x, m_.layout.highway.centre().y};
         out_.pods.push_back({pod, router_.toSlot(from, card->machine, slot->at).at(part),
                              12 + (slot->radius - 12) * part});
     }

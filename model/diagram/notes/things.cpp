@@ -112,10 +112,10 @@ private:
             for (std::size_t i = 0; i < chipCount; ++i)
                 process(card.machine, processOfChip[i], card.chips[i]);
         for (const WorkerCard& card : layout_.workers) {
-            if (card.look != WorkerLook::Cards) continue;
-            const Box inHead{card.ear.x - 10, card.box.y + 6, card.box.right() - card.ear.x, 32};
+            if (card.isTile()) continue;
+
             process(card.machine, ProcessKind::Kubelet,
-                    card.kubelet.empty() ? inHead : card.kubelet);
+                    card.kubelet.empty() ? card.head : card.kubelet);
             pods(card.pods);
         }
     }

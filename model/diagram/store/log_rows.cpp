@@ -244,7 +244,7 @@ void addMemberHead(StoreDraft& draft, std::size_t member, const Box& row) {
     const Box head =
         inset({row.x, row.y, memberHeadWidth, row.h}, 0.6, std::max(0.1, row.h / 2 - 2));
     const bool hasBadge =
-        !draft.addMachine(draft.processOf(member).machine, row, lineOf(head, 0, 2)).why.empty();
+        !draft.addMachine(draft.processOf(member).machine, row, lineOf(head, 0, 2)).badges.empty();
     const auto [role, style] = roleOfMember(draft.processOf(member), draft.machineOf(member));
 
     // A fault's badge leaves room only for the crown.

@@ -241,7 +241,7 @@ void addRestoredMembers(StoreDraft& draft, const Box& row, Point from) {
         const Box inner = inset(box, 0.6, 0.25);
         const bool hasBadge =
             !draft.addMachine(draft.processOf(member).machine, box, lineOf(inner, 0, 2))
-                 .why.empty();
+                 .badges.empty();
 
         const bool isReplaced = draft.store.restore->replacedAt.has_value();
         const bool hasCopy = isReplaced && draft.store.members[member].data ==

@@ -1,6 +1,6 @@
 #include "diagram/store/store_draft.h"
-
-#include "diagram/machine/machine_name.h"
+#include "diagram/layered/layered.h"
+#include "diagram/machine/machine_forms.h"
 
 #include <algorithm>
 
@@ -15,6 +15,7 @@ WorkerCard& StoreDraft::cardOf(std::uint32_t machine) {
     if (known != layout.workers.end()) return *known;
 
     layout.workers.emplace_back().machine = machine;
+    layout.workers.back().words = 1;
     return layout.workers.back();
 }
 
@@ -25,17 +26,15 @@ bool StoreDraft::hasBadge(std::uint32_t machine) const {
     });
 }
 
+double StoreDraft::switchWidth() const {
+    return isInWindow() ? (switchRoom - 2) / layout.fit.words : 0;
+}
+
 WorkerCard& StoreDraft::addMachine(std::uint32_t machine, const Box& box, const Box& head) {
-    constexpr double switchWidth = 40; // scene units
     WorkerCard& card = cardOf(machine);
     card.box = box;
-
-    if (hasBadge(machine)) card.why = {head.x, head.bottom(), box.w - 1, head.h};
-
-    TextRow line = wordsIn(head);
-    if (isInWindow() && picture.machines[machine].exists)
-        card.power = line.takeRight(switchWidth / layout.fit.words);
-    line.put(std::string(hostOf(picture.machines[machine].spec.name)), boldText);
+    layOutName(card, head, picture.machines[machine].exists ? switchWidth() : 0);
+    if (hasBadge(machine)) card.badges = {head.x, head.bottom(), box.w - 1, head.h};
     return card;
 }
 

@@ -40,8 +40,9 @@ struct StoreDraft {
     WorkerCard& cardOf(std::uint32_t machine);
     // A power cut needs no badge, because the switch shows it.
     bool hasBadge(std::uint32_t machine) const;
+    double switchWidth() const;
     // Adds a card with the machine's name and power switch in `head`. If the machine has a fault
-    // with a badge, WorkerCard::why is the line below.
+    // with a badge, WorkerCard::badges is the line below.
     WorkerCard& addMachine(std::uint32_t machine, const Box& box, const Box& head);
     // Adds an invisible shape with which the user selects the member's process.
     std::size_t addMember(std::size_t member, const Box& box);

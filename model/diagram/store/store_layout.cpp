@@ -1,7 +1,6 @@
 #include "diagram/store/store_layout.h"
 
 #include "base/check.h"
-#include "diagram/machine/worker_grid.h"
 #include "diagram/store/store_draft.h"
 #include "diagram/text/picture_names.h"
 
@@ -34,11 +33,12 @@ StoreRoom storeRoomOf(const LayoutOptions& options, std::size_t members) {
 
     const double readable =
         std::min({15 * room.lettering.letters, room.w / leastStoreWidth, room.h / least});
-    const double roomy = std::min(room.w / usualStoreWidth, room.h / full);
+    const double roomy = std::min({room.w / usualStoreWidth, room.h / full, room.largestWords()});
     const Fit fit = fitOfText(room.lettering, std::max({roomy, readable, room.lettering.smallest}));
     const double pixels = fit.words * fit.scale;
-    return {fit, std::clamp(room.w / pixels, 44.0, 1.5 * usualStoreWidth),
-            std::clamp(room.h / pixels, least - stripHeight - storeGap - oneKeyRow, 1.3 * full)};
+    return {fit, std::max(room.w / pixels, 44.0),
+            std::clamp(room.h / pixels, least - stripHeight - storeGap - oneKeyRow,
+                       room.buttons ? room.h : 1.3 * full)};
 }
 
 Box takeBottom(Box& free, double height, double gap = storeGap) {
@@ -124,7 +124,11 @@ void toSceneUnits(Layout& layout, StoreLayout& store) {
         for (Box* box : {&card.fewer, &card.more}) enlargeBy(factor, *box);
 
     for (WorkerCard& card : layout.workers) {
-        for (Box* box : {&card.box, &card.power, &card.why}) enlargeBy(factor, *box);
+        for (Box* box :
+             {&card.box, &card.head, &card.power, &card.badges, &card.podArea, &card.more})
+            enlargeBy(factor, *box);
+        for (FactLine& line : card.lines) enlargeBy(factor, line.box);
+        card.words = factor;
         for (PodSlot& slot : card.pods) slot = {slot.pod, slot.at * factor, slot.radius * factor};
     }
 }

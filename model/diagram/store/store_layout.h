@@ -3,6 +3,7 @@
 #pragma once
 
 #include "diagram/control_plane/record_cards.h"
+#include "diagram/layout/room.h"
 #include "story/story.h"
 
 namespace maqueta::diagram {
@@ -30,8 +31,7 @@ struct StoreHandle {
     std::string key = {}; // For Fold, the prefix of the folded keys.
 };
 
-// The view's shapes are in Layout::shapes, and all its machines in Layout::workers. A machine's
-// fault badges are drawn in WorkerCard::why.
+// The view's shapes are in Layout::shapes, and all its machines in Layout::workers.
 struct StoreLayout {
     bool showsRestore = false;
     Box band; // The list of keys.

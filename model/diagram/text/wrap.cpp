@@ -34,4 +34,14 @@ std::vector<std::string> wrapText(std::string_view text, const Wrapping& how) {
     return lines;
 }
 
+std::pair<std::string_view, std::string_view> brokenName(std::string_view name) {
+    const auto longerHalf = [&](std::size_t at) { return std::max(at, name.size() - at); };
+    std::size_t best = 0;
+    for (std::size_t at = 1; at < name.size(); ++at)
+        if (std::string_view("-./ ").find(name[at - 1]) != std::string_view::npos &&
+            longerHalf(at) < longerHalf(best))
+            best = at;
+    return {name.substr(0, best), name.substr(best)};
+}
+
 } // namespace maqueta::diagram

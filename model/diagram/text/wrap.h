@@ -19,4 +19,8 @@ struct Wrapping {
 // Lines end at line breaks and spaces.
 std::vector<std::string> wrapText(std::string_view text, const Wrapping& how);
 
+// Breaks a name behind the separator that is nearest to its middle. Without one, the first half is
+// empty.
+std::pair<std::string_view, std::string_view> brokenName(std::string_view name);
+
 } // namespace maqueta::diagram

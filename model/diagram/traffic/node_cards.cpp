@@ -1,6 +1,8 @@
-// The machines of the Traffic view. At most five stand below the network: those on the way, and
+// The machines of the Traffic view. As many as fit stand below the network: those on the way, and
 // then the most telling. A control plane that runs CoreDNS stands above it.
 #include "diagram/layout/named_parts.h"
+#include "diagram/machine/folding.h"
+#include "diagram/machine/machine_forms.h"
 #include "diagram/traffic/traffic_draft.h"
 #include "picture/machine_marks.h"
 #include "picture/machine_state.h"
@@ -15,7 +17,6 @@ using Look = DrawnShape::Look;
 
 using cluster::MachinePicture;
 
-constexpr std::size_t mostNodeCards = 5;
 constexpr double nodeGap = 0.7, namedNode = 26, foldedWidth = 7.5, addButtonWidth = 3;
 constexpr double wayRoom = 1.7; // At the right of a card, where ways pass its name and its switch.
 
@@ -27,8 +28,9 @@ bool isOnWayOf(const cluster::RequestLeg& leg, const std::string& machine) {
     return machine == leg.fromNode || machine == leg.node || machine == leg.headsForNode;
 }
 
-bool standsBelow(const TrafficDraft& draft, const MachinePicture& machine) {
-    if (!machine.exists || machine.spec.servesPods()) return true;
+bool standsBelow(const TrafficDraft& draft, std::uint32_t index) {
+    const MachinePicture& machine = draft.picture.machines[index];
+    if (takesWorkloads(draft.picture, index)) return true;
     return machine.spec.isNode() && draft.request &&
            isOnWayOf(*draft.request->leg, machine.spec.name);
 }
@@ -69,6 +71,7 @@ std::vector<int> claimsToCards(const TrafficDraft& draft) {
         for (const MachinePicture& other : draft.options.compared->machines)
             if (other.exists && isInTrouble(other)) raise(other.spec.name, HasTrouble);
     for (const std::string& machine : draft.options.traffic.machines) raise(machine, AskedFor);
+    for (const std::string& machine : draft.options.toldMachines) raise(machine, AskedFor);
     if (!draft.request) return claims;
 
     for (const cluster::RequestLeg& leg : draft.picture.request)
@@ -80,20 +83,6 @@ std::vector<int> claimsToCards(const TrafficDraft& draft) {
     return claims;
 }
 
-// Leaves the first `most` by their claims, in the picture's order, and returns the others.
-std::vector<std::uint32_t> keepHighest(std::vector<std::uint32_t>& machines,
-                                       const std::vector<int>& claims, std::size_t most) {
-    const auto end = machines.begin() + std::ptrdiff_t(std::min(most, machines.size()));
-    std::partial_sort(machines.begin(), end, machines.end(), [&](std::uint32_t a, std::uint32_t b) {
-        return claims[a] != claims[b] ? claims[a] > claims[b] : a < b;
-    });
-
-    std::vector<std::uint32_t> others(end, machines.end());
-    machines.erase(end, machines.end());
-    std::ranges::sort(machines);
-    return others;
-}
-
 WorkerCard nodeCardAt(const TrafficDraft& draft, std::uint32_t machine, const Box& box) {
     const double words = draft.sketch.words();
     const Box& network = draft.layout.highway;
@@ -103,9 +92,10 @@ WorkerCard nodeCardAt(const TrafficDraft& draft, std::uint32_t machine, const Bo
     card.machine = machine;
     card.box = box;
     card.words = words;
-    card.head = {box.x, box.y, box.w - (isAbove ? 0 : wayRoom * words - 6), draft.size(2.3, 2.8)};
-    card.ear = {card.head.right() - 64, box.y};
-    if (exists) card.power = {card.head.right() - 50, card.head.centre().y - 16, 44, 32};
+    layOutHead(card,
+               {box.x, box.y, box.w - (isAbove ? 0 : wayRoom * words - 6), draft.size(2.3, 2.8)},
+               exists);
+    card.lines.push_back(lineAbove(box, words));
 
     card.entry = {box.right() - (isAbove ? 3 : 1.3) * words, isAbove ? box.bottom() : box.y};
     if (exists) card.ramp = {{card.entry, {card.entry.x, isAbove ? network.y : network.bottom()}}};
@@ -128,7 +118,10 @@ void addDnsCard(TrafficDraft& draft, std::uint32_t machine) {
     draft.sketch.addLabel({Form::Box, chip, isAsked ? Look::Actor : quiet}, "CoreDNS", {1.2, true});
     draft.dns[machine] = chip;
 
-    card.mark = {box.x + 0.3 * words, chip.y, 6.4 * words, chip.h};
+    card.lines.back() = {
+        FactLine::Kind::Right, {box.x + 0.3 * words, chip.y, 6.4 * words, chip.h}, 6.4 * words};
+    card.lines.front().kind = FactLine::Kind::Name;
+    card.lines.push_back(lineAbove(box, words));
     if (!marksOf(node).empty()) return; // The mark takes the place of the pods.
 
     for (std::int32_t i = 0; i < std::min(node.dnsPods, 2); ++i)
@@ -195,11 +188,11 @@ void addNamedCards(TrafficDraft& draft, Box row) {
 }
 
 void addWorkerRow(TrafficDraft& draft, std::vector<std::uint32_t> workers,
-                  const std::vector<int>& claims, Box row) {
+                  const std::function<int(std::uint32_t)>& claims, Box row) {
     const double words = draft.sketch.words(), gap = nodeGap * words;
     const double least = (draft.options.onPaper ? 11.5 : 12.5) * words + gap; // It has no switch.
     const auto fitting = [&](double width) {
-        return std::clamp<std::size_t>(std::size_t((width + gap) / least), 2, mostNodeCards);
+        return std::max<std::size_t>(std::size_t((width + gap) / least), 2);
     };
     const auto takeFromRight = [&](double width) {
         row.w -= width + gap;
@@ -211,8 +204,8 @@ void addWorkerRow(TrafficDraft& draft, std::vector<std::uint32_t> workers,
         draft.layout.addWorker = takeFromRight(addButtonWidth * words);
     if (workers.size() > fitting(row.w)) {
         const Box folded = takeFromRight(foldedWidth * words);
-        draft.traffic.folded =
-            keepHighest(workers, claims, std::min(fitting(row.w), mostNodeCards - 1));
+        draft.traffic.folded = foldMachines(
+            workers, {double(std::min(fitting(row.w), workers.size() - 1)), 0, claims});
         addFoldedWorkers(draft, folded);
     }
     if (!workers.empty()) addCardsInRow(draft, workers, row);
@@ -225,18 +218,18 @@ void addNodeCards(TrafficDraft& draft, Box row) {
 
     std::vector<std::uint32_t> below, above;
     for (std::uint32_t i = 0; i < draft.picture.machines.size(); ++i) {
-        if (standsBelow(draft, draft.picture.machines[i]))
+        if (standsBelow(draft, i))
             below.push_back(i);
         else if (draft.picture.machines[i].dnsPods > 0)
             above.push_back(i);
     }
-    const std::vector<int> claims = claimsToCards(draft);
+    const auto claims = [all = claimsToCards(draft)](std::uint32_t i) { return all[i]; };
 
     // The close-up and whoever comes from outside need the rest of the middle row.
     const bool fromOutside = draft.request && draft.picture.request.front().fromNode.empty();
     const double spare = draft.middle.w / draft.sketch.words() - (fromOutside ? 46 : 34);
     const bool asksDns = draft.request && !draft.request->leg->dnsNode.empty();
-    keepHighest(above, claims, std::size_t(std::clamp(spare / 17, asksDns ? 1.0 : 0.0, 2.0)));
+    foldMachines(above, {std::clamp(spare / 17, asksDns ? 1.0 : 0.0, 2.0), 0, claims});
 
     for (const std::uint32_t machine : above) addDnsCard(draft, machine);
     addWorkerRow(draft, std::move(below), claims, row);

@@ -1,5 +1,5 @@
-// The pods of a card stand in one row, so that a way reaches each from above. Where room is short,
-// bystanders become small and lose their names, and then they are counted.
+// The pods on the cards of the Traffic view, and their labels.
+#include "diagram/machine/pod_line.h"
 #include "diagram/traffic/traffic_draft.h"
 
 #include <algorithm>
@@ -8,16 +8,10 @@ namespace maqueta::diagram {
 namespace {
 
 using Form = DrawnShape::Form;
+
 using Look = DrawnShape::Look;
 
-constexpr double smallPodCell = 1.3, counterWidth = 2.6, dnsCellWidth = 5.4;
-constexpr std::size_t smallPodsInColumn = 2;
-
-struct PodCell {
-    PodSlot slot;
-    double width = 0;
-    int claim = 0;
-};
+constexpr double dnsCellWidth = 5.4;
 
 enum PodClaim : std::uint8_t { Bystander, InTrouble, OfOpenService, OnTheWay };
 
@@ -33,99 +27,29 @@ PodClaim claimOf(const TrafficDraft& draft, const cluster::PodPicture& pod) {
     return pod.trouble ? InTrouble : Bystander;
 }
 
-std::size_t nameLinesOf(const TrafficDraft& draft) {
-    return draft.roomy > 0.6 ? 2 : 1;
-}
-
 double radiusOfPods(const TrafficDraft& draft) {
     return draft.size(1, 1.35);
 }
 
-void sortByWorkload(const TrafficDraft& draft, std::span<PodCell> cells) {
-    std::ranges::sort(cells, {}, [&](const PodCell& cell) {
-        const cluster::PodPicture& pod = draft.picture.pods[cell.slot.pod];
+std::vector<PodInLine> podsInLineOf(const TrafficDraft& draft, std::vector<NamedPod> pods) {
+    const auto podOf = [&](const NamedPod& each) -> const auto& {
+        return draft.picture.pods[each.slot.pod];
+    };
+    std::ranges::sort(pods, {}, [&](const NamedPod& each) {
+        const cluster::PodPicture& pod = podOf(each);
         return std::tuple(draft.picture.isOutsideContext(pod.ns),
                           workloadOrder(draft.options.order, pod.ns, pod.workload), pod.created,
-                          cell.slot.pod);
+                          each.slot.pod);
     });
-}
 
-// The pods whose names matter most come first.
-std::vector<PodCell> podCellsOf(const TrafficDraft& draft, const CardContent& content,
-                                double widest) {
-    const double words = draft.sketch.words();
-    std::vector<PodCell> cells;
-    for (const NamedPod& pod : content.all.pods) {
-        const double name = nameLinesOf(draft) > 1 ? pod.broken : pod.name;
-        cells.push_back(
-            {pod.slot, std::max(std::min((name + 0.4) * words, widest), 2.4 * radiusOfPods(draft)),
-             claimOf(draft, draft.picture.pods[pod.slot.pod])});
-    }
-
-    sortByWorkload(draft, cells);
-    std::ranges::stable_sort(cells, std::greater(), &PodCell::claim);
-    return cells;
-}
-
-double widthOfSmallPods(std::size_t count, double words) {
-    const std::size_t columns = (count + smallPodsInColumn - 1) / smallPodsInColumn;
-    return static_cast<double>(columns) * smallPodCell * words;
-}
-
-double widthOfCells(std::span<const PodCell> cells) {
-    double width = 0;
-    for (const PodCell& cell : cells) width += cell.width;
-    return width;
-}
-
-std::size_t countNamed(std::span<const PodCell> cells, double room, double words) {
-    std::size_t named = 0;
-    for (; named < cells.size(); ++named) {
-        double rest = widthOfSmallPods(cells.size() - named - 1, words);
-        if (cells[named].claim >= OfOpenService || named == 0)
-            rest = std::min(rest, counterWidth * words);
-        if (cells[named].claim != OnTheWay && named > 0 &&
-            widthOfCells(cells.first(named + 1)) + rest > room)
-            break;
-    }
-    return named;
-}
-
-void placeNamed(const TrafficDraft& draft, std::span<PodCell> cells, Box room, WorkerCard& card) {
-    sortByWorkload(draft, cells);
-
-    const double words = draft.sketch.words(), radius = radiusOfPods(draft),
-                 needed = widthOfCells(cells);
-    for (PodCell& cell : cells) {
-        const double width =
-            needed > room.w ? cell.width * room.w / needed
-                            : cell.width + (room.w - needed) / static_cast<double>(cells.size());
-        const bool breaks =
-            smallWidth(labelOf(draft.picture.pods[cell.slot.pod], cell.slot)) * words > width;
-        const auto lines = static_cast<double>(breaks ? nameLinesOf(draft) : 1);
-
-        cell.slot.at = {room.x + width / 2, room.y + radius};
-        cell.slot.radius = std::min(radius, width / 2);
-        cell.slot.nameBox = {room.x + 1, room.y + 2 * radius + 0.4 * words, width - 2,
-                             lines * linePitch * words};
-        card.pods.push_back(cell.slot);
-        room.x += width;
-    }
-}
-
-void placeSmall(std::span<const PodCell> cells, const Box& room, WorkerCard& card) {
-    const double cell = smallPodCell * card.words;
-    const std::size_t shown =
-        std::min(cells.size(), smallPodsInColumn * std::size_t(room.w / cell + 0.01));
-    for (std::size_t i = 0; i < shown; ++i) {
-        const std::size_t column = i / smallPodsInColumn;
-        const Point at{0.5 + static_cast<double>(column),
-                       0.4 + static_cast<double>(i % smallPodsInColumn)};
-        card.pods.push_back({cells[i].slot.pod, room.corner() + at * cell, 0.46 * cell});
-    }
-
-    card.podsUnseen = cells.size() - shown;
-    if (card.podsUnseen > 0) card.more = {room.x, room.y + 1.9 * cell, room.w, 1.05 * card.words};
+    using enum PodInLine::Name;
+    constexpr std::array nameOfClaim{Optional, Optional, Wanted, Needed};
+    std::vector<PodInLine> line;
+    for (const PodClaim claim : {OnTheWay, OfOpenService, InTrouble, Bystander})
+        for (std::size_t i = 0; i < pods.size(); ++i)
+            if (claimOf(draft, podOf(pods[i])) == claim)
+                line.push_back({pods[i], nameOfClaim.at(claim), i});
+    return line;
 }
 
 // Pictures leave the cluster's own pods out, unless they are asked for.
@@ -170,17 +94,8 @@ void addPodRow(TrafficDraft& draft, WorkerCard& card, const CardContent& content
     Box room = card.podArea;
     addHiddenDns(draft, card, room);
     addTroubleNote(draft, content, card);
-
-    std::vector<PodCell> all = podCellsOf(draft, content, room.w - counterWidth * card.words);
-    const std::span cells(all);
-    const std::size_t named = countNamed(cells, room.w, card.words);
-    const double spare =
-        std::max(counterWidth * card.words, room.w - widthOfCells(cells.first(named)));
-    const double small = std::min(spare, widthOfSmallPods(cells.size() - named, card.words));
-
-    room.w -= small;
-    placeNamed(draft, cells.first(named), room, card);
-    placeSmall(cells.subspan(named), {room.right(), room.y, small, room.h}, card);
+    placePodLine(room, podsInLineOf(draft, content.all.pods),
+                 {radiusOfPods(draft), draft.roomy > 0.6 ? 2U : 1U}, card);
 }
 
 // A picture lists only the first endpoints of a large Service.

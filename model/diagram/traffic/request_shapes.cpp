@@ -118,7 +118,7 @@ Box addOutsider(TrafficDraft& draft, const ToldRequest& told) {
 void endAtCut(const Layout& layout, Road& road) {
     std::vector<Point> gaps;
     for (const Gap& gap : layout.gaps) {
-        if (gap.x) gaps.push_back({*gap.x, layout.podLane});
+        if (gap.x) gaps.push_back({*gap.x, layout.highway.centre().y});
         for (const std::uint32_t machine : gap.ramps)
             gaps.push_back(layout.rampOf(machine).at(0.5));
     }

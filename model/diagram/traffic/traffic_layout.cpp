@@ -8,7 +8,6 @@
 #include "diagram/traffic/traffic_draft.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace maqueta::diagram {
 namespace {
@@ -41,10 +40,12 @@ TrafficRoom trafficRoomOf(const LayoutOptions& options) {
     // Rows get lower before text gets smaller than a class can read.
     const double readable =
         std::min(15 * room.lettering.letters, pixelsFor(leastColumns, allRows.low));
-    const Fit fit = fitOfText(room.lettering, std::max({pixelsFor(usualColumns, allRows.full),
-                                                        readable, room.lettering.smallest}));
+    const Fit fit =
+        fitOfText(room.lettering,
+                  std::max({std::min(pixelsFor(usualColumns, allRows.full), room.largestWords()),
+                            readable, room.lettering.smallest}));
     const double pixels = fit.words * fit.scale;
-    return {fit, std::clamp(room.w / pixels, 40.0, 1.5 * usualColumns),
+    return {fit, std::max(room.w / pixels, 40.0),
             std::clamp((room.h / pixels - legend - allRows.low) / (allRows.full - allRows.low), 0.0,
                        1.0)};
 }
@@ -129,7 +130,6 @@ const TrafficRecord* takeFocus(TrafficDraft& draft, const TrafficRecords& record
 void addNetwork(TrafficDraft& draft, const Box& row) {
     const double words = draft.sketch.words();
     draft.layout.highway = row;
-    draft.layout.machineLane = draft.layout.podLane = row.centre().y;
 
     const bool acts = draft.request && draft.request->isOfPacket() &&
                       draft.request->event != cluster::RequestEvent::StaysOnNode;

@@ -3,8 +3,6 @@
 #include "diagram/application/board.h"
 #include "diagram/layout/route.h"
 
-#include <algorithm>
-
 namespace maqueta::diagram {
 namespace {
 
@@ -20,7 +18,7 @@ PodPlace placeOfPod(const cluster::Picture& picture, const Layout& layout, std::
     if (index < 0) return {};
     const WorkerCard* card = layout.workerOrNone(picture.podAt(index)->machine);
     if (!card) return {};
-    if (card->look != WorkerLook::Cards) return {card};
+    if (card->isTile()) return {card};
     return {card, slotFor(picture, *card, static_cast<std::uint32_t>(index))};
 }
 
@@ -71,15 +69,17 @@ Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const Vi
             return road;
         }
     }
-    if (road.points.empty()) road.to({layout.highway.x, layout.podLane});
+    if (road.points.empty()) road.to({layout.highway.x, layout.highway.centre().y});
     const double start = road.points.back().x;
     if (last.points.empty()) {
         // The caller's own node decides that nobody gets it.
-        if (!from.card) road.to({start + intoRoad, layout.podLane});
+        if (!from.card) road.to({start + intoRoad, layout.highway.centre().y});
         return road;
     }
     const double end = last.points.front().x;
-    const double lane = layout.podLane + (!from.card ? 0 : end < start ? -keepRight : keepRight);
+    const double lane = layout.highway.centre().y + (!from.card    ? 0
+                                                     : end < start ? -keepRight
+                                                                   : keepRight);
     road.to({start, lane});
     road.to({end, lane});
     road.to(last);
@@ -165,8 +165,7 @@ std::optional<Point> placeOfLoss(const cluster::Picture& picture, const Layout& 
     if (!place.card) return std::nullopt;
     if (place.slot) return shoulderOf(place.slot->at, place.slot->radius);
     const Box& box = place.card->box;
-    return place.card->look == WorkerLook::Cards ? place.card->entry
-                                                 : Point{box.right(), box.bottom()};
+    return !place.card->isTile() ? place.card->entry : Point{box.right(), box.bottom()};
 }
 
 } // namespace maqueta::diagram

@@ -5,13 +5,9 @@
 #include "diagram/fleet/census.h"
 #include "diagram/fleet/group_members.h"
 #include "diagram/layout/named_parts.h"
-#include "diagram/machine/card_content.h"
-#include "diagram/machine/machine_name.h"
+#include "diagram/machine/folding.h"
 #include "diagram/text/label_width.h"
-#include "diagram/text/short_names.h"
-#include "diagram/workloads/column_name.h"
 #include "picture/machine_marks.h"
-#include "picture/machine_state.h"
 #include "picture/pod_table.h"
 
 #include <algorithm>
@@ -46,8 +42,9 @@ ColumnWidths columnWidthsOf(const GridDraft& draft, double width) {
         draft.options.room.addWorker && needed + addColumn + columnGap <= mostRecords;
     const double button = hasAddButton ? addColumn + columnGap : 0, free = all - button;
     const double least = leastRecords + leastNoNode + workers * columns.leastColumn;
-    const double usual = usualRecords + usualNoNode +
-                         workers * std::max(usualColumn, std::min(columns.longestName, 12.0) + 1);
+    const double usual =
+        usualRecords + usualNoNode +
+        workers * std::max(usualColumn, std::min(columns.style.longestName, 12.0) + 1);
 
     const double roomy = std::clamp((free - least) / (usual - least), -0.4, 1.5);
     const double records = std::max(std::lerp(leastRecords, usualRecords, roomy),
@@ -59,34 +56,10 @@ ColumnWidths columnWidthsOf(const GridDraft& draft, double width) {
             draft.em(std::min(widestColumn, (free - records - noNode) / workers)), hasAddButton};
 }
 
-// A power switch has its size in scene units.
-bool hasSwitchBesideName(const GridDraft& draft, double width) {
-    return width >= draft.em(std::max(5.2, draft.columns.longestName + 0.6)) + 42;
-}
-
-double markLinesOf(const GridDraft& draft) {
-    std::size_t most = 1;
-    for (const std::uint32_t worker : draft.columns.workers)
-        most = std::max(most, marksOf(draft.picture.machines[worker]).size());
-    return static_cast<double>(most);
-}
-
-double taintLinesOf(const GridDraft& draft) {
-    std::size_t most = 0;
-    for (const std::uint32_t worker : draft.columns.workers) {
-        const cluster::MachinePicture& own = draft.picture.machines[worker];
-        const auto* compared =
-            draft.options.compared ? draft.options.compared->machine(own.spec.name) : nullptr;
-        most =
-            std::max({most, ownTaintsOf(own).size(), compared ? ownTaintsOf(*compared).size() : 0});
-    }
-    return static_cast<double>(std::min<std::size_t>(most, 2));
-}
-
 void addTile(WorkloadsLayout& grid, std::uint32_t machine, std::size_t zone) {
     WorkerCard& tile = grid.tiles.emplace_back();
     tile.machine = machine;
-    tile.look = WorkerLook::Tiles;
+    tile.form = MachineForm::Tile;
     grid.zones.zoneOf.push_back(std::uint32_t(zone));
     grid.zones.poolOf.push_back(0);
 }
@@ -117,29 +90,27 @@ void addZones(const FleetAxis& zones, const std::vector<std::uint32_t>& workers,
     for (std::size_t i = 0; i < workers.size(); ++i) addTile(grid, workers[i], zones.groupOf[i]);
 }
 
-// These keep a column of their own beside the zones. Of those in trouble, the failed ones come
-// first.
+// These keep a column of their own beside the zones.
 std::vector<std::uint32_t> pickedWorkers(const cluster::Picture& picture,
-                                         const LayoutOptions& options, std::size_t most,
+                                         const LayoutOptions& options,
+                                         std::vector<std::uint32_t> workers, std::size_t most,
                                          bool withTroubled) {
     std::set<std::uint32_t> picked;
     for (const std::uint32_t machine : namedMachinesOf(picture, options))
-        if (takesWorkloads(picture.machines[machine])) picked.insert(machine);
+        if (isMeantForPods(picture.machines[machine])) picked.insert(machine);
 
-    for (const std::string& name : options.grid.machines) {
-        const std::int32_t index = picture.machineIndex(name);
-        if (index >= 0 && takesWorkloads(*picture.machineAt(index)) && picked.size() < most)
-            picked.insert(std::uint32_t(index));
-    }
-
-    if (!withTroubled) return {picked.begin(), picked.end()};
-
-    for (const bool hasToFail : {true, false})
-        for (std::uint32_t i = 0; i < picture.machines.size() && picked.size() < most; ++i) {
-            const cluster::MachinePicture& node = picture.machines[i];
-            const bool isTroubled = hasFailed(node) || (!hasToFail && !marksOf(node).empty());
-            if (takesWorkloads(node) && isTroubled) picked.insert(i);
-        }
+    const auto importance = [&](std::uint32_t i) {
+        const cluster::MachinePicture& node = picture.machines[i];
+        const bool isTold = base::isAmong(node.spec.name, options.grid.machines);
+        return isTold ? Importance::Told : importanceOf(node, options.toldMachines);
+    };
+    std::erase_if(workers, [&](std::uint32_t i) {
+        return picked.contains(i) ||
+               importance(i) < (withTroubled ? Importance::Marked : Importance::Told);
+    });
+    foldMachines(workers, {double(most) - double(picked.size()), 0,
+                           [&](std::uint32_t i) { return int(importance(i)); }});
+    picked.insert(workers.begin(), workers.end());
     return {picked.begin(), picked.end()};
 }
 
@@ -165,8 +136,8 @@ void groupWorkers(const cluster::Picture& picture, const LayoutOptions& options,
     const bool areMany = columns.workers.size() > mostWorkerColumns;
     const FleetAxis all = zonesOf(columns.workers);
     const std::size_t most = std::min(mostPickedWorkers, room - all.groups.size());
-    std::vector<std::uint32_t> grouped =
-        std::exchange(columns.workers, pickedWorkers(picture, options, most, !areMany));
+    std::vector<std::uint32_t> grouped = std::exchange(
+        columns.workers, pickedWorkers(picture, options, columns.workers, most, !areMany));
 
     // A large zone keeps all its tiles, so that a pick moves none.
     if (areMany) return addZones(all, grouped, grid);
@@ -175,13 +146,18 @@ void groupWorkers(const cluster::Picture& picture, const LayoutOptions& options,
     addZones(zonesOf(grouped), grouped, grid);
 }
 
-void measureNames(const cluster::Picture& picture, GridColumns& columns) {
-    for (const std::uint32_t worker : columns.workers) {
-        const auto [above, last] = columnNameOf(picture.machines[worker].spec.name);
-        columns.namesTakeTwoLines |= !above.empty();
-        columns.longestName =
-            std::max({columns.longestName, machineNameWidth(above, 1), machineNameWidth(last, 1)});
+// Both sides of a comparison have the same lines for taints.
+ColumnStyle styleOfColumns(const cluster::Picture& picture, const LayoutOptions& options,
+                           const std::vector<std::uint32_t>& workers) {
+    ColumnStyle style;
+    for (const std::uint32_t worker : workers) {
+        const cluster::MachinePicture& own = picture.machines[worker];
+        style.makeRoomFor(factsOf(own, {picture, options.local, false}));
+        if (const auto* other =
+                options.compared ? options.compared->machine(own.spec.name) : nullptr)
+            style.makeRoomFor(factsOf(*other, {*options.compared, options.local, false}));
     }
+    return style;
 }
 
 double leastColumnOf(const LayoutOptions& options) {
@@ -193,71 +169,23 @@ double leastColumnOf(const LayoutOptions& options) {
     return least;
 }
 
-// A name wraps at a hyphen. Where that is not enough, it keeps what tells it from the others.
-void nameColumn(const GridDraft& draft, WorkerCard& card) {
-    const std::string& whole = draft.picture.machines[card.machine].spec.name;
-    const auto fits = [&](std::string_view line) {
-        return labelWidth(line, draft.em(1), Typeface::Bold) <= card.head.w;
-    };
-    if (const auto [above, last] = columnNameOf(whole); fits(above) && fits(last)) {
-        card.nameAbove = above;
-        card.name = last;
-        return;
-    }
-
-    std::vector<std::string> hosts;
-    for (const std::uint32_t worker : draft.columns.workers)
-        hosts.emplace_back(hostOf(draft.picture.machines[worker].spec.name));
-    card.name = distinctPartOf(std::string(hostOf(whole)), hosts, fits);
-}
-
-// The lines at the top of a column.
-struct ColumnHead {
-    Box name, power, state;
-};
-
-ColumnHead headOfColumn(const GridDraft& draft, const Box& column, bool hasSwitch) {
-    Box inside = inset(column, draft.em(0.4), draft.em(0.1));
-    if (draft.columns.namesTakeTwoLines) inside.y += draft.em(upperNameLine);
-
-    ColumnHead head{{inside.x, inside.y, inside.w, draft.em(nameLine)},
-                    {},
-                    {inside.x, inside.y + draft.em(nameLine - 0.15), inside.w, draft.em(headLine)}};
-    head.state.h *= markLinesOf(draft);
-
-    if (hasSwitchBesideName(draft, column.w)) {
-        head.name.w -= 39;
-        head.power = {head.name.right(), head.name.y, 42, head.name.h};
-    } else {
-        head.name.h = draft.em(1.6);
-        head.power = {inside.x - 2, head.name.bottom(), 42, std::max(draft.em(1.5), 22.0)};
-        head.state.y = head.power.bottom();
-    }
-    if (!hasSwitch) head.power = {};
-    return head;
+WorkerCard columnAt(const GridDraft& draft, const Box& box) {
+    WorkerCard card;
+    card.box = box;
+    card.words = draft.em(1);
+    layOutColumn(card, draft.columns.style);
+    return card;
 }
 
 WorkerCard workerColumnAt(const GridDraft& draft, std::uint32_t machine, const Box& box,
                           double foot) {
-    const cluster::MachinePicture& node = draft.picture.machines[machine];
-    const ColumnHead head = headOfColumn(draft, box, node.exists);
-    WorkerCard card;
+    WorkerCard card = columnAt(draft, box);
     card.machine = machine;
-    card.box = box;
-    card.words = draft.em(1);
-    card.entry = card.ear = {box.right() - draft.em(0.8), box.y};
-
-    const Box inside = inset(box, draft.em(0.4), 0);
-    card.head = head.name;
-    nameColumn(draft, card);
-    card.power = head.power;
-    card.why = head.state;
-    card.taints = ownTaintsOf(node);
-    card.taintBox = {inside.x, head.state.bottom(), inside.w,
-                     draft.em(headLine * taintLinesOf(draft))};
-    card.podArea = inset(box, draft.em(0.3), draft.em(0.3));
+    card.entry = {box.right() - draft.em(0.8), box.y};
+    if (!draft.picture.machines[machine].exists) card.power = {};
     if (foot >= draft.em(2))
-        card.load = {inside.x, box.bottom() - draft.em(2.1), inside.w, draft.em(1.8)};
+        card.load = {box.x + draft.em(0.4), box.bottom() - draft.em(2.1), box.w - draft.em(0.8),
+                     draft.em(1.8)};
     return card;
 }
 
@@ -310,24 +238,20 @@ void addNoNodeColumn(GridDraft& draft, Box box, double foot) {
 
 } // namespace
 
-bool takesWorkloads(const cluster::MachinePicture& machine) {
-    return !machine.exists || machine.spec.servesPods();
-}
-
 double GridColumns::leastWidth(double records) const {
     const auto others = static_cast<double>(count() - 1);
     return gridMargins + records + leastNoNode + columnGap + others * (leastColumn + columnGap);
 }
 
 double GridColumns::widthWithWholeNames(double records) const {
-    const double more = std::max(0.0, longestName + columnMargins - leastColumn);
+    const double more = std::max(0.0, style.longestName + columnMargins - leastColumn);
     return leastWidth(records) + more * static_cast<double>(count() - 1);
 }
 
 double GridColumns::roomyWidth() const {
     constexpr double beforeWorkers = 42, besideName = 4;
     return beforeWorkers +
-           static_cast<double>(count() - 1) * std::max(usualColumn, longestName + besideName);
+           static_cast<double>(count() - 1) * std::max(usualColumn, style.longestName + besideName);
 }
 
 GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& options,
@@ -336,7 +260,7 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
     GridColumns columns;
     std::vector<std::uint32_t> others;
     for (std::uint32_t i = 0; i < picture.machines.size(); ++i) {
-        if (takesWorkloads(picture.machines[i]))
+        if (isMeantForPods(picture.machines[i]))
             columns.workers.push_back(i);
         else if (!table->on(i).empty())
             others.push_back(i);
@@ -363,7 +287,7 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
             1 + columns.workers.size() + grid.zones.zoneOf[i];
     for (std::size_t i = 0; i < columns.workers.size(); ++i)
         columns.ofMachine[columns.workers[i]] = 1 + i;
-    measureNames(picture, columns);
+    columns.style = styleOfColumns(picture, options, columns.workers);
     return columns;
 }
 
@@ -398,9 +322,8 @@ double badgeHeightOf(const GridDraft& draft, double width) {
 double headHeightOf(const GridDraft& draft, double width) {
     constexpr double headWithPrefix = 4.8;
     const Box column{0, 0, columnWidthsOf(draft, width).worker, draft.em(10)};
-    const double ofColumns = headOfColumn(draft, column, true).state.bottom() +
-                             draft.em(0.1 + headLine * taintLinesOf(draft));
-    return std::max(ofColumns, draft.needs.allHavePrefix ? draft.em(headWithPrefix) : 0);
+    return std::max(columnAt(draft, column).head.h,
+                    draft.needs.allHavePrefix ? draft.em(headWithPrefix) : 0);
 }
 
 double footHeightOf(const GridDraft& draft, double height) {
@@ -428,10 +351,11 @@ void placeColumns(GridDraft& draft, const Box& room, double foot) {
     for (std::size_t i = 0; i < draft.columns.zones; ++i) {
         FleetZone& zone = draft.grid.zones.zones[i];
         zone.box = boxes.emplace_back(next(widths.worker));
-        const ColumnHead head = headOfColumn(draft, zone.box, i != draft.grid.controlPlane);
-        zone.title = head.name;
-        zone.power = head.power;
-        zone.counts = {head.state.x, head.state.y, head.state.w, draft.em(headLine)};
+        const WorkerCard like = columnAt(draft, zone.box);
+        const double above = draft.columns.style.namesBreak ? draft.em(1.2) : 0;
+        zone.title = like.lines[0].box.movedBy({0, above / 2});
+        zone.power = i == draft.grid.controlPlane ? Box{} : like.power;
+        zone.counts = like.lines[1].box;
     }
     placeTiles(draft, foot);
     // The button "Group by" stands there.

@@ -2,6 +2,7 @@
 // the small font size.
 #pragma once
 
+#include "diagram/machine/machine_forms.h"
 #include "diagram/shapes/shape_sketch.h"
 #include "diagram/workloads/record_needs.h"
 
@@ -18,8 +19,7 @@ inline constexpr double badgeRow = 1.75;
 struct GridColumns {
     std::vector<std::uint32_t> workers; // Indices into Picture::machines.
     std::size_t zones = 0;
-    bool namesTakeTwoLines = false;
-    double longestName = 0;             // The width of the longest name in `workers`, in ems.
+    ColumnStyle style;
     double leastColumn = 0;             // It holds any mark of a machine, in ems.
     std::vector<std::size_t> ofMachine; // The column of each machine's pods.
     std::vector<Box> boxes;
@@ -73,7 +73,7 @@ inline std::string imageThatFits(const std::string& image, const TextRow& line,
 }
 
 // columns.cpp
-bool takesWorkloads(const cluster::MachinePicture& machine);
+
 GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& options,
                           WorkloadsLayout& grid);
 // Whether the records are wide enough for all their required facts in one line.

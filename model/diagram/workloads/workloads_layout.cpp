@@ -3,6 +3,7 @@
 #include "diagram/fleet/what_if_marks.h"
 #include "diagram/layout/frame_builder.h"
 #include "diagram/layout/gaps.h"
+#include "diagram/machine/folding.h"
 #include "diagram/workloads/grid_draft.h"
 
 #include <algorithm>
@@ -25,7 +26,8 @@ Fit gridFitOf(const LayoutOptions& options, const GridColumns& columns, const Re
     const double readable = 15 * room.lettering.letters;
     const double whole =
         std::max(0.75 * usualGridWidth, columns.widthWithWholeNames(needs.inTwoLines));
-    const double wanted = std::max(readable, std::min(room.h / height, room.w / whole));
+    const double wanted =
+        std::max(readable, std::min({room.h / height, room.w / whole, room.largestWords()}));
     const double least =
         columns.leastWidth(std::clamp(needs.inTwoLines, narrowestRecords, narrowRecords));
     const double fitting = std::min({wanted, room.w / least, room.h / leastGridHeight});
@@ -44,7 +46,6 @@ void placeGridNetwork(GridDraft& draft) {
     layout.highway = {draft.band.x, draft.em(isDrawn ? 1 : 0.1),
                       draft.columns.boxes.back().right() - draft.band.x,
                       draft.em(isDrawn ? 1.9 : 1.5)};
-    layout.machineLane = layout.podLane = layout.highway.centre().y;
 
     for (WorkerCard& card : layout.workers)
         if (draft.picture.machines[card.machine].exists)
@@ -116,7 +117,7 @@ double placeGrid(GridDraft& draft, const GridOwners& owners, Box room) {
 
 bool showsFleetAlone(const cluster::Picture& picture, const LayoutOptions& options) {
     constexpr std::size_t mostWorkloads = 60;
-    const auto workers = std::size_t(std::ranges::count_if(picture.machines, takesWorkloads));
+    const auto workers = std::size_t(std::ranges::count_if(picture.machines, isMeantForPods));
     if (workers == 0 || !options.only.empty()) return false;
     if (options.whatIf) return options.whatIf->alwaysTiles || workers > mostWorkerColumns;
     return workers > mostCards && picture.workloads.size() > mostWorkloads;

@@ -28,25 +28,35 @@ class CardSignsTest : public QObject {
         out.text.chop(1);
         return out;
     }
-    static Painted taintIn(double width, const cluster::PodPicture* pod = nullptr) {
-        const std::string taints[] = {"example.com/gpu=nvidia:NoSchedule"};
-        return painted([&](auto& d) { views::drawTaints(d, {0, 0, width, 20}, taints, pod); });
+    static QString taintIn(double width) {
+        cluster::MachinePicture machine;
+        machine.on = true;
+        machine.taints = {"example.com/gpu=nvidia:NoSchedule"};
+        const diagram::MachineFacts facts = diagram::factsOf(machine, {cluster::Picture()});
+        const std::vector<diagram::FactLine> lines{
+            {diagram::FactLine::Kind::Name, {0, 0, 100, 20}},
+            {diagram::FactLine::Kind::Taints, {0, 20, width, 20}}};
+        return QString::fromStdString(diagram::placeFacts(facts, lines, {}).back().text);
+    }
+    static QImage taintFor(std::optional<bool> tolerated) {
+        return painted([&](auto& d) {
+                   views::drawTaint(d, {0, 0, 400, 20}, "gpu", tolerated, false);
+               })
+            .image;
     }
 
 private Q_SLOTS:
     void aTaintLosesItsDomainFirstAndKeepsItsKey() {
-        QCOMPARE(taintIn(400).text, "example.com/gpu=nvidia:NoSchedule");
-        QCOMPARE(taintIn(200).text, "gpu=nvidia:NoSchedule");
-        QCOMPARE(taintIn(140).text, "gpu:NoSchedule");
-        QCOMPARE(taintIn(70).text, "gpu");
+        QCOMPARE(taintIn(400), "example.com/gpu=nvidia:NoSchedule");
+        QCOMPARE(taintIn(200), "gpu=nvidia:NoSchedule");
+        QCOMPARE(taintIn(140), "gpu:NoSchedule");
+        QCOMPARE(taintIn(70), "gpu");
     }
 
     void aTaintLooksOtherwiseToAPodThatToleratesIt() {
-        cluster::PodPicture plain, tolerant;
-        tolerant.tolerations = std::make_shared<std::vector<cluster::TolerationPicture>>(1);
-        QVERIFY(taintIn(400, &plain).image != taintIn(400).image);
-        QVERIFY(taintIn(400, &tolerant).image != taintIn(400).image);
-        QVERIFY(taintIn(400, &tolerant).image != taintIn(400, &plain).image);
+        QVERIFY(taintFor(false) != taintFor({}));
+        QVERIFY(taintFor(true) != taintFor({}));
+        QVERIFY(taintFor(true) != taintFor(false));
     }
 
     void aLongNameGivesWayToTheReason() {
@@ -65,3 +75,4 @@ private Q_SLOTS:
 
 MAQUETA_TEST(CardSignsTest)
 #include "card_signs_test.moc"
+#include "diagram/machine/fact_lines.h"

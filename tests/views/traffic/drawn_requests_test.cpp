@@ -146,7 +146,7 @@ class DrawnRequestsTest : public QObject {
         QCOMPARE(QStringList({placeAt(scene, way.front()), placeAt(scene, way.back())}), ends);
 
         const bool crosses =
-            std::ranges::count(way, scene.layout().podLane, &diagram::Point::y) > 0;
+            std::ranges::count(way, scene.layout().highway.centre().y, &diagram::Point::y) > 0;
         if (event == Event::Crosses || event == Event::StaysOnNode)
             QCOMPARE(crosses, truth.senderNode != truth.receiverNode);
         QCOMPARE(shapes.back().form == Form::Cross || shapes.back().form == Form::NoEntry,

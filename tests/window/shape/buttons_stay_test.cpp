@@ -24,8 +24,9 @@ class ButtonsStayTest : public QObject {
         };
         for (const diagram::WorkerCard& card : layout.workers) add(card.power);
         for (const diagram::ControlPlaneCard& card : layout.controlPlanes()) add(card.power);
-        for (const views::WorkerLine::Pill& pill : shop_.scene().workerLine().pills)
-            add({pill.box.x + 6, pill.box.y, 32, pill.box.h});
+        for (const views::Item& item : shop_.scene().allItems())
+            if (const QRectF power = item.units.toScene(item.power); item.units.followsView)
+                add({power.x(), power.y(), power.width(), power.height()});
     }
 
     Buttons buttons() const {

@@ -100,7 +100,7 @@ private:
 
     void addMachines() {
         for (const diagram::WorkerCard& card : layout_.workers) {
-            if (card.look == diagram::WorkerLook::Tiles || card.box.empty()) continue;
+            if (card.isTile() || card.box.empty()) continue;
 
             DrawnObject& drawn = addMachine(card.machine, layout_.boxOf(card.machine));
             if (layout_.controlPlane(card.machine)) drawn.kind = "node"; // It is added again below.
@@ -122,10 +122,14 @@ private:
             if (!card.store)
                 addMachine(card.machine, card.box).words
                     << wholeWord("Scheduler") << QRegularExpression("Controller|Manager");
-        for (const views::WorkerLine::Pill& pill : scene_.workerLine().pills) {
-            DrawnObject& drawn = addMachine(pill.machine, pill.box);
+        for (const views::Item& item : scene_.allItems()) {
+            if (!item.units.followsView || item.part.kind != views::Part::Kind::Machine) continue;
+
+            const auto machine = std::uint32_t(item.index);
+            const QRectF box = item.target();
+            DrawnObject& drawn = addMachine(machine, {box.x(), box.y(), box.width(), box.height()});
             drawn.kind = "pill";
-            if (hasFailed(picture_.machines[pill.machine])) addCountdown(drawn, pill.machine);
+            if (hasFailed(picture_.machines[machine])) addCountdown(drawn, machine);
         }
     }
 

@@ -1,9 +1,12 @@
 #include "views/canvas/application/board_items.h"
 
+#include "diagram/layered/layered.h"
 #include "views/canvas/application/board_painter.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/control_plane/band_items.h"
 #include "views/canvas/object_ids.h"
-#include "views/canvas/pods/pod_item.h"
+#include "views/canvas/pods/pod_painter.h"
+#include "views/canvas/view_items.h"
 #include "views/canvas/wiring/board_geometry.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
@@ -40,6 +43,228 @@ QString edgePattern(application::EdgeType type) {
     }
 }
 
+// Text sizes are not adjusted to the zoom there.
+Drawing enlarged(const Drawing& d, QPointF origin, double larger) {
+    return d.within(origin, larger, ItemUnits{.followsView = true}.lookOf(d.look()));
+}
+
+const diagram::Element& elementOf(const Item& item) {
+    return item.scene().board()->elements[item.index];
+}
+
+QPainterPath outlineOfElement(const Item& item, const QRectF& around, double) {
+    if (elementOf(item).form == ElementForm::Button) return {}; // Its reason has the mark.
+    // Words without a box of their own reach to its edges.
+    const bool reason = elementOf(item).form == ElementForm::Dangling;
+    const double wider =
+        reason || (elementOf(item).form == ElementForm::Line && !elementOf(item).folded)
+            ? 3 * item.larger
+            : 0;
+    const double higher = reason ? wider : 0;
+    return outlineOf(elementOf(item), around.adjusted(-wider, -higher, wider, higher), item.larger);
+}
+
+// A frame is taken by its title, so that the ground inside stays free for gestures.
+bool hitsElement(const Item& item, QPointF at) {
+    constexpr double title = 32;
+    if (elementOf(item).folded || !item.box.contains(at)) return false;
+    return elementOf(item).form != ElementForm::Frame ||
+           at.y() < item.box.top() + title * item.larger;
+}
+
+bool isElementInFocus(const Item& item) {
+    if (elementOf(item).problem || elementOf(item).broken ||
+        elementOf(item).form == ElementForm::Frame || item.isLookedAt())
+        return true;
+    if (elementOf(item).form != ElementForm::Pod) return false;
+    const application::ObjectId& id = elementOf(item).id;
+    return item.scene().frame().focus.contains(
+        objectPart(elementOf(item).detail, id.ns, elementOf(item).name));
+}
+
+QString spokenElement(const Item& item) {
+    const diagram::Element& shown = elementOf(item);
+    if (shown.problem) {
+        const application::Problem& problem = item.scene().board()->graph->problems[*shown.problem];
+        return sentenceText(problem.message) +
+               (problem.remedy
+                    ? ' ' + CanvasText::tr("Fix: %1").arg(sentenceText(problem.remedy->label))
+                    : QString());
+    }
+    QStringList said{toQString(shown.id.kind + ' ' + shown.id.name)};
+    if (shown.pod)
+        said << podInWords(item.scene().picture(), item.scene().picture().pods[*shown.pod]);
+    for (const diagram::Label& label : shown.labels)
+        if (label.text != shown.id.name && label.text != shown.id.kind)
+            said << toQString(label.text);
+    return said.join(", ");
+}
+
+void drawLivingPod(Drawing& d, const Item& item) {
+    const double radius = item.box.height() / item.larger / 2;
+    const QPointF middle(radius, radius);
+    if (!elementOf(item).pod)
+        return paintPlainPod(d, middle, radius * 0.9,
+                             {.hue = elementOf(item).hue, .hollow = elementOf(item).hollow});
+    const cluster::PodPicture& pod = item.scene().picture().pods[*elementOf(item).pod];
+    drawStillPod(d, pod, styleOf(item.scene(), pod, middle, radius - 0.5));
+    if (item.scene().lights(pod, false))
+        d.strokeAt(middle, hexagon({}, radius + 0.6), d(Tone::Ink), 2);
+}
+
+void drawElement(Drawing& d, const Item& item) {
+    const diagram::Board& board = *item.scene().board();
+    const diagram::Element& element = elementOf(item);
+    if (element.folded) return;
+
+    Drawing inner = enlarged(d, item.box.topLeft(), item.larger);
+    if (element.form == ElementForm::Pod && !board.onPaper)
+        drawLivingPod(inner, item);
+    else
+        paintElement(inner, board, element, item.isHovered());
+}
+
+// Lines lie above frames and cards, and below the small parts of those cards.
+double levelOfElement(const diagram::Element& element) {
+    using enum diagram::Element::Form;
+    const bool isSmall = element.form == Pod || element.form == Line || element.problem;
+    const double base = element.form == Frame || element.folded ? level::ground
+                        : isSmall                               ? level::pod
+                                                                : level::card;
+    if (element.form == Fence) return base;
+    return base + (element.form == Sign ? 0.6 : element.form == Gate ? 0.2 : 0.4);
+}
+
+Item elementItem(const diagram::Board& board, std::size_t index) {
+    const diagram::Element& element = board.elements[index];
+    return {.key = toQString("element " + std::to_string(int(element.form)) + element.id.text() +
+                             element.name),
+            .part = partOf(board, element),
+            .box = toQt(element.box),
+            .level = levelOfElement(element),
+            .index = index,
+            .draw = drawElement,
+            .spoken = spokenElement,
+            .inFocus = isElementInFocus,
+            .isShown = always,
+            .hits = hitsElement,
+            .outline = outlineOfElement,
+            .larger = board.larger,
+            .isStop = !element.folded && element.form != ElementForm::Button};
+}
+
+const diagram::Connector& connectorOf(const Item& item) {
+    return item.scene().board()->connectors[item.index];
+}
+
+bool hitsConnector(const Item& item, QPointF at) {
+    const double reach = 5 * item.scene().board()->larger;
+    const std::vector<diagram::Point>& points = connectorOf(item).road.points;
+    for (std::size_t i = 1; i < points.size(); ++i) {
+        // Only its sides count, so that the boxes at its ends keep their edges.
+        const QRectF segment = QRectF(toQt(points[i - 1]), toQt(points[i])).normalized();
+        const QPointF side =
+            segment.width() > segment.height() ? QPointF(0, reach) : QPointF(reach, 0);
+        if (QRectF(segment.topLeft() - side, segment.bottomRight() + side).contains(at))
+            return true;
+    }
+    return false;
+}
+
+bool isConnectorInFocus(const Item& item) {
+    const QVector<Part>& focus = item.scene().frame().focus;
+    return connectorOf(item).problem || item.isLookedAt() ||
+           focus.contains(objectPart(item.part.object));
+}
+
+QString spokenConnector(const Item& item) {
+    const application::Graph& graph = *item.scene().board()->graph;
+    if (connectorOf(item).problem)
+        return sentenceText(graph.problems[*connectorOf(item).problem].message);
+    if (!connectorOf(item).edge)
+        return item.part ? edgePattern(application::EdgeType::Routes)
+                               .arg(item.part.object.name, item.part.to.name)
+                         : QString();
+    const application::Edge& edge = graph.edges[*connectorOf(item).edge];
+    const QString said =
+        edgePattern(edge.type).arg(toQString(edge.from.name), toQString(edge.to.name));
+    return edge.found.empty() ? said : said + ", " + sentenceText(edge.found);
+}
+
+void drawConnector(Drawing& d, const Item& item) {
+    const diagram::Board& board = *item.scene().board();
+    const Marks& marks = item.scene().marks();
+    // Pointing at a workload or a Service picks its calls out of the others.
+    const bool ofHovered =
+        item.part.kind == Part::Kind::Edge && marks.hovered.kind == Part::Kind::Object &&
+        (marks.hovered.object == item.part.object || marks.hovered.object == item.part.to);
+    const bool focused = item.part && marks.hasKeys && marks.focused == item.part;
+    if (focused)
+        d.stroke(toQt(connectorOf(item).road, 8 * board.larger), d.look()(Tone::Leader, 0.3),
+                 9 * board.larger);
+    Drawing inner = enlarged(d, toQt(connectorOf(item).road.points.front()), board.larger);
+    paintConnector(inner, board, connectorOf(item),
+                   item.isSelected() || item.isHovered() || ofHovered);
+}
+
+// The branches of a trunk cover one another, and a broken one must not dash the others. The line
+// itself shows that it is selected or has the focus.
+Item connectorItem(const diagram::Board& board, std::size_t index) {
+    const diagram::Connector& line = board.connectors[index];
+    const Part part = partOf(board, line);
+    diagram::Box around;
+    for (const diagram::Point point : line.road.points)
+        around = united(around, squareAround(point, 4));
+
+    return {.key = "line " + keyOf(part),
+            .part = part,
+            .box = toQt(around),
+            .level = level::chip + (line.problem || line.dashed ? 0 : 0.5),
+            .index = index,
+            .draw = drawConnector,
+            .spoken = spokenConnector,
+            .inFocus = isConnectorInFocus,
+            .isShown = always,
+            .hits = hitsConnector,
+            .outline = [](const Item&, const QRectF&, double) { return QPainterPath(); },
+            .beyond = toQt(grown(around, line.label ? 300 * board.larger : 0)),
+            .isStop = part.kind == Part::Kind::Edge};
+}
+
+// A budget or a policy may be only a mark on its workload.
+bool isNamedOn(const diagram::Board& board, const api::ObjectId& id) {
+    // A name may have lost a prefix that others share.
+    const auto hasName = [&](const diagram::Label& label) {
+        return label.text.find(id.name.substr(id.name.rfind('-') + 1)) != std::string::npos;
+    };
+    return std::ranges::any_of(board.elements, [&](const diagram::Element& element) {
+        return element.id.text() == id.text() && std::ranges::any_of(element.labels, hasName);
+    });
+}
+
+// It stands above the workers while the story tells of an object that the board does not name.
+void drawToldRecord(Drawing& d, const Item& item) {
+    const cluster::RecordPicture* record = item.scene().picture().toldRecord();
+    if (!record) return;
+
+    const api::ObjectId& id = record->id;
+    const QString name =
+        toQString(item.scene().picture().isOutsideContext(id.ns) ? id.ns + '/' + id.name : id.name);
+    const double line = d.look().px(12);
+    const double width =
+        d.width(name + toQString(id.kind), {.px = 12, .weight = semiBold}) + 2 * line;
+
+    // Above the workers, the line of the corner buttons is free of the application.
+    constexpr double cornerButtons = 14; // In font sizes.
+    const QRectF road = item.scene().boxOf({.kind = Part::Kind::Network});
+    QRectF room = item.scene().seen().adjusted(line, 0, -cornerButtons * line, 0);
+    if (!road.isEmpty()) room.setBottom(road.y() - 2);
+    const QRectF wanted(room.x(), room.bottom() - 2 * line, std::min(width, room.width()),
+                        2 * line);
+    drawObjectRecord(d, item.scene().placer().takeNear("told record", wanted, room), *record, name,
+                     d(Tone::Ink));
+}
+
 } // namespace
 
 Part partOf(const diagram::Board& board, const diagram::Element& element) {
@@ -59,196 +284,24 @@ Part partOf(const diagram::Board& board, const diagram::Connector& connector) {
     return pairPart(Part::Kind::Edge, edge.from, edge.to);
 }
 
-void drawEnlarged(Drawing& d, QPointF origin, double larger, double strength,
-                  const std::function<void(Drawing&)>& draw) {
-    Look flat = d.look();
-    flat.scale = flat.letters = 1;
-    flat.presenting = false;
-    QPainter& painter = d.painter();
-    const QTransform world = painter.worldTransform();
-    QTransform inside = QTransform(world).translate(origin.x(), origin.y()).scale(larger, larger);
-    // Words are sharpest, and drawn fastest, where nothing scales them.
-    if (flat.stock && inside.type() <= QTransform::TxScale && std::abs(inside.m11() - 1) < 1e-6)
-        inside = QTransform::fromTranslate(inside.dx(), inside.dy());
-    painter.setWorldTransform(inside);
+void addView(SceneItems& items, const diagram::ApplicationLayout& application) {
+    // One object may be shown several times, so keys are numbered.
+    const diagram::Board& board = *application.board;
+    QHash<QString, int> alike;
+    const auto add = [&](Item item) {
+        item.key += '#' + QString::number(alike[item.key]++);
+        items.add(std::move(item));
+    };
+    for (std::size_t i = 0; i < board.elements.size(); ++i) add(elementItem(board, i));
+    for (std::size_t i = 0; i < board.connectors.size(); ++i) add(connectorItem(board, i));
+    addVisits(items);
 
-    QVector<QRectF> words;
-    Drawing inner(painter, flat, strength);
-    if (d.toldWords()) inner.tellWords(&words);
-    draw(inner);
-    painter.setWorldTransform(world);
-
-    for (const QRectF& box : std::as_const(words))
-        d.toldWords()->append({origin + box.topLeft() * larger, box.size() * larger});
-}
-
-const diagram::Element& ElementItem::element() const {
-    return canvas().board()->elements[index_];
-}
-
-void ElementItem::setIndex(std::size_t index) {
-    index_ = index;
-    place(element().box);
-    // Lines lie above frames and cards, and below the small parts of those cards.
-    const ElementForm form = element().form;
-    const Level level = form == ElementForm::Frame || element().folded ? Level::Ground
-                        : form == ElementForm::Pod || form == ElementForm::Line || element().problem
-                            ? Level::Pod
-                            : Level::Card;
-    const double above = form == ElementForm::Fence  ? 0
-                         : form == ElementForm::Sign ? 0.6
-                         : form == ElementForm::Gate ? 0.2
-                                                     : 0.4;
-    setZValue(static_cast<double>(level) + above);
-}
-
-double ElementItem::larger() const {
-    return canvas().board()->larger;
-}
-
-QRectF ElementItem::boundingRect() const {
-    const double around = 10 * larger();
-    return box().adjusted(-around, -around, around, around);
-}
-
-QPainterPath ElementItem::outline(const QRectF& around, double) const {
-    if (element().form == ElementForm::Button) return {}; // Its reason has the mark.
-    // Words without a box of their own reach to its edges.
-    const bool reason = element().form == ElementForm::Dangling;
-    const double wider =
-        reason || (element().form == ElementForm::Line && !element().folded) ? 3 * larger() : 0;
-    const double higher = reason ? wider : 0;
-    return outlineOf(element(), around.adjusted(-wider, -higher, wider, higher), larger());
-}
-
-// A frame is taken by its title, so that the ground inside stays free for gestures.
-bool ElementItem::hits(QPointF at) const {
-    constexpr double title = 32;
-    if (element().folded || !box().contains(at)) return false;
-    return element().form != ElementForm::Frame || at.y() < box().top() + title * larger();
-}
-
-bool ElementItem::walkable() const {
-    return part() && !element().folded && element().form != ElementForm::Button;
-}
-
-bool ElementItem::inFocus() const {
-    if (element().problem || element().broken || element().form == ElementForm::Frame ||
-        PartItem::inFocus())
-        return true;
-    if (element().form != ElementForm::Pod) return false;
-    const application::ObjectId& id = element().id;
-    return canvas().frame().focus.contains(objectPart(element().detail, id.ns, element().name));
-}
-
-QString ElementItem::spoken() const {
-    const diagram::Element& shown = element();
-    if (shown.problem) {
-        const application::Problem& problem = canvas().board()->graph->problems[*shown.problem];
-        return sentenceText(problem.message) +
-               (problem.remedy
-                    ? ' ' + CanvasText::tr("Fix: %1").arg(sentenceText(problem.remedy->label))
-                    : QString());
-    }
-    QStringList said{toQString(shown.id.kind + ' ' + shown.id.name)};
-    if (shown.pod) said << podInWords(canvas().picture(), canvas().picture().pods[*shown.pod]);
-    for (const diagram::Label& label : shown.labels)
-        if (label.text != shown.id.name && label.text != shown.id.kind)
-            said << toQString(label.text);
-    return said.join(", ");
-}
-
-void ElementItem::drawLivingPod(Drawing& d) const {
-    const double radius = box().height() / larger() / 2;
-    const QPointF middle(radius, radius);
-    if (!element().pod)
-        return paintPlainPod(d, middle, radius * 0.9,
-                             {.hue = element().hue, .hollow = element().hollow});
-    const cluster::PodPicture& pod = canvas().picture().pods[*element().pod];
-    drawStillPod(d, pod, styleOf(canvas(), pod, middle, radius - 0.5));
-    if (canvas().lights(pod, false)) d.strokeAt(middle, hexagon({}, radius + 0.6), d(Tone::Ink), 2);
-}
-
-void ElementItem::draw(Drawing& d) {
-    if (element().folded) return;
-    const diagram::Board& board = *canvas().board();
-    drawEnlarged(d, box().topLeft(), larger(), inFocus() ? 1 : dimmedStrength(),
-                 [&](Drawing& inner) {
-                     if (element().form == ElementForm::Pod && !board.onPaper)
-                         drawLivingPod(inner);
-                     else
-                         paintElement(inner, board, element(), hovered());
-                 });
-}
-
-const diagram::Connector& ConnectorItem::connector() const {
-    return canvas().board()->connectors[index_];
-}
-
-void ConnectorItem::setIndex(std::size_t index) {
-    index_ = index;
-    diagram::Box around;
-    for (const diagram::Point point : connector().road.points)
-        around = diagram::united(around, {point.x - 4, point.y - 4, 8, 8});
-    place(around);
-    // The branches of a trunk cover one another, and a broken one must not dash the others.
-    setZValue(static_cast<double>(Level::Chip) +
-              (connector().problem || connector().dashed ? 0 : 0.5));
-}
-
-QRectF ConnectorItem::boundingRect() const {
-    const double around = (connector().label ? 300 : 14) * canvas().board()->larger;
-    return box().adjusted(-around, -around, around, around);
-}
-
-bool ConnectorItem::hits(QPointF at) const {
-    const double reach = 5 * canvas().board()->larger;
-    const std::vector<diagram::Point>& points = connector().road.points;
-    for (std::size_t i = 1; i < points.size(); ++i) {
-        // Only its sides count, so that the boxes at its ends keep their edges.
-        const QRectF segment = QRectF(toQt(points[i - 1]), toQt(points[i])).normalized();
-        const QPointF side =
-            segment.width() > segment.height() ? QPointF(0, reach) : QPointF(reach, 0);
-        if (QRectF(segment.topLeft() - side, segment.bottomRight() + side).contains(at))
-            return true;
-    }
-    return false;
-}
-
-bool ConnectorItem::inFocus() const {
-    const QVector<Part>& focus = canvas().frame().focus;
-    return connector().problem || PartItem::inFocus() || focus.contains(objectPart(part().object));
-}
-
-QString ConnectorItem::spoken() const {
-    const application::Graph& graph = *canvas().board()->graph;
-    if (connector().problem) return sentenceText(graph.problems[*connector().problem].message);
-    if (!connector().edge)
-        return part() ? edgePattern(application::EdgeType::Routes)
-                            .arg(part().object.name, part().to.name)
-                      : QString();
-    const application::Edge& edge = graph.edges[*connector().edge];
-    const QString said =
-        edgePattern(edge.type).arg(toQString(edge.from.name), toQString(edge.to.name));
-    return edge.found.empty() ? said : said + ", " + sentenceText(edge.found);
-}
-
-void ConnectorItem::draw(Drawing& d) {
-    const diagram::Board& board = *canvas().board();
-    const Marks& marks = canvas().marks();
-    // Pointing at a workload or a Service picks its calls out of the others.
-    const bool ofHovered =
-        part().kind == Part::Kind::Edge && marks.hovered.kind == Part::Kind::Object &&
-        (marks.hovered.object == part().object || marks.hovered.object == part().to);
-    const bool focused = part() && marks.hasKeys && marks.focused == part();
-    if (focused)
-        d.stroke(toQt(connector().road, 8 * board.larger), d.look()(Tone::Leader, 0.3),
-                 9 * board.larger);
-    drawEnlarged(d, toQt(connector().road.points.front()), board.larger,
-                 inFocus() ? 1 : dimmedStrength(), [&](Drawing& inner) {
-                     paintConnector(inner, board, connector(),
-                                    selected() || hovered() || ofHovered);
-                 });
+    const cluster::RecordPicture* told = items.scene.picture().toldRecord();
+    if (told && !isNamedOn(board, told->id))
+        items.add({.key = "told record",
+                   .box = items.scene.sceneRect(),
+                   .level = level::glyph,
+                   .draw = drawToldRecord});
 }
 
 } // namespace maqueta::views

@@ -148,16 +148,16 @@ void paintBody(Drawing& d, const diagram::Element& element, const QRectF& box, b
     const double width = bodyBorderWidth(element, border);
 
     constexpr qint64 ofBoard = -20; // Sets these keys apart from those of other cached shapes.
-    Stock::ShapeKey key{ofBoard,
-                        qint64(form),
-                        qint64(border),
-                        qint64(ground),
-                        element.joined,
-                        qRound(box.width() * 8),
-                        qRound(box.height() * 8)};
+    Stock::Key key{ofBoard,
+                   qint64(form),
+                   qint64(border),
+                   qint64(ground),
+                   element.joined,
+                   qRound(box.width() * 8),
+                   qRound(box.height() * 8)};
     for (const double y : element.rules) key << qRound(y * 8);
 
-    d.shape(key, {}, box.adjusted(-2, -2, 2, 2), [&](Drawing& inner) {
+    d.symbol(key, {}, box.adjusted(-2, -2, 2, 2), [&](Drawing& inner) {
         const QPainterPath outline = outlineOf(element, box);
         inner.fill(outline, inner(ground));
         for (const double y : element.rules)
@@ -408,17 +408,14 @@ void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Conn
 }
 
 void paintBoard(Drawing& d, const diagram::Board& board) {
-    const auto at = [&](diagram::Point origin, const auto& paint) {
-        d.painter().save();
-        d.painter().translate(toQt(origin));
-        paint();
-        d.painter().restore();
-    };
-    for (const diagram::Element& element : board.elements)
-        if (!element.folded)
-            at(element.box.corner(), [&] { paintElement(d, board, element, false); });
-    for (const diagram::Connector& line : board.connectors)
-        at(line.road.points.front(), [&] { paintConnector(d, board, line, false); });
+    for (const diagram::Element& element : board.elements) {
+        Drawing inner = d.within(toQt(element.box.corner()), 1, d.look());
+        if (!element.folded) paintElement(inner, board, element, false);
+    }
+    for (const diagram::Connector& line : board.connectors) {
+        Drawing inner = d.within(toQt(line.road.points.front()), 1, d.look());
+        paintConnector(inner, board, line, false);
+    }
 }
 
 std::vector<std::string> signsOn(const diagram::Board& board) {

@@ -1,8 +1,8 @@
 #include "views/canvas/application/board_zoom.h"
-
 #include "diagram/application/arrangement.h"
-#include "diagram/application/board.h"
-#include "views/canvas/canvas_scene.h"
+#include "diagram/application/piece.h"
+#include "diagram/application/worker_line.h"
+#include "views/style/drawing.h"
 
 namespace maqueta::views {
 namespace {
@@ -104,7 +104,8 @@ QRectF BoardZoom::fit(QSizeF room, double largest) {
         scale = std::min(scaleToFitBoard(scene_.layout_.bounds, free), largest);
     } else {
         const double words = wantedWords();
-        const double foot = WorkerLine::height * words + (scene_.hasButtons_ ? buttons : above);
+        const double foot =
+            diagram::WorkerLine::height * words + (scene_.hasButtons_ ? buttons : above);
         free = (room - QSizeF(2 * margin, foot + above)).expandedTo({60, 30});
         layOutToFit(free, words);
         unfoldAroundProblems(free.width());

@@ -93,7 +93,7 @@ QColor inkOf(const Drawing& d, diagram::Tint tint, const QColor& usual) {
 
 void paintFigureShape(Drawing& d, const diagram::Element& element, const QRectF& box) {
     if (element.form == FigureForm::Pod) {
-        Drawing pale(d.painter(), d.look(), element.mark == FigureMark::Pale ? 0.45 : 1);
+        Drawing pale = d.dimmedTo(element.mark == FigureMark::Pale ? 0.45 : 1);
         return paintPlainPod(pale, box.center(), box.height() / 2,
                              {.hue = element.hue, .hollow = element.hollow});
     }

@@ -1,11 +1,9 @@
-#include "views/canvas/control_plane/record_items.h"
-
+// The desired state: the band of etcd's records, and the cards in it.
 #include "story/workload_pods.h"
-#include "views/canvas/canvas_scene.h"
 #include "views/canvas/caption_painter.h"
+#include "views/canvas/control_plane/band_items.h"
 #include "views/canvas/items/small_signs.h"
 #include "views/canvas/machine/choice_signs.h"
-#include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -43,45 +41,8 @@ void drawRecordLine(Drawing& d, QPointF middle, double room, QList<RecordWord> l
     }
 }
 
-void drawObjectRecord(Drawing& d, const QRectF& box, const cluster::RecordPicture& record,
-                      const QString& shownName, diagram::RecordLines lines, const QColor& edge) {
-    using enum diagram::RecordLines;
-    if (record.exists)
-        drawRecord(d, box, edge, record.isTold ? 2.6 : 1.2);
-    else
-        d.box(box, 3, d(Tone::Panel), d(Tone::InkSoft), 1.4, Qt::DashLine);
-
-    const RecordWord name{shownName, record.exists}, kind{toQString(record.id.kind)};
-    if (lines == One) return drawRecordLine(d, box.center(), box.width() - 8, {name, kind}, 12);
-
-    const QString summary = lines == CountBelow ? d.firstThatFits({sentenceText(record.summary)},
-                                                                  softWords(d), box.width() - 8)
-                                                : QString();
-    const auto at = [&](double part) {
-        return QPointF(box.center().x(), box.y() + part * box.height());
-    };
-    const bool hasSummary = !summary.isEmpty();
-    drawRecordLine(d, at(0.27), box.width() - (hasSummary ? 16 : 8),
-                   {name, hasSummary ? kind : RecordWord{}}, 16);
-    drawRecordLine(d, at(0.74), box.width() - 8, {hasSummary ? RecordWord{summary} : kind}, 16);
-}
-
-} // namespace
-
-void drawRecord(Drawing& d, const QRectF& box, const QColor& border, double width) {
-    constexpr double fold = 9;
-    const double w = box.width(), h = box.height();
-    QPainterPath sheet = polyline({{0, 0}, {w - fold, 0}, {w, fold}, {w, h}, {0, h}});
-    sheet.closeSubpath();
-
-    d.record(PaintedShape::Kind::OpaqueBox, sheet.translated(box.topLeft()));
-    d.fillAt(box.topLeft(), sheet, d(Tone::Panel));
-    d.strokeAt(box.topLeft(), sheet, border, width);
-    d.strokeAt(box.topRight(), polyline({{-fold, 0}, {-fold, fold}, {0, fold}}), border, 1);
-}
-
-void RecordBandItem::drawKey(Drawing& d, const QRectF& row) {
-    if (shownChoice(canvas())) return drawKeyOfBars(d, row);
+void drawKeyOfPods(Drawing& d, const Item& item, const QRectF& row) {
+    if (shownChoice(item.scene())) return drawKeyOfBars(d, row);
 
     const Words words{.px = 13, .ink = d(Tone::InkSoft)};
     const double r = 0.7 * d.look().px(13);
@@ -89,7 +50,7 @@ void RecordBandItem::drawKey(Drawing& d, const QRectF& row) {
     at.rx() += d.label(at, CanvasText::tr("Running on the workers"),
                        {.px = 14, .weight = semiBold, .ink = d(Tone::Ink)});
     const auto sign = [&](bool outline, bool core, const QString& name) {
-        if (!canvas().placer().isFree(
+        if (!item.scene().placer().isFree(
                 {at.x() + 2, at.y() - r, 21 + 2 * r + d.width(name, words), 2 * r}))
             return d.drop(name);
 
@@ -104,7 +65,7 @@ void RecordBandItem::drawKey(Drawing& d, const QRectF& row) {
     sign(true, true, CanvasText::tr("both"));
 
     constexpr double cornerButtons = 22; // In font sizes.
-    const QString prefix = toQString(canvas().layout().namePrefix);
+    const QString prefix = toQString(item.scene().layout().namePrefix);
     const QString key = CanvasText::tr("… stands for %1").arg(prefix);
     const double room = row.right() - cornerButtons * d.look().px(12) - at.x();
     if (!prefix.isEmpty())
@@ -112,7 +73,7 @@ void RecordBandItem::drawKey(Drawing& d, const QRectF& row) {
 }
 
 // The title stands beside the record, or above its words where the section is narrow.
-void RecordBandItem::drawReported(Drawing& d, const QRectF& section, const QString& record) {
+void drawReported(Drawing& d, const QRectF& section, const QString& record) {
     d.stroke(polyline({section.topLeft(), section.bottomLeft()}), d(Tone::RecordLine), 1.6);
 
     QRectF sheet = section.adjusted(8, 4, -5, -4);
@@ -135,8 +96,8 @@ void RecordBandItem::drawReported(Drawing& d, const QRectF& section, const QStri
     d.label({sheet.center().x(), sheet.y() + (stacks ? 0.7 : 0.5) * sheet.height()}, record, words);
 }
 
-void RecordBandItem::draw(Drawing& d) {
-    const diagram::Layout& layout = canvas().layout();
+void drawBand(Drawing& d, const Item& item) {
+    const diagram::Layout& layout = item.scene().layout();
     const diagram::RecordBand& band = layout.as<diagram::ControlPlaneLayout>()->records;
     for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
         if (!card.riser.points.empty()) d.stroke(toQt(card.riser, 6), d(Tone::RecordLine), 1.6);
@@ -152,77 +113,77 @@ void RecordBandItem::draw(Drawing& d) {
         d.label({title.x(), title.y() + 0.72 * title.height()},
                 band.others > 0 ? others : CanvasText::tr("etcd's records"),
                 {.px = 13, .ink = d(Tone::InkSoft), .widest = title.width()});
-    if (canvas().hasButtons() && d.look().controls)
+    if (item.scene().hasButtons() && d.look().controls)
         drawHandle(d, {title.right() - 6, title.center().y()}, 14, false);
-    if (const auto& step = canvas().frame().step; step && !band.reported.empty())
+    if (const auto& step = item.scene().frame().step; step && !band.reported.empty())
         drawReported(d, toQt(band.reported), sentenceText(step->record));
-    if (canvas().hasButtons() && !layout.legend.empty()) drawKey(d, toQt(layout.legend));
+    if (item.scene().hasButtons() && !layout.legend.empty())
+        drawKeyOfPods(d, item, toQt(layout.legend));
 }
 
-void RecordItem::setCard(const diagram::RecordCard& card) {
-    prepareGeometryChange();
-    card_ = card;
-    running_ = story::podsOf(canvas().picture(), card.workload).running;
-    place(card.box);
+const diagram::RecordBand& bandOf(const Item& item) {
+    return item.scene().layout().as<diagram::ControlPlaneLayout>()->records;
 }
 
-const cluster::WorkloadPicture* RecordItem::workload() const {
-    return canvas().picture().workload({card_.kind, card_.workload.ns, card_.workload.name});
+const diagram::RecordCard& cardOf(const Item& item) {
+    return bandOf(item).cards[item.index];
 }
 
-QRectF RecordItem::boundingRect() const {
-    return PartItem::boundingRect() | toQt(card_.count);
+// It is null if the workload is not in etcd.
+const cluster::WorkloadPicture* workloadOfRecord(const Item& item) {
+    return item.scene().picture().workload(
+        {cardOf(item).kind, cardOf(item).workload.ns, cardOf(item).workload.name});
 }
 
-QString RecordItem::spoken() const {
-    const cluster::WorkloadPicture* known = workload();
+QString spokenRecord(const Item& item, int running) {
+    const cluster::WorkloadPicture* known = workloadOfRecord(item);
     if (!known) return {};
     return CanvasText::tr("%1 %2: %3 desired, %4 running")
-        .arg(toQString(card_.kind), toQString(known->name))
+        .arg(toQString(cardOf(item).kind), toQString(known->name))
         .arg(known->wanted)
-        .arg(running_);
+        .arg(running);
 }
 
 // A card whose workload is not in etcd has an empty Part, so compare workloads instead of Parts.
-bool RecordItem::isSubjectOfStep() const {
-    const story::Step* step = canvas().frame().step.get();
+bool isSubjectOfStep(const Item& item) {
+    const story::Step* step = item.scene().frame().step.get();
     if (!step) return false;
     const auto isOwn = [&](const story::DiagramPart& place) {
-        return story::isSame(place.workload, card_.workload);
+        return story::isSame(place.workload, cardOf(item).workload);
     };
     return std::ranges::any_of(step->subjects, isOwn) ||
            std::ranges::any_of(step->ways,
                                [&](const story::Way& way) { return isOwn(way.back()); });
 }
 
-std::optional<story::Outcome> RecordItem::verdict() const {
-    const Frame& frame = canvas().frame();
+std::optional<story::Outcome> verdictOnRecord(const Item& item) {
+    const Frame& frame = item.scene().frame();
     if (frame.teaches || frame.asks) return {};
 
     std::optional<story::Outcome> last;
     for (const auto& [asked, outcome] : frame.verdicts)
-        if (story::isSame(asked, card_.workload)) last = outcome;
+        if (story::isSame(asked, cardOf(item).workload)) last = outcome;
     return last;
 }
 
-bool RecordItem::inFocus() const {
-    return PartItem::inFocus() || isSubjectOfStep() || verdict() == story::Outcome::Open ||
-           canvas().spotlight().records;
+bool isRecordInFocus(const Item& item) {
+    return item.isLookedAt() || isSubjectOfStep(item) ||
+           verdictOnRecord(item) == story::Outcome::Open || item.scene().spotlight().records;
 }
 
 // It is amber where that is not what the record asks for. An animation has only those.
-void RecordItem::drawCount(Drawing& d, const QColor& hue) {
-    const cluster::WorkloadPicture* known = workload();
-    const bool differs = known ? known->lasts() && running_ != known->wanted : running_ > 0;
+void drawRunningCount(Drawing& d, const Item& item, const QColor& hue, int running) {
+    const cluster::WorkloadPicture* known = workloadOfRecord(item);
+    const bool differs = known ? known->lasts() && running != known->wanted : running > 0;
     if (!differs && d.look().film) return;
-    const QRectF room = toQt(card_.count);
+    const QRectF room = toQt(cardOf(item).count);
     Words words{.px = 14,
                 .weight = differs ? semiBold : regular,
                 .ink = d(differs ? Tone::Ink : Tone::InkSoft)};
     const double r = 0.45 * d.look().px(14);
     const QString says = d.firstThatFits(
-        {running_ == 1 ? CanvasText::tr("1 runs") : CanvasText::tr("%1 run").arg(running_),
-         QString::number(running_)},
+        {running == 1 ? CanvasText::tr("1 runs") : CanvasText::tr("%1 run").arg(running),
+         QString::number(running)},
         words, room.width() - 2 * r - 16);
     const double wide = d.width(says, words) + 2 * r + 20;
     const QRectF pill(room.center().x() - wide / 2, room.y(), wide, room.height());
@@ -231,100 +192,143 @@ void RecordItem::drawCount(Drawing& d, const QColor& hue) {
     d.label({pill.x() + 12 + 2 * r, pill.center().y()}, says, words);
 }
 
-void RecordItem::drawButtons(Drawing& d) {
-    for (const diagram::Box& button : {card_.fewer, card_.more}) {
+void drawScaleButtons(Drawing& d, const Item& item) {
+    for (const diagram::Box& button : {cardOf(item).fewer, cardOf(item).more}) {
         const QPointF at = toQt(button).center();
-        const double r = 0.2 * std::min(button.w, button.h);
+        const double r = 0.19 * std::min(button.w, button.h);
         d.dot(at, 2 * r, d(Tone::Hover), d(Tone::Border));
         d.stroke(polyline({at - QPointF(r, 0), at + QPointF(r, 0)}), d(Tone::Ink), 1.6);
-        if (button == card_.more)
+        if (button == cardOf(item).more)
             d.stroke(polyline({at - QPointF(0, r), at + QPointF(0, r)}), d(Tone::Ink), 1.6);
     }
 }
 
-void RecordItem::drawWords(Drawing& d, bool besideButtons) {
-    const cluster::WorkloadPicture* known = workload();
-    const RecordWord name{toQString(card_.shownName), known != nullptr};
-    const RecordWord kind{known ? toQString(card_.kind) : CanvasText::tr("no record"), false};
+void drawRecordWords(Drawing& d, const Item& item, bool besideButtons) {
+    const cluster::WorkloadPicture* known = workloadOfRecord(item);
+    const RecordWord name{toQString(cardOf(item).shownName), known != nullptr};
+    const RecordWord kind{known ? toQString(cardOf(item).kind) : CanvasText::tr("no record"),
+                          false};
     const bool hasCount = known && !cluster::runsOnSchedule(known->kind);
     const RecordWord count{hasCount ? QStringLiteral("×%1").arg(known->wanted) : QString(), true};
 
-    const QRectF b = box();
-    const double whole = b.width() - (card_.lines == diagram::RecordLines::CountBelow ? 16 : 8);
-    const double inner = besideButtons ? b.width() - 1.8 * card_.more.w : whole;
-    const auto at = [&](double part) { return QPointF(b.center().x(), b.y() + part * b.height()); };
-    using enum diagram::RecordLines;
-    if (card_.lines == One)
-        return drawRecordLine(d, b.center(), inner, known ? QList{name, kind, count} : QList{name},
-                              12);
+    const QRectF b = item.box;
+    const double inner =
+        b.width() - (besideButtons ? 2 * diagram::recordButton * d.look().px(12) - 2 : 8);
+    if (!bandOf(item).hasTwoLines)
+        return drawRecordLine(d, b.center(), inner, {name, kind, count}, 12);
 
-    QList<RecordWord> above{name}, below;
-    (card_.lines == CountBelow && hasCount ? above : below) << kind;
-    (card_.lines == KindBelow ? above : below) << count;
-    drawRecordLine(d, at(0.27), whole, above, 16);
-    drawRecordLine(d, at(0.74), inner, below, 16);
+    drawRecordLine(d, {b.center().x(), b.y() + 0.27 * b.height()}, b.width() - 8, {name, count},
+                   16);
+    drawRecordLine(d, {b.center().x(), b.y() + 0.74 * b.height()}, inner, {kind}, 16);
 }
 
-void RecordItem::draw(Drawing& d) {
+void drawWorkloadRecord(Drawing& d, const Item& item, int running) {
     const Look& look = d.look();
-    if (!canvas().frame().asks)
-        drawCount(d,
-                  workloadHue(canvas().hueOf(card_.workload.ns, card_.workload.name), look.theme));
+    if (!item.scene().frame().asks)
+        drawRunningCount(
+            d, item,
+            workloadHue(item.scene().hueOf(cardOf(item).workload.ns, cardOf(item).workload.name),
+                        look.theme),
+            running);
 
-    const std::optional<story::Outcome> outcome = verdict();
+    const std::optional<story::Outcome> outcome = verdictOnRecord(item);
     const bool isBlocked = outcome == story::Outcome::Partly || outcome == story::Outcome::Failed;
     const Tone edge = isBlocked ? Tone::Pending : Tone::RecordLine;
-    if (workload())
-        drawRecord(d, box(), border(look, isSubjectOfStep() ? Tone::Ink : edge),
-                   isSubjectOfStep() || isBlocked ? 2.6 : 1.2);
+    if (workloadOfRecord(item))
+        drawRecord(d, item.box, item.border(look, isSubjectOfStep(item) ? Tone::Ink : edge),
+                   isSubjectOfStep(item) || isBlocked ? 2.6 : 1.2);
     else
-        d.box(box(), corner(), {}, d(Tone::InkSoft), 1.4, Qt::DashLine);
+        d.box(item.box, item.corner, {}, d(Tone::InkSoft), 1.4, Qt::DashLine);
 
-    const bool hasButtons = workload() && canvas().hasButtons() && !card_.more.empty();
-    if (hasButtons && d.look().controls) drawButtons(d);
-    drawWords(d, hasButtons);
+    const bool hasButtons =
+        workloadOfRecord(item) && item.scene().hasButtons() && !cardOf(item).more.empty();
+    if (hasButtons && d.look().controls) drawScaleButtons(d, item);
+    drawRecordWords(d, item, hasButtons);
 
     // On the corner it takes no room from the name.
-    if (outcome) drawStepDisc(d, box().topLeft() + QPointF(3, 3), 9, 0, outcome);
+    if (outcome) drawStepDisc(d, item.box.topLeft() + QPointF(3, 3), 9, 0, outcome);
 }
 
-void ObjectRecordItem::setCard(const diagram::RecordCard& card) {
-    record_ = card.record.value_or(cluster::RecordPicture());
-    name_ = toQString(card.shownName);
-    lines_ = card.lines;
-    place(card.box);
+void makeObjectRecord(Item& item, const cluster::RecordPicture& record, const QString& name) {
+    item.draw = [&record, name](Drawing& d, const Item& own) {
+        drawObjectRecord(d, own.box, record, name,
+                         own.border(d.look(), record.isTold ? Tone::Ink : Tone::RecordLine));
+    };
+    item.spoken = [&record, name](const Item&) {
+        const QString what = toQString(record.id.kind) + ' ' + name;
+        return record.summary.empty() ? what : what + ": " + sentenceText(record.summary);
+    };
+    item.inFocus = [&record](const Item& own) { return own.isLookedAt() || record.isTold; };
 }
 
-QString ObjectRecordItem::spoken() const {
-    const QString what = toQString(record_.id.kind) + ' ' + name_;
-    return record_.summary.empty() ? what : what + ": " + sentenceText(record_.summary);
+} // namespace
+
+void drawRecord(Drawing& d, const QRectF& box, const QColor& border, double width) {
+    constexpr double fold = 9;
+    const double w = box.width(), h = box.height();
+    QPainterPath sheet = polyline({{0, 0}, {w - fold, 0}, {w, fold}, {w, h}, {0, h}});
+    sheet.closeSubpath();
+
+    d.record(PaintedShape::Kind::OpaqueBox, sheet.translated(box.topLeft()));
+    d.fillAt(box.topLeft(), sheet, d(Tone::Panel));
+    d.strokeAt(box.topLeft(), sheet, border, width);
+    d.strokeAt(box.topRight(), polyline({{-fold, 0}, {-fold, fold}, {0, fold}}), border, 1);
 }
 
-void ObjectRecordItem::draw(Drawing& d) {
-    drawObjectRecord(d, box(), record_, name_, lines_,
-                     border(d.look(), record_.isTold ? Tone::Ink : Tone::RecordLine));
+void drawObjectRecord(Drawing& d, const QRectF& box, const cluster::RecordPicture& record,
+                      const QString& shownName, const QColor& edge) {
+
+    if (record.exists)
+        drawRecord(d, box, edge, record.isTold ? 2.6 : 1.2);
+    else
+        d.box(box, 3, d(Tone::Panel), d(Tone::InkSoft), 1.4, Qt::DashLine);
+
+    const RecordWord name{shownName, record.exists}, kind{toQString(record.id.kind)};
+    if (box.height() <= 2.4 * d.look().px(12) + 6)
+        return drawRecordLine(d, box.center(), box.width() - 8, {name, kind}, 12);
+
+    const bool hasRoom =
+        d.fits(shownName + kind.text, boldWords(d), box.width() - 16 - d.look().px(12) / 2);
+    const QString summary =
+        hasRoom ? d.firstThatFits({sentenceText(record.summary)}, softWords(d), box.width() - 8)
+                : QString();
+    const auto at = [&](double part) {
+        return QPointF(box.center().x(), box.y() + part * box.height());
+    };
+    const bool hasSummary = !summary.isEmpty();
+    drawRecordLine(d, at(0.27), box.width() - (hasSummary ? 16 : 8),
+                   {name, hasSummary ? kind : RecordWord{}}, 16);
+    drawRecordLine(d, at(0.74), box.width() - 8, {hasSummary ? RecordWord{summary} : kind}, 16);
 }
 
-void ToldRecordItem::draw(Drawing& d) {
-    const cluster::RecordPicture* record = canvas().picture().toldRecord();
-    if (!record) return;
+void addRecordBand(SceneItems& items, const diagram::RecordBand& band) {
+    items.addLayer("records", level::ground, drawBand);
+    for (std::size_t i = 0; i < band.cards.size(); ++i) {
+        // A pod's part is its hexagon, so its record has none.
+        const diagram::RecordCard& card = band.cards[i];
+        const bool exists = card.record ? card.record->exists : !card.kind.empty();
+        Item item{.key = toQString("record " + card.workload.text()),
+                  .part = exists && card.kind != "Pod"
+                              ? objectPart(card.kind, card.workload.ns, card.workload.name)
+                              : Part{},
+                  .box = toQt(card.box),
+                  .level = level::card,
+                  .index = i,
+                  .inFocus = isRecordInFocus,
+                  .corner = 3,
+                  .beyond = toQt(card.count)};
 
-    const api::ObjectId& id = record->id;
-    const QString name =
-        toQString(canvas().picture().isOutsideContext(id.ns) ? id.ns + '/' + id.name : id.name);
-    const double line = d.look().px(12);
-    const double width =
-        d.width(name + toQString(id.kind), {.px = 12, .weight = semiBold}) + 2 * line;
-
-    // Above the workers, the line of the corner buttons is free of the application.
-    constexpr double cornerButtons = 14; // In font sizes.
-    const diagram::Box& road = canvas().workerLine().road;
-    QRectF room = box().adjusted(line, 0, -cornerButtons * line, 0);
-    if (!road.empty()) room.setBottom(road.y - 2);
-    const QRectF wanted(room.x(), room.bottom() - 2 * line, std::min(width, room.width()),
-                        2 * line);
-    drawObjectRecord(d, canvas().placer().takeNear("told record", wanted, room), *record, name,
-                     diagram::RecordLines::One, d(Tone::Ink));
+        if (card.record) {
+            makeObjectRecord(item, *card.record, toQString(card.shownName));
+        } else {
+            const int running = story::podsOf(items.scene.picture(), card.workload).running;
+            item.draw = [running](Drawing& d, const Item& own) {
+                drawWorkloadRecord(d, own, running);
+            };
+            item.spoken = [running](const Item& own) { return spokenRecord(own, running); };
+        }
+        items.add(std::move(item));
+    }
 }
 
 } // namespace maqueta::views

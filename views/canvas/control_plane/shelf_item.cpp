@@ -1,7 +1,7 @@
-#include "views/canvas/control_plane/shelf_item.h"
-
+// etcd's snapshots. Each can be dragged onto the control plane.
 #include "diagram/text/short_names.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/control_plane/band_items.h"
 #include "views/canvas/words.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
@@ -66,11 +66,60 @@ void drawSnapshotWorkloads(Drawing& d, const CanvasScene& scene,
     }
 }
 
-} // namespace
-
-QString ShelfItem::spoken() const {
-    return CanvasText::tr("Snapshots: %1").arg(canvas().picture().snapshots.size());
+QString spokenShelf(const Item& item) {
+    return CanvasText::tr("Snapshots: %1").arg(item.scene().picture().snapshots.size());
 }
+
+void drawShelf(Drawing& d, const Item& item) {
+    const auto& plane = std::get<diagram::ControlPlaneLayout>(item.scene().layout().subject);
+    const bool covered = item.scene().hasButtons() && item.scene().frame().machines;
+    if (!covered && !plane.camera.empty() && d.look().controls)
+        drawCamera(d, toQt(plane.camera), partName(item.part), item.border(d.look(), Tone::Border));
+    if (const std::size_t all = item.scene().picture().snapshots.size(); all > 1)
+        d.label(item.box.center(), CanvasText::tr("%1 more…").arg(all - 1),
+                boldWords(d, Qt::AlignHCenter));
+}
+
+QString spokenSnapshot(const Item& item) {
+    const auto* s = snapshotOf(item.scene().picture(), item.part.snapshot);
+    if (!s) return {};
+    return CanvasText::tr(
+               "Snapshot %1, %2, taken at %3; drag it onto the control plane to restore it")
+        .arg(s->number)
+        .arg(revisionText(s->revision), clockLabel(s->taken));
+}
+
+bool isSnapshotPointedAt(const Item& item) {
+    const QVector<Part>& focus = item.scene().frame().focus;
+    return focus.contains(item.part) || focus.contains({.kind = Part::Kind::Shelf});
+}
+
+void drawSnapshot(Drawing& d, const Item& item) {
+    const QRectF b = item.box;
+    const auto* s = snapshotOf(item.scene().picture(), item.part.snapshot);
+    if (!s) return;
+
+    const bool lit = isSnapshotPointedAt(item);
+    d.box(b, item.corner, d(Tone::Record),
+          item.border(d.look(), lit ? Tone::Ink : Tone::RecordLine), lit ? 2.6 : 1.4);
+
+    const QRectF head(b.x(), b.y(), b.width(), d.look().px(12) + 11);
+    if (item.acts()) d.box(head, item.corner, d(Tone::Ink));
+    const Words title{.px = 14,
+                      .weight = semiBold,
+                      .ink = d(item.acts() ? Tone::Panel : Tone::Ink),
+                      .align = Qt::AlignHCenter};
+    d.label(
+        head.center(),
+        d.firstThatFits({partName(item.part), QString::number(s->number)}, title, b.width() - 8),
+        title);
+
+    const auto& plane = std::get<diagram::ControlPlaneLayout>(item.scene().layout().subject);
+    const double bottom = plane.restore.empty() ? b.bottom() - 4 : plane.restore.y - 1;
+    drawSnapshotWorkloads(d, item.scene(), *s, head, bottom);
+}
+
+} // namespace
 
 void drawCamera(Drawing& d, const QRectF& box, const QString& text, const QColor& border) {
     Words words{.px = 13, .weight = semiBold, .ink = d(Tone::Ink)};
@@ -90,52 +139,27 @@ void drawCamera(Drawing& d, const QRectF& box, const QString& text, const QColor
             words);
 }
 
-void ShelfItem::draw(Drawing& d) {
-    const auto& plane = std::get<diagram::ControlPlaneLayout>(canvas().layout().subject);
-    const bool covered = canvas().hasButtons() && canvas().frame().machines;
-    if (!covered && !plane.camera.empty() && d.look().controls)
-        drawCamera(d, toQt(plane.camera), partName(part()), border(d.look(), Tone::Border));
-    if (const std::size_t all = canvas().picture().snapshots.size(); all > 1)
-        d.label(box().center(), CanvasText::tr("%1 more…").arg(all - 1),
-                boldWords(d, Qt::AlignHCenter));
-}
+void addSnapshots(SceneItems& items, const diagram::ControlPlaneLayout& plane) {
+    items.add({.key = "shelf",
+               .part = {.kind = Part::Kind::Shelf},
+               .box = toQt(plane.shelf),
+               .level = level::card,
+               .draw = drawShelf,
+               .spoken = spokenShelf,
+               .corner = 10,
+               .beyond = toQt(plane.camera)});
+    if (plane.photo.empty()) return;
 
-QString SnapshotItem::spoken() const {
-    const auto* s = snapshotOf(canvas().picture(), part().snapshot);
-    if (!s) return {};
-    return CanvasText::tr(
-               "Snapshot %1, %2, taken at %3; drag it onto the control plane to restore it")
-        .arg(s->number)
-        .arg(revisionText(s->revision), clockLabel(s->taken));
-}
-
-bool SnapshotItem::isPointedAt() const {
-    const QVector<Part>& focus = canvas().frame().focus;
-    return focus.contains(part()) || focus.contains({.kind = Part::Kind::Shelf});
-}
-
-void SnapshotItem::draw(Drawing& d) {
-    const QRectF b = box();
-    const auto* s = snapshotOf(canvas().picture(), part().snapshot);
-    if (!s) return;
-
-    const bool lit = isPointedAt();
-    d.box(b, corner(), d(Tone::Record), border(d.look(), lit ? Tone::Ink : Tone::RecordLine),
-          lit ? 2.6 : 1.4);
-
-    const QRectF head(b.x(), b.y(), b.width(), d.look().px(12) + 11);
-    if (acts()) d.box(head, corner(), d(Tone::Ink));
-    const Words title{.px = 14,
-                      .weight = semiBold,
-                      .ink = d(acts() ? Tone::Panel : Tone::Ink),
-                      .align = Qt::AlignHCenter};
-    d.label(head.center(),
-            d.firstThatFits({partName(part()), QString::number(s->number)}, title, b.width() - 8),
-            title);
-
-    const auto& plane = std::get<diagram::ControlPlaneLayout>(canvas().layout().subject);
-    const double bottom = plane.restore.empty() ? b.bottom() - 4 : plane.restore.y - 1;
-    drawSnapshotWorkloads(d, canvas(), *s, head, bottom);
+    const quint32 number = items.scene.picture().snapshots[plane.snapshot].number;
+    items.add(
+        {.key = QStringLiteral("snapshot %1").arg(number),
+         .part = {.kind = Part::Kind::Snapshot, .snapshot = number},
+         .box = toQt(plane.photo),
+         .level = level::chip,
+         .draw = drawSnapshot,
+         .spoken = spokenSnapshot,
+         .inFocus = [](const Item& item) { return item.isLookedAt() || isSnapshotPointedAt(item); },
+         .corner = 10});
 }
 
 } // namespace maqueta::views

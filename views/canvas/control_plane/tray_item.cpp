@@ -1,9 +1,8 @@
-#include "views/canvas/control_plane/tray_item.h"
-
+// The tray holds the pods that wait for a node.
 #include "views/canvas/canvas_scene.h"
-#include "views/canvas/control_plane/record_items.h"
+#include "views/canvas/control_plane/band_items.h"
 #include "views/canvas/machine/why_words.h"
-#include "views/canvas/words.h"
+#include "views/canvas/view_items.h"
 #include "views/style/drawing.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -17,53 +16,27 @@ bool hasCardOfItsOwn(const story::Step& step, const diagram::RecordBand& band) {
     return !written.empty() && band.cardOf({.object = written});
 }
 
-} // namespace
-
-QString TrayItem::spoken() const {
-    const diagram::Tray& tray = *canvas().layout().tray();
+QString spokenTray(const Item& item) {
+    const diagram::Tray& tray = *item.scene().layout().tray();
     std::size_t pods = tray.unseen;
     for (const diagram::PodSlot& slot : tray.waiting) pods += slot.standsFor;
     QStringList said{CanvasText::tr("Waiting for a node: %1 pods").arg(pods)};
-    const cluster::Picture& picture = canvas().picture();
+    const cluster::Picture& picture = item.scene().picture();
     for (const diagram::TroubleNote& note : tray.notes)
         said << toQString(note.who) + ": " +
                     sentenceText(picture.troubleOf(picture.pods[note.pod]).plain);
     return said.join("; ");
 }
 
-bool TrayItem::hasAttention() const {
-    const Marks& marks = canvas().marks();
-    return !isNothing(marks.dragged) || hovered() || marks.focused == part() ||
-           canvas().frame().focus.contains(part());
+bool hasAttention(const Item& item) {
+    const Marks& marks = item.scene().marks();
+    return !isNothing(marks.dragged) || item.isHovered() || marks.focused == item.part ||
+           item.scene().frame().focus.contains(item.part);
 }
 
-void TrayItem::draw(Drawing& d) {
-    if (box().isEmpty()) return;
-
-    // In the Control plane view, the tray also shows the record that a story's step writes.
-    const auto* plane = canvas().layout().as<diagram::ControlPlaneLayout>();
-    const story::Step* step = plane ? canvas().frame().step.get() : nullptr;
-    const bool stepReports = step && step->reports();
-    const bool isElsewhere = stepReports || (step && hasCardOfItsOwn(*step, plane->records));
-    const QString record = step && !isElsewhere ? sentenceText(step->record) : QString();
-
-    const diagram::Tray& tray = *canvas().layout().tray();
-    const bool empty = tray.waiting.empty() && tray.unseen == 0 && record.isEmpty();
-    if (empty && (isElsewhere || !hasAttention())) return;
-
-    if (record.isEmpty()) {
-        const bool stuck = !tray.notes.empty();
-        d.box(box(), corner(), d(stuck ? Tone::Panel : Tone::Canvas),
-              d(stuck ? Tone::Pending : Tone::Border), d.look().stroke(1.4), Qt::CustomDashLine);
-    } else {
-        drawAsRecord(d, record);
-    }
-    drawLabels(d, record.isEmpty());
-}
-
-void TrayItem::drawAsRecord(Drawing& d, const QString& record) const {
-    const QRectF b = box();
-    const diagram::Tray& tray = *canvas().layout().tray();
+void drawTrayAsRecord(Drawing& d, const Item& item, const QString& record) {
+    const QRectF b = item.box;
+    const diagram::Tray& tray = *item.scene().layout().tray();
     drawRecord(d, b, d(Tone::Ink), 2.6);
 
     // The text gets the room that the pods leave, or else the place of the title.
@@ -81,12 +54,12 @@ void TrayItem::drawAsRecord(Drawing& d, const QString& record) const {
     d.label({x, b.center().y()}, d.shortened(record, words, words.widest), words);
 }
 
-void TrayItem::drawLabels(Drawing& d, bool withTitle) const {
+void drawTrayLabels(Drawing& d, const Item& item, bool withTitle) {
     const Look& look = d.look();
-    const QRectF b = box();
+    const QRectF b = item.box;
     if (look.px(12) > b.height()) return;
 
-    const diagram::Tray& tray = *canvas().layout().tray();
+    const diagram::Tray& tray = *item.scene().layout().tray();
     const Words name{.px = 12, .weight = medium, .ink = look(Tone::InkSoft)};
     if (withTitle)
         d.label({tray.title.x, tray.title.centre().y},
@@ -94,12 +67,51 @@ void TrayItem::drawLabels(Drawing& d, bool withTitle) const {
                                 name, tray.title.w),
                 name);
 
-    const cluster::Picture& picture = canvas().picture();
+    const cluster::Picture& picture = item.scene().picture();
     for (const diagram::TroubleNote& note : tray.notes)
         drawWhy(d, toQt(note.box), toQString(note.who), picture.troubleOf(picture.pods[note.pod]));
     if (tray.unseen > 0 && look.podNamesFit())
         d.label({b.right() - 12, tray.placeOf(tray.waiting.size()).y},
                 QStringLiteral("+%1").arg(tray.unseen), boldWords(d, Qt::AlignRight));
+}
+
+void drawTray(Drawing& d, const Item& item) {
+    if (item.box.isEmpty()) return;
+
+    // In the Control plane view, the tray also shows the record that a story's step writes.
+    const auto* plane = item.scene().layout().as<diagram::ControlPlaneLayout>();
+    const story::Step* step = plane ? item.scene().frame().step.get() : nullptr;
+    const bool stepReports = step && step->reports();
+    const bool isElsewhere = stepReports || (step && hasCardOfItsOwn(*step, plane->records));
+    const QString record = step && !isElsewhere ? sentenceText(step->record) : QString();
+
+    const diagram::Tray& tray = *item.scene().layout().tray();
+    const bool empty = tray.waiting.empty() && tray.unseen == 0 && record.isEmpty();
+    if (empty && (isElsewhere || !hasAttention(item))) return;
+
+    if (record.isEmpty()) {
+        const bool stuck = !tray.notes.empty();
+        d.box(item.box, item.corner, d(stuck ? Tone::Panel : Tone::Canvas),
+              d(stuck ? Tone::Pending : Tone::Border), d.look().stroke(1.4), Qt::CustomDashLine);
+    } else {
+        drawTrayAsRecord(d, item, record);
+    }
+    drawTrayLabels(d, item, record.isEmpty());
+}
+
+} // namespace
+
+// Waiting pods are never dimmed.
+void addTray(SceneItems& items, const diagram::Tray& tray) {
+    items.add({.key = "tray",
+               .part = {.kind = Part::Kind::Tray},
+               .box = toQt(tray.box),
+               .level = level::bridge,
+               .draw = drawTray,
+               .spoken = spokenTray,
+               .inFocus = always,
+               .corner = 15});
+    for (const diagram::PodSlot& slot : tray.waiting) addPod(items, slot, true);
 }
 
 } // namespace maqueta::views

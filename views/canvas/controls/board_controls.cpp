@@ -1,13 +1,13 @@
 #include "views/canvas/controls/board_controls.h"
 
 #include "application/graph.h"
-#include "views/canvas/application/worker_line.h"
+#include "diagram/layered/layered.h"
+#include "views/canvas/application/board_items.h"
 #include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
 
-#include <QAbstractItemView>
 #include <QComboBox>
 #include <QEvent>
 #include <QLabel>
@@ -104,9 +104,9 @@ void BoardControls::retranslate() {
 void BoardControls::keepInCorner() {
     constexpr int margin = 14, middle = 24; // The line of workers has its middle so far up.
     const QWidget* home = parentWidget();
-    const int room = WorkerLine::controlsWidthIn(home->width());
+    const int room = boardControlsWidthIn(home->width());
     for (QLabel* label : {groupLabel_, showLabel_})
-        label->setVisible(room == scaled(int(WorkerLine::controlsWidth)));
+        label->setVisible(room == scaled(boardControlsWidth));
     const QSize size(room - 2 * margin, sizeHint().height());
     setGeometry(
         {{home->width() - margin - size.width(), home->height() - middle - size.height() / 2},

@@ -1,11 +1,11 @@
 #include "views/canvas/controls/minimap.h"
 
 #include "diagram/application/board.h"
+#include "diagram/application/worker_line.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/chrome/chrome.h"
 #include "views/style/drawing.h"
 
-#include <QEvent>
 #include <QMouseEvent>
 
 namespace maqueta::views {
@@ -56,8 +56,8 @@ void Minimap::setSeen(const QRectF& seen) {
                scene_.hasPartsBeyond(seen));
 
     const QWidget* home = parentWidget();
-    const int foot =
-        (scene_.board() ? scaled(int(WorkerLine::height)) : 0) + (scene_.hasButtons() ? 34 : 12);
+    const int foot = (scene_.board() ? scaled(int(diagram::WorkerLine::height)) : 0) +
+                     (scene_.hasButtons() ? 34 : 12);
     move(home->width() - width() - 12, home->height() - height() - foot);
     update();
 }

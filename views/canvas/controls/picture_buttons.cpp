@@ -1,17 +1,15 @@
 #include "views/canvas/controls/picture_buttons.h"
 
-#include "views/canvas/canvas_scene.h"
+#include "diagram/application/worker_line.h"
 #include "views/canvas/canvas_view.h"
-#include "views/canvas/control_plane/shelf_item.h"
+#include "views/canvas/control_plane/band_items.h"
 #include "views/canvas/controls/invisible_button.h"
 #include "views/canvas/legend/signs_seen.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
-#include "views/style/system_keys.h"
 #include "views/style/texts.h"
 
 #include <QAbstractButton>
-#include <QKeyEvent>
 
 namespace maqueta::views {
 namespace {
@@ -196,7 +194,7 @@ void PictureButtons::follow() {
     const Look look = lookOfCorner();
     const bool low = !scene().layout().fit.legend; // A folded picture keeps no row free.
     const int height = qRound(look.px(12)) + (low ? 4 : 10);
-    const int foot = scene().board() ? scaled(int(WorkerLine::height)) - 4 : low ? 0 : 2;
+    const int foot = scene().board() ? scaled(int(diagram::WorkerLine::height)) - 4 : low ? 0 : 2;
     QPoint corner(view().viewport()->width() - 12, view().viewport()->height() - foot - height);
     const auto placeInCorner = [&](QAbstractButton& button, const QString& name) {
         const int width = qRound(beforeCornerText + textWidth(look, name, {.px = 12})) + 8;
@@ -240,7 +238,7 @@ void PictureButtons::drawAddCard(Drawing& d) const {
 }
 
 void PictureButtons::drawScene(Drawing& full) const {
-    Drawing d(full.painter(), full.look(), scene().spotlight().lit.isEmpty() ? 1 : paleStrength);
+    Drawing d = full.dimmedTo(scene().spotlight().lit.isEmpty() ? 1 : paleStrength);
     if (!scene().layout().addWorker.empty()) drawAddCard(d);
     if (!plane() || !scene().frame().machines) return;
     drawCamera(d, toQt(plane()->camera), snapshot_->accessibleName(),

@@ -66,7 +66,7 @@ void FigureCanvas::resizeEvent(QResizeEvent* event) {
 }
 
 void FigureCanvas::drawBackground(QPainter* painter, const QRectF& rect) {
-    qobject_cast<CanvasScene*>(scene())->beginPainting();
+
     painter->fillRect(rect, colour(Tone::Line, Theme::Light));
     if (!paper_.draw) return;
 

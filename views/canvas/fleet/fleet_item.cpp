@@ -1,10 +1,14 @@
 #include "views/canvas/fleet/fleet_item.h"
 
+#include "diagram/machine/worker_grid.h"
 #include "picture/pod_table.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/fleet/fleet_painter.h"
 #include "views/canvas/fleet/fleet_words.h"
 #include "views/canvas/fleet/tile_painter.h"
+#include "views/canvas/fleet/tile_sheet.h"
+#include "views/canvas/machine/machine_item.h"
+#include "views/canvas/view_items.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -64,6 +68,176 @@ void drawTileRanks(FleetPainter& painter, std::vector<PlacedTile> tiles) {
                  tile.state.rank);
 }
 
+void drawRanks(Drawing& d, const Item& item) {
+    const std::vector<int> ranks =
+        diagram::ranksOfMachines(item.scene().picture(), *item.scene().frame().whatIf);
+    for (const diagram::WorkerCard& card : item.scene().layout().workers)
+        if (ranks[card.machine] > 0)
+            drawRank(d, toQt(card.box).topRight() + QPointF(-2, 2), ranks[card.machine]);
+}
+
+const diagram::FleetPool& poolOf(const CanvasScene& scene, const diagram::WorkerCard& tile) {
+    const diagram::Fleet& fleet = *scene.layout().fleet;
+    return fleet.pools[fleet.poolOf[std::size_t(&tile - scene.layout().workers.data())]];
+}
+
+// A tile that is in sight becomes a card when it is large enough.
+bool isCard(const CanvasScene& scene, const diagram::WorkerCard& tile) {
+    return poolOf(scene, tile).showsCardsAt(scene.look().scale) &&
+           scene.seen().intersects(toQt(tile.box));
+}
+
+std::vector<bool> litMachines(const Item& item) {
+    const cluster::Picture& picture = item.scene().picture();
+    std::vector<bool> lit(picture.machines.size());
+    bool any = false;
+    for (const Part& part : item.scene().marks().selected + item.scene().frame().focus)
+        if (!part.object.kind.isEmpty()) any = markMachinesOf(picture, part.object, lit) || any;
+    for (const Part& part : item.scene().frame().focus)
+        if (const diagram::WorkerCard* tile = tileOf(item.scene(), part))
+            lit[tile->machine] = any = true;
+    return any ? lit : std::vector<bool>();
+}
+
+void drawNamedTile(Drawing& d, const Item& item, const FleetPainter& painter,
+                   const PlacedTile& tile) {
+    const double head = tileNameHeight(painter, tile.box);
+    drawTile(d, tile.box, tile.state, head);
+    if (painter.showsText()) drawTilePods(d, tile.box, tile.state, head);
+    if (head == 0) return;
+
+    const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
+    const QString name = toQString(item.scene().picture().machines[tile.machine].spec.name);
+    d.text({tile.box.center().x(), tile.box.y() + 14},
+           nameThatFits(d, name, words, tile.box.width() - 6), words);
+}
+
+void drawTiles(const Item& item, FleetPainter& painter, const diagram::FleetCensus& census,
+               TileSheet& sheet) {
+    constexpr double dimmed = 0.3;
+    const diagram::Layout& layout = item.scene().layout();
+    const diagram::Fleet& fleet = *layout.fleet;
+    const std::vector<bool> lit = litMachines(item);
+    Drawing& d = painter.drawing();
+
+    std::vector<PlacedTile> tiles;
+    for (std::size_t i = 0; i < layout.workers.size(); ++i) {
+        const diagram::WorkerCard& tile = layout.workers[i];
+        if (showsBars(fleet.pools[fleet.poolOf[i]], item.scene().look().scale) ||
+            !painter.sees(tile.box))
+            continue;
+
+        const QRectF box = painter.at(tile.box);
+        const bool isLit = !lit.empty() && lit[tile.machine];
+        if (isCard(item.scene(), tile)) {
+            if (isLit) d.box(box.adjusted(-2, -2, 2, 2), 11, {}, d(Tone::Leader), 2.4);
+            continue;
+        }
+
+        const std::string& machine = item.scene().picture().machines[tile.machine].spec.name;
+        if (!item.scene().showsAll() &&
+            !item.scene().shows({.kind = Part::Kind::Machine, .machine = toQString(machine)}))
+            continue;
+        tiles.push_back({tile.machine, box, census.tiles[i], !lit.empty() && !isLit});
+    }
+
+    sheet.draw(d, tiles, [&](Drawing& onto, const PlacedTile& tile) {
+        Drawing own = onto.dimmedTo(tile.dimmed ? dimmed : 1);
+        drawNamedTile(own, item, painter, tile);
+    });
+    if (!lit.empty()) outlineLitTiles(d, tiles);
+    if (painter.showsText()) drawTileRanks(painter, std::move(tiles));
+}
+
+void drawTileMarks(const Item& item, FleetPainter& painter) {
+    Drawing& d = painter.drawing();
+    const auto ring = [&](const Part& part, double apart, Tone tone, double width,
+                          Qt::PenStyle style = Qt::SolidLine) {
+        const diagram::WorkerCard* tile = tileOf(item.scene(), part);
+        if (!tile || !painter.sees(tile->box) || isCard(item.scene(), *tile)) return;
+        const QRectF box = painter.at(tile->box).adjusted(-apart, -apart, apart, apart);
+        d.box(box, std::min(5 + apart, box.height() / 4), {}, d(tone), width, style);
+    };
+    const Marks& marks = item.scene().marks();
+    ring(marks.hovered, 0, Tone::InkSoft, 1.6);
+    for (const Part& part : marks.selected) ring(part, 0.5, Tone::Ink, 2.4);
+    if (marks.hasKeys) ring(marks.focused, 3.5, Tone::Ink, 1.6, Qt::DashLine);
+    if (item.scene().verdictFor(marks.dropTarget).accepted)
+        ring(marks.dropTarget, 1, Tone::Leader, 3);
+}
+
+QString spokenTile(const Item& item) {
+    using diagram::NodeResource;
+    const cluster::MachinePicture& m = machineOf(item);
+    const diagram::Fleet& fleet = *item.scene().layout().fleet;
+    const auto tile =
+        std::size_t(tileOf(item.scene(), item.part) - item.scene().layout().workers.data());
+    const auto table = cluster::podTableOf(item.scene().picture());
+    QStringList lines{spokenMachine(item),
+                      namesOfZone(fleet, fleet.zoneOf[tile]).first() + ", " +
+                          nameOfPool(fleet, fleet.poolOf[tile]),
+                      podsText(table->on(item.index).size()) + " · " +
+                          loadText(diagram::requestedOf(m, NodeResource::Cpu),
+                                   diagram::requestedOf(m, NodeResource::Memory))};
+    if (diagram::isFull(m)) lines.last() += " · " + CanvasText::tr("full");
+    for (const std::string& taint : m.taints)
+        lines << CanvasText::tr("taint %1").arg(toQString(taint));
+    constexpr qsizetype mostLines = 9;
+    for (const cluster::FaultPicture& fault : item.scene().picture().faults)
+        if ((fault.kind || fault.process.valid()) &&
+            std::ranges::count(fault.machines, item.index) > 0)
+            lines << sentenceText(fault.says);
+    for (const std::uint32_t here : table->on(item.index)) {
+        if (!m.ready || lines.size() >= mostLines) break;
+        const cluster::PodPicture& pod = item.scene().picture().pods[here];
+        if (const cluster::Trouble trouble = item.scene().picture().troubleOf(pod);
+            !trouble.empty())
+            lines << QStringLiteral("%1: %2").arg(toQString(pod.name), toQString(trouble.word));
+    }
+    return lines.join('\n');
+}
+
+// A card needs text of about 12 units, and a whole tile may measure only a few. So cards have
+// smaller units than the scene. They grow to their usual size on screen, and then get more room.
+void addCardsOfTiles(SceneItems& items) {
+    const CanvasScene& scene = items.scene;
+    double k = scene.look().scale;
+    std::map<const diagram::FleetPool*, std::vector<const diagram::WorkerCard*>> tilesOfPools;
+    for (const diagram::WorkerCard& tile : scene.layout().workers) {
+        if (!isCard(scene, tile)) continue;
+        tilesOfPools[&poolOf(scene, tile)].push_back(&tile);
+        k = std::max(k, poolOf(scene, tile).scaleOfCards());
+    }
+
+    items.units = {.scale = 1 / k};
+    const auto enlarged = [k](const diagram::Box& b) {
+        return diagram::Box{b.x * k, b.y * k, b.w * k, b.h * k};
+    };
+    for (const auto& [pool, tiles] :
+         tilesOfPools) { // Cards that are filled together are of one size.
+        diagram::Layout cards;
+        for (const diagram::WorkerCard* tile : tiles)
+            cards.workers.push_back(diagram::workerCardAt(tile->machine, enlarged(tile->box), {}));
+        diagram::placeCardsFor(scene.picture(), items.look().px(diagram::smallWords), cards);
+        addMachines(items, items.keep(std::move(cards.workers)));
+    }
+
+    // A tile has no room for badges. They stand above it while it alone is selected.
+    const QVector<Part>& selected = scene.marks().selected;
+    const diagram::WorkerCard* chosen =
+        selected.size() == 1 ? tileOf(scene, selected.first()) : nullptr;
+    addFaults(items, [&](std::uint32_t machine) {
+        constexpr double forBadges = 260, high = 60;
+        const diagram::WorkerCard* tile = scene.layout().worker(machine);
+        if (tile && isCard(scene, *tile)) return enlarged(tile->box);
+        if (!tile || tile != chosen) return diagram::Box();
+        return diagram::Box{
+            std::min(k * tile->box.x, k * scene.layout().fleet->box.right() - forBadges),
+            k * tile->box.y - 8, forBadges, high};
+    });
+    items.units = {};
+}
+
 } // namespace
 
 const diagram::WorkerCard* tileOf(const CanvasScene& scene, const Part& part) {
@@ -79,148 +253,42 @@ const diagram::WorkerCard* tileBelow(const CanvasScene& scene, const Part& part)
     return pod && pod->machine >= 0 ? scene.layout().worker(std::uint32_t(pod->machine)) : nullptr;
 }
 
-void RanksItem::draw(Drawing& d) {
-    const std::vector<int> ranks =
-        diagram::ranksOfMachines(canvas().picture(), *canvas().frame().whatIf);
-    for (const diagram::WorkerCard& card : canvas().layout().workers)
-        if (ranks[card.machine] > 0)
-            drawRank(d, toQt(card.box).topRight() + QPointF(-2, 2), ranks[card.machine]);
+const diagram::FleetCensus& KeptCensus::of(const Frame& frame, const diagram::Fleet& fleet,
+                                           const std::vector<diagram::WorkerCard>& tiles) {
+    if (std::exchange(counted_, frame.picture).lock() != frame.picture)
+        census_ = diagram::censusOf(*frame.picture, fleet, tiles, frame.whatIf.get());
+    return census_;
 }
 
-FleetItem::FleetItem(const CanvasScene& scene)
-    : PartItem(scene, {}, Level::Ground), closeUp_(scene) {}
-
-void FleetItem::follow() {
-    place(canvas().layout().fleet->box);
-    counted_ = nullptr;
-    closeUp_.place();
+// Marks cards with the ranks of the weak spots that a what-if question has found.
+void addRanks(SceneItems& items) {
+    items.addLayer("ranks", level::glyph, drawRanks);
 }
 
-std::vector<bool> FleetItem::litMachines() const {
-    const cluster::Picture& picture = canvas().picture();
-    std::vector<bool> lit(picture.machines.size());
-    bool any = false;
-    for (const Part& part : canvas().marks().selected + canvas().frame().focus)
-        if (!part.object.kind.isEmpty()) any = markMachinesOf(picture, part.object, lit) || any;
-    for (const Part& part : canvas().frame().focus)
-        if (const diagram::WorkerCard* tile = tileOf(canvas(), part))
-            lit[tile->machine] = any = true;
-    return any ? lit : std::vector<bool>();
-}
-
-void FleetItem::drawTiles(FleetPainter& painter) {
-    constexpr double dimmed = 0.3;
-    const diagram::Layout& layout = canvas().layout();
-    const diagram::Fleet& fleet = *layout.fleet;
-    const std::vector<bool> lit = litMachines();
-    Drawing& d = painter.drawing();
-
-    std::vector<PlacedTile> tiles;
-    for (std::size_t i = 0; i < layout.workers.size(); ++i) {
-        const diagram::WorkerCard& tile = layout.workers[i];
-        if (showsBars(fleet.pools[fleet.poolOf[i]], canvas().look().scale) ||
-            !painter.sees(tile.box))
-            continue;
-
-        const QRectF box = painter.at(tile.box);
-        const bool isLit = !lit.empty() && lit[tile.machine];
-        if (closeUp_.shows(tile.machine)) {
-            if (isLit) d.box(box.adjusted(-2, -2, 2, 2), 11, {}, d(Tone::Leader), 2.4);
-            continue;
-        }
-
-        const std::string& machine = canvas().picture().machines[tile.machine].spec.name;
-        if (!canvas().showsAll() &&
-            !canvas().shows({.kind = Part::Kind::Machine, .machine = toQString(machine)}))
-            continue;
-        tiles.push_back({tile.machine, box, census_.tiles[i], !lit.empty() && !isLit});
-    }
-
-    sheet_.draw(d, tiles, [&](QPainter& onto, const PlacedTile& tile) {
-        Drawing onSheet(onto, d.look(), tile.dimmed ? dimmed : 1);
-        drawNamedTile(onSheet, painter, tile);
-    });
-    if (!lit.empty()) outlineLitTiles(d, tiles);
-    if (painter.showsText()) drawTileRanks(painter, std::move(tiles));
-}
-
-void FleetItem::drawNamedTile(Drawing& d, const FleetPainter& painter,
-                              const PlacedTile& tile) const {
-    const double head = tileNameHeight(painter, tile.box);
-    drawTile(d, tile.box, tile.state, head);
-    if (painter.showsText()) drawTilePods(d, tile.box, tile.state, head);
-    if (head == 0) return;
-
-    const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
-    const QString name = toQString(canvas().picture().machines[tile.machine].spec.name);
-    d.text({tile.box.center().x(), tile.box.y() + 14},
-           nameThatFits(d, name, words, tile.box.width() - 6), words);
-}
-
-void FleetItem::drawRings(FleetPainter& painter) {
-    Drawing& d = painter.drawing();
-    const auto ring = [&](const Part& part, double apart, Tone tone, double width,
-                          Qt::PenStyle style = Qt::SolidLine) {
-        const diagram::WorkerCard* tile = tileOf(canvas(), part);
-        if (!tile || !painter.sees(tile->box) || closeUp_.shows(tile->machine)) return;
-        const QRectF box = painter.at(tile->box).adjusted(-apart, -apart, apart, apart);
-        d.box(box, std::min(5 + apart, box.height() / 4), {}, d(tone), width, style);
+void addFleet(SceneItems& items) {
+    const diagram::Layout& layout = items.scene.layout();
+    const auto draw = [&layout, &sheet = *items.tileSheet,
+                       kept = KeptCensus()](Drawing& d, const Item& item) mutable {
+        const diagram::FleetCensus& census =
+            kept.of(item.scene().frame(), *layout.fleet, layout.workers);
+        FleetPainter painter(d, layout, census, item.scene().seen());
+        if (item.scene().showsAll()) painter.draw();
+        drawTiles(item, painter, census, sheet);
+        drawTileMarks(item, painter);
     };
-    const Marks& marks = canvas().marks();
-    ring(marks.hovered, 0, Tone::InkSoft, 1.6);
-    for (const Part& part : marks.selected) ring(part, 0.5, Tone::Ink, 2.4);
-    if (marks.hasKeys) ring(marks.focused, 3.5, Tone::Ink, 1.6, Qt::DashLine);
-    if (canvas().verdictFor(marks.dropTarget).accepted) ring(marks.dropTarget, 1, Tone::Leader, 3);
-}
+    items.add({.key = "fleet", .box = toQt(layout.fleet->box), .draw = draw, .isShown = always});
 
-void FleetItem::draw(Drawing& d) {
-    const diagram::Layout& layout = canvas().layout();
-    if (std::exchange(counted_, canvas().frame().picture) != canvas().frame().picture)
-        census_ = diagram::censusOf(canvas().picture(), *layout.fleet, layout.workers,
-                                    canvas().frame().whatIf.get());
-    {
-        FleetPainter painter(d, layout, census_, canvas().seen());
-        if (canvas().showsAll()) painter.draw();
-        drawTiles(painter);
-        drawRings(painter);
+    for (const diagram::WorkerCard& tile : layout.workers) {
+        if (isCard(items.scene, tile)) continue;
+
+        Item item = machineItem(items, tile.machine, tile.box);
+        item.spoken = spokenTile;
+        item.hits = [&pool = poolOf(items.scene, tile)](const Item& own, QPointF at) {
+            return own.box.contains(at) && !showsBars(pool, own.scene().look().scale);
+        };
+        items.add(std::move(item));
     }
-    closeUp_.paint(d.painter());
-}
-
-TileItem::TileItem(const CanvasScene& scene, Part part) : MachineItem(scene, std::move(part)) {
-    setFlag(ItemHasNoContents);
-}
-
-bool TileItem::hits(QPointF at) const {
-    return MachineItem::hits(at) &&
-           !showsBars(canvas().layout().fleet->pools[pool_], canvas().look().scale);
-}
-
-QString TileItem::spoken() const {
-    using diagram::NodeResource;
-    const cluster::MachinePicture& m = machine();
-    const diagram::Fleet& fleet = *canvas().layout().fleet;
-    const auto table = cluster::podTableOf(canvas().picture());
-    QStringList lines{MachineItem::spoken(),
-                      namesOfZone(fleet, zone_).first() + ", " + nameOfPool(fleet, pool_),
-                      podsText(table->on(index()).size()) + " · " +
-                          loadText(diagram::requestedOf(m, NodeResource::Cpu),
-                                   diagram::requestedOf(m, NodeResource::Memory))};
-    if (diagram::isFull(m)) lines.last() += " · " + CanvasText::tr("full");
-    for (const std::string& taint : m.taints)
-        lines << CanvasText::tr("taint %1").arg(toQString(taint));
-    constexpr qsizetype mostLines = 9;
-    for (const cluster::FaultPicture& fault : canvas().picture().faults)
-        if ((fault.kind || fault.process.valid()) &&
-            std::ranges::count(fault.machines, index()) > 0)
-            lines << sentenceText(fault.says);
-    for (const std::uint32_t here : table->on(index())) {
-        if (!m.ready || lines.size() >= mostLines) break;
-        const cluster::PodPicture& pod = canvas().picture().pods[here];
-        if (const cluster::Trouble trouble = canvas().picture().troubleOf(pod); !trouble.empty())
-            lines << QStringLiteral("%1: %2").arg(toQString(pod.name), toQString(trouble.word));
-    }
-    return lines.join('\n');
+    addCardsOfTiles(items);
 }
 
 } // namespace maqueta::views

@@ -2,7 +2,7 @@
 
 #include "views/canvas/fleet/fleet_words.h"
 #include "views/canvas/fleet/tile_painter.h"
-#include "views/canvas/items/machines.h"
+#include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/legend/signs_seen.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
@@ -46,15 +46,7 @@ FleetPainter::FleetPainter(Drawing& outer, const diagram::Layout& layout,
     , seen_(seen)
     , scale_(outer.look().scale)
     , unit_(fleetUnitFor(layout, outer.look()))
-    , look_(lookInUnits(outer.look(), unit_))
-    , d_(outer.painter(), look_) {
-    d_.painter().save();
-    d_.painter().scale(unit_, unit_);
-}
-
-FleetPainter::~FleetPainter() {
-    d_.painter().restore();
-}
+    , d_(outer.within({}, unit_, lookInUnits(outer.look(), unit_))) {}
 
 QRectF FleetPainter::at(const diagram::Box& box) const {
     return {box.x / unit_, box.y / unit_, box.w / unit_, box.h / unit_};
@@ -116,7 +108,8 @@ void FleetPainter::drawHead(std::size_t zone) {
 void FleetPainter::drawZoneSwitch(std::size_t zone) {
     const diagram::FleetZone& place = fleet_.zones[zone];
     const diagram::FleetCount& count = census_.zones[zone];
-    const bool hasSwitch = !place.power.empty() && look_.controls && count.off + count.powered > 0;
+    const bool hasSwitch =
+        !place.power.empty() && d_.look().controls && count.off + count.powered > 0;
     if (!hasSwitch) return;
 
     const QRectF power = at(place.power);
@@ -174,7 +167,7 @@ void FleetPainter::drawRule(double left, double right, std::size_t pool) {
     if (pool == 0 || !fleet_.captions) return;
     const double y =
         (at(fleet_.pools[pool - 1].side).bottom() + at(fleet_.pools[pool].side).y()) / 2;
-    d_.painter().fillRect(QRectF(left, y, right - left, 1), d_(Tone::Line));
+    d_.box({left, y, right - left, 1}, 0, d_(Tone::Line));
 }
 
 double FleetPainter::besidePercent(const QRectF& body) const {
@@ -329,7 +322,7 @@ void FleetPainter::drawLegend() {
     const bool counted = std::ranges::any_of(fleet_.pools, bars);
     QStringList hints{counted ? CanvasText::tr("A bar stands for many nodes.")
                               : CanvasText::tr("One box is one node.")};
-    if (look_.stock) // Only a window can zoom.
+    if (d_.look().stock) // Only a window can zoom.
         hints.prepend(hints.first() + ' ' +
                       (counted ? CanvasText::tr("Zoom in to see them.")
                                : CanvasText::tr("Zoom in to see its pods.")));

@@ -10,13 +10,11 @@ namespace maqueta::views {
 // Returns whether the pool is drawn as bars, because its tiles would be too small at that scale.
 bool showsBars(const diagram::FleetPool& pool, double scale);
 
-// For its lifetime, the drawing is scaled so that small text is 12 units high.
+// Its drawing is scaled so that small text is 12 units high.
 class FleetPainter {
 public:
     FleetPainter(Drawing& outer, const diagram::Layout& layout, const diagram::FleetCensus& census,
                  const QRectF& seen);
-    ~FleetPainter();
-    Q_DISABLE_COPY_MOVE(FleetPainter)
 
     void draw();
 
@@ -49,7 +47,7 @@ private:
     const diagram::FleetCensus& census_;
     const QRectF seen_;
     const double scale_, unit_;
-    const Look look_;
+
     Drawing d_;
 };
 

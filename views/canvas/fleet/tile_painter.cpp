@@ -181,10 +181,10 @@ void drawTile(Drawing& d, const QRectF& box, const TileState& state, double head
     for (const TileFlag mark : tileMarks) flags = 2 * flags + state.*mark;
     const QRectF around(QPointF(), box.size());
     const auto number = [](double x) { return qint64(std::llround(x * 16)); };
-    d.shape({ofTile, number(box.width()), number(box.height()), number(head), number(filled),
-             number(solid), flags},
-            box.topLeft(), around.adjusted(-1, -1, 1, 1),
-            [&](Drawing& inner) { drawTileAnew(inner, around, state, head, filled, solid); });
+    d.symbol({ofTile, number(box.width()), number(box.height()), number(head), number(filled),
+              number(solid), flags},
+             box.topLeft(), around.adjusted(-1, -1, 1, 1),
+             [&](Drawing& inner) { drawTileAnew(inner, around, state, head, filled, solid); });
 }
 
 void drawTilePods(Drawing& d, const QRectF& box, const TileState& state, double head) {

@@ -4,31 +4,34 @@
 
 namespace maqueta::views {
 
-void TileSheet::draw(Drawing& d, std::vector<PlacedTile> tiles, const Painter& paint) {
+void TileSheet::draw(Drawing& d, std::vector<PlacedTile> tiles, const Painter& drawTile) {
     constexpr std::size_t fewTiles = 500;
-    if (tiles.size() <= fewTiles || !d.look().stock || d.look().words) {
+    const Look& look = d.look();
+    if (tiles.size() <= fewTiles || !look.stock || look.words) {
         *this = {};
-        for (const PlacedTile& tile : tiles) paint(d.painter(), tile);
+        for (const PlacedTile& tile : tiles) drawTile(d, tile);
         return;
     }
-    const QTransform world = d.painter().worldTransform();
+
     QRectF all;
     for (const PlacedTile& tile : tiles) all |= tile.box;
-    const QRect place = world.mapRect(all).toAlignedRect().adjusted(-2, -2, 2, 2);
-    const double ratio = d.painter().device()->devicePixelRatioF();
-    if (world != world_ || theme_ != d.look().theme || pixels_.devicePixelRatio() != ratio ||
+    const double scale = look.scale * look.stock->pixelRatio;
+    const QRect place =
+        QRectF(all.topLeft() * scale, all.size() * scale).toAlignedRect().adjusted(-2, -2, 2, 2);
+    if (scale != scale_ || theme_ != look.theme ||
         !std::ranges::equal(tiles, drawn_, {}, &PlacedTile::box, &PlacedTile::box)) {
-        pixels_ = QPixmap(place.size() * ratio);
-        pixels_.setDevicePixelRatio(ratio);
+        pixels_ = QPixmap(place.size());
         pixels_.fill(Qt::transparent);
-        world_ = world;
-        theme_ = d.look().theme;
+        scale_ = scale;
+        theme_ = look.theme;
         drawn_.clear();
     }
-    {
-        QPainter sheet(&pixels_);
-        sheet.setRenderHints(d.painter().renderHints());
-        sheet.setWorldTransform(world * QTransform::fromTranslate(-place.x(), -place.y()));
+
+    if (tiles != drawn_) {
+        SmoothPainter sheet(&pixels_);
+        sheet.translate(-place.topLeft());
+        sheet.scale(scale, scale);
+        Drawing onSheet(sheet, look);
         for (std::size_t i = 0; i < tiles.size(); ++i) {
             if (!drawn_.empty()) {
                 if (tiles[i] == drawn_[i]) continue;
@@ -36,13 +39,11 @@ void TileSheet::draw(Drawing& d, std::vector<PlacedTile> tiles, const Painter& p
                 sheet.fillRect(tiles[i].box.adjusted(-1, -1, 1, 1), Qt::transparent);
                 sheet.setCompositionMode(QPainter::CompositionMode_SourceOver);
             }
-            paint(sheet, tiles[i]);
+            drawTile(onSheet, tiles[i]);
         }
     }
     drawn_ = std::move(tiles);
-    d.painter().setWorldTransform({});
-    d.painter().drawPixmap(place.topLeft(), pixels_);
-    d.painter().setWorldTransform(world);
+    d.image({QPointF(place.topLeft()) / scale, QSizeF(place.size()) / scale}, pixels_);
 }
 
 } // namespace maqueta::views

@@ -20,14 +20,14 @@ struct PlacedTile {
 
 class TileSheet {
 public:
-    using Painter = std::function<void(QPainter&, const PlacedTile&)>;
+    using Painter = std::function<void(Drawing&, const PlacedTile&)>;
 
     // Bypasses the cache for exports, and if there are few tiles.
-    void draw(Drawing& d, std::vector<PlacedTile> tiles, const Painter& paint);
+    void draw(Drawing& d, std::vector<PlacedTile> tiles, const Painter& drawTile);
 
 private:
     QPixmap pixels_;
-    QTransform world_;
+    double scale_ = 0; // Its pixels for each unit of the drawing.
     Theme theme_ = Theme::Light;
     std::vector<PlacedTile> drawn_;
 };

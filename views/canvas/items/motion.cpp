@@ -1,10 +1,11 @@
 #include "views/canvas/items/motion.h"
 
 #include "views/canvas/canvas_scene.h"
-#include "views/canvas/items/ground.h"
+#include "views/canvas/items/network_items.h"
 #include "views/canvas/legend/message_signs.h"
 #include "views/canvas/machine/choice_signs.h"
-#include "views/canvas/pods/pod_item.h"
+#include "views/canvas/pods/pod_painter.h"
+#include "views/canvas/view_items.h"
 #include "views/canvas/words.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
@@ -108,176 +109,105 @@ bool isOnArrow(const QRectF& box, const diagram::Arrow& arrow) {
 
 constexpr double diamondHalf = 9; // of the sign of missed heartbeats
 
-} // namespace
-
-const diagram::ControlPlaneCard* TokensItem::cardAt(QPointF at) const {
-    for (const diagram::ControlPlaneCard& card : canvas().layout().controlPlanes())
-        if (toQt(card.box).contains(at)) return &card;
-    return nullptr;
+bool isOnPlane(const CanvasScene& scene, diagram::Point at) {
+    return std::ranges::any_of(scene.layout().controlPlanes(),
+                               [&](const auto& card) { return card.box.contains(at); });
 }
 
-// Where a label of that size may stand: beside its token, above or below it; on a card also where
-// the chip to the left ends, and beside the card's name.
-QVector<QRectF> TokensItem::placesFor(QPointF at, QSizeF size) const {
-    const double w = size.width(), h = size.height();
-    const QPointF aside(14 + w / 2, 0), away(0, 13 + h / 2), row(0, h + 3);
-    QVector<QPointF> middles{at - aside, at + aside, at - away, at + away};
-    if (const auto* card = cardAt(at)) {
-        constexpr double fromEdge = 4;
-        for (const diagram::Box& chip : card->chips)
-            if (const QRectF b = toQt(chip); !b.isEmpty() && b.right() < at.x() + 14)
-                for (const double y : {b.top() + h / 2 + 2, b.center().y(), b.bottom() - h / 2 - 2})
-                    if (std::abs(y - at.y()) < 2 * h)
-                        middles.append({b.right() - fromEdge - w / 2, y});
-        std::stable_sort(middles.begin() + 4, middles.end(), [&](QPointF a, QPointF b) {
-            return std::abs(a.y() - at.y()) < std::abs(b.y() - at.y());
-        });
-        middles.append({at.x(), card->box.y + 18});
-    } else {
-        for (const double side : {-1.0, 1.0})
-            middles << at + side * aside - row << at + side * aside + row;
-    }
-    QVector<QRectF> places;
-    for (const QPointF middle : middles)
-        places.append(QRectF(middle - QPointF(w / 2, h / 2), size));
-    return places;
-}
-
-// Where it covers no word, no other label and, if possible, no token of this picture. Where
-// everything is full it is left out: a token that stands for several looks like it.
-void TokensItem::drawLabel(Drawing& d, QPointF at, const QString& text) {
-    const Look& look = d.look();
-    const Words words{.px = 12,
-                      .weight = semiBold,
-                      .ink = look(Tone::Ink),
-                      .align = Qt::AlignHCenter,
-                      .above = true};
-    const QSizeF size(d.width(text, words) + 16, std::max(20.0, look.px(12) + 8));
-    const QVector<QRectF> places = placesFor(at, size);
-    const QRectF* best = nullptr;
-    for (const bool apart : {true, false})
-        for (const QRectF& pill : places)
-            if (!best && isFree(pill) && !(apart && onOther(at, pill))) best = &pill;
-    if (!best) return;
-    d.pill(*best, look(Tone::Panel), look(Tone::Border));
-    d.label(best->center(), text, words);
-    canvas().placer().take(*best);
-}
-
-// How many it stands for, right or left of it, where that covers no other word.
-void TokensItem::drawCount(Drawing& d, QPointF at, const QString& text, double scale) {
-    const Look& look = d.look();
-    const Words words = ringWords(look);
-    const double w = d.width(text, words);
-    const double h = look.px(12);
-    for (const bool apart : {true, false})
-        for (const double left : {at.x() + 13 * scale, at.x() - 13 * scale - w}) {
-            const QRectF place(left, at.y() - h / 2, w, h);
-            if (!isFree(place) || (apart && onOther(at, place))) continue;
-            // It has a ground of its own, because it travels along the lines of roads.
-            d.pill(place.adjusted(-3, -1, 3, 1), look(Tone::Panel), look(Tone::Line));
-            d.text({left, at.y() + h * 0.36}, text, words);
-            canvas().placer().take(place.adjusted(-3, -2, 3, 2));
-            return;
-        }
-}
-
-bool TokensItem::onOther(QPointF own, const QRectF& place) const {
-    return std::ranges::any_of(tokens_, [&](const QRectF& token) {
-        return token.center() != own && token.intersects(place);
-    });
-}
-
-bool TokensItem::isFree(const QRectF& place) const {
-    const diagram::Layout& layout = canvas().layout();
-    const auto across = [&](const diagram::Box& box) { // its edge
+// A label that crossed an edge or the arrow would seem to belong to both sides.
+bool crossesNothing(const CanvasScene& scene, const QRectF& place) {
+    const diagram::Layout& layout = scene.layout();
+    const auto across = [&](const diagram::Box& box) {
         return toQt(box).intersects(place) && !toQt(box).contains(place);
     };
     for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
         if (across(card.box) || std::ranges::any_of(card.chips, across)) return false;
-    if (layout.tray() && toQt(layout.tray()->box).intersects(place)) return false;
-    if (isOnArrow(place, canvas().pose().arrow)) return false;
-    return std::ranges::none_of(
-               layout.workers, [&](const diagram::WorkerCard& card) { return across(card.box); }) &&
-           box().contains(place) && canvas().placer().isFree(place.adjusted(-3, 0, 3, 0));
+
+    const bool isOnTray = layout.tray() && toQt(layout.tray()->box).intersects(place);
+    return !isOnTray && !isOnArrow(place, scene.pose().arrow) &&
+           toQt(layout.bounds).contains(place) &&
+           std::ranges::none_of(layout.workers, across, &diagram::WorkerCard::box);
 }
 
-void TokensItem::drawToken(Drawing& d, const diagram::Token& token) {
-    const Look& look = d.look();
-    const QPointF at = toQt(token.at);
-    QPainter& p = d.painter();
+// Where everything is full it is left out: a message that stands for several looks like it.
+void drawLabelOfMessage(Drawing& d, const CanvasScene& scene, QPointF at, const QString& text) {
+    Words words = ringWords(d.look());
+    words.align = Qt::AlignHCenter;
+    const double px = d.look().px(12);
+    const QSizeF size(d.width(text, words) + 0.8 * px, px + 5);
+    const QPointF aside(14 + size.width() / 2, 0), away(0, 13 + size.height() / 2);
+
+    QList<QRectF> places;
+    for (const QPointF by :
+         {-aside, aside, -away, away, -aside - away, aside - away, away - aside, aside + away}) {
+        QRectF place({}, size);
+        place.moveCenter(at + by);
+        if (crossesNothing(scene, place)) places << place.adjusted(-3, 0, 3, 0);
+    }
+    const QRectF best = scene.placer().bestOf(places);
+    if (best.isNull() || !scene.placer().isFree(best)) return;
+
+    scene.placer().take(best);
+    d.pill(best.adjusted(3, 0, -3, 0), d(Tone::Panel), d(Tone::Border));
+    d.label(best.center(), text, words);
+}
+
+void drawToken(Drawing& d, const CanvasScene& scene, const diagram::Token& token) {
     // While a beat is told, what goes on all the time stays behind it.
-    const double quiet = canvas().frame().focus.isEmpty() ? 0.85 : 0.35;
-    p.setOpacity(token.opacity * (token.quiet ? quiet : 1));
-    if (token.burst > 0) return drawLostMessage(d, at, token.burst);
-    const double size = look.presenting ? 1.4 : 1;
-    const double scale = (!token.quiet ? 1 : cardAt(at) ? 0.55 : 0.75) * size;
-    drawMessage(d, at, {token.kind, scale, token.count > 1, token.dashed});
-    p.setOpacity(1);
-}
+    const double quiet = scene.frame().focus.isEmpty() ? 0.85 : 0.35;
+    d.setOpacity(token.opacity * (token.quiet ? quiet : 1));
+    if (token.burst > 0) return drawLostMessage(d, toQt(token.at), token.burst);
 
-void TokensItem::drawMissed(Drawing& d, const diagram::MissedHeartbeats& missed, QPointF at) {
-    d.painter().setOpacity(missed.opacity);
-    drawMissedHeartbeat(d, at, d.look().presenting ? 1.4 : 1);
-    d.painter().setOpacity(1);
-    tokens_.append(
-        QRectF(at - QPointF(diamondHalf, diamondHalf), 2 * QSizeF(diamondHalf, diamondHalf)));
-}
-
-// Its name or its number, above all tokens.
-void TokensItem::drawWords(Drawing& d, const diagram::Token& token) {
-    if (token.burst > 0 || d.look().detail() == Detail::Small) return;
-    if (token.quiet && !canvas().frame().focus.isEmpty()) return;
-    const QPointF at = toQt(token.at);
-    const bool card = cardAt(at) != nullptr;
     const double size = d.look().presenting ? 1.4 : 1;
-    d.painter().setOpacity(token.opacity);
-    const QString count = QStringLiteral("×%1").arg(token.count);
-    if (token.count > 1 && !card)
-        drawCount(d, at, count, token.quiet ? 0.75 * size : size);
-    else if (token.count > 1 && !token.quiet)
-        drawLabel(d, at, count);
-    else if (*token.label)
-        drawLabel(d, at, labelText(token.label));
+    const double scale = (!token.quiet ? 1 : isOnPlane(scene, token.at) ? 0.55 : 0.75) * size;
+    drawMessage(d, toQt(token.at), {token.kind, scale, token.count > 1, token.dashed});
 }
 
-void TokensItem::draw(Drawing& d) {
-    const diagram::Pose& pose = canvas().pose();
-    tokens_.clear();
-    ringPills(d, canvas()); // They get their places before any label of a message.
-    const QVector<QRectF> badges = badgesOf(canvas());
+// Its name or its number.
+void drawWordsOfToken(Drawing& d, const CanvasScene& scene, const diagram::Token& token) {
+    const bool staysBehind =
+        token.quiet && (!scene.frame().focus.isEmpty() || isOnPlane(scene, token.at));
+    if (token.burst > 0 || staysBehind || (token.count == 1 && !*token.label)) return;
+
+    d.setOpacity(token.opacity);
+    drawLabelOfMessage(d, scene, toQt(token.at),
+                       token.count > 1 ? QStringLiteral("×%1").arg(token.count)
+                                       : labelText(token.label));
+}
+
+void drawMessages(Drawing& d, const Item& item) {
+    const CanvasScene& scene = item.scene();
+    const diagram::Pose& pose = scene.pose();
+    const bool hasWords = d.look().detail() != Detail::Small;
+    ringPills(d, scene); // They get their places before any label of a message.
     for (const diagram::Token& token : pose.tokens) {
-        drawToken(d, token);
-        const double r = token.quiet ? 6 : 9;
-        tokens_.append(QRectF(token.at.x - r, token.at.y - r, 2 * r, 2 * r));
+        drawToken(d, scene, token);
+        scene.placer().take(squareAround(toQt(token.at), token.quiet ? 6 : 9));
     }
-    QVector<QPointF> signs;
+
     for (const diagram::MissedHeartbeats& missed : pose.missed) {
-        signs.append(missedPlace(canvas(), missed, badges));
-        drawMissed(d, missed, signs.last());
+        const QPointF at = missedPlace(scene, missed, badgesOf(scene));
+        d.setOpacity(missed.opacity);
+        drawMissedHeartbeat(d, at, d.look().presenting ? 1.4 : 1);
+        if (hasWords && saysAll(scene, missed.machine))
+            drawLabelOfMessage(d, scene, at, missedText(missed.count));
     }
-    if (d.look().detail() != Detail::Small)
-        for (std::size_t i = 0; i < pose.missed.size(); ++i) {
-            if (!saysAll(canvas(), pose.missed[i].machine)) continue;
-            d.painter().setOpacity(pose.missed[i].opacity);
-            drawLabel(d, signs[static_cast<qsizetype>(i)], missedText(pose.missed[i].count));
-        }
+
     // Names first: a number finds its place beside them.
     for (const bool named : {true, false})
         for (const diagram::Token& token : pose.tokens)
-            if ((token.count == 1) == named) drawWords(d, token);
-    d.painter().setOpacity(1);
+            if (hasWords && (token.count == 1) == named) drawWordsOfToken(d, scene, token);
 }
 
 // Pods from the tray to their slots, photos to where they restore.
-void GlyphsItem::drawFlights(Drawing& d) {
-    const diagram::Pose& pose = canvas().pose();
+void drawFlights(Drawing& d, const Item& item) {
+    const diagram::Pose& pose = item.scene().pose();
     for (const diagram::PodFlight& flight : pose.pods) {
-        const cluster::PodPicture& pod = canvas().picture().pods[flight.pod];
+        const cluster::PodPicture& pod = item.scene().picture().pods[flight.pod];
         drawPod(d, pod,
                 {.at = toQt(flight.at),
                  .radius = flight.radius,
-                 .hue = canvas().hueOf(pod.ns, pod.workload),
+                 .hue = item.scene().hueOf(pod.ns, pod.workload),
                  .plain = true});
     }
     for (const diagram::PhotoFlight& photo : pose.photos) {
@@ -289,9 +219,9 @@ void GlyphsItem::drawFlights(Drawing& d) {
     }
 }
 
-void GlyphsItem::drawRings(Drawing& d) {
+void drawWaits(Drawing& d, const Item& item) {
     const Look& look = d.look();
-    for (const RingPill& pill : ringPills(d, canvas())) {
+    for (const RingPill& pill : ringPills(d, item.scene())) {
         d.pill(pill.box, look(Tone::Panel), look(Tone::Border));
         constexpr double r = 6.5;
         const QPointF at(pill.box.x() + 14, pill.box.center().y());
@@ -302,14 +232,32 @@ void GlyphsItem::drawRings(Drawing& d) {
 }
 
 // Members of etcd that wait: for a leader, and with a request for an answer.
-void GlyphsItem::drawMembers(Drawing& d) {
+void drawWaitingMembers(Drawing& d, const Item& item) {
     const Look& look = d.look();
     const double size = look.presenting ? 1.25 : 1;
-    for (const diagram::ElectionTimer& timer : canvas().pose().timers)
+    for (const diagram::ElectionTimer& timer : item.scene().pose().timers)
         drawEmptyingRing(d, toQt(timer.at), 7.5 * size, timer.left, look(Tone::Leader));
-    for (const diagram::Hourglass& glass : canvas().pose().hourglasses)
+    for (const diagram::Hourglass& glass : item.scene().pose().hourglasses)
         drawHourglass(d, toQt(glass.at), glass.left, size);
 }
+
+void drawGlyphs(Drawing& d, const Item& item) {
+    drawFlights(d, item);
+    drawWaits(d, item);
+    d.setOpacity(1);
+    drawChoice(d, item.scene());
+    drawWaitingMembers(d, item);
+    const Look& look = d.look();
+    for (const diagram::HeadGlyph& glyph : item.scene().pose().glyphs) {
+        d.setOpacity(glyph.opacity);
+        drawCrownOrKey(d, toQt(glyph.at), glyph.kind == diagram::HeadGlyph::Kind::Crown,
+                       look(glyph.grey ? Tone::InkFaint : Tone::Leader),
+                       look.presenting ? 1.25 : 1);
+    }
+    d.setOpacity(1);
+}
+
+} // namespace
 
 bool waitStandsForBadge(const CanvasScene& scene, std::uint32_t machine) {
     const auto& rings = scene.pose().rings;
@@ -364,20 +312,12 @@ QPointF missedPlace(const CanvasScene& scene, const diagram::MissedHeartbeats& m
     return at;
 }
 
-void GlyphsItem::draw(Drawing& d) {
-    drawFlights(d);
-    drawRings(d);
-    d.painter().setOpacity(1);
-    drawChoice(d, canvas());
-    drawMembers(d);
-    const Look& look = d.look();
-    for (const diagram::HeadGlyph& glyph : canvas().pose().glyphs) {
-        d.painter().setOpacity(glyph.opacity);
-        drawCrownOrKey(d, toQt(glyph.at), glyph.kind == diagram::HeadGlyph::Kind::Crown,
-                       look(glyph.grey ? Tone::InkFaint : Tone::Leader),
-                       look.presenting ? 1.25 : 1);
-    }
-    d.painter().setOpacity(1);
+void addMessages(SceneItems& items) {
+    items.addLayer("messages", level::token, drawMessages);
+}
+
+void addGlyphs(SceneItems& items) {
+    items.addLayer("glyphs", level::glyph, drawGlyphs);
 }
 
 } // namespace maqueta::views

@@ -1,7 +1,8 @@
-#include "views/canvas/items/shape_items.h"
-
+// The items for Layout::shapes.
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/shape_painter.h"
+#include "views/canvas/object_ids.h"
+#include "views/canvas/view_items.h"
 #include "views/style/texts.h"
 
 #include <algorithm>
@@ -14,89 +15,108 @@ QColor colourOfHue(const CanvasScene& scene, const diagram::ShapeHue& hue) {
     return workloadHue(scene.hueOf(hue.ns, hue.workload), scene.look().theme);
 }
 
-} // namespace
-
-const diagram::DrawnShape& ShapeItem::drawn() const {
-    return canvas().layout().shapes.shapes[index_];
-}
-
-// Shapes lie above all cards, in their order. The grounds of pods lie below those.
-void ShapeItem::setIndex(std::size_t index) {
-    constexpr double besideLines = 1e-5, step = 1e-9;
-    prepareGeometryChange();
-    index_ = index;
-    const diagram::DrawnShape& shown = drawn();
-    tail_ = toQt(diagram::squareAround(shown.tail.value_or(shown.box.centre()), 4));
-    using enum diagram::DrawnShape::Form;
-    const bool holdsPods = shown.form == Stripe || shown.form == Column || shown.form == PodBox;
-    const Level level = holdsPods ? Level::Chip : Level::Token;
-    setZValue(static_cast<double>(level) + (shown.aboveLines ? besideLines : -besideLines) +
-              step * static_cast<double>(index));
-}
-
-QString ShapeItem::spoken() const {
-    return toQString(drawn().spoken);
-}
-
-bool ShapeItem::walkable() const {
-    return part() && !drawn().spoken.empty();
+const diagram::DrawnShape& shapeOf(const Item& item) {
+    return item.scene().layout().shapes.shapes[item.index];
 }
 
 // What is written on a machine's card, such as a count of its pods, is shown with the machine.
-bool ShapeItem::shown() const {
+bool isShapeShown(const Item& item) {
     const auto isOnShownCard = [&](const diagram::WorkerCard& card) {
-        const std::string& name = canvas().picture().machines[card.machine].spec.name;
-        return liesWhollyIn(drawn().box, card.box) &&
-               canvas().shows({.kind = Part::Kind::Machine, .machine = toQString(name)});
+        const std::string& name = item.scene().picture().machines[card.machine].spec.name;
+        return liesWhollyIn(shapeOf(item).box, card.box) &&
+               item.scene().shows({.kind = Part::Kind::Machine, .machine = toQString(name)});
     };
-    return PartItem::shown() || std::ranges::any_of(canvas().layout().workers, isOnShownCard);
+    return item.scene().shows(item.part) ||
+           std::ranges::any_of(item.scene().layout().workers, isOnShownCard);
 }
 
-bool ShapeItem::isPointedAt() const {
-    const Frame& frame = canvas().frame();
-    return frame.teaches && frame.focus.contains(part()) && frame.spokenOf.contains(part());
+bool isShapePointedAt(const Item& item) {
+    const Frame& frame = item.scene().frame();
+    return frame.teaches && frame.focus.contains(item.part) && frame.spokenOf.contains(item.part);
 }
 
-bool ShapeItem::inFocus() const {
-    return drawn().look != diagram::DrawnShape::Look::Pale || isPointedAt();
+bool isShapeInFocus(const Item& item) {
+    return shapeOf(item).look != diagram::DrawnShape::Look::Pale || isShapePointedAt(item);
 }
 
-QRectF ShapeItem::boundingRect() const {
-    return PartItem::boundingRect() | tail_;
-}
-
-double ShapeItem::corner() const {
-    return drawn().form == diagram::DrawnShape::Form::Pill ? box().height() / 2 : 1;
-}
-
-void ShapeItem::draw(Drawing& d) {
+void drawShapeItem(Drawing& d, const Item& item) {
     using Shape = diagram::DrawnShape;
     const auto drawShape = [&](const Shape& shape) {
-        drawListedShape(d, shape, colourOfHue(canvas(), shape.hue), canvas().layout().fit.words);
+        drawListedShape(d, shape, colourOfHue(item.scene(), shape.hue),
+                        item.scene().layout().fit.words);
     };
-    if (!isPointedAt()) return drawShape(drawn());
+    if (!isShapePointedAt(item)) return drawShape(shapeOf(item));
 
     // A warning keeps its colour.
-    Shape marked = drawn();
+    Shape marked = shapeOf(item);
     if (marked.look < Shape::Look::Strong) marked.look = Shape::Look::Strong;
     drawShape(marked);
-    if (marked.form == Shape::Form::Column) d.box(box(), 8, {}, d(Tone::Ink), d.look().stroke(1.5));
+    if (marked.form == Shape::Form::Column)
+        d.box(item.box, 8, {}, d(Tone::Ink), d.look().stroke(1.5));
 }
 
-void ShapeLinesItem::draw(Drawing& d) {
-    const Frame& frame = canvas().frame();
-    const double words = canvas().layout().fit.words;
-    for (diagram::DrawnLine line : canvas().layout().shapes.lines) {
-        const double part = canvas().pose().arrow.drawn;
+void drawShapeLines(Drawing& d, const Item& item) {
+    const Frame& frame = item.scene().frame();
+    const double words = item.scene().layout().fit.words;
+    for (diagram::DrawnLine line : item.scene().layout().shapes.lines) {
+        const double part = item.scene().pose().arrow.drawn;
         if (line.kind == diagram::DrawnLine::Kind::Packet && part < 1)
             line.road = line.road.upTo(part);
-        drawListedLine(d, line, colourOfHue(canvas(), line.hue), words);
+        drawListedLine(d, line, colourOfHue(item.scene(), line.hue), words);
     }
 
     if (!frame.film || frame.reducedMotion) return;
-    for (const diagram::DrawnLine& line : canvas().layout().shapes.lines)
-        drawStreamDots(d, line, colourOfHue(canvas(), line.hue), words,
+    for (const diagram::DrawnLine& line : item.scene().layout().shapes.lines)
+        drawStreamDots(d, line, colourOfHue(item.scene(), line.hue), words,
                        frame.movieMs / std::max(1.0, frame.speed));
+}
+
+Part partOfShape(const api::ObjectId& id) {
+    if (id.kind == "Visitors") return visitorsPart(id.name);
+    if (id.kind == "Tray") return {.kind = Part::Kind::Tray};
+    if (id.kind == "etcd")
+        return {.kind = Part::Kind::Process,
+                .machine = toQString(id.name),
+                .process = cluster::ProcessKind::Etcd};
+    return id.empty() ? Part() : partOf(id);
+}
+
+// Shapes lie above all cards. The grounds of pods lie below those.
+double levelOfShape(const diagram::DrawnShape& shape) {
+    constexpr double besideLines = 1e-5;
+    using enum diagram::DrawnShape::Form;
+    if (shape.form == PodBox) return level::ground;
+    if (shape.form == Stripe || shape.form == Column) return level::chip;
+    return level::token + (shape.aboveLines ? besideLines : -besideLines);
+}
+
+} // namespace
+
+// A shape without an object is known by what it says, or else by its form and its colour.
+void addShapes(SceneItems& items) {
+    const diagram::ShapeList& list = items.scene.layout().shapes;
+    QHash<QString, int> alike;
+    for (std::size_t i = 0; i < list.shapes.size(); ++i) {
+        const diagram::DrawnShape& shape = list.shapes[i];
+        const bool goesByText = shape.object.empty() && !shape.texts.empty();
+        const QString sort =
+            QString::number(int(shape.form)) +
+            toQString(goesByText ? shape.texts[0].text : shape.object.text() + shape.hue.workload);
+        items.add({.key = "shape " + QString::number(alike[sort]++) + ' ' + sort,
+                   .part = partOfShape(shape.object),
+                   .box = toQt(shape.box),
+                   .level = levelOfShape(shape),
+                   .index = i,
+                   .draw = drawShapeItem,
+                   .spoken = [](const Item& item) { return toQString(shapeOf(item).spoken); },
+                   .inFocus = isShapeInFocus,
+                   .isShown = isShapeShown,
+                   .corner = shape.form == diagram::DrawnShape::Form::Pill ? shape.box.h / 2 : 1,
+                   .dimmed = paleStrength,
+                   .beyond = squareAround(toQt(shape.tail.value_or(shape.box.centre())), 4),
+                   .isStop = !shape.spoken.empty()});
+    }
+    if (!list.lines.empty()) items.addLayer("lines", level::token, drawShapeLines);
 }
 
 } // namespace maqueta::views

@@ -1,6 +1,7 @@
 #include "views/canvas/items/shape_painter.h"
 
-#include "views/canvas/control_plane/record_items.h"
+#include "diagram/layered/layered.h"
+#include "views/canvas/control_plane/band_items.h"
 #include "views/canvas/items/small_signs.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -106,8 +107,9 @@ void drawShapeGround(Drawing& d, const diagram::DrawnShape& shape, const QColor&
     case ShapeForm::NoEntry: return drawNoEntry(d, box.center(), radius);
 
     case ShapeForm::Stripe:
-        return d.painter().fillRect(box, QColor(hue.red(), hue.green(), hue.blue(),
-                                                shape.look == ShapeLook::Pale ? 12 : 26));
+        return d.box(
+            box, 0,
+            QColor(hue.red(), hue.green(), hue.blue(), shape.look == ShapeLook::Pale ? 12 : 26));
     case ShapeForm::Column:
         return d.box(box, 0.7 * words, {}, d(Tone::Border), 0.07 * words, Qt::CustomDashLine);
     case ShapeForm::Notch: return drawNotch(d, box, words);

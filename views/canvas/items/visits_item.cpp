@@ -3,9 +3,9 @@
 #include "diagram/application/board.h"
 #include "diagram/visits/visit_dots.h"
 #include "diagram/visits/visit_ways.h"
-#include "views/canvas/canvas_scene.h"
-#include "views/canvas/items/ground.h"
-#include "views/canvas/words.h"
+#include "views/canvas/items/item.h"
+#include "views/canvas/items/network_items.h"
+#include "views/canvas/view_items.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -22,6 +22,7 @@ using cluster::FlowEnd;
 double visitDotRadius(const Look& look) {
     return 0.36 * look.px(12);
 }
+
 double lostVisitRadius(const Look& look) {
     return 0.56 * look.px(12);
 }
@@ -164,30 +165,15 @@ std::map<const diagram::PodSlot*, VisitSum> visitSumsOf(const cluster::Picture& 
     return sums;
 }
 
-} // namespace
-
-void drawVisitDot(Drawing& d, QPointF at, const QColor& hue) {
-    d.dot(at, visitDotRadius(d.look()), hue, d(Tone::Panel));
-}
-
-void drawLostVisit(Drawing& d, QPointF at) {
-    const double r = lostVisitRadius(d.look());
-    d.dot(at, r, d(Tone::Failed), d(Tone::Panel));
-    d.strokeAt(at, lostVisitCross(), d(Tone::Panel), 2.6, r / 10);
-}
-
-VisitsItem::VisitsItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Token) {
-    // Labels of messages keep clear of the words that lie below their level.
-    setZValue(std::nextafter(zValue(), 0.0));
-}
-
-std::vector<std::int32_t> VisitsItem::drawFigures(Drawing& d, const diagram::VisitRates& rates) {
+// Returns the pods whose label mentions lost visits.
+std::vector<std::int32_t> drawVisitFigures(Drawing& d, const Item& item,
+                                           const diagram::VisitRates& rates) {
     std::vector<std::int32_t> said;
-    if (d.look().px(12) > canvas().layout().fit.words + 0.5) return said;
+    if (d.look().px(12) > item.scene().layout().fit.words + 0.5) return said;
 
-    const cluster::Picture& picture = canvas().picture();
-    for (const diagram::WorkerCard& card : canvas().layout().workers) {
-        if (card.look != diagram::WorkerLook::Cards) continue;
+    const cluster::Picture& picture = item.scene().picture();
+    for (const diagram::WorkerCard& card : item.scene().layout().workers) {
+        if (card.isTile()) continue;
         for (const auto& [slot, sum] : visitSumsOf(picture, card, rates))
             if (drawVisitFigure(d, *slot, sum.gets, sum.loses))
                 said.insert(said.end(), sum.losers.begin(), sum.losers.end());
@@ -195,24 +181,25 @@ std::vector<std::int32_t> VisitsItem::drawFigures(Drawing& d, const diagram::Vis
     return said;
 }
 
-void VisitsItem::drawEntrance(Drawing& d) {
-    const diagram::Layout& layout = canvas().layout();
+void drawEntrance(Drawing& d, const Item& item) {
+    const diagram::Layout& layout = item.scene().layout();
     const Words words = boldWords(d);
-    const QString text = visitorsText(canvas().picture());
+    const QString text = visitorsText(item.scene().picture());
     const double px = d.look().px(12), h = 1.5 * px;
-    const QRectF pill(layout.highway.x, layout.podLane - h / 2, d.width(text, words) + h, h);
+    const QRectF pill(layout.highway.x, layout.highway.centre().y - h / 2, d.width(text, words) + h,
+                      h);
     d.pill(pill, d(Tone::Panel), d(Tone::InkSoft), 1.2);
-    d.label({pill.x() + h / 2, layout.podLane}, text, words);
-    canvas().placer().words().append(pill);
+    d.label({pill.x() + h / 2, layout.highway.centre().y}, text, words);
+    item.scene().placer().words().append(pill);
 }
 
 // The road's right end tells how many visits are lost in all, and the largest of these losses. Or
 // else it tells what a dot stands for.
-void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>& losses) {
-    const cluster::Picture& picture = canvas().picture();
-    const diagram::Layout& layout = canvas().layout();
-    const double px = d.look().px(12), h = 1.5 * px, y = layout.podLane;
-    const NetworkSign sign = networkSign(canvas(), d.look());
+void drawRoadNote(Drawing& d, const Item& item, const std::vector<diagram::VisitLoss>& losses) {
+    const cluster::Picture& picture = item.scene().picture();
+    const diagram::Layout& layout = item.scene().layout();
+    const double px = d.look().px(12), h = 1.5 * px, y = layout.highway.centre().y;
+    const NetworkSign sign = networkSign(item.scene(), d.look());
     const bool signHere = !sign.text.isEmpty() && sign.box.x() > layout.highway.centre().x;
     const double right = signHere ? sign.box.x() - px / 2 : layout.highway.right() - px;
     const auto* plane = layout.as<diagram::ControlPlaneLayout>();
@@ -224,7 +211,7 @@ void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>&
         const std::int64_t perDot = diagram::visitsPerDot(picture);
         QStringList parts;
         if (isEntranceTaken(layout)) parts << visitorsText(picture);
-        if (perDot > 1 && !canvas().frame().reducedMotion)
+        if (perDot > 1 && !item.scene().frame().reducedMotion)
             parts << CanvasText::tr("1 dot = %1 visits").arg(perDot);
 
         const Words words = softWords(d, Qt::AlignRight);
@@ -252,28 +239,27 @@ void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>&
     d.pill(pill, d(Tone::Panel), d(Tone::Failed), 1.4);
     drawLostVisit(d, {pill.x() + h / 2, y});
     d.label({pill.x() + h + 0.2 * px, y}, text, words);
-    canvas().placer().words().append(pill);
+    item.scene().placer().words().append(pill);
 }
 
-void VisitsItem::drawDots(Drawing& d) {
-    const Frame& frame = canvas().frame();
-    const cluster::Picture& picture = canvas().picture();
+void drawVisitDots(Drawing& d, const Item& item) {
+    const Frame& frame = item.scene().frame();
+    const cluster::Picture& picture = item.scene().picture();
     const Look& look = d.look();
     // Dots pass below words, and below whatever else is read.
-    QVector<QRectF> covered = canvas().placer().words();
-    for (const diagram::WorkerCard& card : canvas().layout().workers)
-        if (card.look == diagram::WorkerLook::Cards && card.bars)
-            covered << toQt(card.load).adjusted(0, 4, 0, -4);
-    if (const diagram::Board* board = canvas().board())
+    QVector<QRectF> covered = item.scene().placer().words();
+    for (const diagram::WorkerCard& card : item.scene().layout().workers)
+        if (!card.isTile() && card.bars) covered << toQt(card.load).adjusted(0, 4, 0, -4);
+    if (const diagram::Board* board = item.scene().board())
         for (const diagram::Element& element : board->elements)
             if (element.form == diagram::Element::Form::Ingress ||
                 element.form == diagram::Element::Form::Sign)
                 covered << toQt(element.box);
     // Only the sign of a lost visit lies on a pod.
-    const QVector<QRectF> withPods = covered + boxesOfPods(canvas().layout());
+    const QVector<QRectF> withPods = covered + boxesOfPods(item.scene().layout());
 
     for (const diagram::VisitDot& dot : diagram::visitDotsAt(
-             picture, canvas().layout(), *frame.film, frame.movieMs, frame.speed)) {
+             picture, item.scene().layout(), *frame.film, frame.movieMs, frame.speed)) {
         const QPointF at = toQt(dot.at);
         // A ring spreads from a lost dot. It grows in steps, so the stock has each of them.
         const double spread = dot.lost ? 1 + std::round(*dot.lost * 8) / 10 : 1;
@@ -281,45 +267,64 @@ void VisitsItem::drawDots(Drawing& d) {
         const double opacity = clearOfWords(at, radius * spread, dot.lost ? covered : withPods);
         if (opacity <= 0) continue;
         if (dot.lost) {
-            d.painter().setOpacity(opacity * (1 - *dot.lost));
+            d.setOpacity(opacity * (1 - *dot.lost));
             d.dot(at, radius * spread, {}, look(Tone::Failed), 1.6);
-            d.painter().setOpacity(opacity * std::min(1.0, 2 - 2 * *dot.lost));
+            d.setOpacity(opacity * std::min(1.0, 2 - 2 * *dot.lost));
             drawLostVisit(d, at);
             continue;
         }
-        d.painter().setOpacity(opacity);
+        d.setOpacity(opacity);
         QColor hue = look(Tone::InkSoft);
         if (dot.pod >= 0) {
             const cluster::PodPicture& pod = picture.pods[static_cast<std::size_t>(dot.pod)];
-            hue = workloadHue(canvas().hueOf(pod.ns, pod.workload), look.theme);
+            hue = workloadHue(item.scene().hueOf(pod.ns, pod.workload), look.theme);
         }
         if (dot.call)
             d.dot(at, 0.72 * radius, hue, look(Tone::Panel), 0.6);
         else
             drawVisitDot(d, at, hue);
     }
-    d.painter().setOpacity(1);
+    d.setOpacity(1);
 }
 
-void VisitsItem::draw(Drawing& d) {
-    const cluster::Picture& picture = canvas().picture();
-    const diagram::Layout& layout = canvas().layout();
+void drawVisits(Drawing& d, const Item& item) {
+    const cluster::Picture& picture = item.scene().picture();
+    const diagram::Layout& layout = item.scene().layout();
     if (picture.visitors.empty()) return;
     const diagram::VisitRates rates = diagram::visitRatesOf(picture);
-    const std::vector<std::int32_t> said = drawFigures(d, rates);
-    if (!canvas().board() && 1.2 * d.look().px(12) <= layout.highway.h) {
-        if (!isEntranceTaken(layout)) drawEntrance(d);
+    const std::vector<std::int32_t> said = drawVisitFigures(d, item, rates);
+    if (!item.scene().board() && 1.2 * d.look().px(12) <= layout.highway.h) {
+        if (!isEntranceTaken(layout)) drawEntrance(d, item);
         std::vector<diagram::VisitLoss> unsaid = rates.losses;
         std::erase_if(unsaid, [&](const diagram::VisitLoss& loss) {
             return (loss.step.end == FlowEnd::Lost || loss.step.end == FlowEnd::AnswerLost) &&
                    std::ranges::count(said, loss.pod) > 0;
         });
-        drawRoadNote(d, unsaid);
+        drawRoadNote(d, item, unsaid);
     }
-    if (canvas().frame().film && !canvas().frame().reducedMotion) drawDots(d);
+    if (item.scene().frame().film && !item.scene().frame().reducedMotion) drawVisitDots(d, item);
     for (const diagram::VisitLoss& loss : rates.losses)
         if (const auto at = diagram::placeOfLoss(picture, layout, loss.step))
             drawLostVisit(d, toQt(*at));
+}
+
+} // namespace
+
+void drawVisitDot(Drawing& d, QPointF at, const QColor& hue) {
+    d.dot(at, visitDotRadius(d.look()), hue, d(Tone::Panel));
+}
+
+void drawLostVisit(Drawing& d, QPointF at) {
+    const double r = lostVisitRadius(d.look());
+    d.dot(at, r, d(Tone::Failed), d(Tone::Panel));
+    d.strokeAt(at, lostVisitCross(), d(Tone::Panel), 2.6, r / 10);
+}
+
+// A figure on a page tells how things are joined, and nothing moves in it. Labels of messages keep
+// clear of the words that lie below their level.
+void addVisits(SceneItems& items) {
+    if (items.scene.frame().options().pageWidth == 0)
+        items.addLayer("visits", std::nextafter(level::token, 0.0), drawVisits);
 }
 
 } // namespace maqueta::views

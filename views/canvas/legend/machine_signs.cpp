@@ -15,6 +15,41 @@ void drawNodeBadge(Drawing& d, QPointF right, const QString& text, Tone tone) {
     d.text({pill.center().x(), pill.center().y() + d.look().px(12) * 0.36}, text, words);
 }
 
+void drawPowerSwitch(Drawing& d, QPointF at, bool on) {
+    const QColor ink = d(on ? Tone::Panel : Tone::NotReady);
+    const QPointF toKnob(on ? 9 : -9, 0);
+    const Tone lit = d.look().theme == Theme::Dark ? Tone::Bar : Tone::Running; // not to glare
+    d.pill({at - QPointF(19, 10), QSizeF(38, 20)}, d(on ? lit : Tone::Panel),
+           d(on ? lit : Tone::NotReady), 1.4);
+    d.dot(at + toKnob, 7, ink);
+    d.strokeAt(at - 0.9 * toKnob, powerGlyph(), ink, 2, 0.66);
+}
+
+void drawProcessDot(Drawing& d, QPointF at, const cluster::ProcessPicture* process) {
+    const double r = 4.5;
+    if (!process || !process->running) {
+        d.dot(at, r, {}, d(Tone::NotReady), 1.8);
+        d.strokeAt(at, crossGlyph(2), d(Tone::NotReady), 1.4);
+        return;
+    }
+    using cluster::ProcessKind;
+    const bool standby = (process->kind == ProcessKind::Scheduler ||
+                          process->kind == ProcessKind::ControllerManager) &&
+                         !process->believes;
+    if (!process->healthy || process->mistaken())
+        d.stroke(
+            [&] {
+                QPainterPath ring;
+                ring.addEllipse(at, r, r);
+                return ring;
+            }(),
+            d(Tone::Pending), 1.8, {2, 2});
+    else if (standby)
+        d.dot(at, r, {}, d(Tone::InkFaint), 1.8);
+    else
+        d.dot(at, r, d(Tone::Running), d(Tone::Running), 1.8);
+}
+
 void drawEar(Drawing& d, QPointF at, bool hears) {
     d.strokeAt(at, earGlyph(), d(hears ? Tone::Running : Tone::InkFaint), d.look().stroke(1.9));
     if (!hears) d.strokeAt(at + QPointF(5, 0), crossGlyph(6), d(Tone::NotReady), 1.8);

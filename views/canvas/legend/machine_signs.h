@@ -11,6 +11,11 @@ namespace maqueta::views {
 // The badge shows a node's status in the API. Its right end is at `right`.
 inline constexpr double nodeBadgeRoom = 24; // Padding around the text.
 void drawNodeBadge(Drawing& d, QPointF right, const QString& text, Tone tone);
+// A toggle of 38 x 20 units around `at`.
+void drawPowerSwitch(Drawing& d, QPointF at, bool on);
+// A process that is null does not run.
+void drawProcessDot(Drawing& d, QPointF at, const cluster::ProcessPicture* process);
+
 // Draws the symbol of the kubelet. `hears` is false for a stopped kubelet.
 void drawEar(Drawing& d, QPointF at, bool hears);
 // The solid bar is what pods request, and the needle is what they use. Both are shares.

@@ -2,7 +2,6 @@
 
 #include "views/style/glyphs.h"
 
-#include <algorithm>
 #include <cmath>
 
 namespace maqueta::views {
@@ -26,7 +25,6 @@ Tone toneOfMessage(cluster::TransitKind kind) {
 } // namespace
 
 void drawMessage(Drawing& d, QPointF at, const MessageSign& sign) {
-    QPainter& p = d.painter();
     const double scale = sign.scale;
     const QPainterPath shape = tokenShape(sign.kind);
     const QColor ink = d(toneOfMessage(sign.kind));
@@ -38,11 +36,7 @@ void drawMessage(Drawing& d, QPointF at, const MessageSign& sign) {
     if (sign.dashed) {
         constexpr double width = 2.4;
         d.fillAt(at, shape, d(Tone::Canvas), scale);
-        p.save();
-        p.translate(at);
-        p.scale(scale, scale);
-        d.stroke(shape, ink, width, {4, 2.6});
-        p.restore();
+        d.within(at, scale, d.look()).stroke(shape, ink, width, {4, 2.6});
     } else if (tokenIsRing(sign.kind)) {
         d.fillAt(at, shape, d(Tone::Canvas), scale);
         d.strokeAt(at, shape, ink, 3, scale);

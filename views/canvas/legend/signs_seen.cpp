@@ -1,14 +1,12 @@
 #include "views/canvas/legend/signs_seen.h"
 
 #include "diagram/application/board.h"
-#include "diagram/machine/card_content.h"
 #include "picture/pod_table.h"
 #include "views/canvas/application/board_painter.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/fleet/fleet_words.h"
 #include "views/canvas/fleet/tile_painter.h"
-#include "views/canvas/items/fault_item.h"
-#include "views/canvas/machine/taint_signs.h"
+#include "views/canvas/items/fault_items.h"
 #include "views/canvas/pods/pod_painter.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
@@ -92,7 +90,8 @@ void seePods(SeenKeys& seen, const CanvasScene& scene) {
 void seeCards(SeenKeys& seen, const cluster::Picture& picture, const diagram::Layout& layout) {
     for (const diagram::WorkerCard& card : layout.workers) {
         if (card.bars) seen.insert({"Requested", "Used"});
-        if (!card.taintBox.empty() && !card.taints.empty()) seen.insert("Taint");
+        if (base::findBy(card.lines, &diagram::FactLine::kind, diagram::FactLine::Kind::Taints))
+            seen.insert("Taint");
         if (picture.machines[card.machine].unschedulable) seen.insert("Cordon");
     }
 }
@@ -147,7 +146,7 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
     if (layout.as<diagram::ControlPlaneLayout>()) seeProcesses(seen, picture);
     for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
         for (const std::string& taint : diagram::ownTaintsOf(picture.machines[card.machine]))
-            if (taint != controlPlaneTaint) seen.insert("Taint");
+            if (taint != diagram::controlPlaneTaint) seen.insert("Taint");
     if (const auto* grid = layout.grid()) seeGrid(seen, *grid, picture);
 
     const bool hasServices = !layout.grid() && !layout.shapes.shapes.empty();
@@ -196,7 +195,7 @@ std::vector<CanvasSign> faultSignsSeen(const CanvasScene& scene, const Look& loo
         if (std::ranges::count(entries, name, &CanvasSign::name) > 0 || scene.boxOf(badge).isNull())
             continue;
         const double width = textWidth(look, name, bold) + 16;
-        const auto paint = [=, tone = FaultItem::tone(faults[i])](Drawing& d, QPointF at, double) {
+        const auto paint = [=, tone = FaultBadge::tone(faults[i])](Drawing& d, QPointF at, double) {
             d.pill(boxAround(at, width, 2 * half - 2), d(Tone::Panel), d(tone),
                    d.look().stroke(1.4));
             d.label(at, name, bold);

@@ -1,7 +1,5 @@
-#include "views/canvas/canvas_scene.h"
 #include "views/canvas/fleet/tile_painter.h"
-#include "views/canvas/items/fault_item.h"
-#include "views/canvas/items/machines.h"
+#include "views/canvas/items/fault_items.h"
 #include "views/canvas/items/shape_painter.h"
 #include "views/canvas/items/small_signs.h"
 #include "views/canvas/legend/machine_signs.h"
@@ -112,10 +110,10 @@ void addFaultBadges(std::vector<CanvasSign>& signs) {
         faults.emplace_back().kind = info.kind;
     for (const cluster::FaultPicture& fault : faults) {
         const QString name = faultName(fault);
-        const auto paint = [name, tone = FaultItem::tone(fault)](Drawing& d, QPointF at, double) {
+        const auto paint = [name, tone = FaultBadge::tone(fault)](Drawing& d, QPointF at, double) {
             const QRectF box =
-                boxAround(at, FaultItem::width(d.look(), name), FaultItem::height(d.look()));
-            FaultItem::drawBadge(d, box, {name}, tone, false);
+                boxAround(at, FaultBadge::width(d.look(), name), FaultBadge::height(d.look()));
+            FaultBadge::drawBadge(d, box, {name}, tone, false);
         };
         signs.push_back({capitalised(name), faultMeaning(fault), paint});
     }

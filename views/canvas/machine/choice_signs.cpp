@@ -2,7 +2,6 @@
 
 #include "picture/machine_marks.h"
 #include "picture/words/brief_choice.h"
-#include "views/canvas/words.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -44,7 +43,7 @@ QString reasonThatFits(const Drawing& d, const cluster::NodeChoice& choice, doub
 // A low column has only the line of its state, where a mark is the reason.
 QRectF placeInColumn(const diagram::WorkerCard& card, const cluster::MachinePicture& machine) {
     if (card.load.empty() && !marksOf(machine).empty()) return {};
-    return toQt(card.load.empty() ? card.why : card.load).adjusted(-3, 0, 3, 0);
+    return toQt(card.load.empty() ? card.lines[1].box : card.load).adjusted(-3, 0, 3, 0);
 }
 
 // Behind the pods if there is room, and else on the card's upper edge. In Traffic it has the lane

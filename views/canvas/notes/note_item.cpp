@@ -1,6 +1,7 @@
 #include "views/canvas/notes/note_item.h"
 
-#include "views/canvas/canvas_scene.h"
+#include "views/canvas/scene_items.h"
+#include "views/canvas/view_items.h"
 #include "views/style/texts.h"
 
 #include <QPainterPathStroker>
@@ -91,19 +92,14 @@ bool touchesNote(const diagram::PlacedNote& note, QPointF at, double reach) {
     return toQt(note.sheet).contains(at) || band.createStroke(lineOfNote(note)).contains(at);
 }
 
-NoteItem::NoteItem(const CanvasScene& scene, std::uint32_t id)
-    : PartItem(scene, notePart(id), Level::Note) {}
+namespace {
 
-void NoteItem::setNote(diagram::PlacedNote note) {
-    prepareGeometryChange();
-    note_ = std::move(note);
-    place(note_.bounds());
-    // A text lies above an arrow, and an arrow above a frame.
-    setZValue(double(Level::Note) + 0.3 - 0.1 * double(note_.note.kind));
+const diagram::PlacedNote& noteOf(const Item& item) {
+    return item.scene().placedNotes()[item.index];
 }
 
-QString NoteItem::spoken() const {
-    const diagram::Note& note = note_.note;
+QString spokenNote(const Item& item) {
+    const diagram::Note& note = noteOf(item).note;
     const QString from = spokenThing(note.from.thing), to = spokenThing(note.to.thing);
     QStringList around;
     for (const std::string& name : note.around) around << spokenThing(name);
@@ -117,47 +113,66 @@ QString NoteItem::spoken() const {
         what = CanvasText::tr("Arrow from %1 to %2").arg(from, to);
     else
         what = to.isEmpty() ? CanvasText::tr("Arrow") : CanvasText::tr("Arrow at %1").arg(to);
-    const QString says = toQString(note.text + ' ' + note_.remark).simplified();
+    const QString says = toQString(note.text + ' ' + noteOf(item).remark).simplified();
     return says.isEmpty() ? what : what + ": " + says;
 }
 
 // A picture of some parts has the notes that hold on to one of them.
-bool NoteItem::shown() const {
-    if (PartItem::shown()) return true;
+bool isNoteShown(const Item& item) {
+    if (item.scene().shows(item.part)) return true;
     const diagram::Things things =
-        diagram::thingsOf(canvas().picture(), canvas().layout(), {note_.note});
-    const QRectF held = toQt(things.boxOf(diagram::thingsHeldBy(note_.note)));
-    return std::ranges::any_of(canvas().walk(), [&](const Part& part) {
-        return part.kind != Part::Kind::Note && canvas().shows(part) &&
-               held.contains(canvas().boxOf(part).center());
+        diagram::thingsOf(item.scene().picture(), item.scene().layout(), {noteOf(item).note});
+    const QRectF held = toQt(things.boxOf(diagram::thingsHeldBy(noteOf(item).note)));
+    return std::ranges::any_of(item.scene().walk(), [&](const Part& part) {
+        return part.kind != Part::Kind::Note && item.scene().shows(part) &&
+               held.contains(item.scene().boxOf(part).center());
     });
 }
 
-bool NoteItem::hits(QPointF at) const {
-    return touchesNote(note_, at, 6 / canvas().look().scale);
+bool hitsNote(const Item& item, QPointF at) {
+    return touchesNote(noteOf(item), at, 6 / item.scene().look().scale);
 }
 
-QRectF NoteItem::boundingRect() const {
-    QRectF all = box();
-    for (const diagram::Point end : note_.leader.points) all |= QRectF(toQt(end), QSizeF(1, 1));
-    const double rim = canvas().look().px(diagram::noteWords);
-    return all.adjusted(-rim, -rim, rim, rim);
-}
-
-QPainterPath NoteItem::outline(const QRectF& wanted, double round) const {
-    const double wider = (wanted.width() - box().width()) / 2;
-    if (note_.line.points.empty())
-        return PartItem::outline(
-            toQt(diagram::grown(note_.frame.empty() ? note_.sheet : note_.frame, wider)),
-            note_.frame.empty() ? round : 10 + wider);
-    if (wider == 0) return lineOfNote(note_); // A selected arrow is drawn in ink.
+QPainterPath outlineOfNote(const Item& item, const QRectF& wanted, double round) {
+    const double wider = (wanted.width() - item.box.width()) / 2;
+    if (noteOf(item).line.points.empty())
+        return roundedOutline(
+            toQt(diagram::grown(
+                noteOf(item).frame.empty() ? noteOf(item).sheet : noteOf(item).frame, wider)),
+            noteOf(item).frame.empty() ? round : 10 + wider);
+    if (wider == 0) return lineOfNote(noteOf(item)); // A selected arrow is drawn in ink.
     QPainterPathStroker band;
     band.setWidth(8 + 2 * wider);
     band.setCapStyle(Qt::RoundCap);
-    QPainterPath shape = band.createStroke(lineOfNote(note_));
-    if (!note_.sheet.empty())
-        shape |= PartItem::outline(toQt(diagram::grown(note_.sheet, wider)), round);
+    QPainterPath shape = band.createStroke(lineOfNote(noteOf(item)));
+    if (!noteOf(item).sheet.empty())
+        shape |= roundedOutline(toQt(diagram::grown(noteOf(item).sheet, wider)), round);
     return shape.simplified();
+}
+
+} // namespace
+
+// A text lies above an arrow, and an arrow above a frame.
+void addNotes(SceneItems& items) {
+    for (std::size_t i = 0; i < items.notes.size(); ++i) {
+        const diagram::PlacedNote& note = items.notes[i];
+        diagram::Box all = note.bounds();
+        for (const diagram::Point end : note.leader.points) all = united(all, {end.x, end.y, 1, 1});
+
+        items.add({.key = QStringLiteral("note %1 %2").arg(note.note.id).arg(note.piece),
+                   .part = notePart(note.note.id),
+                   .box = toQt(note.bounds()),
+                   .level = level::note + 0.3 - 0.1 * double(note.note.kind),
+                   .index = i,
+                   .draw = [](Drawing& d, const Item& item) { drawNote(d, noteOf(item)); },
+                   .spoken = spokenNote,
+                   .inFocus = always,
+                   .isShown = isNoteShown,
+                   .hits = hitsNote,
+                   .outline = outlineOfNote,
+                   .corner = 4,
+                   .beyond = toQt(grown(all, items.look().px(diagram::noteWords)))});
+    }
 }
 
 } // namespace maqueta::views

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "diagram/notes/placed_note.h"
-#include "views/canvas/items/part_item.h"
+#include "views/canvas/items/item.h"
 
 namespace maqueta::views {
 
@@ -15,27 +15,5 @@ bool touchesNote(const diagram::PlacedNote& note, QPointF at, double reach);
 inline Part notePart(std::uint32_t id) {
     return {.kind = Part::Kind::Note, .note = id};
 }
-
-class NoteItem : public PartItem {
-public:
-    NoteItem(const CanvasScene& scene, std::uint32_t id);
-
-    void setNote(diagram::PlacedNote note);
-    const diagram::PlacedNote& note() const { return note_; }
-
-    QString spoken() const override;
-    bool inFocus() const override { return true; }
-    bool shown() const override;
-    bool hits(QPointF at) const override;
-    QRectF boundingRect() const override;
-
-protected:
-    void draw(Drawing& d) override { drawNote(d, note_); }
-    double corner() const override { return 4; }
-    QPainterPath outline(const QRectF& box, double round) const override;
-
-private:
-    diagram::PlacedNote note_;
-};
 
 } // namespace maqueta::views

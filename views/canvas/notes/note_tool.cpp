@@ -1,7 +1,8 @@
 #include "views/canvas/notes/note_tool.h"
 
+#include "diagram/figure/part_blocks.h"
 #include "diagram/text/wrap.h"
-#include "views/canvas/canvas_scene.h"
+#include "picture/words/pod_trouble.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/notes/note_field.h"
 #include "views/canvas/notes/note_item.h"
@@ -56,9 +57,8 @@ const std::vector<diagram::Note>& NoteTool::notes() const {
 
 std::optional<diagram::PlacedNote> NoteTool::placed(const Part& part) const {
     if (part.kind != Part::Kind::Note) return {};
-    for (const QGraphicsItem* item : scene().items())
-        if (const auto* note = dynamic_cast<const NoteItem*>(item); note && note->part() == part)
-            return note->note();
+    for (const diagram::PlacedNote& note : scene().placedNotes())
+        if (note.note.id == part.note) return note;
     return {};
 }
 
@@ -67,10 +67,7 @@ diagram::Things NoteTool::thingsFor(diagram::Note::Kind kind) const {
     diagram::Things things =
         diagram::thingsOf(scene().picture(), scene().layout(), scene().frame().options().notes);
     std::erase(things.others, scene().layout().legend); // It gives way to notes.
-    for (const QGraphicsItem* item : scene().items()) {
-        const auto* other = dynamic_cast<const NoteItem*>(item);
-        if (!other) continue;
-        const diagram::PlacedNote& note = other->note();
+    for (const diagram::PlacedNote& note : scene().placedNotes()) {
         if (kind == diagram::Note::Kind::Arrow && note.note.kind == diagram::Note::Kind::Text)
             things.all.push_back({diagram::thingOf(note.note), note.sheet});
         else

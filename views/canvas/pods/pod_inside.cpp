@@ -94,10 +94,7 @@ void drawNamedContainers(Drawing& d, const cluster::PodPicture& pod, QPointF at,
     const double r = radius * d.look().scale;
     const double px = std::floor(std::max(d.look().smallestText() * d.look().letters, r / 5));
     const Look look{.theme = d.look().theme, .words = d.look().words};
-    d.painter().save();
-    d.painter().translate(at);
-    d.painter().scale(radius / r, radius / r);
-    Drawing close(d.painter(), look);
+    Drawing close = d.within(at, radius / r, look).dimmedTo(1);
     const double pitch = 1.3 * px, indent = 1.2 * px;
     const auto shown = containersShown(pod, static_cast<std::size_t>(1.06 * r / pitch));
     const Words words{.px = px, .ink = d(Tone::Ink), .widest = 1.56 * r - indent};
@@ -115,7 +112,6 @@ void drawNamedContainers(Drawing& d, const cluster::PodPicture& pod, QPointF at,
         close.text({left + indent, y + px}, toQString(each->name), words);
         y += pitch;
     }
-    d.painter().restore();
 }
 
 } // namespace maqueta::views

@@ -61,14 +61,14 @@ public:
     }
 
     // All that drawShape() looks at is in the key.
-    Stock::ShapeKey key() const {
-        Stock::ShapeKey key{qint64(pod_.look),
-                            style_.hue,
-                            std::llround(r_ * 64),
-                            qint64(middle_),
-                            qint64(signOf(pod_)),
-                            ordinalOf(pod_),
-                            0};
+    Stock::Key key() const {
+        Stock::Key key{qint64(pod_.look),
+                       style_.hue,
+                       std::llround(r_ * 64),
+                       qint64(middle_),
+                       qint64(signOf(pod_)),
+                       ordinalOf(pod_),
+                       0};
         for (const bool bit :
              {style_.plain, style_.inGrid, style_.added, style_.old, style_.slotOnly, style_.dim,
               pod_.running, pod_.onlyRunning, troubled(), pod_.claims.empty()})
@@ -81,8 +81,7 @@ public:
 
     // Centred on the origin.
     void drawShape(Drawing& d) const {
-        d.painter().save();
-        if (style_.dim) d.painter().setOpacity(d.painter().opacity() * dimmedPod(d.look().theme));
+        if (style_.dim) d.setOpacity(d.opacity() * dimmedPod(d.look().theme));
         const bool disk =
             !pod_.claims.empty() && r_ > 5 && !style_.slotOnly && !style_.plain && !style_.inGrid;
         drawOutline(d);
@@ -90,7 +89,6 @@ public:
         if (middle_ == Middle::Core && !style_.slotOnly) drawCore(d);
         if (disk) drawDisk(d, {}, r_);
         if (middle_ != Middle::Core && (troubled() || pod_.look == PodLook::Unknown)) drawAlarm(d);
-        d.painter().restore();
     }
 
     void drawWords(Drawing& d) const {
@@ -260,18 +258,16 @@ PodStyle styleOf(const CanvasScene& scene, const cluster::PodPicture& pod, QPoin
 
 void drawPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style) {
     const PodPainter painter(d.look(), pod, style);
-    d.painter().save();
-    d.painter().translate(style.at);
-    painter.drawShape(d);
-    d.painter().restore();
+    Drawing inner = d.within(style.at, 1, d.look());
+    painter.drawShape(inner);
     painter.drawWords(d);
 }
 
 void drawStillPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style) {
     const PodPainter painter(d.look(), pod, style);
     const double room = style.radius * 1.2 + 3; // A disk stands out below.
-    d.shape(painter.key(), style.at, {-room, -room, 2 * room, 2 * room},
-            [&](Drawing& inner) { painter.drawShape(inner); });
+    d.symbol(painter.key(), style.at, {-room, -room, 2 * room, 2 * room},
+             [&](Drawing& inner) { painter.drawShape(inner); });
     painter.drawWords(d);
 }
 

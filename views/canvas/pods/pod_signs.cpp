@@ -54,34 +54,34 @@ void drawVersion(Drawing& d, QPointF at, double radius, const QString& version, 
 void paintPlainPod(Drawing& d, QPointF middle, double radius, const PlainPod& pod) {
     const QString version = versionThatFits(d.look(), pod.version, radius);
     const bool versioned = !version.isEmpty();
-    d.shape({-10, pod.hue, std::llround(radius * 64), pod.hollow * 2 + versioned}, middle,
-            {-radius - 1, -radius - 1, 2 * radius + 2, 2 * radius + 2}, [&](Drawing& inner) {
-                const QColor ink = workloadHue(pod.hue, inner.look().theme);
-                if (!pod.hollow) inner.fill(hexagon({}, radius), ink);
-                const bool open = pod.hollow;
-                if (open) inner.stroke(hexagon({}, radius - 0.8), ink, 1.3);
-                if (!versioned)
-                    inner.fill(patternOf(pod.hue, {}, radius * (open ? 0.7 : 1)),
-                               open ? ink : inner(Tone::Panel));
-            });
+    d.symbol({-10, pod.hue, std::llround(radius * 64), pod.hollow * 2 + versioned}, middle,
+             {-radius - 1, -radius - 1, 2 * radius + 2, 2 * radius + 2}, [&](Drawing& inner) {
+                 const QColor ink = workloadHue(pod.hue, inner.look().theme);
+                 if (!pod.hollow) inner.fill(hexagon({}, radius), ink);
+                 const bool open = pod.hollow;
+                 if (open) inner.stroke(hexagon({}, radius - 0.8), ink, 1.3);
+                 if (!versioned)
+                     inner.fill(patternOf(pod.hue, {}, radius * (open ? 0.7 : 1)),
+                                open ? ink : inner(Tone::Panel));
+             });
     if (versioned) drawVersion(d, middle, radius, version, d(pod.hollow ? Tone::Ink : Tone::Panel));
 }
 
 void drawPodFence(Drawing& d, QPointF at, double radius) {
-    d.shape({-11, std::llround(radius * 64)}, at, {-radius, -radius, 2 * radius, 2 * radius},
-            [&](Drawing& inner) {
-                const double gate = radius / 3, line = radius < 14 ? 1 : 1.1;
-                for (double r = radius - 0.6; r > radius - (radius < 14 ? 1 : 4); r -= 2.4) {
-                    const double c = r - 0.7 * radius;
-                    QPainterPath path(QPointF(gate, -r));
-                    path.arcTo(r - 2 * c, -r, 2 * c, 2 * c, 90, -90);
-                    path.arcTo(r - 2 * c, r - 2 * c, 2 * c, 2 * c, 0, -90);
-                    path.arcTo(-r, r - 2 * c, 2 * c, 2 * c, 270, -90);
-                    path.arcTo(-r, -r, 2 * c, 2 * c, 180, -90);
-                    path.lineTo(-gate, -r);
-                    inner.stroke(path, inner(Tone::InkSoft), line);
-                }
-            });
+    d.symbol({-11, std::llround(radius * 64)}, at, {-radius, -radius, 2 * radius, 2 * radius},
+             [&](Drawing& inner) {
+                 const double gate = radius / 3, line = radius < 14 ? 1 : 1.1;
+                 for (double r = radius - 0.6; r > radius - (radius < 14 ? 1 : 4); r -= 2.4) {
+                     const double c = r - 0.7 * radius;
+                     QPainterPath path(QPointF(gate, -r));
+                     path.arcTo(r - 2 * c, -r, 2 * c, 2 * c, 90, -90);
+                     path.arcTo(r - 2 * c, r - 2 * c, 2 * c, 2 * c, 0, -90);
+                     path.arcTo(-r, r - 2 * c, 2 * c, 2 * c, 270, -90);
+                     path.arcTo(-r, -r, 2 * c, 2 * c, 180, -90);
+                     path.lineTo(-gate, -r);
+                     inner.stroke(path, inner(Tone::InkSoft), line);
+                 }
+             });
 }
 
 PodSign signOf(const cluster::PodPicture& pod) {

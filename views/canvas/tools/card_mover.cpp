@@ -1,9 +1,8 @@
 #include "views/canvas/tools/card_mover.h"
 
-#include "views/canvas/canvas_scene.h"
-#include "views/canvas/canvas_view.h"
+#include "diagram/figure/panel_places.h"
+#include "picture/words/pod_trouble.h"
 #include "views/canvas/fleet/fleet_item.h"
-#include "views/canvas/tools/select_tool.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -81,12 +80,33 @@ bool CardMover::move(const QMouseEvent& event) {
     return true;
 }
 
+// The cards move together, so that they cover neither another card nor the network.
+QPointF CardMover::shiftToFreePlace(const Cards& cards, QPointF wanted) const {
+    QRectF all;
+    for (const auto& [name, box] : cards) all |= box;
+
+    QList<QRectF> others = cardsBut(cards);
+    others << view().boxOf({.kind = Part::Kind::Network});
+    if (const auto* plane = scene().layout().as<diagram::ControlPlaneLayout>())
+        others << toQt(plane->records.box) << toQt(plane->photo);
+    for (QRectF& other : others)
+        if (!other.isEmpty()) other += QMarginsF(2, 2, 2, 2);
+
+    Placer placer;
+    placer.begin(others);
+    const QRectF within =
+        scene().extent() + QMarginsF(all.width(), 0, all.width(), 2 * all.height());
+    return placer.takeNear({}, all.translated(wanted), within | all.translated(wanted)).topLeft() -
+           all.topLeft();
+}
+
 bool CardMover::release(const QMouseEvent&) {
     if (!busy() || shift_.isNull()) {
         cancel();
         return false;
     }
     const Cards cards = std::exchange(moving_, {});
+    shift_ = shiftToFreePlace(cards, shift_);
     view().refit(); // the card may have left the window
     Q_EMIT view().cardsMoved(shifted(cards, shift_));
     return true;

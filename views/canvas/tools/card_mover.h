@@ -35,6 +35,7 @@ private:
     QVector<QRectF> cardsBut(const Cards& moving) const;
     // Converts scene positions to the positions that the document saves.
     CardMoves toSavedPositions(CardMoves moves) const;
+    QPointF shiftToFreePlace(const Cards& cards, QPointF wanted) const;
     CardMoves shifted(const Cards& cards, QPointF by) const;
 
     const SelectTool& selector_;

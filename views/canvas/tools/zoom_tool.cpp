@@ -47,7 +47,11 @@ void ZoomTool::show(double scale, const QRectF& seen) {
 void ZoomTool::fit() {
     fitted_ = true;
     if (scene().empty()) return;
-    const double largest = CanvasScene::largestFitted * scene().look().slide;
+    scene().fitSlideInto(view().viewport()->size());
+    const Look& look = scene().look();
+    const double largest = look.presenting
+                               ? CanvasScene::largestPresented * look.slide
+                               : CanvasScene::largestFitted * std::max(1.0, look.letters);
     const CanvasScene::Fit fit = scene().fitInto(view().viewport()->size(), largest);
     show(fit.scale, fit.seen);
     if (const diagram::Board* board = scene().board()) {

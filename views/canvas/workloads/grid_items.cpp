@@ -1,16 +1,17 @@
-#include "views/canvas/workloads/grid_items.h"
-
+// The items of the Workloads view, other than its shapes.
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/fleet/fleet_words.h"
 #include "views/canvas/fleet/tile_painter.h"
 #include "views/canvas/items/small_signs.h"
-#include "views/canvas/items/workloads/column_item.h"
 #include "views/canvas/legend/machine_signs.h"
+#include "views/canvas/machine/load_signs.h"
+#include "views/canvas/machine/machine_item.h"
+#include "views/canvas/view_items.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"
 
 namespace maqueta::views {
-
 namespace {
 
 void drawDeadlineOrVisitors(Drawing& d, const CanvasScene& scene, const QRectF& line) {
@@ -35,12 +36,11 @@ void drawDeadlineOrVisitors(Drawing& d, const CanvasScene& scene, const QRectF& 
         d.label({line.x(), line.center().y()}, text, words);
 }
 
-} // namespace
-
-void ZoneColumnsItem::drawHead(Drawing& d, std::size_t zone) {
-    const diagram::WorkloadsLayout& grid = *canvas().layout().grid();
+void drawZoneHead(Drawing& d, const Item& item, std::size_t zone,
+                  const diagram::FleetCount& count) {
+    const diagram::WorkloadsLayout& grid = *item.scene().layout().grid();
     const diagram::FleetZone& column = grid.zones.zones[zone];
-    const diagram::FleetCount& count = census_.zones[zone];
+
     d.box(toQt(column.box), 9, d(count.dark() ? Tone::DarkMachine : Tone::Panel),
           d(count.dark() ? Tone::Failed : Tone::Border), d.look().stroke(1.2));
     if (!column.power.empty() && d.look().controls)
@@ -66,61 +66,98 @@ void ZoneColumnsItem::drawHead(Drawing& d, std::size_t zone) {
             words);
 }
 
-void ZoneColumnsItem::draw(Drawing& d) {
-    const diagram::WorkloadsLayout& grid = *canvas().layout().grid();
-    const cluster::Picture& picture = canvas().picture();
-    if (counted_.lock() != canvas().frame().picture || labels_ != grid.zones.labels) {
-        census_ = diagram::censusOf(picture, grid.zones, grid.tiles);
-        counted_ = canvas().frame().picture;
-        labels_ = grid.zones.labels;
-    }
-
+void drawZoneColumns(Drawing& d, const Item& item, const diagram::FleetCensus& census) {
+    const diagram::WorkloadsLayout& grid = *item.scene().layout().grid();
+    const cluster::Picture& picture = item.scene().picture();
     const diagram::NodeResource resource = scarcerResourceOf(picture);
     const bool hasBars = grid.zones.pools.front().bars;
     for (std::size_t zone = 0; zone < grid.zones.zones.size(); ++zone) {
-        drawHead(d, zone);
+        drawZoneHead(d, item, zone, census.zones[zone]);
         if (hasBars)
             drawRequestedShare(d, toQt(grid.zones.bodyOf(zone, 0)),
-                               census_.zones[zone].load(resource), true);
+                               census.zones[zone].load(resource), true);
     }
     if (hasBars) return;
 
     for (std::size_t i = 0; i < grid.tiles.size(); ++i) {
-        diagram::TileState state = census_.tiles[i];
+        diagram::TileState state = census.tiles[i];
         state.load = requestedOf(picture.machines[grid.tiles[i].machine], resource);
         drawTile(d, toQt(grid.tiles[i].box), state);
     }
 }
 
-void GridRemarksItem::draw(Drawing& d) {
-    const diagram::WorkloadsLayout& grid = *canvas().layout().grid();
+void drawGridRemarks(Drawing& d, const Item& item) {
+    const diagram::WorkloadsLayout& grid = *item.scene().layout().grid();
     const double em = d.look().px(12);
-    if (em <= grid.remark.h) drawDeadlineOrVisitors(d, canvas(), toQt(grid.remark));
+    if (em <= grid.remark.h) drawDeadlineOrVisitors(d, item.scene(), toQt(grid.remark));
 
     const QRectF room = toQt(grid.loadName);
     if (2.3 * em > room.height()) return;
 
     const Words words = softWords(d, Qt::AlignHCenter);
     const QPointF apart(0, 0.6 * em);
-    const QString says = namesOfResource(scarcerResourceOf(canvas().picture())).first();
+    const QString says = namesOfResource(scarcerResourceOf(item.scene().picture())).first();
     d.label(room.center() - apart, says.section(' ', 0, 0), words);
     d.label(room.center() + apart,
             d.firstThatFits({says.section(' ', 1)}, words, room.width() + 0.8 * em), words);
 }
 
-QString HiddenNetworkItem::spoken() const {
-    return CanvasText::tr("Virtual network");
-}
-
-void HiddenNetworkItem::draw(Drawing& d) {
-    const DropVerdict drop = canvas().verdictFor(part());
-    const bool isWanted = (drop.accepted && !drop.ground) || selected() ||
-                          canvas().marks().focused == part() ||
-                          canvas().frame().focus.contains(part());
+// The grid shows the network only when a drag, a lesson or the keyboard's focus needs it.
+void drawHiddenNetwork(Drawing& d, const Item& item) {
+    const DropVerdict drop = item.scene().verdictFor(item.part);
+    const bool isWanted = (drop.accepted && !drop.ground) || item.isSelected() ||
+                          item.scene().marks().focused == item.part ||
+                          item.scene().frame().focus.contains(item.part);
     if (!isWanted) return;
 
-    d.pill(box(), d(Tone::Road), d(Tone::RoadLine));
-    d.label({box().x() + box().height(), box().center().y()}, spoken(), softWords(d));
+    d.pill(item.box, d(Tone::Road), d(Tone::RoadLine));
+    d.label({item.box.x() + item.box.height(), item.box.center().y()}, partName(item.part),
+            softWords(d));
+}
+
+// A node without a column of its own has an item that draws only its marks.
+void addZoneColumns(SceneItems& items, const diagram::WorkloadsLayout& grid) {
+    items.addLayer("zone columns", level::ground,
+                   [&grid, census = KeptCensus()](Drawing& d, const Item& item) mutable {
+                       drawZoneColumns(d, item,
+                                       census.of(item.scene().frame(), grid.zones, grid.tiles));
+                   });
+    for (const diagram::PodSlot& slot : grid.podsInZones) addPod(items, slot);
+    if (grid.zones.pools.front().bars) return;
+
+    for (const diagram::WorkerCard& tile : grid.tiles) {
+        if (items.scene.layout().worker(tile.machine)) continue;
+
+        Item item = machineItem(items, tile.machine, tile.box);
+        item.draw = [](Drawing&, const Item&) {};
+        item.corner = 2;
+        items.add(std::move(item));
+    }
+}
+
+} // namespace
+
+void addView(SceneItems& items, const diagram::WorkloadsLayout& grid) {
+    const diagram::Layout& layout = items.scene.layout();
+    if (layout.fleetAlone()) return addFleet(items);
+
+    if (grid.showsNetwork) {
+        addNetwork(items);
+    } else {
+        items.add({.key = "network",
+                   .part = {.kind = Part::Kind::Network},
+                   .box = toQt(layout.highway),
+                   .level = level::roads,
+                   .draw = drawHiddenNetwork,
+                   .spoken = [](const Item& item) { return partName(item.part); },
+                   .corner = layout.highway.h / 2});
+        addGlyphs(items);
+    }
+
+    items.addLayer("grid remarks", level::bridge, drawGridRemarks);
+    for (const diagram::PodSlot& slot : grid.tray.waiting) addPod(items, slot);
+    addMachines(items, layout.workers);
+    if (!grid.tiles.empty()) addZoneColumns(items, grid);
 }
 
 } // namespace maqueta::views

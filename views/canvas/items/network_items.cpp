@@ -1,0 +1,217 @@
+#include "views/canvas/items/network_items.h"
+
+#include "diagram/layout/route.h"
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/legend/machine_signs.h"
+#include "views/canvas/view_items.h"
+#include "views/canvas/words.h"
+#include "views/style/drawing.h"
+#include "views/style/texts.h"
+
+#include <algorithm>
+
+namespace maqueta::views {
+namespace {
+
+constexpr double gapRoom = 24; // from the middle of a gap in the highway
+
+constexpr double rampRoom = 14; // from the middle of a ramp, for what travels on it
+
+// What crosses a line of text: from, to.
+using Crossings = QVector<QPair<double, double>>;
+
+// Where so long a text is clear of all of them: at `from` or as near behind it as can be.
+double clearOf(Crossings crossings, double from, double length) {
+    std::sort(crossings.begin(), crossings.end());
+    for (const auto& [begin, end] : std::as_const(crossings))
+        if (begin < from + length && end > from) from = end;
+    return from;
+}
+
+constexpr double aroundSign = 8;
+
+Words signWords(const Look& look) {
+    return {.px = 15, .weight = semiBold, .ink = look(Tone::Ink)};
+}
+
+void writeSign(Drawing& d, const NetworkSign& sign) {
+    d.label({sign.box.x() + aroundSign, sign.box.center().y()}, sign.text, signWords(d.look()));
+}
+
+// "zone a", "disk: ssd", "without disk"; of a key what follows its prefix.
+QString areaName(const diagram::ZoneArea& area) {
+    if (area.label.empty()) return CanvasText::tr("zone %1").arg(toQString(area.name));
+    const QString key = toQString(area.label).section('/', -1);
+    if (area.name.empty()) return CanvasText::tr("without %1").arg(key);
+    return QStringLiteral("%1: %2").arg(key, toQString(area.name));
+}
+
+void drawZones(Drawing& d, const Item& item) {
+    const Look& look = d.look();
+    for (const diagram::ZoneArea& zone : item.scene().layout().zones) {
+        const QRectF b = toQt(zone.box);
+        d.box(b, 16, look(Tone::Road), look(Tone::Line), look.stroke(1.2));
+        const Words words{.px = 13, .weight = semiBold, .ink = look(Tone::InkSoft)};
+        const double line = b.y() + 18 + look.px(13) * 0.1;
+        Crossings ramps;
+        for (const diagram::WorkerCard& card : item.scene().layout().workers)
+            for (std::size_t i = 1; i < card.ramp.points.size(); ++i)
+                if (const diagram::Point p = card.ramp.points[i - 1], q = card.ramp.points[i];
+                    std::min(p.y, q.y) < line && std::max(p.y, q.y) > line - look.px(13))
+                    ramps.append({std::min(p.x, q.x) - rampRoom, std::max(p.x, q.x) + rampRoom});
+        const QString name = areaName(zone);
+        d.text({clearOf(ramps, b.x() + 14, d.width(name, words)), line}, name, words);
+    }
+}
+
+void drawRamps(Drawing& d, const Item& item) {
+    const diagram::Layout& layout = item.scene().layout();
+    const cluster::Picture& picture = item.scene().picture();
+    const auto broken = [&](std::uint32_t machine) {
+        return picture.machines[machine].exists && !picture.machines[machine].plugged;
+    };
+    const auto cutOff = [&](std::uint32_t machine) {
+        return std::ranges::any_of(layout.gaps, [&](const diagram::Gap& g) {
+            return std::find(g.ramps.begin(), g.ramps.end(), machine) != g.ramps.end();
+        });
+    };
+    if (!layout.fleet) {
+        for (const auto& card : layout.workers)
+            drawRamp(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
+    }
+    if (const auto* traffic = layout.as<diagram::TrafficLayout>();
+        traffic && !traffic->folded.empty()) {
+        const diagram::Box& box = traffic->foldedBox;
+        drawRamp(d, {{{box.centre().x, box.y}, {box.centre().x, layout.highway.bottom()}}}, 6,
+                 false);
+    }
+    for (const auto& card : layout.controlPlanes())
+        drawRamp(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
+}
+
+// Whole, or in pieces with jagged ends; each side of a cut in its colour.
+void drawHighway(Drawing& d, const Item& item) {
+    const Look& look = d.look();
+    const QRectF b = item.box;
+    const auto& gaps = item.scene().layout().gaps;
+    const auto first = std::ranges::find_if(gaps, [](const diagram::Gap& g) { return bool(g.x); });
+    if (first == gaps.end()) {
+        d.box(b, std::min(28.0, b.height() / 2), look(Tone::Road), look(Tone::RoadLine),
+              look.stroke(1.6));
+        return;
+    }
+    constexpr int teeth = 6;
+    const auto edge = [&](double x) {
+        QPolygonF line;
+        for (int i = 0; i <= teeth; ++i)
+            line << QPointF(x + (i % 2 == 0 ? -5 : 5), b.top() + b.height() * i / teeth);
+        return line;
+    };
+    QPainterPath road, ends;
+    const double round = std::min(28.0, b.height() / 2);
+    road.addRoundedRect(b, round, round);
+    for (const diagram::Gap& gap : gaps) {
+        if (!gap.x) continue;
+        const QPolygonF left = edge(*gap.x - 11);
+        const QPolygonF right = edge(*gap.x + 11);
+        ends.addPolygon(left);
+        ends.addPolygon(right);
+        QPolygonF band = left;
+        band << left.back() + QPointF(0, 4) << right.back() + QPointF(0, 4);
+        for (auto p = right.crbegin(); p != right.crend(); ++p) band << *p;
+        band << right.front() - QPointF(0, 4) << left.front() - QPointF(0, 4);
+        QPainterPath hole;
+        hole.addPolygon(band);
+        hole.closeSubpath();
+        road = road.subtracted(hole);
+    }
+    d.fill(road, look(Tone::Road));
+    QPainterPath left; // of several cuts the first one's sides
+    left.addRect(QRectF(b.topLeft(), QPointF(*first->x, b.bottom())));
+    d.fill(road.intersected(left), look(sideTone(first->leftIsA), 0.13));
+    d.fill(road.subtracted(left), look(sideTone(!first->leftIsA), 0.13));
+    d.stroke(road, look(Tone::RoadLine), look.stroke(1.6));
+    d.stroke(ends, look(Tone::Partitioned), look.stroke(2.4));
+}
+
+void drawFaultyWays(Drawing& d, const Item& item) {
+    const diagram::Router router(item.scene().picture(), item.scene().layout());
+    for (const cluster::FaultPicture& fault : item.scene().picture().faults) {
+        if (!fault.isWay()) continue;
+        const diagram::Road road = router.between(fault.machines[0], fault.others[0]);
+        if (road.points.size() >= 2) drawFaultyWay(d, road, fault.oneWay);
+    }
+}
+
+bool isNetworkInFocus(const Item& item) {
+    const QVector<Part>& focus = item.scene().frame().focus;
+    return focus.isEmpty() || focus.contains(Part{.kind = Part::Kind::Network});
+}
+
+QString spokenNetwork(const Item& item) {
+    const auto* traffic = item.scene().layout().as<diagram::TrafficLayout>();
+    const QString request = traffic ? toQString(traffic->spoken).simplified() : QString();
+    return partName(item.part) + (request.isEmpty() ? request : ", " + request);
+}
+
+void drawNetwork(Drawing& d, const Item& item) {
+    drawHighway(d, item);
+    if (const NetworkSign sign = networkSign(item.scene(), d.look()); !sign.onRoad)
+        writeSign(d, sign);
+}
+
+void drawNetworkSign(Drawing& d, const Item& item) {
+    const NetworkSign sign = networkSign(item.scene(), d.look());
+    if (!sign.onRoad) return;
+    d.box(sign.box, 6, d(Tone::Road));
+    writeSign(d, sign);
+}
+
+} // namespace
+
+NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
+    if (scene.layout().as<diagram::TrafficLayout>()) return {}; // It is one of its shapes.
+    const diagram::Layout& layout = scene.layout();
+    const QRectF b = toQt(layout.highway);
+    double firstRamp = b.right();
+    const auto ramp = [&](const diagram::Road& road) {
+        if (!road.points.empty()) firstRamp = std::min(firstRamp, road.points.back().x);
+    };
+    for (const auto& card : layout.controlPlanes()) ramp(card.ramp);
+    for (const auto& card : layout.workers) ramp(card.ramp);
+    const QString text = CanvasText::tr("Virtual network");
+    const double w = textWidth(look, text, signWords(look)) + 2 * aroundSign;
+    const double h = std::max(19.0, look.px(15) * 1.15) + 4;
+
+    QRectF box(!scene.picture().visitors.empty() ? b.right() - 18 - w : b.x() + 18,
+               b.center().y() - h / 2, w, h);
+    if (const auto* plane = layout.as<diagram::ControlPlaneLayout>()) {
+        // It gives way to what stands on the network, and to an arrow.
+        box.moveLeft(b.x() + plane->client.w + 14);
+        if (box.intersects(toQt(plane->loadBalancer)) || !scene.pose().arrow.roads.empty() ||
+            std::ranges::any_of(layout.gaps, [&](const auto& gap) {
+                return gap.x && *gap.x < box.right() + gapRoom;
+            }))
+            return {};
+    }
+    // Only messages would cross its name.
+    const bool crossed = layout.as<diagram::ControlPlaneLayout>();
+    return {text, box, crossed && box.right() > firstRamp - rampRoom};
+}
+
+void addNetwork(SceneItems& items) {
+    items.addLayer("zones", level::roads, drawZones);
+    items.addLayer("ramps", level::roads, drawRamps, isNetworkInFocus);
+    items.add({.key = "network",
+               .part = {.kind = Part::Kind::Network},
+               .box = toQt(items.scene.layout().highway),
+               .draw = drawNetwork,
+               .spoken = spokenNetwork,
+               .corner = 28});
+    items.addLayer("network's sign", level::bridge, drawNetworkSign, isNetworkInFocus);
+    items.addLayer("faulty ways", level::ground, drawFaultyWays, isNetworkInFocus);
+    addMessages(items);
+    addGlyphs(items);
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,16 @@
+// The network and the machines' links to it.
+#pragma once
+
+#include "views/canvas/canvas_scene.h"
+
+namespace maqueta::views {
+
+// The network's name at its left end. Where messages pass there it is a sign above them.
+struct NetworkSign {
+    QString text = {}; // empty where no letters fit
+    QRectF box = {};
+    bool onRoad = false;
+};
+NetworkSign networkSign(const CanvasScene& scene, const Look& look);
+
+} // namespace maqueta::views

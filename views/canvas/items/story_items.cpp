@@ -1,0 +1,110 @@
+// The labelled arrow of a story's step, and the labels that a lesson puts beside parts.
+#include "views/canvas/items/item.h"
+#include "views/canvas/items/small_signs.h"
+#include "views/canvas/scene_items.h"
+#include "views/canvas/view_items.h"
+#include "views/style/glyphs.h"
+#include "views/style/trace_words.h"
+
+namespace maqueta::views {
+namespace {
+
+constexpr double lineWidth = 4, headLength = 13, headWidth = 17;
+
+void drawArrow(Drawing& d, const Item& item) {
+    const diagram::Arrow& arrow = item.scene().pose().arrow;
+    if (arrow.roads.empty()) return;
+    const bool missing = item.scene().frame().step->missing;
+    const QColor ink = d(missing ? Tone::Failed : Tone::Ink);
+    for (const diagram::Road& whole : arrow.roads) {
+        const diagram::Road road = whole.upTo(arrow.drawn);
+        const double length = road.length();
+        if (length <= headLength) continue;
+        const diagram::Road shaft = road.upTo(1 - 0.8 * headLength / length);
+        const QPainterPath path = toQt(shaft, 8);
+        d.record(PaintedShape::Kind::Arrow, path);
+        // The rim keeps it visible on an actor, which has the same ink.
+        d.stroke(path, d(Tone::Panel), lineWidth + 2.5);
+        d.stroke(path, ink, lineWidth, missing ? QVector<double>{4, 8} : QVector<double>{});
+        const QPointF tip = toQt(road.points.back());
+        const QLineF last = QLineF(toQt(road.at(1 - 2 / length)), tip).unitVector();
+        if (missing)
+            d.strokeAt(toQt(shaft.points.back()), crossGlyph(7), ink, lineWidth);
+        else
+            d.arrowhead(tip, {last.dx(), last.dy()}, {headLength, headWidth}, ink);
+    }
+    if (arrow.drawn < 1) return;
+    for (const diagram::Point stop : arrow.stops) d.dot(toQt(stop), 6, d(Tone::Panel), ink, 3);
+    for (const diagram::Point at : arrow.confirmations) drawConfirmation(d, toQt(at), 9);
+}
+
+void drawArrowLabel(Drawing& d, const Item& item) {
+    const diagram::Arrow& arrow = item.scene().pose().arrow;
+    if (arrow.roads.empty() || arrow.drawn < 0.5) return;
+    const story::Step& step = *item.scene().frame().step;
+    const QString text = sentenceText(step.label);
+    if (text.isEmpty()) return;
+    const QColor ink = d(step.missing ? Tone::Failed : Tone::Ink);
+    const Words words{
+        .px = 18, .weight = semiBold, .ink = ink, .align = Qt::AlignHCenter, .above = true};
+    const QSizeF size(d.width(text, words) + 22, d.look().px(18) + 10);
+    const auto [left, right] = std::minmax(arrow.labelFrom.x, arrow.labelTo.x);
+    double x = (left + right - size.width()) / 2;
+    if (right - left < size.width() + 3 * headLength) {
+        x = left - headLength - size.width();
+        if (x < item.box.left()) x = right + headLength;
+    }
+
+    const QRectF wanted(QPointF(x, arrow.labelTo.y - size.height() / 2), size);
+    const QRectF near =
+        wanted + QMarginsF(2 * size.width(), size.height(), 2 * size.width(), size.height());
+    const QRectF pill = item.scene().placer().takeNear("arrow", wanted, near & item.box);
+    d.pill(pill, d(Tone::Panel), ink, 2);
+    d.label(pill.center(), text, words);
+}
+
+void drawLessonLabels(Drawing& d, const Item& item) {
+    const Words words{.px = 14,
+                      .weight = semiBold,
+                      .ink = d(Tone::Panel),
+                      .align = Qt::AlignHCenter,
+                      .above = true};
+    int count = 0;
+    for (const auto& [part, text] : item.scene().frame().labels) {
+        const QRectF its = item.scene().boxOf(part);
+        if (its.isEmpty()) continue;
+        QRectF pill(0, 0, d.width(text, words) + 18, d.look().px(14) + 10);
+        pill.moveCenter({its.center().x(), its.bottom() + pill.height() / 2 - 3});
+        if (part.kind != Part::Kind::Machine && !item.scene().layout().grid() &&
+            its.width() > 2 * pill.width())
+            pill.moveBottomRight(its.bottomRight() - QPointF(8, 5));
+        if (part.kind == Part::Kind::Machine && item.scene().layout().grid())
+            pill.moveBottom(its.bottom() - 2.4 * d.look().px(12));
+        // A pod's name stands below it, and in the grid its neighbours stand beside it.
+        if (part.object.is(api::Kind::Pod) && item.scene().layout().grid())
+            pill.moveCenter({its.center().x(), its.top() - pill.height() / 2 - 4});
+        else if (part.object.is(api::Kind::Pod))
+            pill.moveCenter({its.right() + 12 + pill.width() / 2, its.center().y()});
+
+        const double reach = 2 * pill.height();
+        const QRectF near = (its | pill) + QMarginsF(pill.width(), reach, 0, reach);
+        pill = item.scene().placer().takeNear(QStringLiteral("label %1").arg(++count), pill,
+                                              near & (item.box | item.scene().seen()));
+        d.pill(pill, d(Tone::Ink), d(Tone::Panel), 1.5);
+        d.label(pill.center(), text, words);
+    }
+}
+
+} // namespace
+
+// The arrow passes under the client and the load balancer. Its label lies above the faults' badges.
+void addArrow(SceneItems& items) {
+    items.addLayer("arrow", level::token, drawArrow);
+    items.addLayer("arrow's label", level::note, drawArrowLabel);
+}
+
+void addLessonLabels(SceneItems& items) {
+    if (items.scene.frame().teaches) items.addLayer("labels", level::note, drawLessonLabels);
+}
+
+} // namespace maqueta::views

@@ -1,0 +1,10 @@
+#include "views/canvas/scene_items.h"
+#include "views/canvas/view_items.h"
+
+namespace maqueta::views {
+
+void addView(SceneItems& items, const diagram::StoreLayout&) {
+    addMachines(items, items.scene.layout().workers);
+}
+
+} // namespace maqueta::views
