@@ -166,15 +166,29 @@ private Q_SLOTS:
         QCOMPARE(canvas_->selection(), both);
     }
 
+    void aCardThatIsDroppedOnAnotherMovesToAFreePlace() {
+        QSignalSpy moved(canvas_.get(), &CanvasView::cardsMoved);
+        const QSizeF size = canvas_->boxOf(machine("worker-4")).size();
+        const QList<QRectF> others{canvas_->boxOf(machine("worker-1")),
+                                   canvas_->boxOf(machine("worker-2")),
+                                   canvas_->boxOf(machine("worker-3"))};
+
+        dragMouse(bareSpotOf("worker-4"), bareSpotOf("worker-2") + QPoint(10, 25));
+        const QRectF dropped(placeOf(moved, "worker-4"), size);
+        QVERIFY(std::ranges::none_of(
+            others, [&](const QRectF& other) { return other.intersects(dropped); }));
+        QVERIFY(std::abs(dropped.x() - others[1].x()) < size.width() / 2);
+    }
+
     void aCardFollowsThePointerAndOneEditComesOut() {
         QSignalSpy moved(canvas_.get(), &CanvasView::cardsMoved);
         const QPoint from = bareSpotOf("worker-4");
         QTest::mousePress(surface(), Qt::LeftButton, {}, from);
-        moveTo(from + QPoint(-40, 60));
-        moveTo(from + QPoint(-63, 97));
+        moveTo(from + QPoint(20, 60));
+        moveTo(from + QPoint(33, 97));
         QCOMPARE(moved.size(), 0);
         const QPointF seen = canvas_->boxOf(machine("worker-4")).topLeft();
-        QTest::mouseRelease(surface(), Qt::LeftButton, {}, from + QPoint(-63, 97));
+        QTest::mouseRelease(surface(), Qt::LeftButton, {}, from + QPoint(33, 97));
         QCOMPARE(moved.size(), 1);
         QCOMPARE(placeOf(moved, "worker-4"), seen);
         QVERIFY(std::fmod(seen.y(), 16) == 0.0);

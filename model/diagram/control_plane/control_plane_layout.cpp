@@ -71,6 +71,10 @@ private:
     }
 
     bool folded() const { return frame_.layout.fit.band != Fold::None; }
+    // Paper has no buttons, and who has asked for larger text needs the words more.
+    bool namesFirst() const {
+        return frame_.options.onPaper || frame_.options.room.lettering.letters > 1;
+    }
     double oneLine() const { return std::max(26.0, 1.2 * frame_.words + 4); }
     double twoLines() const {
         return folded() ? oneLine() : std::max(45.0, 2.4 * frame_.words + 12);
@@ -145,7 +149,9 @@ private:
     // y at which the machines begin.
     double records() {
         const double words = frame_.words;
-        const double right = railWidth();
+        const double forRecords = 9.3 * words * usualRecordCards;
+        const double right =
+            std::clamp(width() - forRecords, railWidth() - 4.5 * words, railWidth());
         const double head = std::max(30.0, 1.2 * words + 12), inset = folded() ? 3 : 4;
         RecordBand& band = out_.records;
         band.box = {FrameBuilder::left, topRow + head + 2, frame_.width(),
@@ -157,7 +163,7 @@ private:
             return recordCardsOf(frame_.picture, frame_.options.told, frame_.options.order,
                                  frame_.layout.namePrefix, frame_.options.firstInList);
         });
-        placeRecordCards(cards, frame_.picture, row, words, band);
+        placeRecordCards(cards, frame_.picture, row, words, namesFirst(), band);
         frame_.layout.list = listOf(band, frame_.options.firstInList);
         if (row.w < 9 * words * std::min(usualRecordCards, double(cards.size())))
             frame_.giveUp(Fitting::CutsNames);
@@ -190,7 +196,7 @@ private:
         RecordBand upper{
             .box = band.box.movedBy({0, head}), .title = {}, .reported = {}, .cards = {}};
         const Box row{lower.x, lower.y + head, band.box.right() - lower.x, lower.h};
-        placeRecordCards(std::move(rest), frame_.picture, row, frame_.words, upper);
+        placeRecordCards(std::move(rest), frame_.picture, row, frame_.words, namesFirst(), upper);
 
         const Point down{0, 2 * head + band.box.h};
         for (RecordCard& card : band.cards)

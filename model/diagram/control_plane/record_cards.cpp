@@ -15,10 +15,10 @@ namespace {
 
 // In small words. A workload has its name and count above its kind, which stands between − and +.
 // Another record has its name above its kind, and its summary where there is room.
-double widthOfRecord(const RecordCard& card, bool twoLines) {
+double widthOfRecord(const RecordCard& card, bool twoLines, bool hasButtons) {
     constexpr double margins = 0.7, space = 0.4, count = 1.9, noRecord = 6.2;
     const bool scales =
-        !card.record && !card.kind.empty() && api::info(card.kind).workload.scales();
+        hasButtons && !card.record && !card.kind.empty() && api::info(card.kind).workload.scales();
     const double name =
         labelWidth(card.shownName, 1, Typeface::Bold) + (card.record ? 0 : space + count);
     const double kind = card.kind.empty() ? noRecord : labelWidth(card.kind, 1);
@@ -191,21 +191,24 @@ std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const Sto
 }
 
 void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& picture,
-                      const Box& row, double words, RecordBand& band) {
+                      const Box& row, double words, bool namesFirst, RecordBand& band) {
     constexpr double apart = 5;
     const bool twoLines = row.h > 2.4 * words + 6;
     const double count = 1.2 * words + 8;
     band.hasTwoLines = twoLines;
+    bool hasButtons = true;
 
     // The cards are equally wide, but for those that need more. No name is cut for another card.
     const auto pitchOf = [&](const RecordCard& card, double usual) {
-        return std::min(row.w, std::max(usual, widthOfRecord(card, twoLines) * words + apart));
+        return std::min(row.w,
+                        std::max(usual, widthOfRecord(card, twoLines, hasButtons) * words + apart));
     };
     const auto fit = [&](double usual) {
         return std::accumulate(cards.begin(), cards.end(), 0.0, [&](double sum, const auto& card) {
                    return sum + pitchOf(card, usual);
                }) <= row.w;
     };
+    hasButtons = !namesFirst || fit(0);
     while (cards.size() > 1 && !fit(0))
         cards.erase(std::ranges::max_element(cards, {}, &RecordCard::rank));
 
@@ -228,7 +231,7 @@ void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& pic
         if (card.kind.empty()) continue;
 
         --band.others;
-        if (!card.record && api::info(card.kind).workload.scales())
+        if (hasButtons && !card.record && api::info(card.kind).workload.scales())
             placeScaleButtons(card, twoLines, (recordButton + 0.2) * words);
     }
     band.cards = std::move(cards);

@@ -64,9 +64,10 @@ bool lacksReadyPods(const cluster::WorkloadPicture& workload);
 std::vector<RecordCard> recordCardsOf(const cluster::Picture& picture, const StoryParts& told,
                                       const RunOrder& order, std::string_view namePrefix = {},
                                       std::optional<std::size_t> first = {});
-// Places the cards in `row`, and their counts above it.
+// Places the cards in `row`, and their counts above it. With `namesFirst`, all of them give up −
+// and + before one is folded.
 void placeRecordCards(std::vector<RecordCard> cards, const cluster::Picture& picture,
-                      const Box& row, double words, RecordBand& band);
+                      const Box& row, double words, bool namesFirst, RecordBand& band);
 ScrolledList listOf(const RecordBand& band, std::optional<std::size_t> first);
 
 } // namespace maqueta::diagram

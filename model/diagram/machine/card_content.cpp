@@ -186,8 +186,9 @@ std::vector<std::string> nameLinesOf(const PodPicture& pod, const PodSlot& slot,
     const auto [above, below] = brokenName(name);
     if (fits(above) && fits(below)) return {std::string(above), std::string(below)};
 
-    const auto halves = wrapText(name, {.width = slot.nameBox.w, .px = words, .splitsWords = true});
-    return onPaper && halves.size() == 2 ? halves : std::vector{name};
+    const std::string first = name.substr(0, (name.size() + 1) / 2),
+                      second = name.substr(first.size());
+    return onPaper && fits(first) && fits(second) ? std::vector{first, second} : std::vector{name};
 }
 
 double smallWidth(std::string_view text) {

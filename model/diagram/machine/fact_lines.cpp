@@ -125,6 +125,9 @@ private:
     }
 
     bool add(const MachineFact& fact) {
+        // How long a machine has been silent is worth another line.
+        if (fact.kind == Kind::Silence && addToAnyLine({&fact, fact.ways.front(), {}})) return true;
+
         PlacedFact placed{&fact, fact.ways.back(), {}};
         if (addToAnyLine(placed)) return true;
         if (!fact.isRequired || !hasName() || !accepts(rows_.front().line, &fact)) return false;

@@ -129,6 +129,10 @@ void layOutStrip(WorkerCard& card, const Box& box, const MachineFacts& facts,
         card.head = free;
         card.power = takeLeft(free, style.switchWidth).movedBy({-0.35 * em, 0});
         forFacts += widthOfName(facts) * em;
+        // On paper nobody can point at the strip, so a long name leaves room for the count of its
+        // pods.
+        if (style.switchWidth == 0 && !pods.empty())
+            forFacts = std::min(forFacts, free.w - podCount * em);
     }
 
     card.badges = takeLeft(free, style.badges);

@@ -74,7 +74,9 @@ private:
         const RecordCard* card = plane_.records.cardOf(place);
         if (!card && !trayHasRecord_) return {};
         const Box& box = card ? card->box : plane_.tray.box;
-        const double x = card ? box.centre().x : box.x + 0.3 * box.w;
+        // Pods that are stuck begin the tray, and the record stands at its end.
+        const double x =
+            card ? box.centre().x : box.x + (plane_.tray.notes.empty() ? 0.3 : 0.95) * box.w;
         return {{{x, box.bottom()}, {x, lane}}};
     }
 

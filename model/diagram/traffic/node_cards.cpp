@@ -148,12 +148,16 @@ void addFoldedWorkers(TrafficDraft& draft, const Box& box) {
         return isInTrouble(draft.picture.machines[machine]);
     });
     const std::string count = std::to_string(folded.size());
+    const bool areWorkers = std::ranges::all_of(folded, [&](std::uint32_t machine) {
+        return isMeantForPods(draft.picture.machines[machine]);
+    });
 
     const Box words = inset(box, 0, box.h / 2 - 2.7 * sketch.words());
     DrawnShape shape{Form::Box, box, draft.request ? Look::Pale : Look::Plain};
     shape.texts = {
         {'+' + count, lineOf(words, 0, 3), {1.5, true}, true},
-        {sketch.say({"{n|worker|workers}", {{"n", count}}}), lineOf(words, 1, 3), softText, true}};
+        {sketch.say({areWorkers ? "{n|worker|workers}" : "{n|Node|Nodes}", {{"n", count}}}),
+         lineOf(words, 1, 3), softText, true}};
     if (troubled > 0)
         shape.texts.push_back(
             {sketch.say({MAQUETA_TEXT("Traffic", "{n} down"), {{"n", std::to_string(troubled)}}}),

@@ -240,8 +240,12 @@ void drawWorkloadRecord(Drawing& d, const Item& item, int running) {
     else
         d.box(item.box, item.corner, {}, d(Tone::InkSoft), 1.4, Qt::DashLine);
 
-    const bool hasButtons =
-        workloadOfRecord(item) && item.scene().hasButtons() && !cardOf(item).more.empty();
+    // Text keeps its size when the picture is zoomed out, and then needs the room of the buttons.
+    const bool hasRoom = look.px(12) <= item.scene().layout().fit.words + 0.5 ||
+                         d.fits(toQString(cardOf(item).kind), softWords(d),
+                                item.box.width() - 2 * diagram::recordButton * look.px(12));
+    const bool hasButtons = workloadOfRecord(item) && item.scene().hasButtons() &&
+                            !cardOf(item).more.empty() && hasRoom;
     if (hasButtons && d.look().controls) drawScaleButtons(d, item);
     drawRecordWords(d, item, hasButtons);
 
